@@ -1,19 +1,55 @@
 //! Where earlier versions had things. Programs that use these paths go on working; new ones use the paths behind them.
 
+/// A module of `systems` under its old path, with the old names of its renamed types.
+macro_rules! renamed {
+    ($module:ident in $($parent:ident)::+: $($new:ident as $old:ident),+) => {
+        #[doc = concat!("Now `systems::", $(stringify!($parent), "::",)+ stringify!($module), "`.")]
+        pub mod $module {
+            pub use crate::systems::$($parent::)+$module::{$($new as $old,)+ *};
+        }
+    };
+}
+
 /// Now [`contract`](crate::contract) and the `core` of each of the [`systems`](crate::systems).
 #[deprecated(note = "use `contract::core`, and `systems::<name>::core`")]
 pub mod protocol {
     pub use crate::contract::core::*;
     pub use crate::contract::mutants;
-    pub use crate::systems::clock::core as clock;
+    pub use crate::contract::core::RecordSummary as Told;
     pub use crate::systems::raft::core as raft;
-    pub use crate::systems::replicated::{kv, machine};
-    pub use crate::systems::rpc::core as rpc;
+
+    renamed!(kv in replicated: KvResult as Answer);
+    renamed!(machine in replicated: ApplyResult as Answer);
+
+    /// Now the core of clocks.
+    pub mod clock {
+        pub use crate::systems::clock::core::*;
+        renamed!(message in clock::core: ClockResponse as Answer);
+    }
+
+    /// Now the core of requests.
+    pub mod rpc {
+        pub use crate::systems::rpc::core::*;
+        renamed!(call in rpc::core: CallEvent as Deed, CallOutcome as Told);
+        renamed!(message in rpc::core: Balance as Answer);
+        renamed!(server in rpc::core: ServerEvent as Deed);
+    }
 
     /// Now the core of locks, and the table of locks that a log can carry.
     pub mod lock {
         pub use crate::systems::lock::core::*;
-        pub use crate::systems::replicated::locks::{command, table};
+        pub use crate::systems::replicated::locks::table;
+        renamed!(command in replicated::locks: CommandResult as Answer);
+        renamed!(message in lock::core: LockResponse as Answer);
+        renamed!(node in lock::core: NodeEvent as Deed);
+        renamed!(resource in lock::core: WriteEvent as Deed);
+        renamed!(session in lock::core: SessionEvent as Deed);
+
+        /// Now in the core of locks.
+        pub mod consensus {
+            pub use crate::systems::lock::core::consensus::*;
+            renamed!(replica in lock::core::consensus: LeaderEvent as Deed);
+        }
     }
 }
 
@@ -72,6 +108,9 @@ pub(crate) mod view {
 
 use crate::contract::live::{Live, System};
 use crate::contract::run::Run;
+use crate::sim::world::{Deployment, Host, World};
+use crate::systems::lock::core as lock;
+use crate::systems::rpc::core as rpc;
 use crate::systems::lock::leases::{LeasesView, leases_of};
 use crate::systems::rpc::requests::{LoadSecond, RequestsView, load_of, requests_of};
 
@@ -104,4 +143,51 @@ impl dyn Run + '_ {
 
 impl<S: System> Live<S> {
     once_asked_of_every_run!();
+}
+
+/// The old name of a getter.
+macro_rules! getter {
+    ($old:ident -> $new:ident: $result:ty) => {
+        #[doc = concat!("Now `", stringify!($new), "`.")]
+        #[deprecated = concat!("use `", stringify!($new), "`")]
+        pub fn $old(&self) -> $result {
+            self.$new()
+        }
+    };
+}
+
+/// Now [`Host`].
+#[deprecated(note = "use `Host`")]
+pub type Seat<C> = Host<C>;
+
+impl<D: Deployment> World<D> {
+    getter!(seats -> hosts: &[Host<D::Node>]);
+}
+
+impl lock::client::Client {
+    getter!(deeds -> observations: &[lock::session::SessionEvent]);
+}
+
+impl lock::consensus::contender::Contender {
+    getter!(deeds -> observations: &[lock::session::SessionEvent]);
+}
+
+impl lock::consensus::replica::Replica {
+    getter!(deed -> observation: lock::consensus::replica::LeaderEvent);
+}
+
+impl lock::node::LockNode {
+    getter!(deed -> observation: Option<&lock::node::NodeEvent>);
+}
+
+impl lock::resource::Resource {
+    getter!(deeds -> observations: &[lock::resource::WriteEvent]);
+}
+
+impl rpc::client::Client {
+    getter!(deeds -> observations: &[rpc::call::CallEvent]);
+}
+
+impl rpc::server::Server {
+    getter!(deeds -> observations: &[rpc::server::ServerEvent]);
 }

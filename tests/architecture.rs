@@ -15,6 +15,7 @@ const FLOORS: [&str; 11] =
 const STAIRS: [(&str, &str, &str); 2] = [
     ("drawing::words", "systems", "the catalogue of sentences has those of all systems"),
     ("view", "released::view", "what was there once is still there"),
+    ("sim", "released::Seat", "a released name stays where it was"),
 ];
 
 /// Systems that use another one. What is in `replicated` is for all of them.

@@ -36,8 +36,8 @@ pub trait Core: Clone + Encode {
     fn handle(&mut self, now: LocalTime, input: Input<Self>, out: &mut Effects<Self>);
 
     /// What a reader is told of a record once it is on disk.
-    fn told(_: &Self::Record) -> Told {
-        Told::plain(0, 0)
+    fn told(_: &Self::Record) -> RecordSummary {
+        RecordSummary::plain(0, 0)
     }
 }
 
@@ -174,7 +174,7 @@ pub trait Message: Clone + Debug + Encode {
 
 /// What the sentence tells that is said when a record is on disk and no note is made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Told {
+pub struct RecordSummary {
     /// Which kind of record, by its number among those of its system.
     pub kind: u8,
     /// Whom it is about; node 0 where it is about nobody.
@@ -183,10 +183,10 @@ pub struct Told {
     pub figure: u32,
 }
 
-impl Told {
+impl RecordSummary {
     /// A record that is about nobody.
-    pub fn plain(kind: u8, figure: u32) -> Told {
-        Told { kind, node: NodeId(0), figure }
+    pub fn plain(kind: u8, figure: u32) -> RecordSummary {
+        RecordSummary { kind, node: NodeId(0), figure }
     }
 }
 

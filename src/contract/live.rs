@@ -42,7 +42,7 @@ pub trait System: Deployment + 'static {
     /// How all nodes are shown, by number: for systems that can do it faster than one by one.
     fn portray_all(world: &World<Self>, detail: Detail) -> Vec<Portrait> {
         let _ = detail;
-        (0..world.seats().len() as u16).map(|node| Self::portray(world, NodeId(node))).collect()
+        (0..world.hosts().len() as u16).map(|node| Self::portray(world, NodeId(node))).collect()
     }
 
     /// What only the checkers know of a node: it follows the fields of its portrait.
@@ -204,7 +204,7 @@ impl<S: System> Live<S> {
 
     fn node_view(&self, id: NodeId, portrait: Portrait) -> Option<NodeView> {
         let state = self.world.kernel().node(id)?;
-        let seat = self.world.seats().get(id.index())?;
+        let host = self.world.hosts().get(id.index())?;
         let now_us = self.now_us();
         let local = state.clock.read(now_us);
         Some(NodeView {
@@ -221,7 +221,7 @@ impl<S: System> Live<S> {
             log: portrait.log,
             peers: portrait.peers,
             votes: portrait.votes,
-            disk: seat.disk.counts(),
+            disk: host.disk.counts(),
         })
     }
 
@@ -407,18 +407,18 @@ impl<S: System> Run for Live<S> {
     }
 
     fn node(&self, id: NodeId) -> Option<NodeView> {
-        self.world.seats().get(id.index())?;
+        self.world.hosts().get(id.index())?;
         let mut portrait = S::portray(&self.world, id);
         portrait.fields.extend(S::checked_fields(&self.world, &self.checks, id));
         self.node_view(id, portrait)
     }
 
     fn log(&self, id: NodeId, first: u64, last: u64) -> Vec<EntryView> {
-        if id.index() < self.world.seats().len() { S::entries(&self.world, id, first, last) } else { Vec::new() }
+        if id.index() < self.world.hosts().len() { S::entries(&self.world, id, first, last) } else { Vec::new() }
     }
 
     fn last_write(&self, id: NodeId) -> Option<Vec<NodeId>> {
-        self.world.seats().get(id.index())?;
+        self.world.hosts().get(id.index())?;
         S::last_write(&self.world, id)
     }
 

@@ -62,6 +62,8 @@ pub struct Card {
     pub question: &'static str,
     /// What to look for: one line.
     pub looks_for: &'static str,
+    /// Phrases that people type to find it, in English.
+    pub keywords: &'static [String],
     /// How much the reader should know before.
     pub level: Level,
     /// How long it takes a newcomer.
@@ -88,6 +90,7 @@ pub fn cards() -> Vec<Card> {
         title: &scenario.title,
         question: &scenario.question,
         looks_for: &scenario.looks_for,
+        keywords: &scenario.keywords,
         level: scenario.level,
         minutes: scenario.minutes,
         start: scenario.start,

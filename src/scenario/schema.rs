@@ -27,6 +27,9 @@ pub struct Scenario {
     pub about: String,
     /// What to look for: one line for lists.
     pub looks_for: String,
+    /// Phrases that people type to find it: `split brain`.
+    #[serde(default)]
+    pub keywords: Vec<String>,
     /// How much the reader should know before.
     pub level: Level,
     /// How long it takes a newcomer.

@@ -71,12 +71,12 @@ impl<D: Deployment> World<D> {
         if left.duplicates > 0 {
             choices.extend(messages().filter(|id| id.place().kind() == PlaceKind::Link).map(Choice::Duplicate));
         }
-        for node in (0..self.seats().len() as u16).map(NodeId) {
+        for node in (0..self.hosts().len() as u16).map(NodeId) {
             match self.process(node) {
                 Process::Crashed if self.has_started(node) => choices.push(Choice::Restart(node)),
                 Process::Running | Process::Paused if left.crashes > 0 => {
                     choices.push(Choice::Crash { node, torn: false });
-                    if left.torn_tails > 0 && self.seats()[node.index()].disk.pending().len() > 0 {
+                    if left.torn_tails > 0 && self.hosts()[node.index()].disk.pending().len() > 0 {
                         choices.push(Choice::Crash { node, torn: true });
                     }
                 }
@@ -114,7 +114,7 @@ impl<D: Deployment> World<D> {
                 if torn {
                     spend(&mut left.torn_tails)?;
                 }
-                let tears = torn && self.seats().get(node.index()).is_some_and(|seat| seat.disk.pending().len() > 0);
+                let tears = torn && self.hosts().get(node.index()).is_some_and(|host| host.disk.pending().len() > 0);
                 let event = self.act(n, &Action::Crash(node), sink)?;
                 if tears {
                     self.tear(node);

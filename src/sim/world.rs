@@ -12,6 +12,8 @@ use super::naming::NodeNames;
 use super::plan::{Action, ClockAct, Cut, DiskAct, Generator, MessageAct, Operation, Plan, Refusal};
 use super::search::Budgets;
 use super::trace::{Event, EventKind, Loss, Sink};
+#[allow(deprecated)]
+pub use crate::released::Seat;
 use crate::base::draw::{Purpose, Sequence, mix};
 use crate::base::{Encode, Encoder, EventId, Fingerprint, LocalTime, NodeId, Note, OpId, Place, WriteId, sorted};
 use crate::contract::core::{Core, Effect, Effects, Input, Message, Outcome, TimerName};
@@ -51,7 +53,7 @@ pub type HistoryOf<D> = History<<<D as Deployment>::Node as Core>::Request, <<D 
 
 /// One node: its core, its disk, and the messages that wait for its disk.
 #[derive(Clone, Debug)]
-pub struct Seat<C: Core> {
+pub struct Host<C: Core> {
     /// The protocol state. Of a node that is down: what it was.
     pub core: C,
     /// What survives a crash.
@@ -67,7 +69,7 @@ pub struct World<D: Deployment> {
     deployment: Arc<D>,
     naming: NodeNames,
     kernel: Kernel,
-    seats: Vec<Seat<D::Node>>,
+    hosts: Vec<Host<D::Node>>,
     payloads: Vec<Option<MessageOf<D>>>,
     history: HistoryOf<D>,
     violations: Vec<(EventId, Note)>,
@@ -95,11 +97,11 @@ impl<D: Deployment> World<D> {
         let timers = <<D::Node as Core>::Timer as TimerName>::NAMES.len();
         let nodes = plan.cluster.nodes() as u16;
         let ids = || (0..nodes).map(NodeId);
-        let seat =
-            |node| Seat { core: deployment.boot(node), disk: Disk::new(node, plan.disk), outbox: Vec::new(), synced: None };
+        let host =
+            |node| Host { core: deployment.boot(node), disk: Disk::new(node, plan.disk), outbox: Vec::new(), synced: None };
         let mut world = World {
             kernel: Kernel::new(&plan, timers),
-            seats: ids().map(seat).collect(),
+            hosts: ids().map(host).collect(),
             payloads: Vec::new(),
             history: History::new(plan.cluster.servers, plan.cluster.clients),
             violations: Vec::new(),
@@ -138,14 +140,14 @@ impl<D: Deployment> World<D> {
     }
 
     /// All nodes.
-    pub fn seats(&self) -> &[Seat<D::Node>] {
-        &self.seats
+    pub fn hosts(&self) -> &[Host<D::Node>] {
+        &self.hosts
     }
 
     /// The core of a node.
     #[inline]
     pub fn core(&self, node: NodeId) -> &D::Node {
-        &self.seats[node.index()].core
+        &self.hosts[node.index()].core
     }
 
     /// What a node's clocks show now.
@@ -199,7 +201,7 @@ impl<D: Deployment> World<D> {
 
     pub(super) fn tear(&mut self, node: NodeId) {
         self.kernel.fired.count(FaultKind::TornTail);
-        self.seats[node.index()].disk.tear();
+        self.hosts[node.index()].disk.tear();
     }
 
     /// Whether a node has had its first start.
@@ -293,8 +295,8 @@ impl<D: Deployment> World<D> {
     }
 
     fn complete_write(&mut self, node: NodeId, sink: &mut (impl Sink + ?Sized)) -> Event {
-        let seat = &mut self.seats[node.index()];
-        let Some(Pending { write, record, cause, fails, .. }) = seat.disk.complete(&mut self.kernel.fired) else {
+        let host = &mut self.hosts[node.index()];
+        let Some(Pending { write, record, cause, fails, .. }) = host.disk.complete(&mut self.kernel.fired) else {
             unreachable!("the kernel schedules a completion for each pending write")
         };
         let kind = if fails { EventKind::WriteFailed } else { EventKind::Persisted };
@@ -306,11 +308,11 @@ impl<D: Deployment> World<D> {
             self.handle(node, Input::WriteFailed(write), event.id, sink);
             return event;
         }
-        let seat = &mut self.seats[node.index()];
-        seat.synced = Some(write);
+        let host = &mut self.hosts[node.index()];
+        host.synced = Some(write);
         // What waited for this write goes out first, in the order in which it was said.
-        let ready = seat.outbox.partition_point(|(after, ..)| *after <= write);
-        let released: Vec<_> = seat.outbox.drain(..ready).collect();
+        let ready = host.outbox.partition_point(|(after, ..)| *after <= write);
+        let released: Vec<_> = host.outbox.drain(..ready).collect();
         for (_, to, message) in released {
             self.send(node, to, message, event.id);
         }
@@ -321,9 +323,9 @@ impl<D: Deployment> World<D> {
     /// Starts a node; `how`: 0 for the first time, 1 with its disk, 2 with an empty one.
     fn start(&mut self, node: NodeId, how: u32, cause: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
         self.kernel.run(node);
-        let seat = &mut self.seats[node.index()];
-        seat.core = self.deployment.boot(node);
-        let disk = seat.disk.read();
+        let host = &mut self.hosts[node.index()];
+        host.core = self.deployment.boot(node);
+        let disk = host.disk.read();
         let item = EventId::new(Place::of_node(crate::base::ids::PlaceKind::Node, node), 0);
         let mut event = self.kernel.event(EventKind::Started, EventPlace::Node(node), item, cause);
         event.detail = how;
@@ -449,7 +451,7 @@ impl<D: Deployment> World<D> {
                     self.stop(*node, Process::Crashed);
                 }
                 if *empty {
-                    self.seats[node.index()].disk.wipe();
+                    self.hosts[node.index()].disk.wipe();
                 }
                 return Ok(self.start(*node, 1 + *empty as u32, item, sink));
             }
@@ -528,11 +530,11 @@ impl<D: Deployment> World<D> {
 
     /// The process ends: what it held in memory is gone, and its disk loses what it loses.
     fn stop(&mut self, node: NodeId, process: Process) {
-        let seat = &mut self.seats[node.index()];
+        let host = &mut self.hosts[node.index()];
         let seed = self.kernel.seed();
-        seat.disk.crash(seed, &mut self.kernel.fired);
-        seat.outbox.clear();
-        let next_write = seat.disk.next_write();
+        host.disk.crash(seed, &mut self.kernel.fired);
+        host.outbox.clear();
+        let next_write = host.disk.next_write();
         self.kernel.stop(node, process, next_write);
     }
 
@@ -579,7 +581,7 @@ impl<D: Deployment> World<D> {
 
     fn act_on_disk(&mut self, node: NodeId, act: &DiskAct) -> Result<(), Refusal> {
         self.node(node)?;
-        self.seats[node.index()].disk.act(act)
+        self.hosts[node.index()].disk.act(act)
     }
 
     fn at_node(&mut self, kind: EventKind, node: NodeId, cause: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
@@ -596,7 +598,7 @@ impl<D: Deployment> World<D> {
     }
 
     fn node(&self, node: NodeId) -> Result<(), Refusal> {
-        if node.index() < self.seats.len() { Ok(()) } else { Err(Refusal::NoSuchNode(node)) }
+        if node.index() < self.hosts.len() { Ok(()) } else { Err(Refusal::NoSuchNode(node)) }
     }
 
     fn expect(&self, node: NodeId, right: impl Fn(Process) -> bool, otherwise: &'static str) -> Result<(), Refusal> {
@@ -629,14 +631,14 @@ impl<D: Deployment> World<D> {
         let Some(state) = self.kernel.node(node) else { return };
         let local = state.clock.read(now_us);
         let mut effects = std::mem::take(&mut self.scratch.effects);
-        let seat = &mut self.seats[node.index()];
-        effects.begin(seat.disk.next_write());
-        seat.core.handle(local, input, &mut effects);
+        let host = &mut self.hosts[node.index()];
+        effects.begin(host.disk.next_write());
+        host.core.handle(local, input, &mut effects);
         for effect in effects.drain() {
             match effect {
                 Effect::Send { to, message, after } => match after {
-                    Some(write) if self.seats[node.index()].synced.is_none_or(|synced| synced < write) => {
-                        let outbox = &mut self.seats[node.index()].outbox;
+                    Some(write) if self.hosts[node.index()].synced.is_none_or(|synced| synced < write) => {
+                        let outbox = &mut self.hosts[node.index()].outbox;
                         let place = outbox.partition_point(|(other, ..)| *other <= write);
                         outbox.insert(place, (write, to, message));
                     }
@@ -648,7 +650,7 @@ impl<D: Deployment> World<D> {
                 Effect::CancelTimer(timer) => self.kernel.cancel_timer(node, timer.index()),
                 Effect::Persist { write, record } => {
                     let seed = self.kernel.seed();
-                    let due_us = self.seats[node.index()].disk.write(seed, now_us, write, record, event);
+                    let due_us = self.hosts[node.index()].disk.write(seed, now_us, write, record, event);
                     self.kernel.schedule_write(Disk::<RecordOf<D>>::item(node, write), due_us);
                 }
                 Effect::Reply { op, outcome } => self.reply(op, outcome, event),
@@ -706,17 +708,17 @@ impl<D: Deployment> World<D> {
     pub fn encode_state(&self, to: &mut Encoder) {
         let now_us = self.kernel.now_us();
         let timed = <D::Node as Core>::COMPARES_LOCAL_TIME;
-        for (node, seat) in self.seats.iter().enumerate() {
+        for (node, host) in self.hosts.iter().enumerate() {
             let id = NodeId(node as u16);
             to.u8(self.process(id) as u8);
-            to.put(&seat.core);
-            seat.disk.encode_state(to);
+            to.put(&host.core);
+            host.disk.encode_state(to);
             if timed {
-                seat.disk.pending().for_each(|pending| to.u64(pending.due_us.saturating_sub(now_us)));
+                host.disk.pending().for_each(|pending| to.u64(pending.due_us.saturating_sub(now_us)));
             }
-            to.len(seat.outbox.len());
-            for (after, receiver, message) in &seat.outbox {
-                to.u32(after.0.saturating_sub(seat.disk.first_pending()));
+            to.len(host.outbox.len());
+            for (after, receiver, message) in &host.outbox {
+                to.u32(after.0.saturating_sub(host.disk.first_pending()));
                 to.put(receiver);
                 to.put(message);
             }
@@ -749,10 +751,10 @@ impl<D: Deployment> World<D> {
     /// Rough number of bytes that a clone does not share: queue, messages, timers, pointers to shared chunks.
     pub fn memory_bytes(&self) -> usize {
         use std::mem::size_of;
-        let seats = self.seats.len() * (size_of::<Seat<D::Node>>() + 1024);
+        let hosts = self.hosts.len() * (size_of::<Host<D::Node>>() + 1024);
         let payloads = self.payloads.len() * (size_of::<Option<MessageOf<D>>>() + size_of::<Flight>());
-        let chunks: usize = self.seats.iter().map(|seat| seat.disk.counts().0 as usize / 64 * 16).sum();
-        seats + payloads + chunks * 2 + self.kernel.memory_bytes()
+        let chunks: usize = self.hosts.iter().map(|host| host.disk.counts().0 as usize / 64 * 16).sum();
+        hosts + payloads + chunks * 2 + self.kernel.memory_bytes()
     }
 
     fn encode_flight(&self, slot: u32, flight: &Flight) -> u128 {

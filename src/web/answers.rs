@@ -8,7 +8,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 
 /// What a call that can fail answers.
-pub(super) type Answer<T> = Result<T, Problem>;
+pub(super) type Fallible<T> = Result<T, Problem>;
 
 /// A row or a list of rows. What a number cannot hold becomes text, as seeds do; nothing is ever lost or thrown.
 pub(super) fn row<T: Serialize + ?Sized>(value: &T) -> JsValue {
@@ -20,7 +20,7 @@ fn parsed(json: &str) -> JsValue {
 }
 
 /// `{ok: true, value}` or `{ok: false, error}`.
-pub(super) fn answer(result: Answer<JsValue>) -> JsValue {
+pub(super) fn answer(result: Fallible<JsValue>) -> JsValue {
     let (ok, key, value) = match &result {
         Ok(value) => (true, "value", value.clone()),
         Err(problem) => (false, "error", row(problem)),

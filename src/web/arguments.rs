@@ -1,6 +1,6 @@
 //! JavaScript values as Rust values, whatever they are. Nothing here throws, and nothing here touches a lab.
 
-use super::answers::Answer;
+use super::answers::Fallible;
 use crate::base::plain::{Plain, Wrong};
 use crate::drawing::words::Lang;
 use crate::scenario::SavedRun;
@@ -33,19 +33,19 @@ impl Arguments {
     }
 
     /// A whole number from 0 to `max`.
-    pub(super) fn whole(self, value: &JsValue, place: &str, max: u64) -> Answer<u64> {
+    pub(super) fn whole(self, value: &JsValue, place: &str, max: u64) -> Fallible<u64> {
         let wrong = || self.problem("bad-number", place, &[("min", "0"), ("max", &max.to_string())]);
         let number = value.as_f64().filter(|number| number.fract() == 0.0 && *number >= 0.0).ok_or_else(wrong)?;
         if number <= max.min(WHOLE_MAX) as f64 { Ok(number as u64) } else { Err(wrong()) }
     }
 
     /// A whole number from 0 to `max`, or `default` for undefined and null.
-    pub(super) fn whole_or(self, value: &JsValue, place: &str, max: u64, default: u64) -> Answer<u64> {
+    pub(super) fn whole_or(self, value: &JsValue, place: &str, max: u64, default: u64) -> Fallible<u64> {
         if is_absent(value) { Ok(default) } else { self.whole(value, place, max) }
     }
 
     /// A seed: a number, a BigInt or digits.
-    pub(super) fn seed(self, value: &JsValue, place: &str) -> Answer<u64> {
+    pub(super) fn seed(self, value: &JsValue, place: &str) -> Fallible<u64> {
         let seed = if value.is_bigint() {
             u64::try_from(value.clone()).ok()
         } else if let Some(digits) = self.text(value, place).ok().filter(|text| text.bytes().all(|byte| byte.is_ascii_digit())) {
@@ -57,7 +57,7 @@ impl Arguments {
     }
 
     /// A text that is not too long.
-    pub(super) fn text(self, value: &JsValue, place: &str) -> Answer<String> {
+    pub(super) fn text(self, value: &JsValue, place: &str) -> Fallible<String> {
         match value.dyn_ref::<js_sys::JsString>() {
             Some(text) if text.length() <= TEXT_MAX => Ok(String::from(text)),
             _ => Err(self.problem("bad-text", place, &[("max", &TEXT_MAX.to_string())])),
@@ -65,7 +65,7 @@ impl Arguments {
     }
 
     /// A list of bytes, as long as a packed link at most.
-    pub(super) fn bytes(self, value: &JsValue, place: &str) -> Answer<Vec<u8>> {
+    pub(super) fn bytes(self, value: &JsValue, place: &str) -> Fallible<Vec<u8>> {
         let wrong = |why: &str| self.problem("bad-data", place, &[("why", why)]);
         let list = ArrayBuffer::is_view(value).then(|| value.dyn_ref::<Uint8Array>()).flatten();
         let list = list.ok_or_else(|| wrong("not a Uint8Array"))?;
@@ -78,12 +78,12 @@ impl Arguments {
     }
 
     /// A text, or nothing for undefined and null.
-    pub(super) fn text_or_none(self, value: &JsValue, place: &str) -> Answer<Option<String>> {
+    pub(super) fn text_or_none(self, value: &JsValue, place: &str) -> Fallible<Option<String>> {
         if is_absent(value) { Ok(None) } else { self.text(value, place).map(Some) }
     }
 
     /// One of these words.
-    pub(super) fn choice<T: Copy>(self, value: &JsValue, place: &str, choices: &[(&str, T)]) -> Answer<T> {
+    pub(super) fn choice<T: Copy>(self, value: &JsValue, place: &str, choices: &[(&str, T)]) -> Fallible<T> {
         let word = value.as_string();
         let found = choices.iter().find(|(name, _)| word.as_deref() == Some(*name)).map(|(_, choice)| *choice);
         found.ok_or_else(|| {
@@ -93,28 +93,28 @@ impl Arguments {
     }
 
     /// A language by its code; English for undefined and null.
-    pub(super) fn lang(self, value: &JsValue, place: &str) -> Answer<Lang> {
+    pub(super) fn lang(self, value: &JsValue, place: &str) -> Fallible<Lang> {
         let all = Lang::ALL.map(|lang| (lang.code(), lang));
         if is_absent(value) { Ok(Lang::En) } else { self.choice(value, place, &all) }
     }
 
     /// True or false.
-    pub(super) fn flag(self, value: &JsValue, place: &str) -> Answer<bool> {
+    pub(super) fn flag(self, value: &JsValue, place: &str) -> Fallible<bool> {
         value.as_bool().ok_or_else(|| self.problem("bad-choice", place, &[("choices", "true, false")]))
     }
 
     /// True or false; false for undefined and null.
-    pub(super) fn flag_or_not(self, value: &JsValue, place: &str) -> Answer<bool> {
+    pub(super) fn flag_or_not(self, value: &JsValue, place: &str) -> Fallible<bool> {
         if is_absent(value) { Ok(false) } else { self.flag(value, place) }
     }
 
     /// Plain data, as JSON would carry it. Getters run, proxies answer and cycles end before anything of it is looked at.
-    pub(super) fn data<T: DeserializeOwned>(self, value: &JsValue, place: &str) -> Answer<T> {
+    pub(super) fn data<T: DeserializeOwned>(self, value: &JsValue, place: &str) -> Fallible<T> {
         self.plain(value, place)?.read().map_err(|wrong| self.bad_data(place, &wrong))
     }
 
     /// A plan, as [`SavedRun`] has it: it gives the same run as when it was made.
-    pub(super) fn run(self, value: &JsValue, place: &str) -> Answer<Plan> {
+    pub(super) fn run(self, value: &JsValue, place: &str) -> Fallible<Plan> {
         SavedRun::read(&self.plain(value, place)?).and_then(SavedRun::today).map_err(|wrong| self.bad_data(place, &wrong))
     }
 
@@ -122,7 +122,7 @@ impl Arguments {
         self.problem("bad-data", &[place, &wrong.place].concat(), &[("why", &wrong.why)])
     }
 
-    fn plain(self, value: &JsValue, place: &str) -> Answer<Plain> {
+    fn plain(self, value: &JsValue, place: &str) -> Fallible<Plain> {
         let wrong = |why: &str| self.problem("bad-data", place, &[("why", why)]);
         let json = JSON::stringify(value).map_err(|thrown| wrong(&reason(&thrown)))?;
         // What has no JSON (undefined, a function) comes back as undefined.
@@ -140,7 +140,7 @@ impl Arguments {
     }
 
     /// A property of an object; undefined if it has none, or if `value` is undefined or null.
-    pub(super) fn property(self, value: &JsValue, key: &str, place: &str) -> Answer<JsValue> {
+    pub(super) fn property(self, value: &JsValue, key: &str, place: &str) -> Fallible<JsValue> {
         if is_absent(value) {
             return Ok(JsValue::UNDEFINED);
         }

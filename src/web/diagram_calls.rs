@@ -1,6 +1,6 @@
 //! The calls that show a space-time diagram, the same for a run and for a trace of another program.
 
-use super::answers::{Answer, answer, row, targets};
+use super::answers::{Fallible, answer, row, targets};
 use super::arguments::{Arguments, is_absent};
 use super::canvas;
 use super::foreign_diagram::TraceDiagram;
@@ -448,7 +448,7 @@ macro_rules! diagram_calls {
 diagram_calls!(Lab);
 diagram_calls!(TraceDiagram);
 
-fn sought_of(read: Arguments, sought: &JsValue) -> Answer<Sought> {
+fn sought_of(read: Arguments, sought: &JsValue) -> Fallible<Sought> {
     let sought: SoughtRow = read.data(sought, "sought")?;
     if let Some(words) = sought.words {
         return Ok(Sought::words(&words));
@@ -457,7 +457,7 @@ fn sought_of(read: Arguments, sought: &JsValue) -> Answer<Sought> {
     motif.map(Sought::pattern).map_err(|why| read.problem("bad-data", "sought", &[("why", &format!("no pattern: {why:?}"))]))
 }
 
-fn look_of(read: Arguments, look: &JsValue) -> Answer<(Look, Theme, f64)> {
+fn look_of(read: Arguments, look: &JsValue) -> Fallible<(Look, Theme, f64)> {
     let look: LookRow = read.data(look, "look")?;
     let dpr = look.dpr.unwrap_or(1.0);
     let size = |side: f64| (1.0..=SIDE_MAX).contains(&side) && (0.0..=SIDE_MAX).contains(&(side * dpr));

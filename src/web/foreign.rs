@@ -1,6 +1,6 @@
 //! Files of other programs: read in slices, and looked at.
 
-use super::answers::{Answer, answer, row};
+use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::panic;
 use super::promises::{promise, stopwatch};
@@ -41,10 +41,10 @@ pub fn check_pattern(
 /// A file that another program wrote. `begin`, `push` its bytes piece by piece, `read` it; then its executions can be looked at.
 #[wasm_bindgen]
 pub struct TraceFile {
-    desk: Rc<RefCell<Option<Desk>>>,
+    state: Rc<RefCell<Option<FileState>>>,
 }
 
-enum Desk {
+enum FileState {
     Importing(Box<Importer>),
     Read(Imported),
 }
@@ -70,7 +70,7 @@ impl TraceFile {
         answer(TraceFile::open(&options).map(JsValue::from))
     }
 
-    fn open(options: &JsValue) -> Answer<TraceFile> {
+    fn open(options: &JsValue) -> Fallible<TraceFile> {
         let read = Arguments { lang: Lang::En };
         if panic::stopped() {
             return Err(read.problem("stopped", "", &[]));
@@ -83,19 +83,19 @@ impl TraceFile {
         let size = read.whole_or(&read.property(options, "size", "options")?, "options.size", u32::MAX.into(), 0)?;
         let mut importer = Importer::new(Options { format, parser, delimiter });
         importer.reserve(size as usize);
-        Ok(TraceFile { desk: Rc::new(RefCell::new(Some(Desk::Importing(Box::new(importer))))) })
+        Ok(TraceFile { state: Rc::new(RefCell::new(Some(FileState::Importing(Box::new(importer))))) })
     }
 
     /// Takes the next bytes of the file, 4 MB at most.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn push(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] bytes: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|state, read| {
             let wrong = |why: &str| read.problem("bad-data", "bytes", &[("why", why)]);
             let list = bytes.dyn_ref::<Uint8Array>().ok_or_else(|| wrong("not a Uint8Array"))?;
             if list.length() > PIECE_MAX {
                 return Err(wrong("too long"));
             }
-            if let Desk::Importing(importer) = desk {
+            if let FileState::Importing(importer) = state {
                 importer.push(&list.to_vec());
             }
             Ok(JsValue::NULL)
@@ -105,9 +105,9 @@ impl TraceFile {
     /// The file ends here: reads and checks it.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<null>>")]
     pub fn read(&self, #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue) -> Promise {
-        let begun = self.with(|desk, read| {
+        let begun = self.with(|state, read| {
             let signal = read.property(&options, "signal", "options")?;
-            if let Desk::Importing(importer) = desk {
+            if let FileState::Importing(importer) = state {
                 importer.close();
             }
             Ok(signal)
@@ -116,19 +116,19 @@ impl TraceFile {
             Ok(signal) => signal,
             Err(problem) => return Promise::resolve(&answer(Err(problem))),
         };
-        let desk = Rc::clone(&self.desk);
-        promise(move |spent| slice(&desk, aborted(&signal), spent).map(answer))
+        let state = Rc::clone(&self.state);
+        promise(move |spent| slice(&state, aborted(&signal), spent).map(answer))
     }
 
     /// How far reading has got, and how many events it has found.
     #[wasm_bindgen(unchecked_return_type = "{ permille: number, events: number }")]
     pub fn progress(&self) -> JsValue {
-        let progress = self.with(|desk, _| {
-            Ok(match desk {
-                Desk::Importing(importer) => {
+        let progress = self.with(|state, _| {
+            Ok(match state {
+                FileState::Importing(importer) => {
                     ProgressRow { permille: importer.progress().permille, events: importer.progress().events }
                 }
-                Desk::Read(_) => ProgressRow { permille: 1000, events: 0 },
+                FileState::Read(_) => ProgressRow { permille: 1000, events: 0 },
             })
         });
         row(&progress.unwrap_or(ProgressRow { permille: 0, events: 0 }))
@@ -137,11 +137,11 @@ impl TraceFile {
     /// What the file holds, and what was found in it.
     #[wasm_bindgen(unchecked_return_type = "TraceText")]
     pub fn about(&self, #[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
-        let about = self.with(|desk, read| {
+        let about = self.with(|state, read| {
             let lang = read.lang(&lang, "lang")?;
-            Ok(match desk {
-                Desk::Importing(_) => FileRow::new(lang, &Imported::default()),
-                Desk::Read(imported) => FileRow::new(lang, imported),
+            Ok(match state {
+                FileState::Importing(_) => FileRow::new(lang, &Imported::default()),
+                FileState::Read(imported) => FileRow::new(lang, imported),
             })
         });
         row(&about.unwrap_or_else(|_| FileRow::new(Lang::En, &Imported::default())))
@@ -187,11 +187,11 @@ impl TraceFile {
     /// The file once more, in one of the formats: all executions.
     #[wasm_bindgen(unchecked_return_type = "Result<string>")]
     pub fn text(&self, #[wasm_bindgen(unchecked_param_type = "TraceFormat")] format: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|state, read| {
             let format = read.choice(&format, "format", &Format::ALL)?;
-            let traces: Vec<&Trace> = match desk {
-                Desk::Importing(_) => Vec::new(),
-                Desk::Read(imported) => imported.traces.iter().collect(),
+            let traces: Vec<&Trace> = match state {
+                FileState::Importing(_) => Vec::new(),
+                FileState::Read(imported) => imported.traces.iter().collect(),
             };
             Ok(JsValue::from(written(&traces, format)))
         }))
@@ -204,8 +204,8 @@ impl TraceFile {
 
     /// Gives its memory back.
     pub fn free(&self) {
-        if let Ok(mut desk) = self.desk.try_borrow_mut() {
-            *desk = None;
+        if let Ok(mut state) = self.state.try_borrow_mut() {
+            *state = None;
         }
     }
 }
@@ -222,40 +222,40 @@ pub(super) fn written(traces: &[&Trace], format: Format) -> String {
 }
 
 impl TraceFile {
-    fn with<T>(&self, work: impl FnOnce(&mut Desk, Arguments) -> Answer<T>) -> Answer<T> {
-        with(&self.desk, work)
+    fn with<T>(&self, work: impl FnOnce(&mut FileState, Arguments) -> Fallible<T>) -> Fallible<T> {
+        with(&self.state, work)
     }
 
     pub(super) fn handle(&self) -> TraceFile {
-        TraceFile { desk: Rc::clone(&self.desk) }
+        TraceFile { state: Rc::clone(&self.state) }
     }
 
-    pub(super) fn trace<T>(&self, execution: &JsValue, work: impl FnOnce(&Trace, Arguments) -> Answer<T>) -> Answer<T> {
-        self.with(|desk, read| work(desk.trace(execution, read)?, read))
+    pub(super) fn trace<T>(&self, execution: &JsValue, work: impl FnOnce(&Trace, Arguments) -> Fallible<T>) -> Fallible<T> {
+        self.with(|state, read| work(state.trace(execution, read)?, read))
     }
 
     /// An execution of this file and one of another, which may be the same file.
     pub(super) fn traces<T>(
         &self,
         (execution, other, there): (&JsValue, &TraceFile, &JsValue),
-        work: impl FnOnce([&Trace; 2], Arguments) -> Answer<T>,
-    ) -> Answer<T> {
-        self.with(|desk, read| {
-            let here = desk.trace(execution, read)?;
-            if Rc::ptr_eq(&self.desk, &other.desk) {
-                return work([here, desk.trace(there, read)?], read);
+        work: impl FnOnce([&Trace; 2], Arguments) -> Fallible<T>,
+    ) -> Fallible<T> {
+        self.with(|state, read| {
+            let here = state.trace(execution, read)?;
+            if Rc::ptr_eq(&self.state, &other.state) {
+                return work([here, state.trace(there, read)?], read);
             }
-            other.with(|desk, read| work([here, desk.trace(there, read)?], read))
+            other.with(|state, read| work([here, state.trace(there, read)?], read))
         })
     }
 }
 
-impl Desk {
-    fn trace(&self, execution: &JsValue, read: Arguments) -> Answer<&Trace> {
+impl FileState {
+    fn trace(&self, execution: &JsValue, read: Arguments) -> Fallible<&Trace> {
         let number = read.whole(execution, "execution", u32::MAX.into())? as usize;
         let traces = match self {
-            Desk::Importing(_) => [].as_slice(),
-            Desk::Read(imported) => &imported.traces,
+            FileState::Importing(_) => [].as_slice(),
+            FileState::Read(imported) => &imported.traces,
         };
         let last = traces.len().saturating_sub(1).to_string();
         let wrong = || read.problem("bad-number", "execution", &[("min", "0"), ("max", &last)]);
@@ -263,27 +263,27 @@ impl Desk {
     }
 }
 
-fn with<T>(desk: &RefCell<Option<Desk>>, work: impl FnOnce(&mut Desk, Arguments) -> Answer<T>) -> Answer<T> {
+fn with<T>(state: &RefCell<Option<FileState>>, work: impl FnOnce(&mut FileState, Arguments) -> Fallible<T>) -> Fallible<T> {
     let read = Arguments { lang: Lang::En };
     if panic::stopped() {
         return Err(read.problem("stopped", "", &[]));
     }
-    let Ok(mut desk) = desk.try_borrow_mut() else { return Err(read.problem("busy", "", &[])) };
-    let Some(desk) = desk.as_mut() else { return Err(read.problem("freed", "", &[])) };
-    work(desk, read)
+    let Ok(mut state) = state.try_borrow_mut() else { return Err(read.problem("busy", "", &[])) };
+    let Some(state) = state.as_mut() else { return Err(read.problem("freed", "", &[])) };
+    work(state, read)
 }
 
 /// One slice of reading; its answer when all is read.
-fn slice(desk: &RefCell<Option<Desk>>, aborted: bool, spent: &mut dyn FnMut() -> bool) -> Option<Answer<JsValue>> {
-    let result = with(desk, |desk, read| {
+fn slice(state: &RefCell<Option<FileState>>, aborted: bool, spent: &mut dyn FnMut() -> bool) -> Option<Fallible<JsValue>> {
+    let result = with(state, |state, read| {
         if aborted {
             return Err(read.problem("aborted", "", &[]));
         }
-        if let Desk::Importing(importer) = desk {
+        if let FileState::Importing(importer) = state {
             if !importer.work(spent).done {
                 return Ok(None);
             }
-            *desk = Desk::Read(importer.take());
+            *state = FileState::Read(importer.take());
         }
         Ok(Some(JsValue::NULL))
     });

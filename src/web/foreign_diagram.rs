@@ -1,6 +1,6 @@
 //! The space-time diagram of a trace of another program: of one execution, or of two beside each other.
 
-use super::answers::{Answer, answer, row};
+use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::diagram_calls::{ReadRow, SLICE_MS};
 use super::foreign::TraceFile;
@@ -127,8 +127,8 @@ impl TraceDiagram {
 
     pub(super) fn diagram<T>(
         &self,
-        work: impl FnOnce(Arguments, &CausalGraph, &mut Diagram, Option<Now>, &dyn Texts) -> Answer<T>,
-    ) -> Answer<T> {
+        work: impl FnOnce(Arguments, &CausalGraph, &mut Diagram, Option<Now>, &dyn Texts) -> Fallible<T>,
+    ) -> Fallible<T> {
         let read = Arguments { lang: self.lang };
         let busy = || read.problem("busy", "", &[]);
         let mut diagram = self.diagram.try_borrow_mut().map_err(|_| busy())?;
@@ -143,7 +143,7 @@ impl TraceDiagram {
         }
     }
 
-    fn pair<T>(&self, pair: &Pair, work: impl FnOnce([&Trace; 2]) -> Answer<T>) -> Answer<T> {
+    fn pair<T>(&self, pair: &Pair, work: impl FnOnce([&Trace; 2]) -> Fallible<T>) -> Fallible<T> {
         let of = (&self.execution.into(), &pair.file, &pair.execution.into());
         self.file.traces(of, |traces, _| work(traces))
     }

@@ -1,10 +1,10 @@
 //! The Lab handle: arguments in, rows out.
 
-use super::answers::{Answer, answer, row};
+use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::entropy;
 use super::lab_search::Searching;
-use super::panic::{self, Trail};
+use super::panic::{self, PanicContext};
 use crate::contract::open::MAX_NODES;
 use crate::drawing::words;
 use crate::drawing::words::Lang;
@@ -66,16 +66,16 @@ pub fn prepare() {}
 /// was freed, or that stopped by a panic, are empty.
 #[wasm_bindgen]
 pub struct Lab {
-    pub(super) desk: Rc<RefCell<Option<Desk>>>,
+    pub(super) opened: Rc<RefCell<Option<OpenLab>>>,
     /// The last search for a failure.
     pub(super) searching: Searching,
 }
 
 /// What a handle that was not freed holds.
-pub(super) struct Desk {
+pub(super) struct OpenLab {
     pub(super) playback: Playback,
     pub(super) lesson: Option<Lesson>,
-    pub(super) trail: Rc<Trail>,
+    pub(super) panic_context: Rc<PanicContext>,
 }
 
 #[wasm_bindgen]
@@ -91,7 +91,7 @@ impl Lab {
         answer(Lab::open_source(&source, &options).map(JsValue::from))
     }
 
-    fn open_source(source: &JsValue, options: &JsValue) -> Answer<Lab> {
+    fn open_source(source: &JsValue, options: &JsValue) -> Fallible<Lab> {
         let english = Arguments { lang: Lang::En };
         if panic::stopped() {
             return Err(english.problem("stopped", "", &[]));
@@ -103,7 +103,7 @@ impl Lab {
         if !is_absent(&link) {
             let packed = read.bytes(&link, "source.link")?;
             let link = Link::unpack(&packed).map_err(|error| Problem::of_link("source.link", &error))?;
-            return Desk::open_link(read, link).map(Lab::from);
+            return OpenLab::open_link(read, link).map(Lab::from);
         }
         let id = read.text_or_none(&read.property(source, "scenario", "source")?, "source.scenario")?;
         let plan = read.property(source, "plan", "source")?;
@@ -122,13 +122,13 @@ impl Lab {
             }
         };
         let seed = if is_absent(&seed) { plan.seed } else { read.seed(&seed, "source.seed")? };
-        Desk::open(lang, Plan { seed, ..plan }, lesson).map(Lab::from)
+        OpenLab::open(lang, Plan { seed, ..plan }, lesson).map(Lab::from)
     }
 
     /// Gives its memory back. Whatever is called on it afterwards answers with the error `freed`.
     pub fn free(&self) {
-        if let Ok(mut desk) = self.desk.try_borrow_mut() {
-            *desk = None;
+        if let Ok(mut opened) = self.opened.try_borrow_mut() {
+            *opened = None;
         }
         if let Ok(mut searching) = self.searching.try_borrow_mut() {
             *searching = None;
@@ -136,13 +136,13 @@ impl Lab {
     }
 }
 
-impl From<Desk> for Lab {
-    fn from(desk: Desk) -> Lab {
-        Lab { desk: Rc::new(RefCell::new(Some(desk))), searching: Searching::default() }
+impl From<OpenLab> for Lab {
+    fn from(opened: OpenLab) -> Lab {
+        Lab { opened: Rc::new(RefCell::new(Some(opened))), searching: Searching::default() }
     }
 }
 
-pub(super) fn built_in(read: Arguments, id: &str) -> Answer<scenario::Compiled> {
+pub(super) fn built_in(read: Arguments, id: &str) -> Fallible<scenario::Compiled> {
     let unknown = || read.problem("unknown-scenario", "source.scenario", &[("scenario", id)]);
     library::compiled(id).ok_or_else(unknown)?.map_err(|wrong| match wrong.first() {
         Some(wrong) => Problem::of_text("bad-scenario", "source.scenario", wrong),
@@ -150,23 +150,23 @@ pub(super) fn built_in(read: Arguments, id: &str) -> Answer<scenario::Compiled> 
     })
 }
 
-impl Desk {
-    fn open_link(read: Arguments, link: Link) -> Answer<Desk> {
+impl OpenLab {
+    fn open_link(read: Arguments, link: Link) -> Fallible<OpenLab> {
         let lesson =
             link.scenario.as_deref().map(|id| built_in(read, id)).transpose()?.map(|compiled| compiled.lesson_of(&link.plan));
-        let mut desk = Desk::open_at(read.lang, link.plan.clone(), lesson, 0)?;
-        desk.playback.follow(&link);
-        desk.playback.set_out();
-        desk.remember_moment();
-        Ok(desk)
+        let mut opened = OpenLab::open_at(read.lang, link.plan.clone(), lesson, 0)?;
+        opened.playback.follow(&link);
+        opened.playback.set_out();
+        opened.remember_moment();
+        Ok(opened)
     }
 
-    pub(super) fn open(lang: Lang, plan: Plan, lesson: Option<Lesson>) -> Answer<Desk> {
+    pub(super) fn open(lang: Lang, plan: Plan, lesson: Option<Lesson>) -> Fallible<OpenLab> {
         let start_us = lesson.as_ref().map_or(0, |lesson| lesson.start_us);
-        Desk::open_at(lang, plan, lesson, start_us)
+        OpenLab::open_at(lang, plan, lesson, start_us)
     }
 
-    fn open_at(lang: Lang, plan: Plan, lesson: Option<Lesson>, start_us: u64) -> Answer<Desk> {
+    fn open_at(lang: Lang, plan: Plan, lesson: Option<Lesson>, start_us: u64) -> Fallible<OpenLab> {
         let seed = plan.seed.to_string();
         let session = Session::open(plan, timeline::Config::default(), systems::open)?;
         let goals = lesson.as_ref().map(Goals::from);
@@ -177,21 +177,21 @@ impl Desk {
             playback.set_out();
         }
         let scenario = lesson.as_ref().map(|lesson| lesson.id.clone()).unwrap_or_default();
-        let desk = Desk { playback, lesson, trail: Rc::new(Trail { scenario, seed, ..Trail::default() }) };
-        desk.remember_plan();
-        desk.remember_moment();
-        Ok(desk)
+        let opened = OpenLab { playback, lesson, panic_context: Rc::new(PanicContext { scenario, seed, ..PanicContext::default() }) };
+        opened.remember_plan();
+        opened.remember_moment();
+        Ok(opened)
     }
 
     /// Keeps the plan for the last words: after whatever changes the script of interventions.
     pub(super) fn remember_plan(&self) {
-        self.trail.plan.replace(row(&SavedRun::new(self.playback.session().plan())));
+        self.panic_context.plan.replace(row(&SavedRun::new(self.playback.session().plan())));
     }
 
     fn remember_moment(&self) {
         let cursor = self.playback.session().cursor();
-        self.trail.event.set(cursor.position);
-        self.trail.at_us.set(cursor.moment.at_us);
+        self.panic_context.event.set(cursor.position);
+        self.panic_context.at_us.set(cursor.moment.at_us);
     }
 
     pub(super) fn read(&self) -> Arguments {
@@ -206,32 +206,32 @@ impl Desk {
 
 impl Lab {
     /// Does something with the lab, unless it was freed, has stopped, or is at work right now (a callback that calls back).
-    pub(super) fn with<T>(&self, work: impl FnOnce(&mut Desk, Arguments) -> Answer<T>) -> Answer<T> {
-        with(&self.desk, work)
+    pub(super) fn with<T>(&self, work: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<T>) -> Fallible<T> {
+        with(&self.opened, work)
     }
 
     /// Reads something; what is `empty` if it cannot.
-    pub(super) fn get<T: Serialize>(&self, empty: JsValue, read: impl FnOnce(&mut Desk) -> T) -> JsValue {
-        self.with(|desk, _| Ok(row(&read(desk)))).unwrap_or(empty)
+    pub(super) fn get<T: Serialize>(&self, empty: JsValue, read: impl FnOnce(&mut OpenLab) -> T) -> JsValue {
+        self.with(|opened, _| Ok(row(&read(opened)))).unwrap_or(empty)
     }
 }
 
-pub(super) fn with<T>(desk: &RefCell<Option<Desk>>, work: impl FnOnce(&mut Desk, Arguments) -> Answer<T>) -> Answer<T> {
+pub(super) fn with<T>(opened: &RefCell<Option<OpenLab>>, work: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<T>) -> Fallible<T> {
     let english = Arguments { lang: Lang::En };
     if panic::stopped() {
         return Err(english.problem("stopped", "", &[]));
     }
-    let Ok(mut desk) = desk.try_borrow_mut() else { return Err(english.problem("busy", "", &[])) };
-    let Some(desk) = desk.as_mut() else { return Err(english.problem("freed", "", &[])) };
-    panic::working(&desk.trail);
-    let read = desk.read();
-    let result = work(desk, read);
-    desk.remember_moment();
+    let Ok(mut opened) = opened.try_borrow_mut() else { return Err(english.problem("busy", "", &[])) };
+    let Some(opened) = opened.as_mut() else { return Err(english.problem("freed", "", &[])) };
+    panic::working(&opened.panic_context);
+    let read = opened.read();
+    let result = work(opened, read);
+    opened.remember_moment();
     result
 }
 
 /// A link's bytes, as JavaScript has them.
-pub(super) fn packed(link: &Link) -> Answer<JsValue> {
+pub(super) fn packed(link: &Link) -> Fallible<JsValue> {
     let packed = link.pack().map_err(|error| Problem::of_link("link", &error))?;
     Ok(js_sys::Uint8Array::from(packed.as_slice()).into())
 }
@@ -245,14 +245,14 @@ impl Lab {
     /// What the scenario tells and asks; null if a bare plan was opened.
     #[wasm_bindgen(unchecked_return_type = "ScenarioText | null")]
     pub fn scenario(&self) -> JsValue {
-        self.get(JsValue::NULL, |desk| desk.lesson.as_ref().map(|lesson| ScenarioText::new(desk.read().lang, lesson)))
+        self.get(JsValue::NULL, |opened| opened.lesson.as_ref().map(|lesson| ScenarioText::new(opened.read().lang, lesson)))
     }
 
     /// Speaks another language from now on; `addLanguage` has taught it.
     #[wasm_bindgen(js_name = setLanguage, unchecked_return_type = "Result<null>")]
     pub fn set_language(&self, #[wasm_bindgen(unchecked_param_type = "Lang")] lang: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
-            desk.playback.set_lang(read.lang(&lang, "lang")?);
+        answer(self.with(|opened, read| {
+            opened.playback.set_lang(read.lang(&lang, "lang")?);
             Ok(JsValue::NULL)
         }))
     }
@@ -260,19 +260,19 @@ impl Lab {
     /// What the system tells of itself.
     #[wasm_bindgen(unchecked_return_type = "SystemText")]
     pub fn system(&self) -> JsValue {
-        self.get(JsValue::NULL, |desk| desk.playback.system())
+        self.get(JsValue::NULL, |opened| opened.playback.system())
     }
 
     /// What clients can be asked for in this run, and how.
     #[wasm_bindgen(unchecked_return_type = "Ask[]")]
     pub fn asks(&self) -> JsValue {
-        self.get(empty_list(), |desk| desk.playback.asks())
+        self.get(empty_list(), |opened| opened.playback.asks())
     }
 
     /// What can be broken and set in the system, and what must hold.
     #[wasm_bindgen(unchecked_return_type = "RulesText")]
     pub fn rules(&self) -> JsValue {
-        self.get(JsValue::NULL, |desk| desk.playback.rules())
+        self.get(JsValue::NULL, |opened| opened.playback.rules())
     }
 
     /// The plan of this run for another number of servers and clients; null if these are no numbers of nodes.
@@ -282,11 +282,11 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "number")] servers: JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] clients: JsValue,
     ) -> JsValue {
-        let plan = self.with(|desk, read| {
+        let plan = self.with(|opened, read| {
             let [servers, clients] =
                 [("servers", &servers), ("clients", &clients)].map(|(name, n)| read.whole(n, name, MAX_NODES as u64));
             let cluster = Cluster { servers: servers? as u16, clients: clients? as u16 };
-            Ok(row(&SavedRun::new(resized(&desk.playback.session().plan(), cluster))))
+            Ok(row(&SavedRun::new(resized(&opened.playback.session().plan(), cluster))))
         });
         plan.unwrap_or(JsValue::NULL)
     }
@@ -299,12 +299,12 @@ impl Lab {
 
     /// The seed, as digits.
     pub fn seed(&self) -> String {
-        self.with(|desk, _| Ok(desk.trail.seed.clone())).unwrap_or_default()
+        self.with(|opened, _| Ok(opened.panic_context.seed.clone())).unwrap_or_default()
     }
 
     /// Fingerprint of all events before the cursor: 32 hexadecimal digits.
     pub fn fingerprint(&self) -> String {
-        self.with(|desk, _| Ok(desk.playback.session().fingerprint().to_string())).unwrap_or_default()
+        self.with(|opened, _| Ok(opened.playback.session().fingerprint().to_string())).unwrap_or_default()
     }
 
     /// The whole input of the run, with everything done by hand on this branch: `open({plan})` gives it again, also in later
@@ -312,15 +312,15 @@ impl Lab {
     /// with `behaviour: "latest"` it takes those of this lab.
     #[wasm_bindgen(unchecked_return_type = "object")]
     pub fn plan(&self) -> JsValue {
-        self.get(JsValue::NULL, |desk| SavedRun::new(desk.playback.session().plan()))
+        self.get(JsValue::NULL, |opened| SavedRun::new(opened.playback.session().plan()))
     }
 
     /// This run at this moment, packed: `open({link})` opens it there and looks whether it is the same. Compressed and as text
     /// (`www/lab/link.js`) it is what addresses carry. An error, `link-too-long`, of a run with more in it than a link carries.
     #[wasm_bindgen(unchecked_return_type = "Result<Uint8Array>")]
     pub fn link(&self) -> JsValue {
-        answer(self.with(|desk, _| {
-            let link = desk.playback.link(desk.lesson.as_ref().map(|lesson| lesson.id.as_str()));
+        answer(self.with(|opened, _| {
+            let link = opened.playback.link(opened.lesson.as_ref().map(|lesson| lesson.id.as_str()));
             packed(&link)
         }))
     }
@@ -328,13 +328,13 @@ impl Lab {
     /// Whether this is the run that its link promised; null if it was not opened from one.
     #[wasm_bindgen(unchecked_return_type = "Provenance | null")]
     pub fn provenance(&self) -> JsValue {
-        self.get(JsValue::NULL, |desk| desk.playback.provenance())
+        self.get(JsValue::NULL, |opened| opened.playback.provenance())
     }
 
     /// Waits until a lab that was opened from a link stands at its cursor. Answers at once if it does, or was not.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<null>>")]
     pub fn arrive(&self, #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue) -> Promise {
-        match self.with(|desk, _| Ok(desk.playback.following())) {
+        match self.with(|opened, _| Ok(opened.playback.following())) {
             Ok(None) => Promise::resolve(&answer(Ok(JsValue::NULL))),
             Ok(Some(seek)) => self.job(&options, |_, _| Ok(seek)),
             Err(problem) => Promise::resolve(&answer(Err(problem))),

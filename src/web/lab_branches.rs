@@ -1,7 +1,7 @@
 //! What the Lab does to a run: branches, interventions, undo, another set of rules.
 
-use super::answers::{Answer, answer, row};
-use super::lab::{Desk, Lab, built_in, empty_list};
+use super::answers::{Fallible, answer, row};
+use super::lab::{OpenLab, Lab, built_in, empty_list};
 use crate::base::NodeId;
 use crate::sim::plan::{Action, Operation};
 use crate::view::compare::ActedInBoth;
@@ -33,16 +33,16 @@ impl Lab {
     /// All branches, by number.
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
     pub fn branches(&self) -> JsValue {
-        self.get(empty_list(), |desk| desk.playback.branches())
+        self.get(empty_list(), |opened| opened.playback.branches())
     }
 
     /// A new branch from the cursor; the value is its number.
     #[wasm_bindgen(unchecked_return_type = "Result<number>")]
     pub fn fork(&self, #[wasm_bindgen(unchecked_optional_param_type = "string")] name: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let name = read.text_or_none(&name, "name")?;
-            let branch = desk.playback.fork(name);
-            desk.remember_plan();
+            let branch = opened.playback.fork(name);
+            opened.remember_plan();
             Ok(branch.into())
         }))
     }
@@ -50,10 +50,10 @@ impl Lab {
     /// Makes a branch the current one, at the cursor's time or at its end if that is earlier.
     #[wasm_bindgen(js_name = switchBranch, unchecked_return_type = "Result<null>")]
     pub fn switch_branch(&self, #[wasm_bindgen(unchecked_param_type = "number")] id: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let id = read.whole(&id, "id", u32::MAX.into())? as u32;
-            desk.playback.switch_branch(id).map_err(|error| desk.problem(&error))?;
-            desk.remember_plan();
+            opened.playback.switch_branch(id).map_err(|error| opened.problem(&error))?;
+            opened.remember_plan();
             Ok(JsValue::NULL)
         }))
     }
@@ -65,10 +65,10 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "number")] id: JsValue,
         #[wasm_bindgen(unchecked_param_type = "string")] name: JsValue,
     ) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let id = read.whole(&id, "id", u32::MAX.into())? as u32;
             let name = read.text(&name, "name")?;
-            desk.playback.rename_branch(id, name).map_err(|error| desk.problem(&error))?;
+            opened.playback.rename_branch(id, name).map_err(|error| opened.problem(&error))?;
             Ok(JsValue::NULL)
         }))
     }
@@ -77,10 +77,10 @@ impl Lab {
     /// while the other branch has not come to this moment (`compared().there`): a few ticks later it has.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn undo(&self) -> JsValue {
-        answer(self.with(|desk, _| {
-            desk.playback.undo().map_err(|error| desk.problem(&error))?;
-            desk.remember_plan();
-            desk.playback.set_out();
+        answer(self.with(|opened, _| {
+            opened.playback.undo().map_err(|error| opened.problem(&error))?;
+            opened.remember_plan();
+            opened.playback.set_out();
             Ok(JsValue::NULL)
         }))
     }
@@ -90,9 +90,9 @@ impl Lab {
     /// error while the other one has not come to this moment (`compared().there`).
     #[wasm_bindgen(unchecked_return_type = "Result<Acted>")]
     pub fn act(&self, #[wasm_bindgen(unchecked_param_type = "Action")] action: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let action: Action = read.data(&action, "action")?;
-            desk.act_all(vec![action]).map(|acted| row(&acted))
+            opened.act_all(vec![action]).map(|acted| row(&acted))
         }))
     }
 
@@ -103,10 +103,10 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "number")] client: JsValue,
         #[wasm_bindgen(unchecked_param_type = "Operation")] operation: JsValue,
     ) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let client = NodeId(read.whole(&client, "client", u16::MAX.into())? as u16);
             let operation: Operation = read.data(&operation, "operation")?;
-            desk.act_all(vec![Action::Request { client, operation }]).map(|acted| row(&acted))
+            opened.act_all(vec![Action::Request { client, operation }]).map(|acted| row(&acted))
         }))
     }
 
@@ -117,34 +117,34 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "string")] id: JsValue,
         #[wasm_bindgen(unchecked_param_type = "boolean")] on: JsValue,
     ) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let id = read.text(&id, "id")?;
             let on = read.flag(&on, "on")?;
-            let mut plan = desk.playback.session().plan();
+            let mut plan = opened.playback.session().plan();
             plan.mutants.retain(|mutant| *mutant != id);
-            let known = desk.playback.session().run().info().mutants.iter().any(|mutant| mutant.id == id);
+            let known = opened.playback.session().run().info().mutants.iter().any(|mutant| mutant.id == id);
             if !known {
                 return Err(read.problem("no-such-mutant", "id", &[("mutant", &id)]));
             }
             if on {
                 plan.mutants.push(id);
             }
-            let (cursor, pauses) = (desk.playback.cursor(), desk.playback.pause_on());
-            let told = desk.lesson.as_ref().map(|lesson| built_in(read, &lesson.id)).transpose()?;
+            let (cursor, pauses) = (opened.playback.cursor(), opened.playback.pause_on());
+            let told = opened.lesson.as_ref().map(|lesson| built_in(read, &lesson.id)).transpose()?;
             let lesson = told.map(|compiled| compiled.lesson_of(&plan));
-            let mut fresh = Desk::open(read.lang, plan, lesson)?;
+            let mut fresh = OpenLab::open(read.lang, plan, lesson)?;
             fresh.playback.set_playing(cursor.playing);
             fresh.playback.set_speed(cursor.speed);
             fresh.playback.set_pause_on(pauses);
-            *desk = fresh;
+            *opened = fresh;
             Ok(JsValue::NULL)
         }))
     }
 }
 
-impl Desk {
+impl OpenLab {
     /// Acts on the current branch, and on the one that is compared with. What is done on one of them is done.
-    pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Answer<ActedRow> {
+    pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Fallible<ActedRow> {
         let (here, there) = if self.playback.session().compared().is_some() {
             let acted = self.playback.act_in_both(actions);
             let ActedInBoth { here, there } = acted.map_err(|error| self.problem(&error))?;

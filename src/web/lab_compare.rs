@@ -34,10 +34,10 @@ impl Lab {
     /// `there: true` among the options of a picture asks for the picture there. What is done by hand is done on both.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn compare(&self, #[wasm_bindgen(unchecked_param_type = "number | null")] branch: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let branch = if is_absent(&branch) { None } else { Some(read.whole(&branch, "branch", u32::MAX.into())? as u32) };
-            desk.playback.compare(branch).map_err(|error| desk.problem(&error))?;
-            desk.playback.space_time_compare(branch);
+            opened.playback.compare(branch).map_err(|error| opened.problem(&error))?;
+            opened.playback.space_time_compare(branch);
             Ok(JsValue::NULL)
         }))
     }
@@ -45,16 +45,16 @@ impl Lab {
     /// The branch that is compared with, where its cursor stands; null if there is none.
     #[wasm_bindgen(unchecked_return_type = "Compared | null")]
     pub fn compared(&self) -> JsValue {
-        self.get(JsValue::NULL, |desk| desk.playback.compared())
+        self.get(JsValue::NULL, |opened| opened.playback.compared())
     }
 
     /// The branch that is compared with at the same moment, packed as `link()` packs the current one; null if there is none, or
     /// no link can carry it.
     #[wasm_bindgen(js_name = linkThere, unchecked_return_type = "Uint8Array | null")]
     pub fn link_there(&self) -> JsValue {
-        let link = self.with(|desk, _| {
-            let scenario = desk.lesson.as_ref().map(|lesson| lesson.id.clone());
-            desk.playback.on_other(|lab| lab.link(scenario.as_deref())).map(|link| packed(&link)).transpose()
+        let link = self.with(|opened, _| {
+            let scenario = opened.lesson.as_ref().map(|lesson| lesson.id.clone());
+            opened.playback.on_other(|lab| lab.link(scenario.as_deref())).map(|link| packed(&link)).transpose()
         });
         link.ok().flatten().unwrap_or(JsValue::NULL)
     }
@@ -63,25 +63,25 @@ impl Lab {
     /// from the current one too far ahead.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Grafted>>")]
     pub fn graft(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] link: JsValue) -> Promise {
-        let begun = self.with(|desk, read| {
+        let begun = self.with(|opened, read| {
             let packed = read.bytes(&link, "link")?;
             let link = Link::unpack(&packed).map_err(|error| Problem::of_link("link", &error))?;
-            let ours = desk.playback.session().plan();
+            let ours = opened.playback.session().plan();
             let theirs = crate::sim::plan::Plan { interventions: ours.interventions.clone(), ..link.plan.clone() };
             if ours != theirs {
                 return Err(read.problem("other-run", "link", &[]));
             }
-            let graft = desk.playback.graft_begin(link.plan.interventions, link.branch).map_err(|error| desk.problem(&error))?;
+            let graft = opened.playback.graft_begin(link.plan.interventions, link.branch).map_err(|error| opened.problem(&error))?;
             Ok((graft, link.marks.events))
         });
         let (mut graft, event) = match begun {
             Ok(graft) => graft,
             Err(problem) => return Promise::resolve(&answer(Err(problem))),
         };
-        let desk = Rc::clone(&self.desk);
+        let opened = Rc::clone(&self.opened);
         promise(move |spent| {
-            let worked = with(&desk, |desk, _| {
-                desk.playback.graft_work(&mut graft, &mut |_| spent()).map_err(|error| desk.problem(&error))
+            let worked = with(&opened, |opened, _| {
+                opened.playback.graft_work(&mut graft, &mut |_| spent()).map_err(|error| opened.problem(&error))
             });
             worked.map(|branch| branch.map(|branch| row(&GraftedRow { branch, event }))).transpose().map(answer)
         })
@@ -94,10 +94,10 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "number")] a: JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] b: JsValue,
     ) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let a = read.whole(&a, "a", u32::MAX.into())? as u32;
             let b = read.whole(&b, "b", u32::MAX.into())? as u32;
-            desk.playback.divergence(a, b).map(|found| row(&found)).map_err(|error| desk.problem(&error))
+            opened.playback.divergence(a, b).map(|found| row(&found)).map_err(|error| opened.problem(&error))
         }))
     }
 
@@ -109,11 +109,11 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "HTMLCanvasElement")] canvas: JsValue,
         #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
     ) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let branch = read.whole(&branch, "branch", WHOLE_MAX)?.min(u32::MAX.into()) as u32;
-            let (view, theme, dpr) = desk.view_options(read, &options, Naming::None)?;
-            let seen = desk.playback.glance(branch, |lab| (lab.scene("cluster", &view), lab.recent(Level::Story, 1).pop()));
-            let (scene, latest) = seen.map_err(|error| desk.problem(&error))?;
+            let (view, theme, dpr) = opened.view_options(read, &options, Naming::None)?;
+            let seen = opened.playback.glance(branch, |lab| (lab.scene("cluster", &view), lab.recent(Level::Story, 1).pop()));
+            let (scene, latest) = seen.map_err(|error| opened.problem(&error))?;
             if let Some(scene) = scene {
                 super::lab_drawing::Picture { scene, theme, dpr }.paint(read, &canvas)?;
             }

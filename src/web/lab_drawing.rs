@@ -1,9 +1,9 @@
 //! Pictures of the Lab: painted, as SVG, and what is where in them.
 
-use super::answers::{Answer, answer, targets};
+use super::answers::{Fallible, answer, targets};
 use super::arguments::{Arguments, is_absent};
 use super::canvas;
-use super::lab::{Desk, Lab};
+use super::lab::{OpenLab, Lab};
 use crate::base::NodeId;
 use crate::drawing::layout::{Camera, LayoutKind, LogPart, Naming, ViewOptions};
 use crate::drawing::palette::Theme;
@@ -71,8 +71,8 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue,
         #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
     ) -> JsValue {
-        answer(self.with(|desk, read| {
-            desk.picture(read, &view, &options, Naming::None)?.paint(read, &canvas)?;
+        answer(self.with(|opened, read| {
+            opened.picture(read, &view, &options, Naming::None)?.paint(read, &canvas)?;
             Ok(JsValue::NULL)
         }))
     }
@@ -84,8 +84,8 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue,
         #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
     ) -> JsValue {
-        answer(self.with(|desk, read| {
-            let Picture { scene, theme, .. } = desk.picture(read, &view, &options, Naming::Full)?;
+        answer(self.with(|opened, read| {
+            let Picture { scene, theme, .. } = opened.picture(read, &view, &options, Naming::Full)?;
             Ok(to_svg(&scene, theme.palette()).into())
         }))
     }
@@ -99,8 +99,8 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "number")] y: JsValue,
         #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
     ) -> JsValue {
-        let hit = self.with(|desk, read| {
-            let scene = desk.picture(read, &view, &options, Naming::Ids)?.scene;
+        let hit = self.with(|opened, read| {
+            let scene = opened.picture(read, &view, &options, Naming::Ids)?.scene;
             let point = x.as_f64().zip(y.as_f64()).filter(|(x, y)| x.is_finite() && y.is_finite());
             Ok(point.and_then(|(x, y)| scene.hit(x, y).map(JsValue::from)))
         });
@@ -114,7 +114,7 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue,
         #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
     ) -> JsValue {
-        self.list(|desk, read| Ok(targets(&desk.picture(read, &view, &options, Naming::Full)?.scene.targets())))
+        self.list(|opened, read| Ok(targets(&opened.picture(read, &view, &options, Naming::Full)?.scene.targets())))
     }
 }
 
@@ -122,7 +122,7 @@ impl Lab {
 const NEVER_US: f64 = 1e15;
 
 /// The option `span`: the part of the time that is in view; `None` if it is left out, empty, or where no run comes to.
-fn span_of(read: Arguments, options: &JsValue) -> Answer<Option<(f64, f64)>> {
+fn span_of(read: Arguments, options: &JsValue) -> Fallible<Option<(f64, f64)>> {
     let span = read.property(options, "span", "options")?;
     let span: Option<(f64, f64)> = if is_absent(&span) { None } else { Some(read.data(&span, "options.span")?) };
     Ok(span.filter(|(from_us, to_us)| *from_us > -NEVER_US && *to_us < NEVER_US && to_us - from_us >= 1.0))
@@ -130,7 +130,7 @@ fn span_of(read: Arguments, options: &JsValue) -> Answer<Option<(f64, f64)>> {
 
 impl Picture {
     /// Paints it onto a canvas, whose bitmap is made to fit.
-    pub(super) fn paint(&self, read: Arguments, canvas: &JsValue) -> Answer<()> {
+    pub(super) fn paint(&self, read: Arguments, canvas: &JsValue) -> Fallible<()> {
         let wrong = || read.problem("bad-canvas", "canvas", &[]);
         let canvas: &HtmlCanvasElement = canvas.dyn_ref().ok_or_else(wrong)?;
         let context = canvas.get_context("2d").ok().flatten().ok_or_else(wrong)?;
@@ -145,8 +145,8 @@ impl Picture {
     }
 }
 
-impl Desk {
-    pub(super) fn picture(&mut self, read: Arguments, view: &JsValue, options: &JsValue, naming: Naming) -> Answer<Picture> {
+impl OpenLab {
+    pub(super) fn picture(&mut self, read: Arguments, view: &JsValue, options: &JsValue, naming: Naming) -> Fallible<Picture> {
         let views = self.playback.session().run().info().views;
         let choices: Vec<(&str, &str)> = views.iter().map(|view| (*view, *view)).collect();
         let view = read.choice(view, "view", &choices)?;
@@ -166,7 +166,7 @@ impl Desk {
     }
 
     /// Options as the page gives them: how the viewer wants it, the theme, and bitmap pixels for each logical pixel.
-    pub(super) fn view_options(&self, read: Arguments, options: &JsValue, naming: Naming) -> Answer<(ViewOptions, Theme, f64)> {
+    pub(super) fn view_options(&self, read: Arguments, options: &JsValue, naming: Naming) -> Fallible<(ViewOptions, Theme, f64)> {
         let options: PaintOptions = read.data(options, "options")?;
         let dpr = options.dpr.unwrap_or(1.0);
         let size = |side: f64| (1.0..=SIDE_MAX).contains(&side) && (0.0..=SIDE_MAX).contains(&(side * dpr));

@@ -1,8 +1,8 @@
 //! What the Lab does with failures: searches for one, and makes one shorter.
 
-use super::answers::{Answer, answer, row};
+use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, WHOLE_MAX, is_absent};
-use super::lab::{Desk, Lab, with};
+use super::lab::{OpenLab, Lab, with};
 use super::lab_time::aborted;
 use super::promises::promise;
 use crate::timeline::{Error, Futures, Limits, Outcome, Shortest};
@@ -31,17 +31,17 @@ impl Lab {
     #[wasm_bindgen(js_name = searchFailure, unchecked_return_type = "Promise<Result<Searched>>")]
     pub fn search_failure(&self, #[wasm_bindgen(unchecked_optional_param_type = "SearchOptions")] options: JsValue) -> Promise {
         let searching = Rc::clone(&self.searching);
-        let begun = self.with(|desk, read| {
+        let begun = self.with(|opened, read| {
             let signal = read.signal(&options)?;
             let more = |name: &str, place: &str, default| {
                 read.whole_or(&read.property(&options, name, "options")?, place, WHOLE_MAX, default)
             };
             let (runs, events) = (more("runs", "options.runs", RUNS)?, more("events", "options.events", EVENTS)?);
             let mut slot = searching.try_borrow_mut().map_err(|_| read.problem("busy", "", &[]))?;
-            let known = slot.take().filter(|known| desk.playback.session().is_at(known));
+            let known = slot.take().filter(|known| opened.playback.session().is_at(known));
             let futures = known.unwrap_or_else(|| {
-                desk.playback.settle();
-                Box::new(desk.playback.futures())
+                opened.playback.settle();
+                Box::new(opened.playback.futures())
             });
             let limits = Limits { runs: futures.runs().saturating_add(runs), events: futures.events().saturating_add(events) };
             *slot = Some(futures);
@@ -51,14 +51,14 @@ impl Lab {
             Ok(begun) => begun,
             Err(problem) => return Promise::resolve(&answer(Err(problem))),
         };
-        let desk = Rc::clone(&self.desk);
+        let opened = Rc::clone(&self.opened);
         let mut arriving = None;
         promise(move |spent| {
-            let sliced = with(&desk, |desk, read| {
+            let sliced = with(&opened, |opened, read| {
                 let mut slot = searching.try_borrow_mut().map_err(|_| read.problem("busy", "", &[]))?;
                 // Another search took its place.
                 let Some(futures) = slot.as_mut() else { return Err(read.problem("replaced", "", &[])) };
-                search_slice(desk, read, (futures, limits), &mut arriving, aborted(&signal), spent)
+                search_slice(opened, read, (futures, limits), &mut arriving, aborted(&signal), spent)
             });
             sliced.transpose().map(|searched| answer(searched.map(|searched| row(&searched))))
         })
@@ -80,10 +80,10 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "string")] property: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue,
     ) -> Promise {
-        let begun = self.with(|desk, read| {
+        let begun = self.with(|opened, read| {
             let signal = read.signal(&options)?;
             let id = read.text(&property, "property")?;
-            let shortest = desk.playback.shortest(&id);
+            let shortest = opened.playback.shortest(&id);
             let shortest = shortest.ok_or_else(|| read.problem("not-fallen", "property", &[("property", &id)]))?;
             Ok((shortest, signal))
         });
@@ -91,11 +91,11 @@ impl Lab {
             Ok(begun) => begun,
             Err(problem) => return Promise::resolve(&answer(Err(problem))),
         };
-        let desk = Rc::clone(&self.desk);
+        let opened = Rc::clone(&self.opened);
         let mut arriving = None;
         promise(move |spent| {
             let sliced =
-                with(&desk, |desk, read| shortest_slice(desk, read, &mut shortest, &mut arriving, aborted(&signal), spent));
+                with(&opened, |opened, read| shortest_slice(opened, read, &mut shortest, &mut arriving, aborted(&signal), spent));
             sliced.transpose().map(|shorter| answer(shorter.map(|shorter| row(&shorter))))
         })
     }
@@ -106,64 +106,64 @@ fn searched(futures: &Futures) -> SearchRow {
 }
 
 fn search_slice(
-    desk: &mut Desk,
+    opened: &mut OpenLab,
     read: Arguments,
     (futures, limits): (&mut Futures, Limits),
     arriving: &mut Option<Arriving>,
     aborted: bool,
     spent: &mut dyn FnMut() -> bool,
-) -> Answer<Option<SearchRow>> {
+) -> Fallible<Option<SearchRow>> {
     if aborted {
         return Err(read.problem("aborted", "", &[]));
     }
     while arriving.is_none() {
         match futures.slice(limits, SLICE) {
             Some(Outcome::Exhausted) => return Ok(Some(searched(futures))),
-            Some(Outcome::Failure(failure)) => *arriving = Some(told(desk, |desk| desk.playback.found(failure))?),
+            Some(Outcome::Failure(failure)) => *arriving = Some(told(opened, |opened| opened.playback.found(failure))?),
             None if spent() => return Ok(None),
             None => {}
         }
     }
-    let found = arrive(desk, arriving, spent)?;
+    let found = arrive(opened, arriving, spent)?;
     Ok(found.map(|found| SearchRow { found: Some(found), ..searched(futures) }))
 }
 
 fn shortest_slice(
-    desk: &mut Desk,
+    opened: &mut OpenLab,
     read: Arguments,
     shortest: &mut Shortest,
     arriving: &mut Option<Arriving>,
     aborted: bool,
     spent: &mut dyn FnMut() -> bool,
-) -> Answer<Option<ShortestRow>> {
+) -> Fallible<Option<ShortestRow>> {
     if aborted {
         return Err(read.problem("aborted", "", &[]));
     }
     while arriving.is_none() {
         if shortest.slice(SLICE) {
             let best = shortest.best().clone();
-            *arriving = Some(told(desk, |desk| desk.playback.shortened(best))?);
+            *arriving = Some(told(opened, |opened| opened.playback.shortened(best))?);
         } else if spent() {
             return Ok(None);
         }
     }
-    let found = arrive(desk, arriving, spent)?;
-    Ok(found.map(|found| desk.playback.shortest_row(shortest, found)))
+    let found = arrive(opened, arriving, spent)?;
+    Ok(found.map(|found| opened.playback.shortest_row(shortest, found)))
 }
 
 /// Goes on to the branch of a failure.
-fn arrive(desk: &mut Desk, arriving: &mut Option<Arriving>, spent: &mut dyn FnMut() -> bool) -> Answer<Option<FailureRow>> {
+fn arrive(opened: &mut OpenLab, arriving: &mut Option<Arriving>, spent: &mut dyn FnMut() -> bool) -> Fallible<Option<FailureRow>> {
     let Some(arriving) = arriving else { return Ok(None) };
-    told(desk, |desk| desk.playback.arrive(arriving, &mut |_| spent()))
+    told(opened, |opened| opened.playback.arrive(arriving, &mut |_| spent()))
 }
 
-fn told<T>(desk: &mut Desk, work: impl FnOnce(&mut Desk) -> Result<T, Error>) -> Answer<T> {
-    work(desk).map_err(|error| desk.problem(&error))
+fn told<T>(opened: &mut OpenLab, work: impl FnOnce(&mut OpenLab) -> Result<T, Error>) -> Fallible<T> {
+    work(opened).map_err(|error| opened.problem(&error))
 }
 
 impl Arguments {
     /// The option `signal`, which has not stopped it yet.
-    pub(super) fn signal(self, options: &JsValue) -> Answer<JsValue> {
+    pub(super) fn signal(self, options: &JsValue) -> Fallible<JsValue> {
         let signal = self.property(options, "signal", "options")?;
         if !is_absent(&signal) && !signal.is_object() {
             return Err(self.problem("bad-data", "options.signal", &[("why", "not an AbortSignal")]));

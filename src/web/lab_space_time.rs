@@ -1,6 +1,6 @@
 //! What only the Lab can do with its space-time diagram: read on, compare branches.
 
-use super::answers::{Answer, answer, row};
+use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::diagram_calls::{ReadRow, SLICE_MS};
 use super::lab::Lab;
@@ -26,10 +26,10 @@ struct DiffRow {
 impl Lab {
     pub(super) fn diagram<T>(
         &self,
-        work: impl FnOnce(Arguments, &CausalGraph, &mut Diagram, Option<Now>, &dyn Texts) -> Answer<T>,
-    ) -> Answer<T> {
-        self.with(|desk, read| {
-            desk.playback.with_space_time(|graph, diagram, now, texts| work(read, graph, diagram, Some(now), texts))
+        work: impl FnOnce(Arguments, &CausalGraph, &mut Diagram, Option<Now>, &dyn Texts) -> Fallible<T>,
+    ) -> Fallible<T> {
+        self.with(|opened, read| {
+            opened.playback.with_space_time(|graph, diagram, now, texts| work(read, graph, diagram, Some(now), texts))
         })
     }
 }
@@ -39,10 +39,10 @@ impl Lab {
     /// Reads on for the diagram and compares on, a few milliseconds: to be called until `read` is `all` and `compared` is 1000.
     #[wasm_bindgen(js_name = spaceTimeRead, unchecked_return_type = "Result<SpaceTimeRead>")]
     pub fn space_time_read(&self) -> JsValue {
-        answer(self.with(|desk, _| {
+        answer(self.with(|opened, _| {
             let mut spent = stopwatch(SLICE_MS);
             loop {
-                let read = desk.playback.space_time_follow(SLICE);
+                let read = opened.playback.space_time_follow(SLICE);
                 if read.is_whole() || spent() {
                     let Read { read, all, compared } = read;
                     return Ok(row(&ReadRow { read, all, drawn: read, compared }));
@@ -54,14 +54,14 @@ impl Lab {
     /// Compares with another branch, or with none any more; `spaceTimeRead` reads it.
     #[wasm_bindgen(js_name = spaceTimeCompare, unchecked_return_type = "Result<null>")]
     pub fn space_time_compare(&self, #[wasm_bindgen(unchecked_param_type = "number | null")] branch: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let branch = if is_absent(&branch) { None } else { Some(read.whole(&branch, "branch", u32::MAX.into())? as u32) };
-            let branches = desk.playback.branches();
+            let branches = opened.playback.branches();
             if let Some(unknown) = branch.filter(|branch| branches.iter().all(|row| row.id != *branch)) {
                 let unknown = crate::timeline::Error::NoSuchBranch(crate::timeline::BranchId(unknown));
-                return Err(desk.problem(&unknown));
+                return Err(opened.problem(&unknown));
             }
-            desk.playback.space_time_compare(branch);
+            opened.playback.space_time_compare(branch);
             Ok(JsValue::NULL)
         }))
     }
@@ -69,8 +69,8 @@ impl Lab {
     /// How the branch differs from the one that it is compared with; null until both were read to their ends, or if there is none.
     #[wasm_bindgen(js_name = spaceTimeDiff, unchecked_return_type = "SpaceTimeDiff | null")]
     pub fn space_time_diff(&self) -> JsValue {
-        let diff = self.with(|desk, _| {
-            Ok(desk.playback.with_space_time(|_, diagram, _, _| {
+        let diff = self.with(|opened, _| {
+            Ok(opened.playback.with_space_time(|_, diagram, _, _| {
                 let known = diagram.compared.as_ref().map(|compared| &compared.differences).filter(|known| known.is_known());
                 known.map_or(JsValue::NULL, |known| {
                     let [only_here, only_there] = Side::BOTH.map(|side| known.only(side).len());

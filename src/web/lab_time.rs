@@ -1,8 +1,8 @@
 //! What the Lab does with time: plays, steps, seeks, runs until something holds.
 
-use super::answers::{Answer, answer, row};
+use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, WHOLE_MAX, is_absent};
-use super::lab::{Desk, Lab, with};
+use super::lab::{OpenLab, Lab, with};
 use super::promises::{promise, stopwatch};
 use crate::scenario;
 use crate::timeline::{StepKind, Stop};
@@ -29,8 +29,8 @@ struct ReachedRow {
 
 impl Lab {
     fn set_playing(&self, playing: bool) {
-        let _ = self.with(|desk, _| {
-            desk.playback.set_playing(playing);
+        let _ = self.with(|opened, _| {
+            opened.playback.set_playing(playing);
             Ok(())
         });
     }
@@ -41,7 +41,7 @@ impl Lab {
     /// Where the lab stands.
     #[wasm_bindgen(unchecked_return_type = "Cursor")]
     pub fn cursor(&self) -> JsValue {
-        self.get(JsValue::NULL, |desk| desk.playback.cursor())
+        self.get(JsValue::NULL, |opened| opened.playback.cursor())
     }
 
     /// From now on, `tick` moves the cursor.
@@ -57,8 +57,8 @@ impl Lab {
     /// Sets the pace: virtual microseconds for each real millisecond, from 0.0001 to 1,000,000; 1000 is real time.
     #[wasm_bindgen(js_name = setSpeed, unchecked_return_type = "Result<null>")]
     pub fn set_speed(&self, #[wasm_bindgen(unchecked_param_type = "number")] us_per_ms: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
-            let fine = us_per_ms.as_f64().is_some_and(|speed| desk.playback.set_speed(speed));
+        answer(self.with(|opened, read| {
+            let fine = us_per_ms.as_f64().is_some_and(|speed| opened.playback.set_speed(speed));
             let range = [("min", "0.0001"), ("max", "1000000")];
             if fine { Ok(JsValue::NULL) } else { Err(read.problem("bad-speed", "us_per_ms", &range)) }
         }))
@@ -67,8 +67,8 @@ impl Lab {
     /// Plays event by event, each at a pace to read it, however far apart they are, until a speed is set.
     #[wasm_bindgen(js_name = playByEvent, unchecked_return_type = "Result<null>")]
     pub fn play_by_event(&self) -> JsValue {
-        answer(self.with(|desk, _| {
-            desk.playback.set_by_event();
+        answer(self.with(|opened, _| {
+            opened.playback.set_by_event();
             Ok(JsValue::NULL)
         }))
     }
@@ -81,13 +81,13 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "\"violation\" | \"step\" | \"goal\"")] what: JsValue,
         #[wasm_bindgen(unchecked_param_type = "boolean")] on: JsValue,
     ) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let on = read.flag(&on, "on")?;
-            let now = desk.playback.pause_on();
+            let now = opened.playback.pause_on();
             let (violation, step, goal) =
                 (PauseOn { violation: on, ..now }, PauseOn { step: on, ..now }, PauseOn { goal: on, ..now });
             let choices = [("violation", violation), ("step", step), ("goal", goal)];
-            desk.playback.set_pause_on(read.choice(&what, "what", &choices)?);
+            opened.playback.set_pause_on(read.choice(&what, "what", &choices)?);
             Ok(JsValue::NULL)
         }))
     }
@@ -95,11 +95,11 @@ impl Lab {
     /// Goes on for one frame: so many milliseconds of real time have gone since the last. Works for about 6 ms at most.
     #[wasm_bindgen(unchecked_return_type = "TickResult")]
     pub fn tick(&self, #[wasm_bindgen(unchecked_param_type = "number")] elapsed_ms: JsValue) -> JsValue {
-        self.get(row(&TickRow::default()), |desk| {
+        self.get(row(&TickRow::default()), |opened| {
             let mut spent = stopwatch(TICK_MS);
-            let trail = Rc::clone(&desk.trail);
-            desk.playback.tick(elapsed_ms.as_f64().unwrap_or(0.0), &mut |event| {
-                trail.event.set(event);
+            let panic_context = Rc::clone(&opened.panic_context);
+            opened.playback.tick(elapsed_ms.as_f64().unwrap_or(0.0), &mut |event| {
+                panic_context.event.set(event);
                 spent()
             })
         })
@@ -108,7 +108,7 @@ impl Lab {
     /// One event forward. The value is null if nothing will ever happen again by itself.
     #[wasm_bindgen(unchecked_return_type = "Result<EventRow | null>")]
     pub fn step(&self) -> JsValue {
-        answer(self.with(|desk, _| Ok(row(&desk.playback.step()))))
+        answer(self.with(|opened, _| Ok(row(&opened.playback.step()))))
     }
 
     /// Goes on to just after the next story event; beyond what was played, as far as `limit_us` of virtual time (a minute from the
@@ -116,19 +116,19 @@ impl Lab {
     #[wasm_bindgen(js_name = stepStory, unchecked_return_type = "Promise<Result<StoryStep>>")]
     pub fn step_story(&self, #[wasm_bindgen(unchecked_optional_param_type = "RunUntilOptions")] options: JsValue) -> Promise {
         let limit = options.clone();
-        let begin = |desk: &mut Desk, read: Arguments| {
-            let limit_us = desk.limit(read, &limit, STORY_LIMIT_US)?;
-            Ok(desk.playback.step_story(limit_us))
+        let begin = |opened: &mut OpenLab, read: Arguments| {
+            let limit_us = opened.limit(read, &limit, STORY_LIMIT_US)?;
+            Ok(opened.playback.step_story(limit_us))
         };
-        self.job_with(&options, begin, |desk, stop| row(&StoryStepRow::new(&mut desk.playback, stop)))
+        self.job_with(&options, begin, |opened, stop| row(&StoryStepRow::new(&mut opened.playback, stop)))
     }
 
     /// One event back, or to just after the story event before. At the beginning nothing happens.
     #[wasm_bindgen(js_name = stepBack, unchecked_return_type = "Result<null>")]
     pub fn step_back(&self, #[wasm_bindgen(unchecked_optional_param_type = "StepKind")] kind: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let kind = step_kind(read, &kind)?;
-            desk.playback.step_back(kind);
+            opened.playback.step_back(kind);
             Ok(JsValue::NULL)
         }))
     }
@@ -140,9 +140,9 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "number")] at_us: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue,
     ) -> Promise {
-        self.job(&options, |desk, read| {
+        self.job(&options, |opened, read| {
             let at_us = read.whole(&at_us, "at_us", WHOLE_MAX)?;
-            Ok(desk.playback.seek_time(at_us))
+            Ok(opened.playback.seek_time(at_us))
         })
     }
 
@@ -153,9 +153,9 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "number")] n: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue,
     ) -> Promise {
-        self.job(&options, |desk, read| {
+        self.job(&options, |opened, read| {
             let n = read.whole(&n, "n", WHOLE_MAX)?;
-            Ok(desk.playback.seek_event(n))
+            Ok(opened.playback.seek_event(n))
         })
     }
 
@@ -168,9 +168,9 @@ impl Lab {
         #[wasm_bindgen(unchecked_optional_param_type = "RunUntilOptions")] options: JsValue,
     ) -> Promise {
         let limit = options.clone();
-        self.job(&options, |desk, read| {
-            let limit_us = desk.limit(read, &limit, LIMIT_US)?;
-            let (run, bad) = (desk.playback.session().run(), |wrong| Problem::of_text("bad-predicate", "predicate", &wrong));
+        self.job(&options, |opened, read| {
+            let limit_us = opened.limit(read, &limit, LIMIT_US)?;
+            let (run, bad) = (opened.playback.session().run(), |wrong| Problem::of_text("bad-predicate", "predicate", &wrong));
             let predicate = if predicate.is_string() {
                 let text = read.text(&predicate, "predicate")?;
                 scenario::predicate::parse_for(&text, run.naming(), run.info()).map_err(bad)?
@@ -179,12 +179,12 @@ impl Lab {
                 scenario::predicate::check(&predicate, run.naming(), run.info()).map_err(bad)?;
                 predicate
             };
-            Ok(desk.playback.run_until(predicate, limit_us))
+            Ok(opened.playback.run_until(predicate, limit_us))
         })
     }
 
     /// A promise of a job's end.
-    pub(super) fn job(&self, options: &JsValue, begin: impl FnOnce(&mut Desk, Arguments) -> Answer<JobId>) -> Promise {
+    pub(super) fn job(&self, options: &JsValue, begin: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<JobId>) -> Promise {
         self.job_with(options, begin, |_, stop| row(&ReachedRow { reached: stop == Stop::Reached }))
     }
 
@@ -192,25 +192,25 @@ impl Lab {
     fn job_with(
         &self,
         options: &JsValue,
-        begin: impl FnOnce(&mut Desk, Arguments) -> Answer<JobId>,
-        told: fn(&mut Desk, Stop) -> JsValue,
+        begin: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<JobId>,
+        told: fn(&mut OpenLab, Stop) -> JsValue,
     ) -> Promise {
-        let begun = self.with(|desk, read| {
+        let begun = self.with(|opened, read| {
             let signal = read.signal(options)?;
-            Ok((begin(desk, read)?, signal))
+            Ok((begin(opened, read)?, signal))
         });
         let (id, signal) = match begun {
             Ok(begun) => begun,
             Err(problem) => return Promise::resolve(&answer(Err(problem))),
         };
-        let desk = Rc::clone(&self.desk);
-        promise(move |spent| job_slice(&desk, id, aborted(&signal), told, spent).map(answer))
+        let opened = Rc::clone(&self.opened);
+        promise(move |spent| job_slice(&opened, id, aborted(&signal), told, spent).map(answer))
     }
 }
 
-impl Desk {
+impl OpenLab {
     /// The option `limit_us`: a virtual time, `far_us` from the cursor if it is left out.
-    fn limit(&mut self, read: Arguments, options: &JsValue, far_us: u64) -> Answer<u64> {
+    fn limit(&mut self, read: Arguments, options: &JsValue, far_us: u64) -> Fallible<u64> {
         let limit = read.property(options, "limit_us", "options")?;
         self.playback.settle();
         let now_us = self.playback.session().cursor().moment.at_us;
@@ -220,28 +220,28 @@ impl Desk {
 
 /// One slice of a job; its answer when it has ended.
 fn job_slice(
-    desk: &RefCell<Option<Desk>>,
+    opened: &RefCell<Option<OpenLab>>,
     id: JobId,
     aborted: bool,
-    told: fn(&mut Desk, Stop) -> JsValue,
+    told: fn(&mut OpenLab, Stop) -> JsValue,
     spent: &mut dyn FnMut() -> bool,
-) -> Option<Answer<JsValue>> {
-    let result = with(desk, |desk, read| {
+) -> Option<Fallible<JsValue>> {
+    let result = with(opened, |opened, read| {
         if aborted {
-            desk.playback.cancel(id);
+            opened.playback.cancel(id);
             return Err(read.problem("aborted", "", &[]));
         }
-        if desk.playback.job(id) == JobState::Working {
-            let trail = Rc::clone(&desk.trail);
-            desk.playback.work(&mut |event| {
-                trail.event.set(event);
+        if opened.playback.job(id) == JobState::Working {
+            let panic_context = Rc::clone(&opened.panic_context);
+            opened.playback.work(&mut |event| {
+                panic_context.event.set(event);
                 spent()
             });
         }
-        match desk.playback.job(id) {
+        match opened.playback.job(id) {
             JobState::Working => Ok(None),
             JobState::Ended(Stop::Dropped) => Err(read.problem("replaced", "", &[])),
-            JobState::Ended(stop) => Ok(Some(told(desk, stop))),
+            JobState::Ended(stop) => Ok(Some(told(opened, stop))),
         }
     });
     result.transpose()
@@ -252,7 +252,7 @@ pub(super) fn aborted(signal: &JsValue) -> bool {
     signal.is_object() && js_sys::Reflect::get(signal, &"aborted".into()).is_ok_and(|aborted| aborted.is_truthy())
 }
 
-fn step_kind(read: Arguments, kind: &JsValue) -> Answer<StepKind> {
+fn step_kind(read: Arguments, kind: &JsValue) -> Fallible<StepKind> {
     if is_absent(kind) {
         return Ok(StepKind::Event);
     }

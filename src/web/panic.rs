@@ -10,7 +10,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Where a lab has got to, kept outside of it: the lab itself cannot be read while it panics.
 #[derive(Default)]
-pub(super) struct Trail {
+pub(super) struct PanicContext {
     /// Id of the scenario; empty if a plan was opened.
     pub(super) scenario: String,
     /// The seed.
@@ -24,7 +24,7 @@ pub(super) struct Trail {
 }
 
 thread_local! {
-    static CURRENT: RefCell<Rc<Trail>> = RefCell::default();
+    static CURRENT: RefCell<Rc<PanicContext>> = RefCell::default();
     static CALLBACK: RefCell<Option<Function>> = const { RefCell::new(None) };
     static STOPPED: Cell<bool> = const { Cell::new(false) };
 }
@@ -54,10 +54,10 @@ pub fn panic_for_test() {
 }
 
 /// Names the lab that works from now on.
-pub(super) fn working(trail: &Rc<Trail>) {
+pub(super) fn working(panic_context: &Rc<PanicContext>) {
     CURRENT.with_borrow_mut(|current| {
-        if !Rc::ptr_eq(current, trail) {
-            *current = Rc::clone(trail);
+        if !Rc::ptr_eq(current, panic_context) {
+            *current = Rc::clone(panic_context);
         }
     });
 }
@@ -70,15 +70,15 @@ pub(super) fn stopped() -> bool {
 fn last_words(info: &PanicHookInfo<'_>) {
     STOPPED.set(true);
     let message = info.to_string();
-    let trail = CURRENT.try_with(|current| current.try_borrow().map(|trail| Rc::clone(&trail)).unwrap_or_default());
-    let trail = trail.unwrap_or_default();
+    let panic_context = CURRENT.try_with(|current| current.try_borrow().map(|panic_context| Rc::clone(&panic_context)).unwrap_or_default());
+    let panic_context = panic_context.unwrap_or_default();
     let report = Object::new();
     set(&report, "message", &message.as_str().into());
-    set(&report, "scenario", &trail.scenario.as_str().into());
-    set(&report, "seed", &trail.seed.as_str().into());
-    set(&report, "event", &(trail.event.get() as f64).into());
-    set(&report, "at_us", &(trail.at_us.get() as f64).into());
-    set(&report, "plan", &trail.plan.try_borrow().map_or(JsValue::NULL, |plan| plan.clone()));
+    set(&report, "scenario", &panic_context.scenario.as_str().into());
+    set(&report, "seed", &panic_context.seed.as_str().into());
+    set(&report, "event", &(panic_context.event.get() as f64).into());
+    set(&report, "at_us", &(panic_context.at_us.get() as f64).into());
+    set(&report, "plan", &panic_context.plan.try_borrow().map_or(JsValue::NULL, |plan| plan.clone()));
     let callback = CALLBACK.with(|callback| callback.try_borrow().ok().and_then(|callback| callback.clone()));
     match callback {
         // Whatever it throws: the trap that follows is the error that matters.

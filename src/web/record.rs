@@ -20,22 +20,22 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "TraceFormat")] format: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue,
     ) -> Promise {
-        let begun = self.with(|desk, read| {
+        let begun = self.with(|opened, read| {
             let signal = read.property(&options, "signal", "options")?;
             let format = read.choice(&format, "format", &Format::ALL)?;
-            Ok((Recorder::new(&desk.playback), format, signal))
+            Ok((Recorder::new(&opened.playback), format, signal))
         });
         let (mut recorder, format, signal) = match begun {
             Ok(begun) => begun,
             Err(problem) => return Promise::resolve(&answer(Err(problem))),
         };
-        let desk = Rc::clone(&self.desk);
+        let opened = Rc::clone(&self.opened);
         promise(move |spent| {
-            let result = with(&desk, |desk, read| {
+            let result = with(&opened, |opened, read| {
                 if aborted(&signal) {
                     return Err(read.problem("aborted", "", &[]));
                 }
-                Ok(recorder.work(&mut desk.playback, spent))
+                Ok(recorder.work(&mut opened.playback, spent))
             });
             match result {
                 Err(problem) => Some(answer(Err(problem))),

@@ -21,10 +21,10 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "string | null")] around: JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] most: JsValue,
     ) -> JsValue {
-        self.list(|desk, read| {
+        self.list(|opened, read| {
             let around = read.text_or_none(&around, "around")?;
             let most = read.whole(&most, "most", 10_000)? as usize;
-            let scene = desk.picture(read, &view, &options, Naming::Full)?.scene;
+            let scene = opened.picture(read, &view, &options, Naming::Full)?.scene;
             Ok(targets(&scene.reading_order(around.as_deref(), most)))
         })
     }
@@ -32,9 +32,9 @@ impl Lab {
     /// One node; null if there is none with this number.
     #[wasm_bindgen(unchecked_return_type = "NodeRow | null")]
     pub fn node(&self, #[wasm_bindgen(unchecked_param_type = "number")] id: JsValue) -> JsValue {
-        let node = self.with(|desk, read| {
+        let node = self.with(|opened, read| {
             let id = NodeId(read.whole(&id, "id", u16::MAX.into())? as u16);
-            Ok(row(&desk.playback.node(id)))
+            Ok(row(&opened.playback.node(id)))
         });
         node.unwrap_or(JsValue::NULL)
     }
@@ -42,17 +42,17 @@ impl Lab {
     /// How many nodes run, are down, stand still, and whether anything of the network is cut.
     #[wasm_bindgen(unchecked_return_type = "Census")]
     pub fn census(&self) -> JsValue {
-        self.get(row(&Census::default()), |desk| desk.playback.census())
+        self.get(row(&Census::default()), |opened| opened.playback.census())
     }
 
     /// Which part of the logs the log view shows with these options; null if there is no such view.
     #[wasm_bindgen(js_name = logPart, unchecked_return_type = "LogPart | null")]
     pub fn log_part(&self, #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue) -> JsValue {
-        let part = self.with(|desk, read| {
+        let part = self.with(|opened, read| {
             let there = read.flag_or_not(&read.property(&options, "there", "options")?, "options.there")?;
-            let (options, ..) = desk.view_options(read, &options, Naming::None)?;
+            let (options, ..) = opened.view_options(read, &options, Naming::None)?;
             let part =
-                if there { desk.playback.on_other(|lab| lab.log_part(&options)) } else { Some(desk.playback.log_part(&options)) };
+                if there { opened.playback.on_other(|lab| lab.log_part(&options)) } else { Some(opened.playback.log_part(&options)) };
             Ok(row(&part))
         });
         part.unwrap_or(JsValue::NULL)
@@ -62,9 +62,9 @@ impl Lab {
     /// an error means that nothing could.
     #[wasm_bindgen(js_name = actAll, unchecked_return_type = "Result<Acted>")]
     pub fn act_all(&self, #[wasm_bindgen(unchecked_param_type = "Action[]")] actions: JsValue) -> JsValue {
-        answer(self.with(|desk, read| {
+        answer(self.with(|opened, read| {
             let actions: Vec<Action> = read.data(&actions, "actions")?;
-            desk.act_all(actions).map(|acted| row(&acted))
+            opened.act_all(actions).map(|acted| row(&acted))
         }))
     }
 }

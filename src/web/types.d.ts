@@ -52,6 +52,8 @@ export interface ScenarioCard {
   title: string;
   question: string;
   looks_for: string;
+  /** Phrases that people type to find it, in English. */
+  keywords: string[];
   level: "first" | "second" | "deep";
   minutes: number;
   /** Its place among those with which newcomers start, from 1. */

@@ -14,7 +14,7 @@ use netsplit::systems::replicated::kv;
 use netsplit::systems::replicated::kv::Key;
 use netsplit::systems::replicated::locks::command;
 use netsplit::systems::replicated::locks::command::{Lease, Mode, Place as InQueue, Sequencer};
-use netsplit::systems::replicated::machine::{Answer, Op};
+use netsplit::systems::replicated::machine::{ApplyResult, Op};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -238,21 +238,21 @@ fn command() -> impl Strategy<Value = command::Command> {
     ]
 }
 
-fn answer() -> impl Strategy<Value = Answer> {
+fn answer() -> impl Strategy<Value = ApplyResult> {
     prop_oneof![
-        Just(kv::Answer::Done.into()),
-        option::of(vec(small(), 0..3)).prop_map(|value| kv::Answer::Value(value.map(Arc::new)).into()),
-        any::<bool>().prop_map(|swapped| kv::Answer::Swapped(swapped).into()),
-        Just(Answer::Lock(command::Answer::Done)),
-        (lease(), few(), any::<bool>()).prop_map(|(lease, nth, lives)| Answer::Lock(command::Answer::Lives {
+        Just(kv::KvResult::Done.into()),
+        option::of(vec(small(), 0..3)).prop_map(|value| kv::KvResult::Value(value.map(Arc::new)).into()),
+        any::<bool>().prop_map(|swapped| kv::KvResult::Swapped(swapped).into()),
+        Just(ApplyResult::Lock(command::CommandResult::Done)),
+        (lease(), few(), any::<bool>()).prop_map(|(lease, nth, lives)| ApplyResult::Lock(command::CommandResult::Lives {
             lease,
             nth,
             lives
         })),
-        lease().prop_map(|lease| Answer::Lock(command::Answer::Ended(lease))),
-        (sequencer(), any::<bool>()).prop_map(|(shown, valid)| Answer::Lock(command::Answer::Checked { shown, valid })),
+        lease().prop_map(|lease| ApplyResult::Lock(command::CommandResult::Ended(lease))),
+        (sequencer(), any::<bool>()).prop_map(|(shown, valid)| ApplyResult::Lock(command::CommandResult::Checked { shown, valid })),
         (small(), any::<bool>(), option::of(small()))
-            .prop_map(|(created, exists, before)| { Answer::Lock(command::Answer::Place(InQueue { created, exists, before })) }),
+            .prop_map(|(created, exists, before)| { ApplyResult::Lock(command::CommandResult::Place(InQueue { created, exists, before })) }),
     ]
 }
 

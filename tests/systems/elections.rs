@@ -34,7 +34,7 @@ fn without_leader_us(servers: u16, seed: u64, mutants: &[&str]) -> u64 {
 fn leads(run: &Live<Raft>) -> bool {
     let world = run.world();
     let leads = |node| world.core(node).as_server().is_some_and(|server| server.is_leader());
-    (0..world.seats().len() as u16).map(NodeId).any(|node| world.process(node) == Process::Running && leads(node))
+    (0..world.hosts().len() as u16).map(NodeId).any(|node| world.process(node) == Process::Running && leads(node))
 }
 
 /// Milliseconds.

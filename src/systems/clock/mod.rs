@@ -24,7 +24,7 @@ use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::clock::checks::{ClockChecks, PROPERTIES};
 use crate::systems::clock::core::config::{Config, ConfigError, Mode};
-use crate::systems::clock::core::message::{Act, Answer, Ask, Message, Request, Timer};
+use crate::systems::clock::core::message::{Act, ClockResponse, Ask, Message, Request, Timer};
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::notes;
 use crate::systems::clock::core::rules::{MUTANTS, Rules};
@@ -190,7 +190,7 @@ impl System for Clocks {
         request_text(request)
     }
 
-    fn response_text(response: &Answer) -> String {
+    fn response_text(response: &ClockResponse) -> String {
         response_text(response)
     }
 }

@@ -9,7 +9,7 @@ use crate::sim::plan::Cluster;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::broadcaster::Broadcaster;
 use crate::systems::clock::core::client::Client;
-use crate::systems::clock::core::message::{Act, Answer, Ask, Context, Message, Object, Request, Timer};
+use crate::systems::clock::core::message::{Act, ClockResponse, Ask, Context, Message, Object, Request, Timer};
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::process::Process;
 use crate::systems::clock::core::replica::Replica;
@@ -134,8 +134,8 @@ fn relations(world: &World<Clocks>, process: &Process) -> Relations {
     if process.events() == 0 {
         return relations;
     }
-    for (at, seat) in world.seats().iter().enumerate() {
-        let Node::Process(other) = &seat.core else { continue };
+    for (at, host) in world.hosts().iter().enumerate() {
+        let Node::Process(other) = &host.core else { continue };
         if other.events() == 0 || other.actor() == process.actor() {
             continue;
         }
@@ -380,11 +380,11 @@ pub(super) fn request_text(request: &Request) -> String {
 }
 
 /// A response in short.
-pub(super) fn response_text(answer: &Answer) -> String {
+pub(super) fn response_text(answer: &ClockResponse) -> String {
     match answer {
-        Answer::Sent => "sent".to_owned(),
-        Answer::Values(values) => values_text(values.iter().copied()),
-        Answer::Stored => "stored".to_owned(),
-        Answer::Committed(at_us) => format!("committed at {} ms", ms_text(*at_us)),
+        ClockResponse::Sent => "sent".to_owned(),
+        ClockResponse::Values(values) => values_text(values.iter().copied()),
+        ClockResponse::Stored => "stored".to_owned(),
+        ClockResponse::Committed(at_us) => format!("committed at {} ms", ms_text(*at_us)),
     }
 }

@@ -23,7 +23,7 @@ use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::lock::checks::{LockChecks, PROPERTIES};
 use crate::systems::lock::core::config::{Config, ConfigError, Variant};
-use crate::systems::lock::core::message::{Answer, Ask, Message, Request, Timer};
+use crate::systems::lock::core::message::{LockResponse, Ask, Message, Request, Timer};
 use crate::systems::lock::core::notes;
 use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::rules::{MUTANTS, Rules};
@@ -200,7 +200,7 @@ impl System for Locks {
         request_text(request)
     }
 
-    fn response_text(response: &Answer) -> String {
+    fn response_text(response: &LockResponse) -> String {
         response_text(response)
     }
 }

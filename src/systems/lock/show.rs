@@ -10,7 +10,7 @@ use crate::sim::World;
 use crate::sim::naming::NodeNames;
 use crate::systems::lock::Locks;
 use crate::systems::lock::core::consensus::replica::Replica;
-use crate::systems::lock::core::message::{Answer, Ask, Message, Request, Timer, Token};
+use crate::systems::lock::core::message::{LockResponse, Ask, Message, Request, Timer, Token};
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::resource::Resource;
 use crate::systems::lock::core::role::{Holder, Role};
@@ -308,11 +308,11 @@ pub(super) fn request_text(request: &Request) -> String {
 }
 
 /// A response in short.
-pub(super) fn response_text(answer: &Answer) -> String {
+pub(super) fn response_text(answer: &LockResponse) -> String {
     match answer {
-        Answer::Acquired { fence, for_us } => format!("held for {}, fencing token {fence}", ms_text(*for_us)),
-        Answer::Released => "released".to_owned(),
-        Answer::Extended(for_us) => format!("held for {}", ms_text(*for_us)),
-        Answer::Written => "written".to_owned(),
+        LockResponse::Acquired { fence, for_us } => format!("held for {}, fencing token {fence}", ms_text(*for_us)),
+        LockResponse::Released => "released".to_owned(),
+        LockResponse::Extended(for_us) => format!("held for {}", ms_text(*for_us)),
+        LockResponse::Written => "written".to_owned(),
     }
 }

@@ -22,7 +22,7 @@ use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{Client, Config, MUTANTS, Message, Node, NodeSet, Request, Rules, Server, Timer, notes};
 use crate::systems::replicated::kv::{Key, Op};
 use crate::systems::replicated::log_grid;
-use crate::systems::replicated::machine::Answer;
+use crate::systems::replicated::machine::ApplyResult;
 use crate::systems::replicated::text::{answer_text, op_text};
 use crate::systems::{Entry, Number, Shelf, Usual, VALUE, live};
 use std::sync::{Arc, OnceLock};
@@ -167,7 +167,7 @@ impl System for Raft {
         op_text(&request.op)
     }
 
-    fn response_text(response: &Answer) -> String {
+    fn response_text(response: &ApplyResult) -> String {
         answer_text(response)
     }
 }

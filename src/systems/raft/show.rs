@@ -172,7 +172,7 @@ fn unlike_logs(world: &World<Raft>) -> Vec<&Server> {
 /// The servers that run, but for one.
 fn running_others(world: &World<Raft>, but: NodeId) -> impl Iterator<Item = &Server> {
     let runs = |node: NodeId| world.kernel().node(node).is_some_and(|state| state.process == Process::Running);
-    let all = (0..world.seats().len() as u16).map(NodeId).filter(move |node| *node != but && runs(*node));
+    let all = (0..world.hosts().len() as u16).map(NodeId).filter(move |node| *node != but && runs(*node));
     all.filter_map(|node| server(world.core(node)))
 }
 
@@ -229,7 +229,7 @@ pub(super) fn portray_all(world: &World<Raft>, detail: Detail) -> Vec<Portrait> 
         (Node::Server(server), Detail::Whole) => portray_server(server, conflict(server, unlike.iter().copied())),
         (Node::Server(server), Detail::Sketch) => sketch_server(server, conflict(server, unlike.iter().copied())),
     };
-    world.seats().iter().map(|seat| portray(&seat.core)).collect()
+    world.hosts().iter().map(|host| portray(&host.core)).collect()
 }
 
 pub(super) fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: NodeId) -> Vec<Field> {
@@ -270,7 +270,7 @@ pub(super) fn last_write(world: &World<Raft>, node: NodeId) -> Option<Vec<NodeId
     let print = log.prefix_hash(last);
     // What a server has only in its memory does not outlive it.
     let keeps = |server: &Server| server.persisted_index() >= last && server.log().prefix_hash(last) == print;
-    let nodes = (0..world.seats().len() as u16).map(NodeId);
+    let nodes = (0..world.hosts().len() as u16).map(NodeId);
     Some(nodes.filter(|node| server(world.core(*node)).is_some_and(keeps)).collect())
 }
 

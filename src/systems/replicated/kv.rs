@@ -74,7 +74,7 @@ pub type Value = Option<Arc<Vec<u64>>>;
 
 /// What the store answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum KvResult {
     /// A write, delete or append took effect.
     Done,
     /// The value read.
@@ -83,15 +83,15 @@ pub enum Answer {
     Swapped(bool),
 }
 
-impl Encode for Answer {
+impl Encode for KvResult {
     fn encode(&self, to: &mut Encoder) {
         match self {
-            Answer::Done => to.u8(0),
-            Answer::Value(value) => {
+            KvResult::Done => to.u8(0),
+            KvResult::Value(value) => {
                 to.u8(1);
                 encode_value(value, to);
             }
-            Answer::Swapped(swapped) => {
+            KvResult::Swapped(swapped) => {
                 to.u8(2);
                 to.bool(*swapped);
             }
@@ -115,29 +115,29 @@ pub struct Store {
 
 impl Store {
     /// Applies one operation and answers it.
-    pub fn apply(&mut self, op: &Op) -> Answer {
+    pub fn apply(&mut self, op: &Op) -> KvResult {
         match *op {
-            Op::Get(key) => Answer::Value(self.get(key)),
+            Op::Get(key) => KvResult::Value(self.get(key)),
             Op::Put(key, value) => {
                 *self.value_mut(key) = Arc::new(vec![value]);
-                Answer::Done
+                KvResult::Done
             }
             Op::Delete(key) => {
                 if let Ok(at) = self.place(key) {
                     Arc::make_mut(&mut self.values).remove(at);
                 }
-                Answer::Done
+                KvResult::Done
             }
             Op::CompareAndSwap { key, expected, new } => {
                 let holds = self.get(key).is_some_and(|value| value.as_slice() == [expected]);
                 if holds {
                     *self.value_mut(key) = Arc::new(vec![new]);
                 }
-                Answer::Swapped(holds)
+                KvResult::Swapped(holds)
             }
             Op::Append(key, value) => {
                 Arc::make_mut(self.value_mut(key)).push(value);
-                Answer::Done
+                KvResult::Done
             }
         }
     }
@@ -185,17 +185,17 @@ mod tests {
     #[test]
     fn operations_do_what_their_names_say() {
         let (x, mut store) = (Key(0), Store::default());
-        let value = |items: &[u64]| Answer::Value(Some(Arc::new(items.to_vec())));
-        assert_eq!(store.apply(&Op::Get(x)), Answer::Value(None));
-        assert_eq!(store.apply(&Op::Put(x, 1)), Answer::Done);
-        assert_eq!(store.apply(&Op::CompareAndSwap { key: x, expected: 2, new: 3 }), Answer::Swapped(false));
-        assert_eq!(store.apply(&Op::CompareAndSwap { key: x, expected: 1, new: 3 }), Answer::Swapped(true));
-        assert_eq!(store.apply(&Op::Append(x, 4)), Answer::Done);
+        let value = |items: &[u64]| KvResult::Value(Some(Arc::new(items.to_vec())));
+        assert_eq!(store.apply(&Op::Get(x)), KvResult::Value(None));
+        assert_eq!(store.apply(&Op::Put(x, 1)), KvResult::Done);
+        assert_eq!(store.apply(&Op::CompareAndSwap { key: x, expected: 2, new: 3 }), KvResult::Swapped(false));
+        assert_eq!(store.apply(&Op::CompareAndSwap { key: x, expected: 1, new: 3 }), KvResult::Swapped(true));
+        assert_eq!(store.apply(&Op::Append(x, 4)), KvResult::Done);
         assert_eq!(store.apply(&Op::Get(x)), value(&[3, 4]));
         // A list of two is not "exactly the one number 3".
-        assert_eq!(store.apply(&Op::CompareAndSwap { key: x, expected: 3, new: 5 }), Answer::Swapped(false));
-        assert_eq!(store.apply(&Op::Delete(x)), Answer::Done);
-        assert_eq!(store.apply(&Op::Get(x)), Answer::Value(None));
+        assert_eq!(store.apply(&Op::CompareAndSwap { key: x, expected: 3, new: 5 }), KvResult::Swapped(false));
+        assert_eq!(store.apply(&Op::Delete(x)), KvResult::Done);
+        assert_eq!(store.apply(&Op::Get(x)), KvResult::Value(None));
     }
 
     #[test]

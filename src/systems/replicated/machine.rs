@@ -75,36 +75,36 @@ impl Encode for Op {
 
 /// What a machine answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum ApplyResult {
     /// The key-value store.
-    Kv(kv::Answer),
+    Kv(kv::KvResult),
     /// The table of locks.
-    Lock(command::Answer),
+    Lock(command::CommandResult),
 }
 
-impl Answer {
+impl ApplyResult {
     /// Size on the wire in bytes.
     pub fn size_bytes(&self) -> u32 {
         match self {
-            Answer::Kv(kv::Answer::Done) => 1,
-            Answer::Kv(kv::Answer::Value(None) | kv::Answer::Swapped(_)) => 2,
-            Answer::Kv(kv::Answer::Value(Some(items))) => 10 + 8 * items.len() as u32,
-            Answer::Lock(_) => 24,
+            ApplyResult::Kv(kv::KvResult::Done) => 1,
+            ApplyResult::Kv(kv::KvResult::Value(None) | kv::KvResult::Swapped(_)) => 2,
+            ApplyResult::Kv(kv::KvResult::Value(Some(items))) => 10 + 8 * items.len() as u32,
+            ApplyResult::Lock(_) => 24,
         }
     }
 }
 
-impl From<kv::Answer> for Answer {
-    fn from(answer: kv::Answer) -> Answer {
-        Answer::Kv(answer)
+impl From<kv::KvResult> for ApplyResult {
+    fn from(answer: kv::KvResult) -> ApplyResult {
+        ApplyResult::Kv(answer)
     }
 }
 
-impl Encode for Answer {
+impl Encode for ApplyResult {
     fn encode(&self, to: &mut Encoder) {
         match self {
-            Answer::Kv(answer) => to.put(answer),
-            Answer::Lock(answer) => to.put(answer),
+            ApplyResult::Kv(answer) => to.put(answer),
+            ApplyResult::Lock(answer) => to.put(answer),
         }
     }
 }
@@ -121,10 +121,10 @@ pub enum Machine {
 impl Machine {
     /// Applies the operation at an index of the log and answers it; `None`, and nothing has changed, if it is meant for another
     /// machine.
-    pub fn apply(&mut self, index: u64, op: &Op) -> Option<Answer> {
+    pub fn apply(&mut self, index: u64, op: &Op) -> Option<ApplyResult> {
         match (self, op) {
-            (Machine::Kv(store), Op::Kv(op)) => Some(Answer::Kv(store.apply(op))),
-            (Machine::Lock(table), Op::Lock(command)) => Some(Answer::Lock(table.apply(index, *command))),
+            (Machine::Kv(store), Op::Kv(op)) => Some(ApplyResult::Kv(store.apply(op))),
+            (Machine::Lock(table), Op::Lock(command)) => Some(ApplyResult::Lock(table.apply(index, *command))),
             _ => None,
         }
     }
@@ -170,7 +170,7 @@ mod tests {
         let end = Op::from(command::Command::Undelay { name: 0, since: 1 });
         let mut store = Machine::default();
         assert_eq!((store.apply(1, &end), store.clone()), (None, Machine::default()));
-        assert_eq!(store.apply(1, &put), Some(Answer::Kv(kv::Answer::Done)));
+        assert_eq!(store.apply(1, &put), Some(ApplyResult::Kv(kv::KvResult::Done)));
         let mut table = Machine::Lock(Box::new(table::Table::new(1, false)));
         assert_eq!(table.apply(1, &put), None);
         assert!(table.apply(2, &end).is_some() && table.as_store().is_none() && store.as_table().is_none());

@@ -2,7 +2,7 @@
 
 use super::kv;
 use super::locks::command;
-use super::machine::{Answer, Op};
+use super::machine::{ApplyResult, Op};
 use crate::contract::keys;
 
 /// An operation in short: `put x 7`.
@@ -41,19 +41,19 @@ fn value_text(value: &kv::Value) -> String {
 }
 
 /// An answer in short: `7`.
-pub(crate) fn answer_text(answer: &Answer) -> String {
+pub(crate) fn answer_text(answer: &ApplyResult) -> String {
     match answer {
-        Answer::Kv(kv::Answer::Done) => "done".to_owned(),
-        Answer::Kv(kv::Answer::Value(value)) => value_text(value),
-        Answer::Kv(kv::Answer::Swapped(true)) => "swapped".to_owned(),
-        Answer::Kv(kv::Answer::Swapped(false)) => "not swapped".to_owned(),
-        Answer::Lock(command::Answer::Done) => "done".to_owned(),
-        Answer::Lock(command::Answer::Lives { lives: true, .. }) => "lives".to_owned(),
-        Answer::Lock(command::Answer::Lives { lives: false, .. }) => "is over".to_owned(),
-        Answer::Lock(command::Answer::Ended(_)) => "ended".to_owned(),
-        Answer::Lock(command::Answer::Checked { valid: true, .. }) => "valid".to_owned(),
-        Answer::Lock(command::Answer::Checked { valid: false, .. }) => "not valid".to_owned(),
-        Answer::Lock(command::Answer::Place(place)) => match place.before {
+        ApplyResult::Kv(kv::KvResult::Done) => "done".to_owned(),
+        ApplyResult::Kv(kv::KvResult::Value(value)) => value_text(value),
+        ApplyResult::Kv(kv::KvResult::Swapped(true)) => "swapped".to_owned(),
+        ApplyResult::Kv(kv::KvResult::Swapped(false)) => "not swapped".to_owned(),
+        ApplyResult::Lock(command::CommandResult::Done) => "done".to_owned(),
+        ApplyResult::Lock(command::CommandResult::Lives { lives: true, .. }) => "lives".to_owned(),
+        ApplyResult::Lock(command::CommandResult::Lives { lives: false, .. }) => "is over".to_owned(),
+        ApplyResult::Lock(command::CommandResult::Ended(_)) => "ended".to_owned(),
+        ApplyResult::Lock(command::CommandResult::Checked { valid: true, .. }) => "valid".to_owned(),
+        ApplyResult::Lock(command::CommandResult::Checked { valid: false, .. }) => "not valid".to_owned(),
+        ApplyResult::Lock(command::CommandResult::Place(place)) => match place.before {
             _ if !place.exists => "no entry".to_owned(),
             None => format!("first, {}", place.created),
             Some(command::DELAY) => format!("{} behind a delay", place.created),

@@ -23,7 +23,7 @@ use crate::sim::{Deployment, World};
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
 use crate::systems::rpc::core::backoff::Backoff;
 use crate::systems::rpc::core::config::{Config, ConfigError, Work};
-use crate::systems::rpc::core::message::{Answer, Ask, Message, Request, Timer};
+use crate::systems::rpc::core::message::{Balance, Ask, Message, Request, Timer};
 use crate::systems::rpc::core::notes;
 use crate::systems::rpc::core::queue::Order;
 use crate::systems::rpc::core::role::Role;
@@ -209,7 +209,7 @@ impl System for Calls {
         request_text(request)
     }
 
-    fn response_text(response: &Answer) -> String {
+    fn response_text(response: &Balance) -> String {
         response_text(response)
     }
 }

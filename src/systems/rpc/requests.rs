@@ -9,7 +9,7 @@ use crate::systems::rpc::Calls;
 use crate::systems::rpc::checks::RpcChecks;
 use crate::systems::rpc::checks::latency::{CLASSES, class_us};
 use crate::systems::rpc::core::breaker;
-use crate::systems::rpc::core::call::{Phase, Told};
+use crate::systems::rpc::core::call::{Phase, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::queue::Job;
 use crate::systems::rpc::core::role::Role;
@@ -160,7 +160,7 @@ const MOST: usize = 64;
 /// Calls, the server, effects.
 fn requests(world: &World<Calls>, checks: &RpcChecks) -> RequestsView {
     let mut view = RequestsView::default();
-    for node in (0..world.seats().len() as u16).map(NodeId) {
+    for node in (0..world.hosts().len() as u16).map(NodeId) {
         let now_us = world.local_time(node).monotonic_us;
         match world.core(node) {
             Role::Client(client) => view.clients.push(client_view(node, client, now_us)),
@@ -178,9 +178,9 @@ fn requests(world: &World<Calls>, checks: &RpcChecks) -> RequestsView {
             times: known.times,
             told: match known.told {
                 None => "pending",
-                Some(Told::Ok(_)) => "ok",
-                Some(Told::Fail) => "fail",
-                Some(Told::Unknown) => "unknown",
+                Some(CallOutcome::Ok(_)) => "ok",
+                Some(CallOutcome::Fail) => "fail",
+                Some(CallOutcome::Unknown) => "unknown",
             },
         };
     view.effects = checks.effects().newest().take(MOST).map(effect).collect();

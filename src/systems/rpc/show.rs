@@ -10,7 +10,7 @@ use crate::systems::rpc::Calls;
 use crate::systems::rpc::core::breaker::State;
 use crate::systems::rpc::core::call::Phase;
 use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::{Answer, Ask, Message, Request, Says, Timer};
+use crate::systems::rpc::core::message::{Balance, Ask, Message, Request, Says, Timer};
 use crate::systems::rpc::core::queue::FOR_EVER;
 use crate::systems::rpc::core::relay::Relay;
 use crate::systems::rpc::core::role::Role;
@@ -293,6 +293,6 @@ pub(super) fn request_text(request: &Request) -> String {
 }
 
 /// A response in short.
-pub(super) fn response_text(answer: &Answer) -> String {
+pub(super) fn response_text(answer: &Balance) -> String {
     answer.0.to_string()
 }

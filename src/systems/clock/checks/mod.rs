@@ -147,7 +147,7 @@ impl ClockChecks {
 
 /// Whether a node's disk has lost something: a record is damaged, or nothing is left.
 fn is_spoiled<D: Deployment>(world: &World<D>, node: NodeId) -> bool {
-    world.seats().get(node.index()).map(|seat| seat.disk.counts()).is_some_and(|(intact, damaged, _)| damaged > 0 || intact == 0)
+    world.hosts().get(node.index()).map(|host| host.disk.counts()).is_some_and(|(intact, damaged, _)| damaged > 0 || intact == 0)
 }
 
 /// What a node's clocks show.
@@ -164,9 +164,9 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
         }
         if let Memory::Sync(memory) = &mut self.memory
             && matches!(event.kind, EventKind::Acted | EventKind::Started)
-            && let Some(Node::Time(server)) = world.seats().first().map(|seat| &seat.core)
+            && let Some(Node::Time(server)) = world.hosts().first().map(|host| &host.core)
         {
-            let rates = (0..world.seats().len() as u16).filter_map(|node| world.kernel().node(NodeId(node)));
+            let rates = (0..world.hosts().len() as u16).filter_map(|node| world.kernel().node(NodeId(node)));
             let drift_ppm = server.config().drift_ppm;
             memory.clocks(clock(world, TIME_SERVER), rates.map(|state| state.clock.rate_ppm()), drift_ppm);
         }
@@ -181,7 +181,7 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
                 memory.step(event, node, process, clock(world, node).wall_us, |peer| peer.0 < servers, falls);
             }
             (Memory::Broadcast(memory), Node::Broadcaster(_)) => {
-                let cores = world.seats().iter().map(|seat| &seat.core);
+                let cores = world.hosts().iter().map(|host| &host.core);
                 let all: Vec<&Broadcaster> = cores
                     .filter_map(|core| match core {
                         Node::Broadcaster(process) => Some(process),
@@ -237,7 +237,7 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
 
 /// An object as a replica has it.
 fn object<D: Deployment<Node = Node>>(world: &World<D>, server: NodeId, key: u32) -> Option<Arc<Object>> {
-    match world.seats().get(server.index()).map(|seat| &seat.core) {
+    match world.hosts().get(server.index()).map(|host| &host.core) {
         Some(Node::Replica(replica)) => replica.object(key).cloned(),
         _ => None,
     }

@@ -9,20 +9,20 @@ use super::{Falls, P};
 use crate::base::{Encoder, EventId, NodeId, Note, OpId};
 use crate::sim::trace::Event;
 use crate::systems::clock::core::client::Client;
-use crate::systems::clock::core::message::Answer;
+use crate::systems::clock::core::message::ClockResponse;
 use crate::systems::clock::core::truetime::Interval;
 use std::collections::BTreeMap;
 
 /// A timestamp, the event in which a client was told of it, and that client.
-type Told = (i64, EventId, NodeId);
+type Acknowledged = (i64, EventId, NodeId);
 
 /// What is remembered of transactions.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Transactions {
     /// The greatest timestamp that any client was told.
-    latest: Option<Told>,
+    latest: Option<Acknowledged>,
     /// By client: its open transaction, and the greatest timestamp when it began.
-    open: BTreeMap<NodeId, (OpId, Option<Told>)>,
+    open: BTreeMap<NodeId, (OpId, Option<Acknowledged>)>,
 }
 
 impl Transactions {
@@ -34,7 +34,7 @@ impl Transactions {
             return;
         }
         if let Some((op, earlier)) = before
-            && let Some((done, Answer::Committed(at_us))) = client.done()
+            && let Some((done, ClockResponse::Committed(at_us))) = client.done()
             && *done == op
         {
             self.committed(event, node, *at_us, earlier, falls);
@@ -45,7 +45,7 @@ impl Transactions {
         }
     }
 
-    fn committed(&mut self, event: &Event, node: NodeId, at_us: i64, earlier: Option<Told>, falls: &mut Falls) {
+    fn committed(&mut self, event: &Event, node: NodeId, at_us: i64, earlier: Option<Acknowledged>, falls: &mut Falls) {
         if let Some((first, told, by)) = earlier
             && first >= at_us
         {

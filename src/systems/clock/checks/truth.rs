@@ -251,7 +251,7 @@ mod tests {
 
     /// An event as a story has it: its name, its process and life, and all that is in its past.
     #[derive(Clone)]
-    struct Told(EventId, Life, BTreeSet<EventId>);
+    struct ModelEvent(EventId, Life, BTreeSet<EventId>);
 
     proptest! {
         /// Against sets of events, with restarts: the neighbours are those that they should be.
@@ -260,7 +260,7 @@ mod tests {
             let mut truth = Truth::new(3);
             (0..3).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
             let (mut counts, mut lives) = ([0u32; 3], [0u32; 3]);
-            let mut all: Vec<Told> = Vec::new();
+            let mut all: Vec<ModelEvent> = Vec::new();
             for (node, what, which) in steps {
                 if what == 3 && all.len() % 17 == 16 {
                     truth.begin(NodeId(node), id(node, counts[node as usize]));
@@ -283,7 +283,7 @@ mod tests {
                 prop_assert_eq!(around.before.map(|seen| seen.event), before.map(|told| told.0));
                 let concurrent: Vec<EventId> = around.concurrent.iter().map(|seen| seen.event).collect();
                 let count: u32 = around.event.past.iter().sum();
-                all.push(Told(event, me, past.clone()));
+                all.push(ModelEvent(event, me, past.clone()));
                 if truth.lost {
                     break;
                 }

@@ -12,7 +12,7 @@ use super::{Falls, P};
 use crate::base::{Encoder, EventId, NodeId, Note, NoteKind, OpId};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::clock::core::client::Client;
-use crate::systems::clock::core::message::{Answer, Ask, Object};
+use crate::systems::clock::core::message::{ClockResponse, Ask, Object};
 use crate::systems::clock::core::replica::Replica;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -69,7 +69,7 @@ impl Versions {
             return;
         }
         if let Some((op, Ask::Put(key, value), asked)) = before
-            && client.done().is_some_and(|done| *done == (op, Answer::Stored))
+            && client.done().is_some_and(|done| *done == (op, ClockResponse::Stored))
         {
             if let Some(known) = self.acknowledged.get_mut(asked.index()).filter(|known| known.len() < WRITES_MAX) {
                 known.insert((key, value));

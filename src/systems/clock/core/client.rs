@@ -2,7 +2,7 @@
 //! answered in time is unknown.
 
 use super::config::Config;
-use super::message::{Answer, Ask, Context, Message, Request, Timer, encode_context};
+use super::message::{ClockResponse, Ask, Context, Message, Request, Timer, encode_context};
 use super::node::Node;
 use super::notes;
 use crate::base::{Encode, Encoder, NodeId, Note, OpId};
@@ -31,7 +31,7 @@ pub struct Client {
     queue: VecDeque<(OpId, Request)>,
     read: BTreeMap<u32, Read>,
     /// The last operation that was answered.
-    done: Option<(OpId, Answer)>,
+    done: Option<(OpId, ClockResponse)>,
 }
 
 /// What can be read from outside.
@@ -47,7 +47,7 @@ impl Client {
     }
 
     /// The last operation that was answered.
-    pub fn done(&self) -> Option<&(OpId, Answer)> {
+    pub fn done(&self) -> Option<&(OpId, ClockResponse)> {
         self.done.as_ref()
     }
 
@@ -80,7 +80,7 @@ impl Client {
             // Nothing comes back: an answer would order what is not ordered.
             out.send(self.server_of(&request), Message::Command(act));
             out.note(Note::new(&notes::CLIENT_ASKS, [u64::from(self.server_of(&request).0)]));
-            return out.reply(op, Outcome::Ok(Answer::Sent));
+            return out.reply(op, Outcome::Ok(ClockResponse::Sent));
         }
         if self.open.is_some() {
             if self.queue.len() >= QUEUE_MAX {
@@ -122,10 +122,10 @@ impl Client {
                 if seq == op.n && from == server {
                     self.read.insert(key, Read { context, values: values.clone() });
                 }
-                (seq, Answer::Values(values))
+                (seq, ClockResponse::Values(values))
             }
-            Message::Stored { seq } => (seq, Answer::Stored),
-            Message::Committed { seq, at_us } => (seq, Answer::Committed(at_us)),
+            Message::Stored { seq } => (seq, ClockResponse::Stored),
+            Message::Committed { seq, at_us } => (seq, ClockResponse::Committed(at_us)),
             _ => return,
         };
         if seq == op.n && from == server {

@@ -6,7 +6,7 @@ use super::matrix::Matrix;
 use super::stamp::{Actor, Stamp};
 use super::version::VersionVector;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, Shape, TimerName, Told};
+use crate::contract::core::{Class, MessageKind, Shape, TimerName, RecordSummary};
 use std::sync::Arc;
 
 /// What a client tells a process to do.
@@ -366,11 +366,11 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["start", "delivered", "object"];
 
     /// What a reader is told of it.
-    pub(crate) fn told(&self) -> Told {
+    pub(crate) fn told(&self) -> RecordSummary {
         match self {
-            Record::Start | Record::StartAs(_) => Told::plain(0, 0),
-            Record::Delivered(message) => Told { kind: 1, node: NodeId(message.origin as u16), figure: message.n as u32 },
-            Record::Object { key, .. } => Told::plain(2, *key),
+            Record::Start | Record::StartAs(_) => RecordSummary::plain(0, 0),
+            Record::Delivered(message) => RecordSummary { kind: 1, node: NodeId(message.origin as u16), figure: message.n as u32 },
+            Record::Object { key, .. } => RecordSummary::plain(2, *key),
         }
     }
 }
@@ -449,7 +449,7 @@ impl Encode for Request {
 
 /// What a client is told.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum ClockResponse {
     /// The command is on its way.
     Sent,
     /// These are the siblings.
@@ -460,16 +460,16 @@ pub enum Answer {
     Committed(i64),
 }
 
-impl Encode for Answer {
+impl Encode for ClockResponse {
     fn encode(&self, to: &mut Encoder) {
         match self {
-            Answer::Sent => to.u8(0),
-            Answer::Values(values) => {
+            ClockResponse::Sent => to.u8(0),
+            ClockResponse::Values(values) => {
                 to.u8(1);
                 to.list(values.iter());
             }
-            Answer::Stored => to.u8(2),
-            Answer::Committed(at_us) => {
+            ClockResponse::Stored => to.u8(2),
+            ClockResponse::Committed(at_us) => {
                 to.u8(3);
                 to.i64(*at_us);
             }

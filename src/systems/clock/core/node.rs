@@ -3,13 +3,13 @@
 use super::broadcaster::Broadcaster;
 use super::client::Client;
 use super::config::{Config, Mode};
-use super::message::{Answer, Message, Record, Request, Timer};
+use super::message::{ClockResponse, Message, Record, Request, Timer};
 use super::process::Process;
 use super::replica::Replica;
 use super::time_node::TimeNode;
 use super::truetime_server::TrueTimeServer;
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, Told};
+use crate::contract::core::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A server of one kind, or a client.
@@ -52,7 +52,7 @@ impl Core for Node {
     type Record = Record;
     type Timer = Timer;
     type Request = Request;
-    type Response = Answer;
+    type Response = ClockResponse;
 
     const COMPARES_LOCAL_TIME: bool = true;
 
@@ -67,7 +67,7 @@ impl Core for Node {
         }
     }
 
-    fn told(record: &Record) -> Told {
+    fn told(record: &Record) -> RecordSummary {
         record.told()
     }
 }

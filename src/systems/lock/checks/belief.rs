@@ -10,7 +10,7 @@ use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::message::Token;
 use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::Deed;
+use crate::systems::lock::core::session::SessionEvent;
 use std::collections::BTreeMap;
 
 /// How many others may hold a lock at the same time.
@@ -34,18 +34,18 @@ impl Beliefs {
         all: impl Fn() -> I,
         falls: &mut Falls,
     ) {
-        for deed in client.deeds {
-            let begins = match deed {
-                Deed::Granted { key, token, .. } => {
+        for observation in client.deeds {
+            let begins = match observation {
+                SessionEvent::Granted { key, token, .. } => {
                     self.granted.insert(*token, event.id);
                     self.forget(&all);
                     Some((*key, *token))
                 }
-                Deed::Extended { token, .. } => {
+                SessionEvent::Extended { token, .. } => {
                     let session = client.sessions.iter().find(|session| session.token == *token);
                     session.map(|session| (session.key, *token))
                 }
-                Deed::Wrote(key, token) => Some((*key, *token)),
+                SessionEvent::Wrote(key, token) => Some((*key, *token)),
                 _ => None,
             };
             let Some((key, token)) = begins else { continue };

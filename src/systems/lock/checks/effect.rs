@@ -11,7 +11,7 @@ use crate::sim::trace::{Event, EventKind};
 use crate::systems::lock::core::message::{Accepted, Token};
 use crate::systems::lock::core::resource::Resource;
 use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::Deed;
+use crate::systems::lock::core::session::SessionEvent;
 use std::collections::BTreeMap;
 
 /// More grants are not told apart: of two that are forgotten it is not known which is the older one.
@@ -34,8 +34,8 @@ pub(super) struct Effects {
 impl Effects {
     /// A client did something.
     pub(super) fn client(&mut self, _: &Event, client: Holder<'_>) {
-        for deed in client.deeds {
-            if let Deed::Granted { token, .. } = deed {
+        for observation in client.deeds {
+            if let SessionEvent::Granted { token, .. } = observation {
                 self.granted(*token);
             }
         }

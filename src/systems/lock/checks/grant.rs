@@ -11,9 +11,9 @@ use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Variant;
 use crate::systems::lock::core::message::Token;
-use crate::systems::lock::core::node::{Deed as NodeDeed, LockNode};
+use crate::systems::lock::core::node::{NodeEvent, LockNode};
 use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::Deed;
+use crate::systems::lock::core::session::SessionEvent;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Which nodes have stored each token, or let it live on, since its last round of questions began.
@@ -30,7 +30,7 @@ const FEW: usize = 64;
 impl Votes {
     /// A lock node did something.
     pub(super) fn node(&mut self, node: NodeId, lock: &LockNode) {
-        if let Some(NodeDeed::Stored(token)) = lock.deed()
+        if let Some(NodeEvent::Stored(token)) = lock.observation()
             && let Some(votes) = self.of.get_mut(token)
         {
             votes.insert(node);
@@ -43,11 +43,11 @@ impl Votes {
         client: Holder<'_>,
         all: impl Fn() -> I,
     ) {
-        for deed in client.deeds {
-            match deed {
+        for observation in client.deeds {
+            match observation {
                 // The round that raises the fence carries the token of the one before, whose votes count on.
-                Deed::Began(token, _) => drop(self.of.entry(*token).or_default()),
-                Deed::Extends(token) => self.of.entry(*token).or_default().clear(),
+                SessionEvent::Began(token, _) => drop(self.of.entry(*token).or_default()),
+                SessionEvent::Extends(token) => self.of.entry(*token).or_default().clear(),
                 _ => continue,
             }
             if self.of.len() > self.many.max(FEW) {
@@ -78,12 +78,12 @@ pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, cast: &Vot
     let redlock = config.variant == Variant::Redlock;
     let majority = usize::from(config.nodes() / 2) + 1;
     let longest_us = config.ttl_us.saturating_sub(config.drift());
-    for deed in client.deeds {
-        let (since_us, valid_until_us, votes, before_us) = match deed {
-            Deed::Granted { token, since_us, valid_until_us, votes, .. } => {
+    for observation in client.deeds {
+        let (since_us, valid_until_us, votes, before_us) = match observation {
+            SessionEvent::Granted { token, since_us, valid_until_us, votes, .. } => {
                 (*since_us, *valid_until_us, votes.map(|votes| votes.min(cast.of(*token))), None)
             }
-            Deed::Extended { token, since_us, valid_until_us, votes, before_us, nth } => {
+            SessionEvent::Extended { token, since_us, valid_until_us, votes, before_us, nth } => {
                 if redlock && *nth > config.extensions {
                     let args = [event.at_us, node.0.into(), u64::from(*nth), config.extensions.into()];
                     falls.at(P::BoundedExtension, event, Note::new(&notes::BOUNDED_EXTENSION_VIOLATED, args), &[], &[node]);

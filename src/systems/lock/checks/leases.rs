@@ -9,7 +9,7 @@ use crate::systems::lock::core::message::{Accepted, Token};
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::resource::{Resource, Ruling};
 use crate::systems::lock::core::role::{Holder, Role};
-use crate::systems::lock::core::session::{Deed, Phase};
+use crate::systems::lock::core::session::{SessionEvent, Phase};
 use crate::systems::replicated::locks::command::Revision;
 use std::collections::VecDeque;
 
@@ -127,7 +127,7 @@ impl Leases {
         let mut again = Vec::new();
         for belief in self.beliefs.iter_mut().filter(|belief| belief.open && belief.client == node) {
             let session = client.sessions.iter().find(|s| s.token == belief.token && s.phase == Phase::Held);
-            let writes = client.deeds.iter().any(|deed| matches!(deed, Deed::Wrote(_, token) if *token == belief.token));
+            let writes = client.deeds.iter().any(|observation| matches!(observation, SessionEvent::Wrote(_, token) if *token == belief.token));
             if up && writes {
                 // Who writes as the holder has believed to be one up to this moment, whatever its clock says.
                 belief.wrote_us = event.at_us.saturating_add(1);
@@ -150,8 +150,8 @@ impl Leases {
             }
         }
         self.beliefs.extend(again);
-        let granted = client.deeds.iter().filter_map(|deed| match deed {
-            Deed::Granted { key, token, fence, valid_until_us, .. } => Some(Belief {
+        let granted = client.deeds.iter().filter_map(|observation| match observation {
+            SessionEvent::Granted { key, token, fence, valid_until_us, .. } => Some(Belief {
                 client: node,
                 key: *key,
                 token: *token,
@@ -174,11 +174,11 @@ impl Leases {
 
     /// The resource did something.
     pub(super) fn resource(&mut self, event: &Event, resource: &Resource) {
-        for deed in resource.deeds() {
-            let came = self.writes.iter().position(|write| write.ruled_us.is_none() && write.nth == deed.nth);
+        for observation in resource.observations() {
+            let came = self.writes.iter().position(|write| write.ruled_us.is_none() && write.nth == observation.nth);
             let came_us = came.and_then(|at| self.writes.remove(at)).map_or(event.at_us, |write| write.came_us);
-            let shown = deed.shown.map(|shown| shown.generation);
-            let (nth, write, accepted) = (deed.nth, deed.write, deed.ruling == Ruling::Accepted);
+            let shown = observation.shown.map(|shown| shown.generation);
+            let (nth, write, accepted) = (observation.nth, observation.write, observation.ruling == Ruling::Accepted);
             self.writes.push_back(Write { nth, came_us, ruled_us: Some(event.at_us), write, shown, accepted });
         }
         // What it asked about before a crash it has forgotten.

@@ -15,7 +15,7 @@ use crate::sim::{Deployment, World};
 use crate::systems::lock::core::message::{Entry, Message, Token};
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::role::{Holder, Role};
-use crate::systems::lock::core::session::Deed;
+use crate::systems::lock::core::session::SessionEvent;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// So many failed attempts are kept without a look whether anything is left of them.
@@ -45,10 +45,10 @@ impl Leftovers {
         world: &World<D>,
         falls: &mut Falls,
     ) {
-        for deed in client.deeds {
-            match deed {
-                Deed::Began(token, _) => drop(self.failed.remove(token)),
-                Deed::Failed(key, token, ..) => {
+        for observation in client.deeds {
+            match observation {
+                SessionEvent::Began(token, _) => drop(self.failed.remove(token)),
+                SessionEvent::Failed(key, token, ..) => {
                     let failed = Failed { event: event.id, asked: asked(world, event.id, *key, *token) };
                     for (node, lock, now) in nodes(world) {
                         if let Some(entry) = lock.entry(*key, now).filter(|entry| entry.token == *token) {
@@ -138,7 +138,7 @@ fn is_being_deleted<D: Deployment<Node = Role>>(world: &World<D>, node: NodeId, 
 
 /// Tokens that a node keeps, or that are on their way to one.
 fn left<D: Deployment<Node = Role>>(world: &World<D>) -> BTreeSet<Token> {
-    let kept = world.seats().iter().filter_map(|seat| match &seat.core {
+    let kept = world.hosts().iter().filter_map(|host| match &host.core {
         Role::Node(lock) => Some(lock.keys().map(|(_, entry)| entry.token)),
         _ => None,
     });

@@ -10,10 +10,10 @@ use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::contract::pauses::Pauses;
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
-use crate::systems::lock::core::node::{Deed as NodeDeed, LockNode};
+use crate::systems::lock::core::node::{NodeEvent, LockNode};
 use crate::systems::lock::core::resource::{Resource, Ruling};
 use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::{Deed, Phase};
+use crate::systems::lock::core::session::{SessionEvent, Phase};
 use std::collections::BTreeMap;
 
 /// So many attempts in a row may split the votes.
@@ -38,21 +38,21 @@ impl Liveness {
         is_leased: impl Fn(u32) -> bool,
         falls: &mut Falls,
     ) {
-        for deed in client.deeds {
-            match deed {
-                Deed::Began(_, asked) if *asked < client.config.nodes() => {
+        for observation in client.deeds {
+            match observation {
+                SessionEvent::Began(_, asked) if *asked < client.config.nodes() => {
                     let args = [event.at_us, node.0.into(), u64::from(*asked), client.config.nodes().into()];
                     let note = Note::new(&notes::BOUNDED_ATTEMPT_VIOLATED_ASKED, args);
                     falls.at(P::BoundedAttempt, event, note, &[], &[node]);
                 }
-                Deed::Failed(key, _, yes, refused) => {
+                SessionEvent::Failed(key, _, yes, refused) => {
                     if is_leased(*key) {
                         self.splits.remove(key);
                     } else {
                         self.splits(event, (node, client), *key, (*yes, *refused), falls);
                     }
                 }
-                Deed::Granted { key, .. } => drop(self.splits.remove(key)),
+                SessionEvent::Granted { key, .. } => drop(self.splits.remove(key)),
                 _ => {}
             }
         }
@@ -110,7 +110,7 @@ impl Liveness {
 
 /// A lock node did something.
 pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, falls: &mut Falls) {
-    if let Some(NodeDeed::Refused(entry)) = lock.deed() {
+    if let Some(NodeEvent::Refused(entry)) = lock.observation() {
         let age_us = now.monotonic_us.saturating_sub(entry.since.monotonic_us);
         if age_us >= entry.ttl_us {
             let args = [event.at_us, node.0.into(), entry.token.client.0.into(), age_us - entry.ttl_us];
@@ -121,9 +121,9 @@ pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime,
 
 /// The resource did something.
 pub(super) fn resource(event: &Event, node: NodeId, resource: &Resource, falls: &mut Falls) {
-    for deed in resource.deeds() {
-        let (client, fence) = (deed.write.token.client, deed.write.fence);
-        if matches!(deed.ruling, Ruling::Overtaken(greatest) if fence >= greatest) {
+    for observation in resource.observations() {
+        let (client, fence) = (observation.write.token.client, observation.write.fence);
+        if matches!(observation.ruling, Ruling::Overtaken(greatest) if fence >= greatest) {
             let args = [event.at_us, node.0.into(), client.0.into(), fence];
             falls.at(P::HolderServed, event, Note::new(&notes::HOLDER_SERVED_VIOLATED, args), &[], &[client, node]);
         }

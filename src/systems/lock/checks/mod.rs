@@ -133,7 +133,7 @@ fn clock<D: Deployment>(world: &World<D>, node: NodeId) -> LocalTime {
 fn clients<D: Deployment<Node = Role>>(world: &World<D>) -> impl Iterator<Item = (NodeId, Holder<'_>, LocalTime)> {
     let first = world.plan().cluster.servers;
     let up = |id: NodeId| matches!(world.process(id), Process::Running | Process::Paused);
-    let ids = (first..world.seats().len() as u16).map(NodeId).filter(move |id| up(*id));
+    let ids = (first..world.hosts().len() as u16).map(NodeId).filter(move |id| up(*id));
     ids.filter_map(move |id| Some((id, world.core(id).holder()?, clock(world, id))))
 }
 

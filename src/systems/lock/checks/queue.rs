@@ -11,7 +11,7 @@ use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::consensus::replica::Replica;
 use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::Deed;
+use crate::systems::lock::core::session::SessionEvent;
 use crate::systems::raft::core::entry;
 use crate::systems::replicated::locks::command::{Command, Mode, Revision};
 use crate::systems::replicated::locks::table::{Table, Waiter};
@@ -47,8 +47,8 @@ pub(super) struct Queues {
 impl Queues {
     /// A client did something.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
-        for deed in client.deeds {
-            let Deed::Granted { key, token, .. } = deed else { continue };
+        for observation in client.deeds {
+            let SessionEvent::Granted { key, token, .. } = observation else { continue };
             let session = client.sessions.iter().find(|session| session.token == *token);
             let Some(place) = session.and_then(|session| session.place.as_ref()) else { continue };
             let (shared, created) = (session.is_some_and(|session| session.is_shared()), place.created);
@@ -92,9 +92,9 @@ impl Queues {
 
     /// A server did something.
     pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, falls: &mut Falls) {
-        let deed = replica.deed();
-        if deed.woken as u64 > deed.freed {
-            let note = Note::new(&notes::ONE_WOKEN_VIOLATED, [event.at_us, node.0.into(), deed.woken as u64]);
+        let observation = replica.observation();
+        if observation.woken as u64 > observation.freed {
+            let note = Note::new(&notes::ONE_WOKEN_VIOLATED, [event.at_us, node.0.into(), observation.woken as u64]);
             falls.at(P::OneWoken, event, note, &[], &[node]);
         }
         let applied = replica.raft().last_applied();

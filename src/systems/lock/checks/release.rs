@@ -4,14 +4,14 @@ use super::notes;
 use super::{Falls, P};
 use crate::base::{NodeId, Note};
 use crate::sim::trace::Event;
-use crate::systems::lock::core::node::{Deed as NodeDeed, LockNode};
+use crate::systems::lock::core::node::{NodeEvent, LockNode};
 use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::Deed;
+use crate::systems::lock::core::session::SessionEvent;
 
 /// A client did something.
 pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
-    for deed in client.deeds {
-        if let Deed::Released(asker, owner) = deed
+    for observation in client.deeds {
+        if let SessionEvent::Released(asker, owner) = observation
             && asker != owner
         {
             let note = Note::new(&notes::OWN_RELEASE_VIOLATED_OWNER, [event.at_us, node.0.into(), *asker, *owner]);
@@ -22,7 +22,7 @@ pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, falls: &mu
 
 /// A lock node did something.
 pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, falls: &mut Falls) {
-    if let Some(NodeDeed::Removed { stored, asked }) = lock.deed()
+    if let Some(NodeEvent::Removed { stored, asked }) = lock.observation()
         && stored != asked
     {
         let args = [event.at_us, node.0.into(), stored.client.0.into(), asked.client.0.into()];

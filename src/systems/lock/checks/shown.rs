@@ -25,17 +25,17 @@ impl Shown {
             return;
         }
         let open = resource.checks().iter().map(|check| (check.nth, check.shown));
-        let ruled = resource.deeds().iter().filter_map(|deed| Some((deed.nth, deed.shown?)));
+        let ruled = resource.observations().iter().filter_map(|observation| Some((observation.nth, observation.shown?)));
         let new = open.chain(ruled).filter(|(nth, _)| *nth > self.came);
         self.late.extend(new.filter_map(|(nth, shown)| Some((nth, queues.gone(shown.generation)?))));
         self.came = resource.came();
         self.late.retain(|nth, _| *nth <= self.came);
-        for deed in resource.deeds() {
-            let Some((since_us, ended)) = self.late.remove(&deed.nth).filter(|_| deed.ruling == Ruling::Accepted) else {
+        for observation in resource.observations() {
+            let Some((since_us, ended)) = self.late.remove(&observation.nth).filter(|_| observation.ruling == Ruling::Accepted) else {
                 continue;
             };
-            let client = deed.write.token.client;
-            let args = [event.at_us, client.0.into(), deed.write.key.into(), event.at_us.saturating_sub(since_us)];
+            let client = observation.write.token.client;
+            let args = [event.at_us, client.0.into(), observation.write.key.into(), event.at_us.saturating_sub(since_us)];
             let note = Note::new(&notes::VALID_SEQUENCER_VIOLATED, args);
             falls.at(P::ValidSequencer, event, note, &[ended], &[client, node]);
         }

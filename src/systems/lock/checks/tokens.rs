@@ -6,7 +6,7 @@ use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::message::Token;
 use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::Deed;
+use crate::systems::lock::core::session::SessionEvent;
 use std::collections::{BTreeMap, VecDeque};
 
 /// So many tokens of a client are remembered. They grow, so a greater one than all that are forgotten is new.
@@ -30,9 +30,9 @@ impl Tokens {
     /// A client did something.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
         let mut raising = None;
-        for deed in client.deeds {
-            match deed {
-                Deed::Began(token, _) => {
+        for observation in client.deeds {
+            match observation {
+                SessionEvent::Began(token, _) => {
                     // The second round of an attempt carries the token of the first.
                     let second = client
                         .sessions
@@ -44,8 +44,8 @@ impl Tokens {
                     raising = Some(*token);
                 }
                 // Readers hold a lock together: their grants have no order.
-                Deed::Granted { token, .. } if client.sessions.iter().any(|s| s.token == *token && s.is_shared()) => {}
-                Deed::Granted { key, fence, .. } if client.config.fencing => self.fence(event, node, *key, *fence, falls),
+                SessionEvent::Granted { token, .. } if client.sessions.iter().any(|s| s.token == *token && s.is_shared()) => {}
+                SessionEvent::Granted { key, fence, .. } if client.config.fencing => self.fence(event, node, *key, *fence, falls),
                 _ => {}
             }
         }

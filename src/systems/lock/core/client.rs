@@ -10,7 +10,7 @@ use super::config::Config;
 use super::message::{Ask, Message, Request, Timer, Token};
 use super::notes;
 use super::role::Role;
-use super::session::{Alarm, Deed, Phase, Round, Session, held_by, refuse};
+use super::session::{Alarm, SessionEvent, Phase, Round, Session, held_by, refuse};
 use super::timers;
 use super::writes::{Write, Writes};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
@@ -32,7 +32,7 @@ pub struct Client {
     begun: u32,
     /// What its timers are set to: validity, reply, work, retry.
     armed: [Option<u64>; 4],
-    deeds: Vec<Deed>,
+    observations: Vec<SessionEvent>,
 }
 
 /// What can be read from outside.
@@ -47,7 +47,7 @@ impl Client {
             writes: Writes::default(),
             begun: 0,
             armed: [None; 4],
-            deeds: Vec::new(),
+            observations: Vec::new(),
         }
     }
 
@@ -67,8 +67,8 @@ impl Client {
     }
 
     /// What it did in its last step.
-    pub fn deeds(&self) -> &[Deed] {
-        &self.deeds
+    pub fn observations(&self) -> &[SessionEvent] {
+        &self.observations
     }
 }
 
@@ -76,7 +76,7 @@ impl Client {
 impl Client {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
-        self.deeds.clear();
+        self.observations.clear();
         match input {
             Input::Started { .. } => *self = Client::new(self.id, self.config.clone()),
             Input::Request { op, request } => self.ask(op, request, now, out),

@@ -2,7 +2,7 @@
 
 use super::consensus::watches::Watch;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, Message as _, MessageKind, Shape, TimerName, Told};
+use crate::contract::core::{Class, Message as _, MessageKind, Shape, TimerName, RecordSummary};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
 
@@ -370,15 +370,15 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["start", "fence", "key", "accepted", "vote", "term", "entries"];
 
     /// What a reader is told of it.
-    pub(crate) fn told(&self) -> Told {
+    pub(crate) fn told(&self) -> RecordSummary {
         match self {
-            Record::Start => Told::plain(0, 0),
-            Record::Fence { fence, .. } => Told::plain(1, *fence as u32),
-            Record::Key { key, .. } => Told::plain(2, *key),
-            Record::Accepted(write) => Told { kind: 3, node: write.token.client, figure: write.value as u32 },
+            Record::Start => RecordSummary::plain(0, 0),
+            Record::Fence { fence, .. } => RecordSummary::plain(1, *fence as u32),
+            Record::Key { key, .. } => RecordSummary::plain(2, *key),
+            Record::Accepted(write) => RecordSummary { kind: 3, node: write.token.client, figure: write.value as u32 },
             Record::Raft(record) => {
                 let told = record.told();
-                Told { kind: told.kind + 4, ..told }
+                RecordSummary { kind: told.kind + 4, ..told }
             }
         }
     }
@@ -519,7 +519,7 @@ impl Encode for Request {
 
 /// What a client is told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum LockResponse {
     /// The lock is held, with this fence, for so many microseconds.
     Acquired {
         /// The fence; 0 without fencing.
@@ -535,20 +535,20 @@ pub enum Answer {
     Written,
 }
 
-impl Encode for Answer {
+impl Encode for LockResponse {
     fn encode(&self, to: &mut Encoder) {
         match self {
-            Answer::Acquired { fence, for_us } => {
+            LockResponse::Acquired { fence, for_us } => {
                 to.u8(0);
                 to.u64(*fence);
                 to.u64(*for_us);
             }
-            Answer::Released => to.u8(1),
-            Answer::Extended(for_us) => {
+            LockResponse::Released => to.u8(1),
+            LockResponse::Extended(for_us) => {
                 to.u8(2);
                 to.u64(*for_us);
             }
-            Answer::Written => to.u8(3),
+            LockResponse::Written => to.u8(3),
         }
     }
 }

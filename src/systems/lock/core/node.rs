@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 /// What a node did in its last step, for those who watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum NodeEvent {
     /// It removed a key that held `stored` because somebody asked for `asked` to go.
     Removed {
         /// What was there.
@@ -47,7 +47,7 @@ pub struct LockNode {
     /// That it has started, on its way to the disk; and its newest write.
     start: Option<WriteId>,
     newest: Option<WriteId>,
-    deed: Option<Deed>,
+    observation: Option<NodeEvent>,
 }
 
 /// What can be read from outside.
@@ -63,7 +63,7 @@ impl LockNode {
             away: false,
             start: None,
             newest: None,
-            deed: None,
+            observation: None,
         }
     }
 
@@ -105,8 +105,8 @@ impl LockNode {
     }
 
     /// What it did in its last step.
-    pub fn deed(&self) -> Option<&Deed> {
-        self.deed.as_ref()
+    pub fn observation(&self) -> Option<&NodeEvent> {
+        self.observation.as_ref()
     }
 }
 
@@ -114,7 +114,7 @@ impl LockNode {
 impl LockNode {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
-        self.deed = None;
+        self.observation = None;
         match input {
             Input::Started { disk } => self.start(&disk, now, out),
             Input::Timer(Timer::Away) => {
@@ -197,7 +197,7 @@ impl LockNode {
             self.stored.insert(key, (entry.token, nth));
             out.note(Note::new(&notes::STORES, [u64::from(from.0), u64::from(key), entry.ttl_us]));
         } else if let Some(stored) = self.keys.get(&key) {
-            self.deed = Some(Deed::Refused(*stored));
+            self.observation = Some(NodeEvent::Refused(*stored));
             let args = [u64::from(from.0), u64::from(key), u64::from(stored.token.client.0), left.unwrap_or(0)];
             out.note(Note::new(&notes::REFUSES, args));
         }
@@ -224,7 +224,7 @@ impl LockNode {
             && self.config.rules.may_delete(stored, asked)
         {
             after = self.store(key, None, out);
-            self.deed = Some(Deed::Removed { stored, asked });
+            self.observation = Some(NodeEvent::Removed { stored, asked });
             out.note(Note::new(&notes::REMOVES, [u64::from(stored.client.0), u64::from(key), u64::from(from.0)]));
         }
         out.send_after(from, Message::DeleteReply { key, token: asked }, after);
@@ -247,7 +247,7 @@ impl LockNode {
         self.stored.remove(&key);
         match entry {
             Some(entry) => {
-                self.deed = Some(Deed::Stored(entry.token));
+                self.observation = Some(NodeEvent::Stored(entry.token));
                 self.keys.insert(key, entry);
             }
             None => drop(self.keys.remove(&key)),

@@ -14,14 +14,14 @@ use super::timers;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId};
 use crate::contract::core::{Effects, Input, Slot};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::locks::command::{Answer, Command, Sequencer};
+use crate::systems::replicated::locks::command::{CommandResult, Command, Sequencer};
 use crate::systems::replicated::machine;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 /// What became of a write, for those who watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Deed {
+pub struct WriteEvent {
     /// The how-many-eth write it was that came since the resource started.
     pub nth: u64,
     /// Which.
@@ -79,7 +79,7 @@ pub struct Resource {
     finder: Finder,
     /// What the timer is set to.
     armed: Option<u64>,
-    deeds: Vec<Deed>,
+    observations: Vec<WriteEvent>,
     /// Accepted writes on their way to the disk, and those that came there in the last step.
     writing: VecDeque<(WriteId, Accepted)>,
     kept: Vec<Accepted>,
@@ -100,7 +100,7 @@ impl Resource {
             valid: BTreeMap::new(),
             finder: Finder::new(config.resource(), config.nodes()),
             armed: None,
-            deeds: Vec::new(),
+            observations: Vec::new(),
             writing: VecDeque::new(),
             kept: Vec::new(),
             config,
@@ -143,8 +143,8 @@ impl Resource {
     }
 
     /// What it did in its last step.
-    pub fn deeds(&self) -> &[Deed] {
-        &self.deeds
+    pub fn observations(&self) -> &[WriteEvent] {
+        &self.observations
     }
 
     /// Writes that came on disk in its last step: no crash undoes them.
@@ -158,7 +158,7 @@ impl Resource {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
         use raft::Message::{ClientAnswer, ClientRedirect};
-        self.deeds.clear();
+        self.observations.clear();
         self.kept.clear();
         match input {
             Input::Started { disk } => self.start(&disk, now),
@@ -166,7 +166,7 @@ impl Resource {
                 self.came += 1;
                 self.arrive((from, seq), Accepted { key, token, fence, value }, shown, now, out);
             }
-            Input::Message { from, message: Message::Raft(ClientAnswer { seq, answer: machine::Answer::Lock(answer) }) } => {
+            Input::Message { from, message: Message::Raft(ClientAnswer { seq, answer: machine::ApplyResult::Lock(answer) }) } => {
                 self.finder.answered(from);
                 self.answered(seq, answer, out);
             }
@@ -234,14 +234,14 @@ impl Resource {
         let (client, key) = (u64::from(from.0), u64::from(write.key));
         if !self.config.rules.accepts(write.fence, greatest) {
             self.rejected += 1;
-            self.deeds.push(Deed { nth, write, shown, ruling: Ruling::Overtaken(greatest) });
+            self.observations.push(WriteEvent { nth, write, shown, ruling: Ruling::Overtaken(greatest) });
             out.note(Note::new(&notes::REJECTS, [write.value, client, key, write.fence, greatest]));
             return out.send(from, Message::WriteReply { seq, ok: false });
         }
         self.accepted += 1;
         self.fences.insert(write.key, greatest.max(write.fence));
         self.last.insert(write.key, write);
-        self.deeds.push(Deed { nth, write, shown, ruling: Ruling::Accepted });
+        self.observations.push(WriteEvent { nth, write, shown, ruling: Ruling::Accepted });
         let after = out.persist(Record::Accepted(write));
         self.writing.push_back((after, write));
         out.note(match shown {
@@ -259,7 +259,7 @@ impl Resource {
         out: &mut Effects<Role>,
     ) {
         self.rejected += 1;
-        self.deeds.push(Deed { nth, write, shown, ruling: Ruling::Unproved });
+        self.observations.push(WriteEvent { nth, write, shown, ruling: Ruling::Unproved });
         out.send(from, Message::WriteReply { seq, ok: false });
     }
 }
@@ -273,8 +273,8 @@ impl Resource {
         out.send(self.finder.leader(), Message::Raft(raft::Message::ClientRequest { seq, op }));
     }
 
-    fn answered(&mut self, seq: u32, answer: Answer, out: &mut Effects<Role>) {
-        let Answer::Checked { shown, valid } = answer else { return };
+    fn answered(&mut self, seq: u32, answer: CommandResult, out: &mut Effects<Role>) {
+        let CommandResult::Checked { shown, valid } = answer else { return };
         let asked = |check: &Check| (number(self.started_us, check.nth), check.shown) == (seq, shown);
         let Some(at) = self.checks.iter().position(asked) else { return };
         let Check { nth, write, from, seq, .. } = self.checks.remove(at);
@@ -382,7 +382,7 @@ mod tests {
             message: Message::Write { seq, key: 0, token, fence: 7, value: 1, shown: Some(shown) },
         };
         let valid = |seq| {
-            let answer = machine::Answer::Lock(Answer::Checked { shown, valid: true });
+            let answer = machine::ApplyResult::Lock(CommandResult::Checked { shown, valid: true });
             Input::Message { from: NodeId(0), message: Message::Raft(raft::Message::ClientAnswer { seq, answer }) }
         };
         let consensus = Consensus { sequencers: true, ..Consensus::default() };

@@ -4,12 +4,12 @@ use super::client::Client;
 use super::config::{Config, Variant};
 use super::consensus::contender::Contender;
 use super::consensus::replica::Replica;
-use super::message::{Answer, Message, Record, Request, Timer};
+use super::message::{LockResponse, Message, Record, Request, Timer};
 use super::node::LockNode;
 use super::resource::Resource;
-use super::session::{Deed, Session};
+use super::session::{SessionEvent, Session};
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, Told};
+use crate::contract::core::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// What a client tells of itself, of either variant.
@@ -18,7 +18,7 @@ pub struct Holder<'a> {
     /// Its locks, in the order in which they were asked for.
     pub sessions: &'a [Session],
     /// What it did in its last step.
-    pub deeds: &'a [Deed],
+    pub deeds: &'a [SessionEvent],
     /// The settings.
     pub config: &'a Config,
     /// Number of its writes that the resource has not answered.
@@ -63,13 +63,13 @@ impl Role {
         match self {
             Role::Client(client) => Some(Holder {
                 sessions: client.sessions(),
-                deeds: client.deeds(),
+                deeds: client.observations(),
                 config: client.config(),
                 writing: client.writing(),
             }),
             Role::Contender(client) => Some(Holder {
                 sessions: client.sessions(),
-                deeds: client.deeds(),
+                deeds: client.observations(),
                 config: client.config(),
                 writing: client.writing(),
             }),
@@ -83,7 +83,7 @@ impl Core for Role {
     type Record = Record;
     type Timer = Timer;
     type Request = Request;
-    type Response = Answer;
+    type Response = LockResponse;
 
     const COMPARES_LOCAL_TIME: bool = true;
 
@@ -97,7 +97,7 @@ impl Core for Role {
         }
     }
 
-    fn told(record: &Record) -> Told {
+    fn told(record: &Record) -> RecordSummary {
         record.told()
     }
 }

@@ -2,7 +2,7 @@
 //! Queueing, Waiting, Held, Leaving.
 
 use super::consensus::queueing::Queueing;
-use super::message::{Answer, Request, Token};
+use super::message::{LockResponse, Request, Token};
 use super::notes;
 use super::role::Role;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
@@ -136,7 +136,7 @@ impl Session {
             Some((work_us, _)) => self.work_until_us = Some(now.monotonic_us.saturating_add(work_us)),
             None => {
                 self.job = None;
-                out.reply(job.op, Outcome::Ok(Answer::Acquired { fence: self.fence, for_us }));
+                out.reply(job.op, Outcome::Ok(LockResponse::Acquired { fence: self.fence, for_us }));
             }
         }
     }
@@ -191,7 +191,7 @@ pub struct Alarm {
 
 /// What a client did in its last step, for those who watch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum SessionEvent {
     /// A round of questions began: with which token, how many nodes were asked at once.
     Began(Token, u16),
     /// A round of questions began that is to extend the lock with this token.

@@ -4,7 +4,7 @@ use super::config::Config;
 use super::message::{Message, Token};
 use super::notes;
 use super::role::Role;
-use super::session::{Deed, Session};
+use super::session::{SessionEvent, Session};
 use crate::base::{Encode, Encoder, LocalTime, Note, OpId};
 use crate::contract::core::{Effects, Outcome};
 use crate::systems::replicated::locks::command::Sequencer;
@@ -45,7 +45,7 @@ impl Writes {
         Write { op, value, then_release }: Write,
         now: LocalTime,
         out: &mut Effects<Role>,
-    ) -> Option<Deed> {
+    ) -> Option<SessionEvent> {
         let (key, token, fence) = (session.key, session.token, session.fence);
         if !config.rules.may_write(session.valid_for_us(now.monotonic_us)) {
             out.note(Note::new(&notes::WRITES_NOT, [u64::from(key)]));
@@ -61,7 +61,7 @@ impl Writes {
             None => Note::new(&notes::WRITES, [value, u64::from(key), fence]),
         });
         out.send(config.resource(), Message::Write { seq: op.n, key, token, fence, value, shown });
-        Some(Deed::Wrote(key, token))
+        Some(SessionEvent::Wrote(key, token))
     }
 
     /// The write with this number is answered.

@@ -181,7 +181,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         }
         // A server that has stopped in this event, or could not even start, is what it was, or nothing.
         if world.process(node) == Process::Running {
-            let disk = &world.seats()[node.index()].disk;
+            let disk = &world.hosts()[node.index()].disk;
             let disk = DiskState { next_write: disk.next_write(), idle: disk.pending().len() == 0 };
             self.see(event, node, server, disk);
         }
@@ -215,7 +215,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         self.log_matching.encode_state(to);
         self.leader_completeness.encode_state(to);
         self.state_machine_safety.encode_state(to);
-        self.monotonic_term.encode_state(|node| world.seats()[node.index()].disk.first_pending(), to);
+        self.monotonic_term.encode_state(|node| world.hosts()[node.index()].disk.first_pending(), to);
         self.monotonic_commit.encode_state(to);
         self.monotonic_applied.encode_state(to);
     }

@@ -8,7 +8,7 @@ use super::node_set::NodeSet;
 use super::notes;
 use crate::base::{Encode, Encoder, NodeId, Note, OpId};
 use crate::contract::core::{Effects, Input, Outcome};
-use crate::systems::replicated::machine::Answer;
+use crate::systems::replicated::machine::ApplyResult;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -118,7 +118,7 @@ impl Client {
         out.set_timer(Timer::Retry, self.config.client_retry_us, self.config.client_retry_us);
     }
 
-    fn answer(&mut self, from: NodeId, seq: u32, answer: Answer, out: &mut Effects<Node>) {
+    fn answer(&mut self, from: NodeId, seq: u32, answer: ApplyResult, out: &mut Effects<Node>) {
         match self.outstanding {
             Some(outstanding) if outstanding.op.n == seq => {
                 self.leader_guess = from;
@@ -168,7 +168,7 @@ impl Client {
         self.finish(Outcome::Unknown, out);
     }
 
-    fn finish(&mut self, outcome: Outcome<Answer>, out: &mut Effects<Node>) {
+    fn finish(&mut self, outcome: Outcome<ApplyResult>, out: &mut Effects<Node>) {
         let Some(outstanding) = self.outstanding.take() else { return };
         out.cancel_timer(Timer::Retry);
         out.cancel_timer(Timer::Deadline);

@@ -75,7 +75,7 @@ pub enum Message {
         /// Which operation.
         seq: u32,
         /// What the state machine answers.
-        answer: machine::Answer,
+        answer: machine::ApplyResult,
     },
     /// The server is no leader.
     ClientRedirect {

@@ -5,7 +5,7 @@ use super::message::Message;
 use super::record::Record;
 use super::server::Server;
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, TimerName, Told};
+use crate::contract::core::{Core, Effects, Input, TimerName, RecordSummary};
 use crate::systems::replicated::{kv, machine};
 
 /// A server or a client.
@@ -92,7 +92,7 @@ impl Core for Node {
     type Record = Record;
     type Timer = Timer;
     type Request = Request;
-    type Response = machine::Answer;
+    type Response = machine::ApplyResult;
 
     /// Whether a leader bars elections depends on when the election timer was set.
     const COMPARES_LOCAL_TIME: bool = true;
@@ -104,7 +104,7 @@ impl Core for Node {
         }
     }
 
-    fn told(record: &Record) -> Told {
+    fn told(record: &Record) -> RecordSummary {
         record.told()
     }
 }

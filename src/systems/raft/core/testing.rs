@@ -44,7 +44,7 @@ pub(super) struct Cluster {
     pub(super) hosts: Vec<Host>,
     pub(super) network: VecDeque<Sent>,
     pub(super) cut: Vec<(NodeId, NodeId)>,
-    pub(super) replies: Vec<(OpId, Outcome<machine::Answer>)>,
+    pub(super) replies: Vec<(OpId, Outcome<machine::ApplyResult>)>,
     pub(super) violations: Vec<(NodeId, &'static str)>,
     pub(super) now_us: u64,
     servers: u16,
@@ -298,7 +298,7 @@ impl Cluster {
         id
     }
 
-    pub(super) fn outcome(&self, op: OpId) -> Option<&Outcome<machine::Answer>> {
+    pub(super) fn outcome(&self, op: OpId) -> Option<&Outcome<machine::ApplyResult>> {
         self.replies.iter().find(|(of, _)| *of == op).map(|(_, outcome)| outcome)
     }
 

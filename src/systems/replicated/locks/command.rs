@@ -166,7 +166,7 @@ impl Encode for Command {
 
 /// What the table answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum CommandResult {
     /// Nothing that anybody waits for.
     Done,
     /// A lease lives on, or is gone.
@@ -206,27 +206,27 @@ pub struct Place {
 /// What stands in the way of everybody while a lock is delayed. No entry has this revision.
 pub const DELAY: Revision = 0;
 
-impl Encode for Answer {
+impl Encode for CommandResult {
     fn encode(&self, to: &mut Encoder) {
         match self {
-            Answer::Done => to.u8(16),
-            Answer::Lives { lease, nth, lives } => {
+            CommandResult::Done => to.u8(16),
+            CommandResult::Lives { lease, nth, lives } => {
                 to.u8(17);
                 to.put(lease);
                 to.u32(*nth);
                 to.bool(*lives);
             }
-            Answer::Ended(lease) => {
+            CommandResult::Ended(lease) => {
                 to.u8(18);
                 to.put(lease);
             }
-            Answer::Place(place) => {
+            CommandResult::Place(place) => {
                 to.u8(19);
                 to.u64(place.created);
                 to.bool(place.exists);
                 to.option(place.before.as_ref());
             }
-            Answer::Checked { shown, valid } => {
+            CommandResult::Checked { shown, valid } => {
                 to.u8(20);
                 to.put(shown);
                 to.bool(*valid);

@@ -5,7 +5,7 @@
 //! entries queue by the revision of their creation; the first holds the lock, and the revision is the fence. Whoever waits watches
 //! the entry before its own and looks again when that is gone. From Chubby come the lock-delay and sequencers (Burrows 2006, 2.4).
 
-use super::command::{Answer, Command, DELAY, Lease, Mode, Place, Revision, Sequencer};
+use super::command::{CommandResult, Command, DELAY, Lease, Mode, Place, Revision, Sequencer};
 use crate::base::{Encode, Encoder, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -185,7 +185,7 @@ fn front(queue: &[Waiter], permits: usize) -> usize {
 /// What happens to it.
 impl Table {
     /// Applies the command at an index of the log. What makes no sense changes nothing.
-    pub fn apply(&mut self, revision: Revision, command: Command) -> Answer {
+    pub fn apply(&mut self, revision: Revision, command: Command) -> CommandResult {
         match command {
             Command::Grant { lease, older, nth, until_wall_us } => {
                 let ended = self.ended.entry(lease.client).or_default();
@@ -199,33 +199,33 @@ impl Table {
             }
             Command::End(lease) => {
                 self.end(lease, None);
-                Answer::Ended(lease)
+                CommandResult::Ended(lease)
             }
             Command::Expire { lease, renewed } => {
                 if self.life(lease).is_some_and(|life| life.renewed == renewed) {
                     self.end(lease, Some(revision));
                 }
-                Answer::Done
+                CommandResult::Done
             }
-            Command::Enqueue { name, lease, number, mode } => Answer::Place(self.enqueue(revision, name, (lease, number), mode)),
-            Command::Look { name, created, mode } => Answer::Place(self.place(name, created, mode)),
+            Command::Enqueue { name, lease, number, mode } => CommandResult::Place(self.enqueue(revision, name, (lease, number), mode)),
+            Command::Look { name, created, mode } => CommandResult::Place(self.place(name, created, mode)),
             Command::Undelay { name, since } => {
                 if let Some(lock) = self.locks.get_mut(&name).filter(|lock| lock.delayed == Some(since)) {
                     lock.delayed = None;
                     self.freed += 1;
                 }
-                Answer::Done
+                CommandResult::Done
             }
-            Command::Check(shown) => Answer::Checked { shown, valid: self.is_valid(shown) },
+            Command::Check(shown) => CommandResult::Checked { shown, valid: self.is_valid(shown) },
         }
     }
 
     /// There was a sign of life of a lease that lives, or begins to, or does not.
-    fn live(&mut self, revision: Revision, (lease, nth): (Lease, u32), until_wall_us: i64, lives: bool) -> Answer {
+    fn live(&mut self, revision: Revision, (lease, nth): (Lease, u32), until_wall_us: i64, lives: bool) -> CommandResult {
         if lives {
             self.leases.insert(lease, Life { renewed: revision, until_wall_us });
         }
-        Answer::Lives { lease, nth, lives }
+        CommandResult::Lives { lease, nth, lives }
     }
 
     fn enqueue(&mut self, revision: Revision, name: u32, (lease, number): (Lease, u32), mode: Mode) -> Place {
@@ -304,7 +304,7 @@ mod tests {
     fn enqueue(table: &mut Table, revision: Revision, op: u32, mode: Mode) -> Place {
         table.apply(revision, grant(op));
         match table.apply(revision, Command::Enqueue { name: NAME, lease: lease(op), number: 0, mode }) {
-            Answer::Place(place) => place,
+            CommandResult::Place(place) => place,
             other => panic!("{other:?}"),
         }
     }
@@ -340,16 +340,16 @@ mod tests {
     fn a_lease_that_lived_on_does_not_run_out() {
         let mut table = queue_of(1);
         let sign = Command::KeepAlive { lease: lease(1), nth: 1, until_wall_us: 0 };
-        assert_eq!(table.apply(2, sign), Answer::Lives { lease: lease(1), nth: 1, lives: true });
+        assert_eq!(table.apply(2, sign), CommandResult::Lives { lease: lease(1), nth: 1, lives: true });
         table.apply(3, Command::Expire { lease: lease(1), renewed: 1 });
         assert_eq!(place(&table, 1), (true, None), "the leader that said so did not know of the last sign of life");
         table.apply(4, Command::Expire { lease: lease(1), renewed: 2 });
-        assert_eq!(table.apply(5, sign), Answer::Lives { lease: lease(1), nth: 1, lives: false });
+        assert_eq!(table.apply(5, sign), CommandResult::Lives { lease: lease(1), nth: 1, lives: false });
     }
 
     #[test]
     fn a_lease_that_has_ended_stays_so_however_late_a_sign_of_life_comes() {
-        let refused = |op| Answer::Lives { lease: lease(op), nth: 0, lives: false };
+        let refused = |op| CommandResult::Lives { lease: lease(op), nth: 0, lives: false };
         for expired in [true, false] {
             let mut table = queue_of(2);
             if expired {
@@ -372,9 +372,9 @@ mod tests {
         table.apply(5, next(7, 0));
         assert_eq!(table.ended[&NodeId(9)], Ended { oldest: 7, ops: BTreeSet::new() });
         for late in [grant(2), next(6, 0)] {
-            assert!(matches!(table.apply(6, late), Answer::Lives { lives: false, .. }));
+            assert!(matches!(table.apply(6, late), CommandResult::Lives { lives: false, .. }));
         }
-        assert!(matches!(table.apply(7, grant(7)), Answer::Lives { lives: true, .. }), "one that lives is not ended by it");
+        assert!(matches!(table.apply(7, grant(7)), CommandResult::Lives { lives: true, .. }), "one that lives is not ended by it");
     }
 
     #[test]
@@ -402,7 +402,7 @@ mod tests {
         let again = Command::Enqueue { name: NAME, lease: lease(7), number: 1, mode: Mode::Exclusive };
         assert_eq!(
             table.apply(3, again),
-            Answer::Place(Place { created: 3, exists: true, before: Some(1) }),
+            CommandResult::Place(Place { created: 3, exists: true, before: Some(1) }),
             "an orphan is in the way"
         );
         table.apply(4, Command::End(lease(7)));
@@ -510,7 +510,7 @@ mod tests {
                     };
                     for holder in now.iter().filter(|holder| !before[name as usize].contains(holder)) {
                         prop_assert!(holder.created > latest[name as usize], "in order: {:?}", holder);
-                        let asked = matches!(answer, Answer::Place(place) if place.created == holder.created);
+                        let asked = matches!(answer, CommandResult::Place(place) if place.created == holder.created);
                         prop_assert!(asked || woken(holder), "{:?} {:?}", command, holder);
                         prop_assert_eq!(table.place(name, holder.created, holder.mode).before, None);
                         latest[name as usize] = holder.created;

@@ -2,7 +2,7 @@
 
 use super::config::{Config, Regions};
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, Shape, TimerName, Told};
+use crate::contract::core::{Class, MessageKind, Shape, TimerName, RecordSummary};
 
 /// A payment: the same in every region where it is tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -323,11 +323,11 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["charge", "weight", "drain"];
 
     /// What a reader is told of it.
-    pub fn told(&self) -> Told {
+    pub fn told(&self) -> RecordSummary {
         match self {
-            Record::Charge(payment) => Told { kind: 0, node: payment.id.client, figure: payment.id.n.saturating_add(1) },
-            Record::Weight(region, weight) => Told { kind: 1, node: Config::region_node(*region), figure: *weight },
-            Record::Drain(region, on) => Told { kind: 2, node: Config::region_node(*region), figure: u32::from(*on) },
+            Record::Charge(payment) => RecordSummary { kind: 0, node: payment.id.client, figure: payment.id.n.saturating_add(1) },
+            Record::Weight(region, weight) => RecordSummary { kind: 1, node: Config::region_node(*region), figure: *weight },
+            Record::Drain(region, on) => RecordSummary { kind: 2, node: Config::region_node(*region), figure: u32::from(*on) },
         }
     }
 }

@@ -7,7 +7,7 @@ use super::{Falls, P, whose};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::breaker::{SLICES, Settings};
-use crate::systems::rpc::core::call::{Deed, Failure, Told};
+use crate::systems::rpc::core::call::{CallEvent, Failure, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::rules::Refusal;
@@ -42,17 +42,17 @@ impl Breakers {
             return;
         }
         let watch = self.0.entry(node).or_default();
-        for deed in client.deeds() {
-            match *deed {
-                Deed::Sent(attempt) => watch.sent(event, settings, attempt.id, now_us, falls),
-                Deed::KeptBack(id) => watch.kept_back(event, settings, id, now_us, falls),
-                Deed::Failed(id, failure) => {
+        for observation in client.observations() {
+            match *observation {
+                CallEvent::Sent(attempt) => watch.sent(event, settings, attempt.id, now_us, falls),
+                CallEvent::KeptBack(id) => watch.kept_back(event, settings, id, now_us, falls),
+                CallEvent::Failed(id, failure) => {
                     let counts =
                         matches!(failure, Failure::Silence | Failure::Refused(Refusal::Overloaded | Refusal::Unreachable));
                     watch.hears(settings, id, !counts, now_us);
                 }
-                Deed::Saw(id) => watch.hears(settings, id, true, now_us),
-                Deed::Ended { id, told: Told::Ok(_), by, .. } if by == Some(id) => watch.hears(settings, id, true, now_us),
+                CallEvent::Saw(id) => watch.hears(settings, id, true, now_us),
+                CallEvent::Ended { id, told: CallOutcome::Ok(_), by, .. } if by == Some(id) => watch.hears(settings, id, true, now_us),
                 _ => {}
             }
         }

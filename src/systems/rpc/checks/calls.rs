@@ -11,7 +11,7 @@ use crate::contract::pauses::Pauses;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
-use crate::systems::rpc::core::call::{Deed, Failure, Told};
+use crate::systems::rpc::core::call::{CallEvent, Failure, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::config::Config;
 use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
@@ -77,37 +77,37 @@ impl Calls {
     /// A client did something; `now_us` is its monotonic clock.
     pub(super) fn client(&mut self, event: &Event, client: &Client, now_us: u64, falls: &mut Falls) {
         let config = client.config();
-        for deed in client.deeds() {
-            match *deed {
-                Deed::Began(id) => {
+        for observation in client.observations() {
+            match *observation {
+                CallEvent::Began(id) => {
                     let ends_us = now_us.saturating_add(config.deadline_us);
                     self.open.insert(id, Open { ends_us, ..Open::default() });
                 }
-                Deed::Joined { id, leader } => self.open.entry(id).or_default().leader = Some(leader),
+                CallEvent::Joined { id, leader } => self.open.entry(id).or_default().leader = Some(leader),
                 // The second half of an update belongs to its attempt.
-                Deed::Sent(Attempt { ask: Ask::Update { .. }, .. }) => {}
-                Deed::Sent(attempt) => self.sent(event, config, attempt.id, falls),
-                Deed::Failed(id, Failure::Refused(Refusal::Invalid | Refusal::OtherPayload | Refusal::SetAside)) => {
+                CallEvent::Sent(Attempt { ask: Ask::Update { .. }, .. }) => {}
+                CallEvent::Sent(attempt) => self.sent(event, config, attempt.id, falls),
+                CallEvent::Failed(id, Failure::Refused(Refusal::Invalid | Refusal::OtherPayload | Refusal::SetAside)) => {
                     self.open.entry(id).or_default().refused = true;
                 }
-                Deed::Heard(id) => {
-                    let ends = |deed: &Deed| matches!(deed, Deed::Ended { id: ended, .. } if *ended == id);
-                    if !client.deeds().iter().any(ends) {
+                CallEvent::Heard(id) => {
+                    let ends = |observation: &CallEvent| matches!(observation, CallEvent::Ended { id: ended, .. } if *ended == id);
+                    if !client.observations().iter().any(ends) {
                         let note = Note::new(&notes::REPLIES_COUNT_VIOLATED, whose(event, id));
                         falls.at(P::RepliesCount, event, note, &[], &[id.client]);
                     }
                 }
-                Deed::Ended { id, told: outcome, by, .. } => {
+                CallEvent::Ended { id, told: outcome, by, .. } => {
                     let open = self.open.remove(&id).unwrap_or_default();
                     if now_us > self.pauses.latest_us(id.client, open.ends_us) {
                         takes_long(event, id, now_us.saturating_sub(open.ends_us), config, falls);
                     }
-                    if matches!(outcome, Told::Ok(_)) && by != Some(open.leader.unwrap_or(id)) {
+                    if matches!(outcome, CallOutcome::Ok(_)) && by != Some(open.leader.unwrap_or(id)) {
                         let note = Note::new(&notes::RIGHT_REPLY_VIOLATED, whose(event, id));
                         falls.at(P::RightReply, event, note, &[], &[id.client]);
                     }
                 }
-                Deed::Failed(..) | Deed::Waits { .. } | Deed::KeptBack(_) | Deed::Hedged(_) | Deed::Saw(_) => {}
+                CallEvent::Failed(..) | CallEvent::Waits { .. } | CallEvent::KeptBack(_) | CallEvent::Hedged(_) | CallEvent::Saw(_) => {}
             }
         }
     }

@@ -7,7 +7,7 @@ use super::notes;
 use super::{Falls, P, whose};
 use crate::base::{Encoder, EventId, Note};
 use crate::sim::trace::Event;
-use crate::systems::rpc::core::call::Deed;
+use crate::systems::rpc::core::call::CallEvent;
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::server::Server;
@@ -25,8 +25,8 @@ pub(super) struct CleanEnd {
 impl CleanEnd {
     /// A client did something.
     pub(super) fn client(&mut self, event: &Event, client: &Client, has_cancelled: impl Fn(CallId) -> bool, falls: &Falls) {
-        for deed in client.deeds() {
-            if let Deed::Ended { id, unanswered, .. } = *deed
+        for observation in client.observations() {
+            if let CallEvent::Ended { id, unanswered, .. } = *observation
                 && unanswered > 0
                 && !falls.has(P::CleanEnd)
                 && !has_cancelled(id)

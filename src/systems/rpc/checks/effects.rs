@@ -9,10 +9,10 @@ use super::{Falls, P, whose};
 use crate::base::chunked::Chunked;
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
-use crate::systems::rpc::core::call::{Deed, Told};
+use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
-use crate::systems::rpc::core::server::{Deed as ServerDeed, Server};
+use crate::systems::rpc::core::server::{ServerEvent, Server};
 use std::collections::BTreeMap;
 
 /// What is known of a call that charges.
@@ -23,7 +23,7 @@ pub struct Known {
     /// The first result.
     pub result: u64,
     /// What its caller was told, if anything.
-    pub told: Option<Told>,
+    pub told: Option<CallOutcome>,
     first: Option<EventId>,
     ask: Option<Ask>,
     /// How often the server had started when it was first asked.
@@ -80,10 +80,10 @@ impl Effects {
 
     /// A client did something.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Falls) {
-        for deed in client.deeds() {
-            match deed {
-                Deed::Sent(attempt) if attempt.ask.has_effect() => self.sent(attempt),
-                Deed::Ended { id, told, .. } => self.ended(event, node, *id, *told, falls),
+        for observation in client.observations() {
+            match observation {
+                CallEvent::Sent(attempt) if attempt.ask.has_effect() => self.sent(attempt),
+                CallEvent::Ended { id, told, .. } => self.ended(event, node, *id, *told, falls),
                 _ => {}
             }
         }
@@ -108,9 +108,9 @@ impl Effects {
         self.same.get(&id).copied().unwrap_or(id)
     }
 
-    fn ended(&mut self, event: &Event, node: NodeId, id: CallId, told: Told, falls: &mut Falls) {
+    fn ended(&mut self, event: &Event, node: NodeId, id: CallId, told: CallOutcome, falls: &mut Falls) {
         let owner = self.owner(id);
-        if !self.is_known(owner) || (owner != id && told == Told::Fail) {
+        if !self.is_known(owner) || (owner != id && told == CallOutcome::Fail) {
             // That a call under another one's id fails says nothing of that.
             return;
         }
@@ -124,16 +124,16 @@ impl Effects {
         let first: Vec<EventId> = known.first.into_iter().collect();
         let client = u64::from(node.0);
         match told {
-            Told::Ok(_) if known.times == 0 => {
+            CallOutcome::Ok(_) if known.times == 0 => {
                 let note = Note::new(&notes::OK_MEANS_DONE_VIOLATED, [event.at_us, client, n]);
                 falls.at(P::OkMeansDone, event, note, &first, &[node]);
             }
-            Told::Ok(value) if value != known.result => {
+            CallOutcome::Ok(value) if value != known.result => {
                 let note = Note::new(&notes::OK_MEANS_DONE_VIOLATED_OTHER, [event.at_us, client, n, value, known.result]);
                 falls.at(P::OkMeansDone, event, note, &first, &[node]);
             }
-            Told::Fail if known.times > 0 => self.fails(event, id, &first, falls),
-            Told::Ok(_) | Told::Fail | Told::Unknown => {}
+            CallOutcome::Fail if known.times > 0 => self.fails(event, id, &first, falls),
+            CallOutcome::Ok(_) | CallOutcome::Fail | CallOutcome::Unknown => {}
         }
     }
 
@@ -151,10 +151,10 @@ impl Effects {
     pub(super) fn server(&mut self, event: &Event, node: NodeId, server: &Server, falls: &mut Falls) {
         // A crash may come between a write and the news of it: what is on disk counts.
         let mut found: BTreeMap<CallId, u32> = BTreeMap::new();
-        for deed in server.deeds() {
-            match *deed {
-                ServerDeed::Charged(id, result) => self.charged(event, node, (id, self.starts), result, falls),
-                ServerDeed::Found(id, result) => {
+        for observation in server.observations() {
+            match *observation {
+                ServerEvent::Charged(id, result) => self.charged(event, node, (id, self.starts), result, falls),
+                ServerEvent::Found(id, result) => {
                     let times = found.entry(id).or_default();
                     *times += 1;
                     if self.of(id).is_some_and(|known| known.times < *times) {
@@ -184,7 +184,7 @@ impl Effects {
             let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), times.into()];
             falls.at(P::EffectOnce, event, Note::new(&notes::EFFECT_ONCE_VIOLATED, args), &first, &[node, id.client]);
         }
-        if told == Some(Told::Fail) && owner == id {
+        if told == Some(CallOutcome::Fail) && owner == id {
             if remembers {
                 self.fails(event, id, &first, falls);
             }
@@ -205,9 +205,9 @@ impl Effects {
             to.u64(known.result);
             to.u8(match known.told {
                 None => 0,
-                Some(Told::Ok(_)) => 1,
-                Some(Told::Fail) => 2,
-                Some(Told::Unknown) => 3,
+                Some(CallOutcome::Ok(_)) => 1,
+                Some(CallOutcome::Fail) => 2,
+                Some(CallOutcome::Unknown) => 3,
             });
         }
     }

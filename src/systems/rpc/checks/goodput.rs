@@ -12,10 +12,10 @@ use super::{Falls, P};
 use crate::base::time::SECOND;
 use crate::base::{Encoder, Note};
 use crate::sim::trace::{Event, EventKind};
-use crate::systems::rpc::core::call::{Deed, Told};
+use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::config::Config;
-use crate::systems::rpc::core::server::{Deed as ServerDeed, Server};
+use crate::systems::rpc::core::server::{ServerEvent, Server};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -144,10 +144,10 @@ impl Goodput {
     /// A client did something.
     pub(super) fn client(&mut self, client: &Client) {
         let Some(second) = self.seconds.back_mut().map(Arc::make_mut) else { return };
-        for deed in client.deeds() {
-            match deed {
-                Deed::Began(_) => second.demand += 1,
-                Deed::Ended { told: Told::Ok(_), took_us, .. } => {
+        for observation in client.observations() {
+            match observation {
+                CallEvent::Began(_) => second.demand += 1,
+                CallEvent::Ended { told: CallOutcome::Ok(_), took_us, .. } => {
                     second.goodput += 1;
                     let class = &mut second.spread[class_of(*took_us)];
                     *class = class.saturating_add(1);
@@ -161,7 +161,7 @@ impl Goodput {
     /// A server did something.
     pub(super) fn server(&mut self, server: &Server) {
         let Some(second) = self.now() else { return };
-        second.offered += server.deeds().iter().filter(|deed| matches!(deed, ServerDeed::Arrived(_))).count() as u32;
+        second.offered += server.observations().iter().filter(|observation| matches!(observation, ServerEvent::Arrived(_))).count() as u32;
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {

@@ -178,7 +178,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
             }
         }
         match world.core(node) {
-            Role::Client(client) if !client.deeds().is_empty() => {
+            Role::Client(client) if !client.observations().is_empty() => {
                 self.effects.client(event, node, client, falls);
                 let now_us = clock(world, node).monotonic_us;
                 self.calls.client(event, client, now_us, falls);
@@ -198,7 +198,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
             }
             Role::Server(server) => {
                 self.clean_end.server(event, server, falls);
-                if !server.deeds().is_empty() {
+                if !server.observations().is_empty() {
                     self.tiers.server(event, server, falls);
                     self.effects.server(event, node, server, falls);
                     self.work.server(event, node, server, clock(world, node), falls);
@@ -258,7 +258,7 @@ fn has_cancelled<D: Deployment<Node = Role>>(world: &World<D>, event: EventId, f
 /// at first.
 fn has_trouble<D: Deployment>(world: &World<D>) -> bool {
     let kernel = world.kernel();
-    let nodes = 0..world.seats().len() as u16;
+    let nodes = 0..world.hosts().len() as u16;
     let down =
         |node: NodeId| world.process(node) != Process::Running || kernel.node(node).is_some_and(|node| node.slow.is_some());
     nodes.map(NodeId).any(down) || !kernel.links.troubled(kernel.now_us()).is_empty()

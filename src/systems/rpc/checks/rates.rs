@@ -8,7 +8,7 @@ use super::notes;
 use super::{Falls, P, whose};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::Event;
-use crate::systems::rpc::core::call::{Deed, Failure, Told};
+use crate::systems::rpc::core::call::{CallEvent, Failure, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::rules::Refusal;
@@ -66,12 +66,12 @@ impl Rates {
     /// A client did something.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Falls) {
         let Some(watch) = self.0.get_mut(&node).filter(|_| client.config().adaptive) else { return };
-        for deed in client.deeds() {
-            match *deed {
-                Deed::Sent(attempt) => watch.sent(event, attempt.id, now_us, falls),
-                Deed::Failed(_, failure) => watch.hears(failure == Failure::Refused(Refusal::Overloaded), now_us),
-                Deed::Saw(_) => watch.hears(false, now_us),
-                Deed::Ended { id, told: Told::Ok(_), by, .. } if by == Some(id) => watch.hears(false, now_us),
+        for observation in client.observations() {
+            match *observation {
+                CallEvent::Sent(attempt) => watch.sent(event, attempt.id, now_us, falls),
+                CallEvent::Failed(_, failure) => watch.hears(failure == Failure::Refused(Refusal::Overloaded), now_us),
+                CallEvent::Saw(_) => watch.hears(false, now_us),
+                CallEvent::Ended { id, told: CallOutcome::Ok(_), by, .. } if by == Some(id) => watch.hears(false, now_us),
                 _ => {}
             }
         }

@@ -5,7 +5,7 @@ use super::notes;
 use super::{Falls, P, whose};
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
-use crate::systems::rpc::core::call::{Deed, Told};
+use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::{Ask, CallId};
 use crate::systems::rpc::core::server::Server;
@@ -42,20 +42,20 @@ impl Reads {
 
     /// A client did something.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Falls) {
-        for deed in client.deeds() {
-            match *deed {
-                Deed::Began(id) => {
+        for observation in client.observations() {
+            match *observation {
+                CallEvent::Began(id) => {
                     let Some(ask) = client.call(id.seq).map(|call| call.request.ask) else { continue };
                     self.open.insert(id, (ask, self.written.get(&(node, ask.account())).copied()));
                 }
-                Deed::Ended { id, told, .. } => self.ended(event, id, told, falls),
+                CallEvent::Ended { id, told, .. } => self.ended(event, id, told, falls),
                 _ => {}
             }
         }
     }
 
-    fn ended(&mut self, event: &Event, id: CallId, told: Told, falls: &mut Falls) {
-        let (Some((ask, least)), Told::Ok(value)) = (self.open.remove(&id), told) else { return };
+    fn ended(&mut self, event: &Event, id: CallId, told: CallOutcome, falls: &mut Falls) {
+        let (Some((ask, least)), CallOutcome::Ok(value)) = (self.open.remove(&id), told) else { return };
         if ask.has_effect() {
             let known = self.written.entry((id.client, ask.account())).or_insert(Least { value, since: event.id });
             if value > known.value {

@@ -9,7 +9,7 @@ use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::contract::pauses::ROUNDING_US;
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::backoff::Backoff;
-use crate::systems::rpc::core::call::{Deed, Failure, Told};
+use crate::systems::rpc::core::call::{CallEvent, Failure, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::config::Config;
 use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
@@ -55,19 +55,19 @@ impl Retries {
         let config = client.config();
         let full = || Account { tokens: config.budget.capacity, calls: BTreeMap::new() };
         let account = self.0.entry(node).or_insert_with(full);
-        for deed in client.deeds() {
-            match *deed {
-                Deed::Waits { id, range_us, delay_us, asked_us, .. } => {
+        for observation in client.observations() {
+            match *observation {
+                CallEvent::Waits { id, range_us, delay_us, asked_us, .. } => {
                     account.sleeps(event, config, id, (range_us, delay_us, asked_us), falls);
                     account.spends(event, config, id, account.retry_costs(config, id), falls);
                     account.calls.entry(id.seq).or_default().rests_until_us = now_us.saturating_add(delay_us);
                 }
-                Deed::Hedged(id) => account.spends(event, config, id, config.budget.timeout, falls),
+                CallEvent::Hedged(id) => account.spends(event, config, id, config.budget.timeout, falls),
                 _ => {
-                    if let Deed::Sent(attempt) = deed {
+                    if let CallEvent::Sent(attempt) = observation {
                         account.leaves(event, attempt.id, now_us, falls);
                     }
-                    account.moves(config, deed);
+                    account.moves(config, observation);
                 }
             }
         }
@@ -91,15 +91,15 @@ impl Retries {
 
 impl Account {
     /// What comes in, and what a failure takes.
-    fn moves(&mut self, config: &Config, deed: &Deed) {
+    fn moves(&mut self, config: &Config, observation: &CallEvent) {
         let budget = &config.budget;
         let mut earned = 0;
-        match deed {
-            Deed::Began(_) => earned = budget.call,
+        match observation {
+            CallEvent::Began(_) => earned = budget.call,
             // The second half of an update belongs to its attempt.
-            Deed::Sent(Attempt { ask: Ask::Update { .. }, .. }) => {}
-            Deed::Sent(attempt) => self.calls.entry(attempt.id.seq).or_default().attempts += 1,
-            Deed::Failed(id, failure) => {
+            CallEvent::Sent(Attempt { ask: Ask::Update { .. }, .. }) => {}
+            CallEvent::Sent(attempt) => self.calls.entry(attempt.id.seq).or_default().attempts += 1,
+            CallEvent::Failed(id, failure) => {
                 let for_good =
                     [Refusal::Invalid, Refusal::OtherPayload, Refusal::SetAside].map(Failure::Refused).contains(failure);
                 if budget.failure_all || !for_good {
@@ -109,14 +109,14 @@ impl Account {
                     call.failure = Some(*failure);
                 }
             }
-            Deed::Ended { id, told, .. } => {
+            CallEvent::Ended { id, told, .. } => {
                 // A call that joined another one asked nobody.
                 let Some(call) = self.calls.remove(&id.seq) else { return };
-                if matches!(told, Told::Ok(_)) {
+                if matches!(told, CallOutcome::Ok(_)) {
                     earned = call.cost.filter(|_| budget.returns).unwrap_or(budget.success);
                 }
             }
-            Deed::Heard(_) | Deed::Saw(_) | Deed::Waits { .. } | Deed::KeptBack(_) | Deed::Hedged(_) | Deed::Joined { .. } => {}
+            CallEvent::Heard(_) | CallEvent::Saw(_) | CallEvent::Waits { .. } | CallEvent::KeptBack(_) | CallEvent::Hedged(_) | CallEvent::Joined { .. } => {}
         }
         self.tokens = self.tokens.saturating_add(earned).min(budget.capacity);
     }

@@ -5,10 +5,10 @@ use super::notes;
 use super::{Falls, P};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::Event;
-use crate::systems::rpc::core::call::Deed;
+use crate::systems::rpc::core::call::CallEvent;
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::CallId;
-use crate::systems::rpc::core::server::{Deed as ServerDeed, Server};
+use crate::systems::rpc::core::server::{ServerEvent, Server};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Of so many calls that are over it is remembered what came: more may come later.
@@ -46,8 +46,8 @@ impl Tiers {
 
     /// A client did something.
     pub(super) fn client(&mut self, client: &Client) {
-        for deed in client.deeds() {
-            if let Deed::Ended { id, .. } = deed
+        for observation in client.observations() {
+            if let CallEvent::Ended { id, .. } = observation
                 && client.config().tiers > 1
             {
                 self.ends(*id);
@@ -75,8 +75,8 @@ impl Tiers {
     pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Falls) {
         let config = server.config();
         let most = config.rules.attempts(config.attempts);
-        for deed in server.deeds() {
-            let ServerDeed::Arrived(attempt) = deed else { continue };
+        for observation in server.observations() {
+            let ServerEvent::Arrived(attempt) = observation else { continue };
             if config.tiers == 1 || falls.has(P::BoundedWork) {
                 continue;
             }

@@ -11,7 +11,7 @@ use super::{Falls, P};
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::message::{Ask, CallId};
-use crate::systems::rpc::core::server::{Deed, Server};
+use crate::systems::rpc::core::server::{ServerEvent, Server};
 use std::collections::BTreeMap;
 
 /// How often the worker has failed at requests that are not done.
@@ -27,18 +27,18 @@ impl Work {
     /// A server did something.
     pub(super) fn server(&mut self, event: &Event, node: NodeId, server: &Server, now: LocalTime, falls: &mut Falls) {
         let most = server.config().max_receives;
-        for deed in server.deeds() {
-            match *deed {
-                Deed::Started { id, until_us, ends_us, .. } if now.monotonic_us >= until_us.min(ends_us) => {
+        for observation in server.observations() {
+            match *observation {
+                ServerEvent::Started { id, until_us, ends_us, .. } if now.monotonic_us >= until_us.min(ends_us) => {
                     let late_us = now.monotonic_us - until_us.min(ends_us);
                     let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), late_us];
                     falls.at(P::NoLateWork, event, Note::new(&notes::NO_LATE_WORK_VIOLATED, args), &[], &[node, id.client]);
                 }
-                Deed::Failed(id) => self.fails(event, node, id, most, falls),
-                Deed::LetGo(id) | Deed::Charged(id, _) => {
+                ServerEvent::Failed(id) => self.fails(event, node, id, most, falls),
+                ServerEvent::LetGo(id) | ServerEvent::Charged(id, _) => {
                     self.0.remove(&id);
                 }
-                Deed::Arrived(attempt) if matches!(attempt.ask, Ask::Redrive { .. }) => self.0.retain(|_, times| *times < most),
+                ServerEvent::Arrived(attempt) if matches!(attempt.ask, Ask::Redrive { .. }) => self.0.retain(|_, times| *times < most),
                 _ => {}
             }
         }

@@ -148,7 +148,7 @@ impl Failure {
 
 /// What a client did in its last step, for those who watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum CallEvent {
     /// A call has begun.
     Began(CallId),
     /// An attempt was sent.
@@ -190,7 +190,7 @@ pub enum Deed {
         /// Which.
         id: CallId,
         /// What its caller was told.
-        told: Told,
+        told: CallOutcome,
         /// How long it took by the client's clock, microseconds.
         took_us: u64,
         /// How many attempts have no answer.
@@ -202,7 +202,7 @@ pub enum Deed {
 
 /// What a caller was told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Told {
+pub enum CallOutcome {
     /// It is done, with this result.
     Ok(u64),
     /// It is certainly not done.

@@ -13,11 +13,11 @@ mod sending;
 
 use super::breaker::{Breaker, Change};
 use super::budget::Bucket;
-use super::call::{Call, Deed, Phase, Told};
+use super::call::{Call, CallEvent, Phase, CallOutcome};
 use super::config::Config;
 use super::latency::Latencies;
 use super::limiter::Limiter;
-use super::message::{Answer, Ask, CallId, Message, Request, Says, Timer};
+use super::message::{Balance, Ask, CallId, Message, Request, Says, Timer};
 use super::notes;
 use super::role::Role;
 use super::rules::Refusal;
@@ -61,7 +61,7 @@ pub struct Client {
     due: due::Due,
     /// For when the timers are set: reply, retry, hedge.
     armed: [Option<u64>; TIMERS.len()],
-    deeds: Vec<Deed>,
+    observations: Vec<CallEvent>,
 }
 
 const TIMERS: [Timer; 3] = [Timer::Reply, Timer::Retry, Timer::Hedge];
@@ -81,7 +81,7 @@ impl Client {
             counts: Counts::default(),
             due: due::Due::default(),
             armed: [None; TIMERS.len()],
-            deeds: Vec::new(),
+            observations: Vec::new(),
             config,
         }
     }
@@ -122,8 +122,8 @@ impl Client {
     }
 
     /// What it did in its last step.
-    pub fn deeds(&self) -> &[Deed] {
-        &self.deeds
+    pub fn observations(&self) -> &[CallEvent] {
+        &self.observations
     }
 
     /// The settings.
@@ -141,7 +141,7 @@ impl Client {
 impl Client {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
-        self.deeds.clear();
+        self.observations.clear();
         let now_us = now.monotonic_us;
         match input {
             Input::Started { .. } => {
@@ -173,7 +173,7 @@ impl Client {
 
     /// Whoever wanted these calls does not wait for them any more.
     pub(super) fn abandon(&mut self, calls: &[u32], now: LocalTime, out: &mut Effects<Role>) {
-        self.deeds.clear();
+        self.observations.clear();
         calls.iter().for_each(|seq| self.give_up(*seq, now.monotonic_us, out));
         self.go_on(now.monotonic_us, out);
         self.arm(now.monotonic_us, out);
@@ -207,7 +207,7 @@ impl Client {
         self.calls.insert(op.n, call);
         self.due.touch(op.n);
         self.bucket.begin();
-        self.deeds.push(Deed::Began(self.call_id(op.n)));
+        self.observations.push(CallEvent::Began(self.call_id(op.n)));
         if !self.join(op.n, out) {
             self.attempt(op.n, true, now_us, out);
         }
@@ -219,7 +219,7 @@ impl Client {
         let newest = self.calls.get(&seq).map_or(0, |call| call.made);
         let told = [u64::from(id.seq) + 1, u64::from(attempt)];
         if newest > 0 && matches!(says, Says::Done { .. }) {
-            self.deeds.push(Deed::Heard(self.call_id(seq)));
+            self.observations.push(CallEvent::Heard(self.call_id(seq)));
         }
         let Some(call) = self.calls.get_mut(&seq).filter(|_| self.config.rules.takes(attempt, newest)) else {
             return out.note(Note::new(&notes::HEARS_TOO_LATE, told));
@@ -246,7 +246,7 @@ impl Client {
                 }
                 call.unanswered = call.unanswered.saturating_sub(1);
                 call.seen = Some(value);
-                self.deeds.push(Deed::Saw(self.call_id(seq)));
+                self.observations.push(CallEvent::Saw(self.call_id(seq)));
                 self.judge(seq, None, now_us, out);
                 self.attempt(seq, true, now_us, out);
             }
@@ -278,11 +278,11 @@ impl Client {
         if call.request.ask.has_effect() {
             self.written.insert(call.request.ask.account(), now_us);
         }
-        self.end(seq, Told::Ok(value), Some(by), now_us, out);
+        self.end(seq, CallOutcome::Ok(value), Some(by), now_us, out);
     }
 
     /// A call is over, and with it those that have joined it.
-    fn end(&mut self, seq: u32, told: Told, by: Option<CallId>, now_us: u64, out: &mut Effects<Role>) {
+    fn end(&mut self, seq: u32, told: CallOutcome, by: Option<CallId>, now_us: u64, out: &mut Effects<Role>) {
         let Some(call) = self.calls.remove(&seq) else { return };
         self.due.touch(seq);
         let (id, unanswered) = (self.call_id(seq), call.unanswered);
@@ -290,19 +290,19 @@ impl Client {
             self.breaker.hears(false, call.trial, now_us);
         }
         match told {
-            Told::Ok(_) => self.counts.ok += 1,
-            Told::Fail | Told::Unknown => self.counts.given_up += 1,
+            CallOutcome::Ok(_) => self.counts.ok += 1,
+            CallOutcome::Fail | CallOutcome::Unknown => self.counts.given_up += 1,
         }
-        self.deeds.push(Deed::Ended { id, told, took_us: now_us.saturating_sub(call.since_us), unanswered, by });
+        self.observations.push(CallEvent::Ended { id, told, took_us: now_us.saturating_sub(call.since_us), unanswered, by });
         if self.config.rules.cancels(unanswered) {
             out.send(self.config.server(), Message::Cancel { id });
         }
         out.reply(
             call.op,
             match told {
-                Told::Ok(value) => Outcome::Ok(Answer(value)),
-                Told::Fail => Outcome::Fail,
-                Told::Unknown => Outcome::Unknown,
+                CallOutcome::Ok(value) => Outcome::Ok(Balance(value)),
+                CallOutcome::Fail => Outcome::Fail,
+                CallOutcome::Unknown => Outcome::Unknown,
             },
         );
         self.share(seq, told, by, now_us, out);
@@ -313,7 +313,7 @@ impl Client {
         // An update that has only looked has changed nothing.
         let may_have_done = call.request.ask.has_effect() && (call.halves > 0 || !matches!(call.request.ask, Ask::Update { .. }));
         let told = self.config.rules.told(call.unanswered, may_have_done);
-        let kind = if told == Told::Unknown { &notes::GIVES_UP } else { &notes::FAILS };
+        let kind = if told == CallOutcome::Unknown { &notes::GIVES_UP } else { &notes::FAILS };
         out.note(Note::new(kind, [u64::from(seq) + 1, u64::from(call.made)]));
         self.end(seq, told, None, now_us, out);
     }

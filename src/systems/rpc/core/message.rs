@@ -3,7 +3,7 @@
 use super::dead_letters::DeadLetter;
 use super::rules::Refusal;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, Shape, TimerName, Told};
+use crate::contract::core::{Class, MessageKind, Shape, TimerName, RecordSummary};
 
 /// A call: the same over all its attempts, and given to no other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -355,13 +355,13 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["done", "key", "set-aside", "start"];
 
     /// What a reader is told of it.
-    pub(crate) fn told(&self) -> Told {
-        let of = |kind, call: &CallId| Told { kind, node: call.client, figure: call.seq.saturating_add(1) };
+    pub(crate) fn told(&self) -> RecordSummary {
+        let of = |kind, call: &CallId| RecordSummary { kind, node: call.client, figure: call.seq.saturating_add(1) };
         match self {
             Record::Done { id, .. } => of(0, id),
             Record::Key { key, .. } => of(1, &key.call),
             Record::Dead(letter) => of(2, &letter.attempt.origin),
-            Record::Start => Told::plain(3, 0),
+            Record::Start => RecordSummary::plain(3, 0),
         }
     }
 }
@@ -401,9 +401,9 @@ impl Encode for Request {
 
 /// What a client answers: what the account holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Answer(pub u64);
+pub struct Balance(pub u64);
 
-impl Encode for Answer {
+impl Encode for Balance {
     fn encode(&self, to: &mut Encoder) {
         to.u64(self.0);
     }

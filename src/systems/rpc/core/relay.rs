@@ -8,7 +8,7 @@
 
 use super::client::Client;
 use super::config::Config;
-use super::message::{Answer, Attempt, CallId, Message, Record, Request, Says};
+use super::message::{Balance, Attempt, CallId, Message, Record, Request, Says};
 use super::notes;
 use super::role::Role;
 use super::rules::{Refusal, Rules};
@@ -241,10 +241,10 @@ impl Relay {
         }
     }
 
-    fn hear(&mut self, op: OpId, outcome: Outcome<Answer>, out: &mut Effects<Role>) {
+    fn hear(&mut self, op: OpId, outcome: Outcome<Balance>, out: &mut Effects<Role>) {
         let Some(Above { attempt, refusal, after_us, .. }) = self.take(op.n) else { return };
         let says = match (outcome, refusal) {
-            (Outcome::Ok(Answer(value)), _) => Says::Done { value, again: false },
+            (Outcome::Ok(Balance(value)), _) => Says::Done { value, again: false },
             (Outcome::Fail, Some(Refusal::Overloaded)) => return self.turn_away(&attempt, after_us, out),
             (_, Some(refusal)) if refusal != Refusal::Overloaded => Says::Refused(refusal),
             // Of a charge it is not certain then that all attempts were refused, and a read has failed for want of an answer.

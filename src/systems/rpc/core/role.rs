@@ -2,11 +2,11 @@
 
 use super::client::Client;
 use super::config::Config;
-use super::message::{Answer, Message, Record, Request, Timer};
+use super::message::{Balance, Message, Record, Request, Timer};
 use super::relay::Relay;
 use super::server::Server;
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, Told};
+use crate::contract::core::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A node of the system.
@@ -42,7 +42,7 @@ impl Core for Role {
     type Record = Record;
     type Timer = Timer;
     type Request = Request;
-    type Response = Answer;
+    type Response = Balance;
 
     const COMPARES_LOCAL_TIME: bool = true;
 
@@ -54,7 +54,7 @@ impl Core for Role {
         }
     }
 
-    fn told(record: &Record) -> Told {
+    fn told(record: &Record) -> RecordSummary {
         record.told()
     }
 }

@@ -9,7 +9,7 @@
 //! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the right rule. A doc comment
 //! ends its sentence with where the rule is from: `(see Brooker 2015)`.
 
-use super::call::{Failure, Told};
+use super::call::{Failure, CallOutcome};
 use super::dedup::State;
 use super::message::{Ask, CallId, Key};
 use crate::contract::mutants::mutants;
@@ -283,11 +283,11 @@ impl Rules {
 
     /// What the caller is told when it is given up: nothing was done, if each attempt was refused or changes nothing; otherwise
     /// nobody knows (see Saltzer, Reed and Clark 1984, section 2.3).
-    pub fn told(self, unanswered: u32, has_effect: bool) -> Told {
+    pub fn told(self, unanswered: u32, has_effect: bool) -> CallOutcome {
         if self.has(Mutant::SilenceIsFailure) {
-            return Told::Fail;
+            return CallOutcome::Fail;
         }
-        if unanswered == 0 || !has_effect { Told::Fail } else { Told::Unknown }
+        if unanswered == 0 || !has_effect { CallOutcome::Fail } else { CallOutcome::Unknown }
     }
 
     /// Whether the server is told when nobody waits any more (see gRPC, Cancellation).

@@ -22,7 +22,7 @@ const RESTART_US: u64 = 1_000;
 
 /// What a server did in its last step, for those who watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum ServerEvent {
     /// An attempt came.
     Arrived(Attempt),
     /// Work began; it had waited so long, and was waited for until then (server's monotonic clock, microseconds).
@@ -95,7 +95,7 @@ pub struct Server {
     /// Effects on their way to disk, oldest first.
     unsynced: Vec<Unsynced>,
     counts: Counts,
-    deeds: Vec<Deed>,
+    observations: Vec<ServerEvent>,
 }
 
 /// What can be read from outside.
@@ -112,7 +112,7 @@ impl Server {
             working: None,
             unsynced: Vec::new(),
             counts: Counts::default(),
-            deeds: Vec::new(),
+            observations: Vec::new(),
         }
     }
 
@@ -152,8 +152,8 @@ impl Server {
     }
 
     /// What it did in its last step.
-    pub fn deeds(&self) -> &[Deed] {
-        &self.deeds
+    pub fn observations(&self) -> &[ServerEvent] {
+        &self.observations
     }
 
     /// The settings.
@@ -170,7 +170,7 @@ fn of(attempt: &Attempt) -> [u64; 3] {
 impl Server {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
-        self.deeds.clear();
+        self.observations.clear();
         let now_us = now.monotonic_us;
         match input {
             Input::Started { disk } => self.start(&disk, now_us, out),
@@ -198,7 +198,7 @@ impl Server {
                 Record::Done { id, key, ask, balance, keep_us } => {
                     self.balances.insert(ask.account(), balance);
                     self.dead_letters.remove(id);
-                    self.deeds.push(Deed::Found(id, balance));
+                    self.observations.push(ServerEvent::Found(id, balance));
                     (key, ask, balance, keep_us)
                 }
                 Record::Key { key, ask, balance, keep_us } => (Some(key), ask, balance, keep_us),
@@ -229,7 +229,7 @@ impl Server {
 
     fn receive(&mut self, from: NodeId, attempt: Attempt, now_us: u64, out: &mut Effects<Role>) {
         self.counts.arrived += 1;
-        self.deeds.push(Deed::Arrived(attempt));
+        self.observations.push(ServerEvent::Arrived(attempt));
         let [client, n, nth] = of(&attempt);
         if let Ask::Charge { amount: 0, .. } = attempt.ask {
             out.note(Note::new(&notes::REFUSES, [client, n, nth]));
@@ -323,7 +323,7 @@ impl Server {
         let apart = !self.config.rules.kept_with_effect();
         let due = self.unsynced.partition_point(|effect| effect.write.0 <= write.0);
         for effect in self.unsynced.drain(..due) {
-            self.deeds.push(Deed::Charged(effect.id, effect.balance));
+            self.observations.push(ServerEvent::Charged(effect.id, effect.balance));
             if let Some(key) = effect.key.filter(|_| apart) {
                 out.persist(Record::Key { key, ask: effect.ask, balance: effect.balance, keep_us: effect.keep_us });
             }

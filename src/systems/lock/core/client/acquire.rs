@@ -3,7 +3,7 @@
 use super::super::message::{Message, Request, Token};
 use super::super::notes;
 use super::super::role::Role;
-use super::super::session::{Alarm, Deed, Job, Phase, Round, Session};
+use super::super::session::{Alarm, SessionEvent, Job, Phase, Round, Session};
 use super::{Client, SESSIONS_MAX};
 use crate::base::{LocalTime, NodeId, Note, OpId};
 use crate::contract::core::{Effects, Outcome};
@@ -39,7 +39,7 @@ impl Client {
         self.ask_nodes(at, self.config.rules.asked_at_once(self.config.nodes()), now, out);
         let session = &self.sessions[at];
         if let Phase::Asking(round) = &session.phase {
-            self.deeds.push(Deed::Began(session.token, round.asked));
+            self.observations.push(SessionEvent::Began(session.token, round.asked));
         }
     }
 
@@ -104,7 +104,7 @@ impl Client {
         round.until_us = wait_us.map(|wait_us| now.monotonic_us.saturating_add(wait_us));
         let message = Message::Raise { key: session.key, token: session.token, fence: session.fence };
         out.note(Note::new(&notes::HAS_MAJORITY, [u64::from(session.key), session.fence]));
-        self.deeds.push(Deed::Began(session.token, round.asked));
+        self.observations.push(SessionEvent::Began(session.token, round.asked));
         session.phase = Phase::Raising(round);
         self.nodes().for_each(|node| out.send(node, message.clone()));
     }
@@ -118,7 +118,7 @@ impl Client {
         session.valid_until_us = now.monotonic_us.saturating_add(validity_us);
         let (key, token, fence, valid_until_us) = (session.key, session.token, session.fence, session.valid_until_us);
         self.alarms.push(Alarm { at_us: valid_until_us, key, token });
-        self.deeds.push(Deed::Granted { key, token, fence, since_us: since.0, valid_until_us, votes: Some(since.1) });
+        self.observations.push(SessionEvent::Granted { key, token, fence, since_us: since.0, valid_until_us, votes: Some(since.1) });
         out.note(Note::new(&notes::HOLDS, [u64::from(key), validity_us, fence]));
         session.begin(validity_us, now, out);
     }
@@ -131,7 +131,7 @@ impl Client {
             Phase::Raising(round) => (round.yes.len(), false),
             _ => return,
         };
-        self.deeds.push(Deed::Failed(key, token, yes, refused));
+        self.observations.push(SessionEvent::Failed(key, token, yes, refused));
         out.note(Note::new(&notes::FAILS, [u64::from(key), yes as u64, u64::from(self.config.nodes())]));
         let held = self.sessions.iter().find(|session| session.key == key && session.phase == Phase::Held);
         if let Some(token) = self.config.rules.token_to_release(token, held.map(|session| session.token)) {

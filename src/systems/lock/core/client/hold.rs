@@ -1,9 +1,9 @@
 //! What a client does with a lock that it holds: extend it, work and write under it, release it.
 
-use super::super::message::{Answer, Message, Request};
+use super::super::message::{LockResponse, Message, Request};
 use super::super::notes;
 use super::super::role::Role;
-use super::super::session::{Alarm, Deed, Job, Phase, Round, Session, held_by, refuse};
+use super::super::session::{Alarm, SessionEvent, Job, Phase, Round, Session, held_by, refuse};
 use super::super::writes::{Open, Write};
 use super::Client;
 use crate::base::{LocalTime, NodeId, Note, OpId};
@@ -31,7 +31,7 @@ impl Client {
             until_wall_us: now.wall_us.saturating_add_unsigned(config.ttl_us),
             nth: session.rounds,
         };
-        self.deeds.push(Deed::Extends(session.token));
+        self.observations.push(SessionEvent::Extends(session.token));
         out.note(Note::new(&notes::ASKS_TO_EXTEND, [u64::from(session.key)]));
         self.nodes().for_each(|node| out.send(node, message.clone()));
     }
@@ -67,9 +67,9 @@ impl Client {
             None => self.alarms.push(Alarm { at_us: session.valid_until_us, key, token }),
         }
         let (valid_until_us, votes) = (session.valid_until_us, Some(round.yes.len()));
-        self.deeds.push(Deed::Extended { token, nth, since_us: round.since_us, before_us, valid_until_us, votes });
+        self.observations.push(SessionEvent::Extended { token, nth, since_us: round.since_us, before_us, valid_until_us, votes });
         out.note(Note::new(&notes::EXTENDED, [u64::from(key), validity_us, u64::from(nth)]));
-        out.reply(op, Outcome::Ok(Answer::Extended(validity_us)));
+        out.reply(op, Outcome::Ok(LockResponse::Extended(validity_us)));
     }
 
     /// The old time counts.
@@ -116,12 +116,12 @@ impl Client {
     }
 
     pub(super) fn write(&mut self, at: usize, write: Write, now: LocalTime, out: &mut Effects<Role>) {
-        self.deeds.extend(self.writes.send(&self.config, &self.sessions[at], write, now, out));
+        self.observations.extend(self.writes.send(&self.config, &self.sessions[at], write, now, out));
     }
 
     pub(super) fn written(&mut self, seq: u32, ok: bool, out: &mut Effects<Role>) {
         let Some(write) = self.writes.take(seq) else { return };
-        out.reply(write.op, if ok { Outcome::Ok(Answer::Written) } else { Outcome::Fail });
+        out.reply(write.op, if ok { Outcome::Ok(LockResponse::Written) } else { Outcome::Fail });
         self.release_after(write, out);
     }
 
@@ -130,7 +130,7 @@ impl Client {
             && let Some(at) = self.find(write.token, |phase| *phase == Phase::Held)
         {
             let (key, owner) = (self.sessions[at].key, self.sessions[at].owner);
-            self.deeds.push(Deed::Released(owner, owner));
+            self.observations.push(SessionEvent::Released(owner, owner));
             out.note(Note::new(&notes::RELEASES, [u64::from(key)]));
             self.delete_everywhere(key, write.token, out);
             self.end(at, out);
@@ -145,7 +145,7 @@ impl Client {
         };
         let session = &mut self.sessions[at];
         let (key, token, owner) = (session.key, session.token, session.owner);
-        self.deeds.push(Deed::Released(request.owner, owner));
+        self.observations.push(SessionEvent::Released(request.owner, owner));
         out.note(Note::new(&notes::RELEASES, [u64::from(key)]));
         if owner == request.owner {
             let mut round = Round::new(now.monotonic_us, now.monotonic_us);
@@ -159,7 +159,7 @@ impl Client {
             self.alarms = rules.alarms_left(&self.alarms, token);
         } else {
             // Whoever holds it is not told.
-            out.reply(op, Outcome::Ok(Answer::Released));
+            out.reply(op, Outcome::Ok(LockResponse::Released));
         }
         self.delete_everywhere(key, token, out);
     }
@@ -167,7 +167,7 @@ impl Client {
     pub(super) fn released(&mut self, at: usize, out: &mut Effects<Role>) {
         let session = self.sessions.remove(at);
         if let Some(job) = session.job {
-            out.reply(job.op, Outcome::Ok(Answer::Released));
+            out.reply(job.op, Outcome::Ok(LockResponse::Released));
         }
     }
 }

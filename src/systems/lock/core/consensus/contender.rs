@@ -10,10 +10,10 @@ use super::watches::Watch;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
 use crate::contract::core::{Effects, Input, Outcome};
 use crate::systems::lock::core::config::Config;
-use crate::systems::lock::core::message::{Answer, Ask, Message, Request, Timer, Token};
+use crate::systems::lock::core::message::{LockResponse, Ask, Message, Request, Timer, Token};
 use crate::systems::lock::core::notes;
 use crate::systems::lock::core::role::Role;
-use crate::systems::lock::core::session::{Deed, Job, Phase, Session, held_by, refuse};
+use crate::systems::lock::core::session::{SessionEvent, Job, Phase, Session, held_by, refuse};
 use crate::systems::lock::core::timers;
 use crate::systems::lock::core::writes::{Open, Write, Writes};
 use crate::systems::raft::core as raft;
@@ -35,7 +35,7 @@ pub struct Contender {
     finder: Finder,
     /// What the timers are set to: validity, reply, work, sign of life.
     armed: [Option<u64>; 4],
-    deeds: Vec<Deed>,
+    observations: Vec<SessionEvent>,
 }
 
 /// What can be read from outside.
@@ -43,7 +43,7 @@ impl Contender {
     /// A client before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Contender {
         let finder = Finder::new(id, config.nodes());
-        Contender { id, config, sessions: Vec::new(), writes: Writes::default(), finder, armed: [None; 4], deeds: Vec::new() }
+        Contender { id, config, sessions: Vec::new(), writes: Writes::default(), finder, armed: [None; 4], observations: Vec::new() }
     }
 
     /// Its locks, in the order in which they were asked for.
@@ -67,8 +67,8 @@ impl Contender {
     }
 
     /// What it did in its last step.
-    pub fn deeds(&self) -> &[Deed] {
-        &self.deeds
+    pub fn observations(&self) -> &[SessionEvent] {
+        &self.observations
     }
 }
 
@@ -76,7 +76,7 @@ impl Contender {
 impl Contender {
     /// Handles one input.
     pub(in crate::systems::lock::core) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
-        self.deeds.clear();
+        self.observations.clear();
         match input {
             Input::Started { .. } => *self = Contender::new(self.id, self.config.clone()),
             Input::Request { op, request } => self.ask(op, request, now, out),
@@ -111,7 +111,7 @@ impl Contender {
     fn hear(&mut self, from: NodeId, message: Message, now: LocalTime, out: &mut Effects<Role>) {
         use raft::Message::{ClientAnswer, ClientRedirect};
         match message {
-            Message::Raft(ClientAnswer { seq, answer: machine::Answer::Lock(answer) }) => {
+            Message::Raft(ClientAnswer { seq, answer: machine::ApplyResult::Lock(answer) }) => {
                 self.finder.answered(from);
                 if let Some(at) = self.sessions.iter().position(|session| session.token.op == seq) {
                     self.answered(at, answer, now, out);
@@ -127,7 +127,7 @@ impl Contender {
             }
             Message::WriteReply { seq, ok } => {
                 if let Some(write) = self.writes.take(seq) {
-                    out.reply(write.op, if ok { Outcome::Ok(Answer::Written) } else { Outcome::Fail });
+                    out.reply(write.op, if ok { Outcome::Ok(LockResponse::Written) } else { Outcome::Fail });
                     self.release_after(write, now, out);
                 }
             }
@@ -135,22 +135,22 @@ impl Contender {
         }
     }
 
-    fn answered(&mut self, at: usize, answer: command::Answer, now: LocalTime, out: &mut Effects<Role>) {
+    fn answered(&mut self, at: usize, answer: command::CommandResult, now: LocalTime, out: &mut Effects<Role>) {
         let Some(place) = &mut self.sessions[at].place else { return };
         match (answer, place.step) {
-            (command::Answer::Lives { lease, nth, lives: true }, step) if lease == place.lease && step != Step::End => {
+            (command::CommandResult::Lives { lease, nth, lives: true }, step) if lease == place.lease && step != Step::End => {
                 self.lives_on(at, nth, now, out);
             }
             // A lease ended before it was known to have begun, or while the lock was held.
-            (command::Answer::Lives { lease, lives: false, .. }, Step::Grant | Step::Hold) if lease == place.lease => {
+            (command::CommandResult::Lives { lease, lives: false, .. }, Step::Grant | Step::Hold) if lease == place.lease => {
                 self.lost(at, out);
             }
-            (command::Answer::Lives { lease, nth, lives: false }, step) if lease == place.lease && step != Step::End => {
+            (command::CommandResult::Lives { lease, nth, lives: false }, step) if lease == place.lease && step != Step::End => {
                 // Who waits does not hear of it, as in etcd: the look after the wait finds it.
                 place.confirmed(nth);
                 place.sign_us = Some(now.monotonic_us.saturating_add(self.config.ttl_us / 3).saturating_add(1));
             }
-            (command::Answer::Place(found), Step::Enqueue) => {
+            (command::CommandResult::Place(found), Step::Enqueue) => {
                 place.created = found.created;
                 if !found.exists {
                     return self.lost(at, out);
@@ -161,10 +161,10 @@ impl Contender {
                     false => self.found(at, found, now, out),
                 }
             }
-            (command::Answer::Place(found), Step::Look) if found.created == place.created => self.found(at, found, now, out),
-            (command::Answer::Ended(lease), Step::End) if lease == place.lease => {
+            (command::CommandResult::Place(found), Step::Look) if found.created == place.created => self.found(at, found, now, out),
+            (command::CommandResult::Ended(lease), Step::End) if lease == place.lease => {
                 let job = self.sessions.remove(at).job;
-                job.iter().for_each(|job| out.reply(job.op, Outcome::Ok(Answer::Released)));
+                job.iter().for_each(|job| out.reply(job.op, Outcome::Ok(LockResponse::Released)));
             }
             _ => {}
         }
@@ -275,7 +275,7 @@ impl Contender {
         session.fence = if config.fencing { config.rules.fence(created, now.wall_us) } else { 0 };
         let (key, token, fence, valid_until_us) = (session.key, session.token, session.fence, session.valid_until_us);
         let since_us = valid_until_us.saturating_sub(config.ttl_us.saturating_sub(config.drift()));
-        self.deeds.push(Deed::Granted { key, token, fence, since_us, valid_until_us, votes: None });
+        self.observations.push(SessionEvent::Granted { key, token, fence, since_us, valid_until_us, votes: None });
         out.note(Note::new(&notes::HOLDS, [key.into(), left_us, fence]));
         session.begin(left_us, now, out);
         self.proceed(at, Step::Hold, now, out);
@@ -352,7 +352,7 @@ impl Contender {
             Step::Hold => {
                 session.extensions = session.extensions.saturating_add(1);
                 let (token, key, nth) = (session.token, session.key, session.extensions);
-                self.deeds.push(Deed::Extended { token, nth, since_us, before_us, valid_until_us: until_us, votes: None });
+                self.observations.push(SessionEvent::Extended { token, nth, since_us, before_us, valid_until_us: until_us, votes: None });
                 out.note(Note::new(&notes::LIVES_ON, [key.into(), validity_us]));
             }
             Step::Enqueue | Step::Look | Step::Wait | Step::End => {}
@@ -378,7 +378,7 @@ impl Contender {
         for at in (0..self.sessions.len()).rev() {
             match self.sessions[at].take_done(now.monotonic_us) {
                 Some((op, _)) if self.sessions[at].is_shared() => {
-                    out.reply(op, Outcome::Ok(Answer::Released));
+                    out.reply(op, Outcome::Ok(LockResponse::Released));
                     self.release(at, None, now, out);
                 }
                 Some((op, value)) => self.write(at, Write { op, value, then_release: true }, now, out),
@@ -388,7 +388,7 @@ impl Contender {
     }
 
     fn write(&mut self, at: usize, write: Write, now: LocalTime, out: &mut Effects<Role>) {
-        self.deeds.extend(self.writes.send(&self.config, &self.sessions[at], write, now, out));
+        self.observations.extend(self.writes.send(&self.config, &self.sessions[at], write, now, out));
     }
 
     fn release_after(&mut self, write: Open, now: LocalTime, out: &mut Effects<Role>) {
@@ -408,7 +408,7 @@ impl Contender {
         if let Some(place) = &mut session.place {
             place.sign_us = None;
         }
-        self.deeds.push(Deed::Released(owner, owner));
+        self.observations.push(SessionEvent::Released(owner, owner));
         out.note(Note::new(&notes::RELEASES, [u64::from(self.sessions[at].key)]));
         self.sessions[at].valid_until_us = now.monotonic_us.saturating_add(self.config.deadline_us);
         self.proceed(at, Step::End, now, out);

@@ -11,7 +11,7 @@ use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::timers;
 use crate::systems::raft::core as raft;
 use crate::systems::raft::core::{NodeSet, Server};
-use crate::systems::replicated::locks::command::{Answer, Command, Lease, Mode};
+use crate::systems::replicated::locks::command::{CommandResult, Command, Lease, Mode};
 use crate::systems::replicated::locks::table::Table;
 use crate::systems::replicated::machine;
 use crate::systems::replicated::machine::{Machine, Op};
@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 /// What a leader did in its last step, for those who watch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Deed {
+pub struct LeaderEvent {
     /// How many entries went, and delays ended.
     pub freed: u64,
     /// How many of those were woken that want a lock for themselves alone, and still have an entry.
@@ -37,7 +37,7 @@ pub struct Replica {
     leads: Option<u64>,
     /// What the timer of leases is set to, by its monotonic clock, microseconds.
     armed: Option<u64>,
-    deed: Deed,
+    observation: LeaderEvent,
 }
 
 /// What can be read from outside.
@@ -54,7 +54,7 @@ impl Replica {
             watches: Watches::default(),
             leads: None,
             armed: None,
-            deed: Deed::default(),
+            observation: LeaderEvent::default(),
         }
     }
 
@@ -84,8 +84,8 @@ impl Replica {
     }
 
     /// What it did in its last step.
-    pub fn deed(&self) -> Deed {
-        self.deed
+    pub fn observation(&self) -> LeaderEvent {
+        self.observation
     }
 }
 
@@ -93,7 +93,7 @@ impl Replica {
 impl Replica {
     /// Handles one input.
     pub(in crate::systems::lock::core) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
-        self.deed = Deed::default();
+        self.observation = LeaderEvent::default();
         let mut inner = out.inside::<raft::Node>();
         let started = matches!(input, Input::Started { .. });
         let before = if started { (0, 0) } else { (self.raft.last_applied(), self.table().map_or(0, Table::freed)) };
@@ -145,7 +145,7 @@ impl Replica {
                 _ => {}
             }
         }
-        self.deed.freed = table.freed().saturating_sub(freed);
+        self.observation.freed = table.freed().saturating_sub(freed);
         self.lessor.follow(table, now);
         if leads.is_some() {
             self.wake(out);
@@ -154,9 +154,9 @@ impl Replica {
 
     fn wake(&mut self, out: &mut Effects<Role>) {
         let Some(table) = self.raft.machine().as_table() else { return };
-        for (client, watch) in self.watches.take_woken(table, self.deed.freed > 0, self.config.rules) {
+        for (client, watch) in self.watches.take_woken(table, self.observation.freed > 0, self.config.rules) {
             let exists = table.place(watch.name, watch.created, watch.mode).exists;
-            self.deed.woken += usize::from(exists && watch.mode == Mode::Exclusive);
+            self.observation.woken += usize::from(exists && watch.mode == Mode::Exclusive);
             out.note(Note::new(&notes::WAKES, [client.0.into(), watch.name.into()]));
             out.send(client, Message::Gone { lease: watch.lease, watched: watch.watched });
         }
@@ -187,7 +187,7 @@ impl Replica {
         if lives {
             self.lessor.renew(*lease, &self.config, now);
         }
-        let answer = machine::Answer::Lock(Answer::Lives { lease: *lease, nth: *nth, lives });
+        let answer = machine::ApplyResult::Lock(CommandResult::Lives { lease: *lease, nth: *nth, lives });
         out.send(client, Message::Raft(raft::Message::ClientAnswer { seq: *seq, answer }));
         true
     }

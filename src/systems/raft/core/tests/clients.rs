@@ -7,8 +7,8 @@ use crate::contract::core::{Input, Outcome};
 use crate::systems::replicated::kv;
 use std::sync::Arc;
 
-fn value(items: &[u64]) -> Outcome<crate::systems::replicated::machine::Answer> {
-    Outcome::Ok(kv::Answer::Value(Some(Arc::new(items.to_vec()))).into())
+fn value(items: &[u64]) -> Outcome<crate::systems::replicated::machine::ApplyResult> {
+    Outcome::Ok(kv::KvResult::Value(Some(Arc::new(items.to_vec()))).into())
 }
 
 #[test]
@@ -21,8 +21,8 @@ fn operations_are_answered_and_reads_see_writes() {
     cluster.settle();
     let read = cluster.ask(2, kv::Op::Get(X), S0);
     cluster.settle();
-    assert_eq!(cluster.outcome(write), Some(&Outcome::Ok(kv::Answer::Done.into())));
-    assert_eq!(cluster.outcome(swap), Some(&Outcome::Ok(kv::Answer::Swapped(true).into())));
+    assert_eq!(cluster.outcome(write), Some(&Outcome::Ok(kv::KvResult::Done.into())));
+    assert_eq!(cluster.outcome(swap), Some(&Outcome::Ok(kv::KvResult::Swapped(true).into())));
     assert_eq!(cluster.outcome(read), Some(&value(&[8])));
     assert_eq!(cluster.server(S0).log().last_index(), 4, "a read has its place in the log");
 }
@@ -33,7 +33,7 @@ fn a_client_follows_the_redirect_of_a_follower() {
     cluster.elect(S2);
     let op = cluster.ask(0, kv::Op::Put(X, 7), S0);
     cluster.settle();
-    assert_eq!(cluster.outcome(op), Some(&Outcome::Ok(kv::Answer::Done.into())));
+    assert_eq!(cluster.outcome(op), Some(&Outcome::Ok(kv::KvResult::Done.into())));
     assert_eq!(cluster.client().leader_guess(), S2);
 }
 
@@ -78,7 +78,7 @@ fn a_repeated_request_takes_effect_once() {
     cluster.heal();
     cluster.fire(NodeId(3), Timer::Retry);
     cluster.settle();
-    assert_eq!(cluster.outcome(op), Some(&Outcome::Ok(kv::Answer::Done.into())));
+    assert_eq!(cluster.outcome(op), Some(&Outcome::Ok(kv::KvResult::Done.into())));
     assert_eq!(cluster.value_at(S1), Some(vec![5]));
 }
 
@@ -118,7 +118,7 @@ fn a_new_leader_knows_the_requests_it_inherited() {
     assert_eq!(cluster.noted(S1, &notes::ALREADY_IN_LOG), 1);
     cluster.settle();
     assert_eq!(cluster.value_at(S1), Some(vec![5]));
-    assert_eq!(cluster.outcome(op), Some(&Outcome::Ok(kv::Answer::Done.into())), "the new leader answers");
+    assert_eq!(cluster.outcome(op), Some(&Outcome::Ok(kv::KvResult::Done.into())), "the new leader answers");
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn one_request_is_outstanding_and_the_rest_wait_in_order() {
     assert_eq!(cluster.outcome(ops[3]), Some(&Outcome::Fail), "never sent");
     cluster.settle();
     assert_eq!(cluster.value_at(S0), Some(vec![0, 1, 2]));
-    assert!(ops[..3].iter().all(|op| cluster.outcome(*op) == Some(&Outcome::Ok(kv::Answer::Done.into()))));
+    assert!(ops[..3].iter().all(|op| cluster.outcome(*op) == Some(&Outcome::Ok(kv::KvResult::Done.into()))));
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn at_the_deadline_an_operation_is_unknown_and_the_next_one_begins() {
     assert_eq!((cluster.outcome(first), cluster.outcome(second)), (Some(&Outcome::Unknown), None));
     assert_eq!(cluster.client().outstanding().unwrap().op, second);
     // A late answer to the first is not one to the second.
-    cluster.hand(S0, NodeId(3), Message::ClientAnswer { seq: 0, answer: kv::Answer::Done.into() });
+    cluster.hand(S0, NodeId(3), Message::ClientAnswer { seq: 0, answer: kv::KvResult::Done.into() });
     assert_eq!(cluster.outcome(second), None);
 }
 
@@ -169,7 +169,7 @@ fn a_restarted_client_is_not_taken_for_its_former_self() {
     cluster.restart(NodeId(3));
     let op = cluster.ask(1, kv::Op::Append(X, 2), S0);
     cluster.settle();
-    assert_eq!(cluster.outcome(op), Some(&Outcome::Ok(kv::Answer::Done.into())));
+    assert_eq!(cluster.outcome(op), Some(&Outcome::Ok(kv::KvResult::Done.into())));
     assert_eq!(cluster.value_at(S0), Some(vec![1, 2]));
 }
 

@@ -1,7 +1,7 @@
 //! Calls that join another one: whoever reads what is being read already waits for that answer (*single flight*, *request
 //! collapsing*). Success, failure and the end of patience are shared.
 
-use super::super::call::{Deed, Phase, Told};
+use super::super::call::{CallEvent, Phase, CallOutcome};
 use super::super::message::CallId;
 use super::super::notes;
 use super::super::role::Role;
@@ -24,13 +24,13 @@ impl Client {
         call.phase = Phase::Joined(leader);
         self.due.touch(seq);
         self.counts.joined += 1;
-        self.deeds.push(Deed::Joined { id: self.call_id(seq), leader: self.call_id(leader) });
+        self.observations.push(CallEvent::Joined { id: self.call_id(seq), leader: self.call_id(leader) });
         out.note(Note::new(&notes::JOINS_CALL, [u64::from(seq) + 1, u64::from(leader) + 1]));
         true
     }
 
     /// Whoever has joined a call is told what its caller is told.
-    pub(super) fn share(&mut self, leader: u32, told: Told, by: Option<CallId>, now_us: u64, out: &mut Effects<Role>) {
+    pub(super) fn share(&mut self, leader: u32, told: CallOutcome, by: Option<CallId>, now_us: u64, out: &mut Effects<Role>) {
         if !self.config.collapses {
             return;
         }

@@ -1,7 +1,7 @@
 //! What a client does about attempts that fail or take too long.
 
 use super::super::backoff::{exponential_us, heeded_us};
-use super::super::call::{Call, Deed, Failure, Phase};
+use super::super::call::{Call, CallEvent, Failure, Phase};
 use super::super::notes;
 use super::super::role::Role;
 use super::super::rules::Refusal;
@@ -70,7 +70,7 @@ impl Client {
             bucket.spend(cost);
             call.last_cost = Some(cost);
         }
-        self.deeds.push(Deed::Waits { id, nth, range_us, delay_us, slept_us: call.slept_us, asked_us });
+        self.observations.push(CallEvent::Waits { id, nth, range_us, delay_us, slept_us: call.slept_us, asked_us });
         call.slept_us = delay_us;
         self.due.touch(seq);
         call.phase = Phase::Backoff(now_us.saturating_add(delay_us));
@@ -89,7 +89,7 @@ impl Client {
 
     /// What comes of a failure, whether or not it is repeated.
     fn has_failed(&mut self, seq: u32, failure: Failure, now_us: u64, out: &mut Effects<Role>) {
-        self.deeds.push(Deed::Failed(self.call_id(seq), failure));
+        self.observations.push(CallEvent::Failed(self.call_id(seq), failure));
         let Some(call) = self.calls.get_mut(&seq) else { return };
         let bucket = if self.config.rules.shares_budget() { &mut self.bucket } else { &mut call.own };
         bucket.fail(failure);

@@ -1,7 +1,7 @@
 //! What leaves a client, and what is kept back: an attempt passes the breaker, then the limit on its rate. A second copy leaves
 //! while the first is under way, if that takes long (Dean and Barroso 2013, *The tail at scale*; gRFC A6, hedgingPolicy).
 
-use super::super::call::{Call, Deed, Failure, Phase};
+use super::super::call::{Call, CallEvent, Failure, Phase};
 use super::super::message::{Ask, Attempt, CallId, Message};
 use super::super::notes;
 use super::super::role::Role;
@@ -15,7 +15,7 @@ impl Client {
     pub(super) fn attempt(&mut self, seq: u32, counts: bool, now_us: u64, out: &mut Effects<Role>) {
         if !self.passes_breaker(now_us, out) {
             self.counts.kept_back += 1;
-            self.deeds.push(Deed::KeptBack(self.call_id(seq)));
+            self.observations.push(CallEvent::KeptBack(self.call_id(seq)));
             out.note(Note::new(&notes::KEEPS_BACK, [u64::from(seq) + 1]));
             return self.give_up(seq, now_us, out);
         }
@@ -89,7 +89,7 @@ impl Client {
             call_left_us: ends_us.saturating_sub(now_us),
         };
         self.counts.attempts += 1;
-        self.deeds.push(Deed::Sent(attempt));
+        self.observations.push(CallEvent::Sent(attempt));
         out.note(Note::new(&notes::ASKS, [u64::from(seq) + 1, u64::from(attempt.attempt), attempt.left_us]));
         out.send(config.server(), Message::Call(attempt));
     }
@@ -154,7 +154,7 @@ impl Client {
         bucket.spend(cost);
         call.last_cost = Some(cost).filter(|_| budget.capacity > 0);
         self.counts.hedges += 1;
-        self.deeds.push(Deed::Hedged(id));
+        self.observations.push(CallEvent::Hedged(id));
         out.note(Note::new(&notes::HEDGES, [u64::from(seq) + 1, now_us.saturating_sub(call.attempt_since_us)]));
         self.send(seq, true, now_us, out);
     }

@@ -6,7 +6,7 @@ use super::super::notes;
 use super::super::queue::{FOR_EVER, Job};
 use super::super::role::Role;
 use super::super::rules::Refusal;
-use super::{Deed, RESTART_US, Server, Unsynced, answer, of};
+use super::{ServerEvent, RESTART_US, Server, Unsynced, answer, of};
 use crate::base::{Note, WriteId};
 use crate::contract::core::Effects;
 
@@ -25,7 +25,7 @@ impl Server {
     }
 
     pub(super) fn let_go(&mut self, job: &Job) {
-        self.deeds.push(Deed::LetGo(job.attempt.origin));
+        self.observations.push(ServerEvent::LetGo(job.attempt.origin));
         self.forget(job);
     }
 
@@ -47,7 +47,7 @@ impl Server {
             if !self.config.rules.may_start(now_us, job.until_us) {
                 self.counts.dropped += 1;
                 self.let_go(&job);
-                self.deeds.push(Deed::Dropped(job.attempt.id));
+                self.observations.push(ServerEvent::Dropped(job.attempt.id));
                 out.note(Note::new(&notes::DROPS, [client, n, nth, late_us.unwrap_or(0)]));
                 continue;
             }
@@ -56,7 +56,7 @@ impl Server {
                 None => out.note(Note::new(&notes::STARTS, [client, n, nth, now_us - job.arrived_us])),
             }
             let Job { arrived_us, until_us, ends_us, .. } = job;
-            self.deeds.push(Deed::Started { id: job.attempt.origin, arrived_us, until_us, ends_us });
+            self.observations.push(ServerEvent::Started { id: job.attempt.origin, arrived_us, until_us, ends_us });
             let work_us = job.attempt.work_us.saturating_mul(self.config.trigger.factor_at(now_us));
             let work_us = if job.failed > 0 { work_us.max(RESTART_US) } else { work_us };
             out.set_timer(Timer::Work, work_us, work_us);
@@ -118,7 +118,7 @@ impl Server {
         let [client, n, _] = of(&job.attempt);
         let told = [client, n, job.failed.into()];
         self.counts.failed += 1;
-        self.deeds.push(Deed::Failed(job.attempt.origin));
+        self.observations.push(ServerEvent::Failed(job.attempt.origin));
         out.note(Note::new(&notes::WORK_FAILS, told));
         if self.config.rules.delivers_again(job.failed, self.config.max_receives) {
             return self.queue.put_back(job, self.config.order);
