@@ -29,7 +29,7 @@ package:      ## the lab as an npm package, in target/npm/
 	@scripts/build
 	@scripts/package
 
-bench:        ## measure; print the table and write target/bench.json
+bench:        ## measure; write docs/performance.md and target/bench.json
 	@scripts/bench
 
 fmt:          ## format the Rust sources

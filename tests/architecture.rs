@@ -12,7 +12,7 @@ const FLOORS: [&str; 11] =
     ["base", "contract::core", "sim", "contract", "drawing", "systems", "timeline", "scenario", "view", "released", "web"];
 
 /// What may be used all the same: by whom, what, and why.
-const STAIRS: [(&str, &str, &str); 2] = [
+const STAIRS: [(&str, &str, &str); 3] = [
     ("drawing::words", "systems", "the catalogue of sentences has those of all systems"),
     ("view", "released::view", "what was there once is still there"),
     ("sim", "released::Seat", "a released name stays where it was"),
