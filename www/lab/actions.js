@@ -1,5 +1,5 @@
 // @ts-check
-/** `<netsplit-actions>`: what can be broken, and mended, from the stage. */
+/** `<netsplit-actions>`: the toolbar for injecting and repairing faults. */
 import { startCut } from "./cutting.js";
 import { h, redraw } from "./dom.js";
 import { t } from "./language.js";
@@ -27,15 +27,15 @@ class Actions extends Part {
     const down = fallen > 0;
     const focused = this.contains(document.activeElement);
     redraw(this, [hurt, down], () => [
-      this.#button("crash", t("Crash.."), (at) => openCrash(this.app, at)),
-      this.#button("cut", t("Cut the network.."), () => startCut(this.app)),
-      this.#button("request", t("Send a request.."), () => openRequest(this.app), "c"),
+      this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at)),
+      this.#button("cut", t("Partition…"), () => startCut(this.app)),
+      this.#button("request", t("Send a request…"), () => openRequest(this.app), "c"),
       this.#button("faults", t("More faults"), () => this.app.openPanel("faults")),
       hurt && this.#button("heal", t("Heal the network"), () => void this.app.act({ heal: [] })),
-      down && this.#button("restart", t("Restart.."), (at) => openRestart(this.app, at)),
+      down && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
     ]);
     this.#stopAt(this.#buttons.find((button) => button.dataset.key === this.#stop) ?? this.#buttons[0]);
-    // What was mended last has no button any more: whoever pressed it stays in the toolbar.
+    // Repairing the last fault removes its button, so keep the focus in the toolbar.
     if (focused && !this.contains(document.activeElement)) this.#buttons.find((button) => button.tabIndex === 0)?.focus();
   }
 

@@ -21,7 +21,7 @@
  * @property {string | null} filter of the list of events
  * @property {"light" | "dark" | null} theme
  * @property {string | null} select what the lab names so; several nodes as `node:0,3`
- * @property {"1" | null} present as in a lecture hall
+ * @property {"1" | null} present presentation mode
  * @property {string} [compare] two branches as links, as the page once wrote them: now they stand behind `#`
  */
 import { LANGUAGES } from "./language.js";
@@ -84,7 +84,7 @@ export function parseAddress(hash) {
 
 /**
  * @param {string} search
- * @param {string[]} [elsewhere] parameters that somebody else reads
+ * @param {string[]} [elsewhere] parameters that other modules read
  * @returns {{ look: Look, problems: Problem[] }}
  */
 export function parseLook(search, elsewhere = []) {

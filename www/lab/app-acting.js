@@ -1,5 +1,5 @@
 // @ts-check
-/** What is done to the run by hand, and its branches. */
+/** User actions on the run, and its branches. */
 import { Time } from "./app-time.js";
 import { currentBranchOf, forgetBranches } from "./branches.js";
 import { t } from "./language.js";
@@ -32,13 +32,13 @@ export class Acting extends Time {
     this.playUntilStep(n);
   }
 
-  /** Whether this was done by hand, at or before the cursor. @param {Action} action */
+  /** Whether the user took this action at or before the cursor. @param {Action} action */
   hasDone(action) {
     const same = JSON.stringify(action);
     return this.doneUntil(this.need().cursor().at_us).some((each) => JSON.stringify(each.action) === same);
   }
 
-  /** What was done by hand on this branch up to a time. @param {number} us */
+  /** The user's actions on this branch up to a time. @param {number} us */
   doneUntil(us) {
     return (this.lab && currentBranchOf(this.lab)?.interventions.filter(({ at_us }) => at_us <= us)) ?? [];
   }
@@ -59,7 +59,7 @@ export class Acting extends Time {
     if (!acted) return;
     this.#acted(acted.value, parent);
     const { done } = acted.value;
-    if (done < actions.length) this.#add(t("Done {done} of {n} times; the rest was refused.", { done, n: actions.length }));
+    if (done < actions.length) this.#add(t("Applied {done} of {n} actions. The rest were rejected.", { done, n: actions.length }));
     else if (told) this.#add(told);
   }
 
@@ -80,8 +80,8 @@ export class Acting extends Time {
 
   /** @param {import("../netsplit.js").Acted} acted @param {string} [parent] the branch on which it was done */
   #acted(acted, parent) {
-    if (acted.event) this.tellDeed(acted.event);
-    if (acted.branched && parent !== undefined) this.#add(t("The old future is kept as {branch}.", { branch: parent }));
+    if (acted.event) this.tellAction(acted.event);
+    if (acted.branched && parent !== undefined) this.#add(t("The original timeline is saved as \"{branch}\".", { branch: parent }));
     const refusals = this.comparing?.refusals(acted);
     if (refusals && acted.event) this.#add(refusals);
     else if (refusals) this.say(refusals);
@@ -97,7 +97,7 @@ export class Acting extends Time {
     this.moved();
     this.changed("branches");
     this.keepPlan();
-    this.say(`${t("A new branch starts here: {branch}.", { branch: currentBranchOf(lab)?.name ?? "" })} ${t("The old future is kept as {branch}.", { branch: parent ?? "" })}`);
+    this.say(`${t("A new branch starts here: {branch}.", { branch: currentBranchOf(lab)?.name ?? "" })} ${t("The original timeline is saved as \"{branch}\".", { branch: parent ?? "" })}`);
   }
 
   undo() {
@@ -112,7 +112,7 @@ export class Acting extends Time {
     const left = new Set(after?.interventions.map((each) => each.n));
     const undone = before?.interventions.find((each) => !left.has(each.n));
     if (before && after && undone) {
-      this.say(t("Undone: {what} The future with it is kept as {branch}.", { what: sentence(undone.text), branch: before.name }));
+      this.say(t("Undone: {what} That timeline is saved as \"{branch}\".", { what: sentence(undone.text), branch: before.name }));
     }
   }
 

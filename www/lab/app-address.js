@@ -1,5 +1,5 @@
 // @ts-check
-/** What the address says of the open run and of how it is looked at, and how it is entered there. */
+/** Reads and writes the part of the URL that names the open run and its view. */
 import { formatLook, parseLook } from "./address.js";
 import { Looking } from "./app-looking.js";
 import { showNotice } from "./notice.js";
@@ -13,7 +13,7 @@ export class Addressed extends Looking {
   hash = "";
   /** What could not be used of it. @type {import("./address.js").Problem[]} */
   problems = [];
-  /** Parameters of the query that somebody else reads: `second-view.js`, an embed. */
+  /** Query parameters that other modules read: `second-view.js`, an embed. */
   readElsewhere = ["beside"];
   /** Whether what the query says of the look has been read: it is written from then on. */
   lookRead = false;
@@ -24,7 +24,7 @@ export class Addressed extends Looking {
   }
 
   /**
-   * Selects what the address does, and says what could not be used of it, until something is done by hand.
+   * Applies the URL's selection, and reports its invalid parts until the user acts.
    *
    * @param {import("./address.js").Problem[]} problems @param {import("./address.js").Look} [look] may ask for what the run does not have
    */
@@ -55,7 +55,7 @@ export class Addressed extends Looking {
       select: this.selection,
       present: present ? "1" : null,
     });
-    // Whose look it is.
+    // Records which run these view settings belong to.
     const mark = this.addressed ? { run: this.run, since: performance.timeOrigin } : {};
     const state = { ...history.state, ...mark };
     if (search === location.search && state.run === history.state?.run && state.since === history.state?.since) return;

@@ -1,5 +1,5 @@
 // @ts-check
-/** The wasm, and what is read from it once. */
+/** Loads the wasm and reads its static data. */
 import { Addressed } from "./app-address.js";
 import { Core } from "./core.js";
 
@@ -21,7 +21,7 @@ export class Loading extends Addressed {
   /** Loads the wasm: a fresh instance each time. */
   async load() {
     const core = await Core.load(this.#instance++, (error, report) => {
-      // An instance that was given up may still fall, when its memory is collected.
+      // An abandoned instance can still trap when its memory is collected.
       if (core === this.core) this.fail(error, report);
     });
     this.core = core;

@@ -130,7 +130,7 @@ export class Looking extends Acting {
     this.openPanel(this.tab ? null : this.lastTab);
   }
 
-  /** Starts or changes cutting the network by hand. @param {CutMode} cut */
+  /** Starts or updates the partition being edited. @param {CutMode} cut */
   setCut(cut) {
     this.cut = cut;
     this.changed("mode", "look");
@@ -141,8 +141,8 @@ export class Looking extends Acting {
     this.changed("mode", "look");
   }
 
-  /** @param {VerdictRow} verdict shows where its property fell */
-  async showWitness(verdict) {
+  /** @param {VerdictRow} verdict shows the evidence of its violation */
+  async showEvidence(verdict) {
     const { witness } = verdict;
     if (!witness) return;
     const [first] = witness.nodes;
@@ -155,7 +155,7 @@ export class Looking extends Acting {
   }
 }
 
-/** @param {CutMode} cut the nodes of each island that has any */
+/** @param {CutMode} cut the nodes of each non-empty side */
 export function islandsOf({ sides }) {
   /** @type {number[][]} */
   const islands = [];

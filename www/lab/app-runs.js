@@ -1,5 +1,5 @@
 // @ts-check
-/** The runs: the open one, and those that were left with something done by hand in them, to which one click leads back. */
+/** The open run, and earlier runs that were saved because the user acted in them. */
 import { alone } from "./address.js";
 import { Loading } from "./app-loading.js";
 import { language, t } from "./language.js";
@@ -26,12 +26,12 @@ export class Runs extends Loading {
   opensPlaying = true;
   /** How many were opened. */
   #runs = 0;
-  /** Runs that were left with something done by hand in them, newest last: one click leads back. @type {Run[]} */
+  /** Saved runs with user actions, newest last. @type {Run[]} */
   runs = [];
   /** What the system tells of itself, with the rules that are broken. @type {SystemText | null} */
   system = null;
   /** Whether the open run comes from no address: from a file, or with other rules. */
-  foundByHand = false;
+  hasNoAddress = false;
   /** Whether this is the run that its link promised; null if it was not opened from one. @type {Provenance | null} */
   provenance = null;
   /** The trace of another program that lies over the run, which keeps its place. @type {OpenTrace | null} */
@@ -66,7 +66,7 @@ export class Runs extends Loading {
     const kept = this.#leave();
     this.hash = this.address;
     this.#adopt(opened.value, scenario);
-    if (kept) this.say(t("The run before is kept, beside the branches."));
+    if (kept) this.say(t("Your previous run is saved."));
     if (event !== undefined) void this.seekEvent(event);
     else this.#plays = play;
     this.title();
@@ -74,8 +74,8 @@ export class Runs extends Loading {
   }
 
   /** Opens a run that no address names, at its start. @param {import("./core.js").Source} source */
-  async openByHand(source) {
-    this.foundByHand = await this.openRun(source, { event: 0 });
+  async openWithoutAddress(source) {
+    this.hasNoAddress = await this.openRun(source, { event: 0 });
   }
 
   /** The window is called after what is open. */
@@ -98,8 +98,8 @@ export class Runs extends Loading {
     const kept = this.#leave();
     this.hash = this.address;
     this.#adopt(opened.value, scenario);
-    this.foundByHand = true;
-    this.say([t("{file} is open, at its start.", { file: name }), ...(kept ? [t("The run before is kept, beside the branches.")] : [])].join(" "));
+    this.hasNoAddress = true;
+    this.say([t("Opened {file} at the start of the run.", { file: name }), ...(kept ? [t("Your previous run is saved.")] : [])].join(" "));
     document.title = `${name} - Netsplit`;
     return null;
   }
@@ -118,7 +118,7 @@ export class Runs extends Loading {
     this.#leave(true);
     // With other rules the scenario tells something else.
     this.#adopt(opened.value, opened.value.scenario() ?? scenario);
-    this.foundByHand = true;
+    this.hasNoAddress = true;
     void this.setView(view);
     opened.value.setSpeed(speed);
     if (by_event) opened.value.playByEvent();
@@ -136,7 +136,7 @@ export class Runs extends Loading {
     this.scenario = scenario;
     this.system = lab.system();
     lab.pauseOn("violation", this.settings.values.stopAtViolation);
-    this.foundByHand = false;
+    this.hasNoAddress = false;
     this.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
     this.provenance = lab.provenance();
     this.selected = this.hovered = this.cut = null;
@@ -158,12 +158,12 @@ export class Runs extends Loading {
     if (!this.#opening) return;
     this.#opening = false;
     if (this.caption.text === "") this.tellLatest();
-    // What begins with watching waits for who is to watch it.
+    // A scenario whose first step is to watch waits for the user to press Play.
     if (this.#plays && this.lab?.steps()[0]?.action) this.play();
     document.documentElement.dataset.lab = "ready";
   }
 
-  /** Leaves the open run. What was done by hand in it is not lost. @param {boolean} [keep] in any case @returns whether it is kept */
+  /** Leaves the open run, and saves it if it has user actions. @param {boolean} [keep] in any case @returns whether it is kept */
   #leave(keep = false) {
     const { lab, kept, scenario, system } = this;
     if (lab) this.keepPlan();
@@ -176,11 +176,10 @@ export class Runs extends Loading {
       lab.free();
       return false;
     }
-    const broken = system.broken.map((mutant) => mutant.id);
-    const title = broken.length ? t("{scenario}, with {rules}", { scenario: scenario.title, rules: broken.join(", ") }) : scenario.title;
+    const title = this.#nameOf(scenario, system);
     // Several of a scenario are told apart by their numbers.
     const name = this.runs.some((run) => run.name === title) ? `${title} (${this.run})` : title;
-    // It comes back alone, whatever it was compared with.
+    // A saved run reopens without its comparison.
     const hash = alone(this.hash);
     this.runs.push({ n: this.run, lab, kept, scenario, hash, name, input: inputOf(lab.plan()) });
     if (this.runs.length > RUNS_MAX) this.runs.shift()?.lab?.free();
@@ -189,6 +188,14 @@ export class Runs extends Loading {
       run.lab = null;
     }
     return true;
+  }
+
+  /** Names a saved run after its scenario, or after its rules if the user changed them. @param {ScenarioText} scenario @param {SystemText} system */
+  #nameOf(scenario, { broken }) {
+    const original = this.catalogue.find(({ id }) => id === scenario.id)?.mutants ?? [];
+    if (broken.length === original.length && broken.every(({ id }) => original.includes(id))) return scenario.title;
+    if (broken.length > 1) return t("the run with {n} broken rules", { n: broken.length });
+    return broken[0] ? t("the run with \"{rule}\"", { rule: broken[0].name }) : t("the run with correct rules");
   }
 
   /**
@@ -230,5 +237,5 @@ export class Runs extends Loading {
   }
 }
 
-/** @param {object} plan what tells one run from another, whatever was done by hand in it */
+/** @param {object} plan identifies a run regardless of user actions */
 export const inputOf = (plan) => JSON.stringify({ ...plan, interventions: [] });

@@ -1,5 +1,5 @@
 // @ts-check
-/** What the App says: one sentence at a time, the caption; and the lab that it speaks of. */
+/** Chooses the caption, one sentence at a time, and holds the lab it describes. */
 import { Frames } from "./app-frames.js";
 import { Stopped } from "./core.js";
 import { refusal } from "./words.js";
@@ -58,14 +58,14 @@ export class Telling extends Frames {
     this.show({ text: event.text, event, verdict: null });
   }
 
-  /** What somebody did by hand. @param {EventRow} event */
-  tellDeed(event) {
-    this.#deed = event;
+  /** Shows a user action in the caption. @param {EventRow} event */
+  tellAction(event) {
+    this.#lastAction = event;
     this.tell(event);
   }
 
-  /** The event that was told last as somebody's deed. @type {EventRow | null} */
-  #deed = null;
+  /** The event last shown as a user action. @type {EventRow | null} */
+  #lastAction = null;
 
   /**
    * A story event was played: it is told when the caption has stood long enough or weighs less, or now. A lighter one does not take
@@ -75,7 +75,7 @@ export class Telling extends Frames {
    */
   tellSoon(event, now) {
     if (event) {
-      // Of several in one frame it is the newest.
+      // If a frame has several events, use the newest.
       const missed = now ? [] : this.need().recentEvents("story", FRAME_EVENTS_MAX).filter(({ n }) => n > Math.min(this.#played, event.n - 1));
       const next = missed.findLast((each) => this.#weighs(each)) ?? event;
       if (now || !this.#weighs(this.#waiting) || this.#weighs(next)) this.#waiting = next;
@@ -90,9 +90,9 @@ export class Telling extends Frames {
   /** The story event that was played or told last. */
   #played = 0;
 
-  /** Who takes over, and what somebody did, weigh more than whatever else is told of a run. @param {EventRow | null} event */
+  /** Leader changes and user actions take priority over other captions. @param {EventRow | null} event */
   #weighs(event) {
-    return event !== null && (event === this.#deed || event.weighty);
+    return event !== null && (event === this.#lastAction || event.weighty);
   }
 
   /** Whether the caption says what a reader waits for, and could not be read yet: then it stays. */
@@ -119,7 +119,7 @@ export class Telling extends Frames {
     this.countViolations();
   }
 
-  /** What fell last. */
+  /** Shows the latest violation. */
   tellViolation() {
     const violated = this.need().verdicts().filter((verdict) => verdict.status === "violated");
     this.#violations = violated.length;
@@ -127,12 +127,12 @@ export class Telling extends Frames {
     if (last) this.show({ text: last.text, event: null, verdict: last });
   }
 
-  /** Those that there are now are no news. */
+  /** Marks the current violations as already reported. */
   countViolations() {
     this.#violations = this.violatedCount;
   }
 
-  /** Says so if something fell that has not been told of. */
+  /** Reports a violation that has not been shown yet. */
   tellNewViolation() {
     if (this.violatedCount > this.#violations) this.tellViolation();
   }
@@ -157,7 +157,7 @@ export class Telling extends Frames {
    */
   accept(result, again) {
     if (result.ok) return { value: result.value };
-    // What somebody has asked for instead tells itself.
+    // The request that replaced this one reports its own result.
     if (["replaced", "aborted"].includes(result.error.code)) return null;
     if (again && this.comparing?.postpones(result.error, again)) return null;
     this.say(refusal(result.error));

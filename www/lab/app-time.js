@@ -1,5 +1,5 @@
 // @ts-check
-/** Time: playing, pausing, stepping and seeking; and what is kept of a run outside of the wasm, so that it outlives a trap. */
+/** Playing, pausing, stepping and seeking. Also backs up the run outside the wasm, so that it survives a trap. */
 import { Telling } from "./app-telling.js";
 import { currentBranchOf } from "./branches.js";
 import { t } from "./language.js";
@@ -30,7 +30,7 @@ export class Time extends Telling {
     // What it paused at is told now: no later frame will.
     this.tellSoon(tick.story, Boolean(tick.paused_by));
     if (tick.paused_by) this.changed("moment", "caption");
-    if (tick.paused_there) this.say(t("In \"{branch}\" a rule is violated here.", { branch: lab.compared()?.name ?? "" }));
+    if (tick.paused_there) this.say(t("A property is violated here in \"{branch}\".", { branch: lab.compared()?.name ?? "" }));
     else if (tick.paused_by === "violation") this.tellViolation();
     if (tick.paused_by === "quiet") this.say(t("Nothing more will happen in this run."));
     if (tick.paused_by === "goal") this.#watch(null);
@@ -139,7 +139,7 @@ export class Time extends Telling {
     this.moved();
   }
 
-  /** Where the run stood when somebody went back to look something up. @type {{ branch: number, event: number, at_us: number } | null} */
+  /** The cursor position before the user went back to look something up. @type {{ branch: number, event: number, at_us: number } | null} */
   #stood = null;
 
   /** Goes to an event to read about it. @param {number} n events before the cursor */
@@ -185,7 +185,7 @@ export class Time extends Telling {
     this.changed("moment");
   }
 
-  /** Keeps what was done by hand: as a plan; and as a link, unless it is too much for one. */
+  /** Backs up the user's actions as a plan and, if they fit, as a link. */
   keepPlan() {
     const { kept } = this;
     if (kept) {

@@ -1,15 +1,14 @@
 // @ts-check
 /**
- * The one place that owns the Lab: opens it, advances it once per animation frame, and is the only caller of what changes it. Here
- * is what it opens, from which address, and what becomes of it if that fails; each of its other trades is a file, and stands on
- * those before it: `app-frames.js` who is told of changes, `app-telling.js` the caption, `app-time.js` playing and seeking,
- * `app-acting.js` what is done by hand, `app-looking.js` view and selection, `app-address.js` what the address says of it,
- * `app-loading.js` the wasm, `app-runs.js` the open run and those before it.
+ * Owns the Lab: opens it, advances it once per animation frame, and makes every call that changes it. This file opens runs from
+ * URLs and handles failures. The other concerns are layers, each built on the previous ones: `app-frames.js` (change
+ * notifications), `app-telling.js` (caption), `app-time.js` (playing and seeking), `app-acting.js` (user actions),
+ * `app-looking.js` (view and selection), `app-address.js` (URL), `app-loading.js` (wasm), `app-runs.js` (open and saved runs).
  *
- * The parts of the page read the Lab when they are told that something changed, and send their intentions here. One cursor,
- * one selection. While nothing plays, nothing is at work and nothing changed, no frame is asked for.
+ * Page elements read the Lab when notified of a change, and send their commands here. There is one cursor and one selection.
+ * An idle page requests no frames.
  *
- * What a run is (scenario, seed, link, event) is also kept here, outside of the wasm, so that it outlives a trap.
+ * The run's scenario, seed, link and event are also kept here, outside the wasm, so that they survive a trap.
  *
  * @typedef {import("../netsplit.js").Lab} Lab
  * @typedef {import("../netsplit.js").EventRow} EventRow
@@ -25,7 +24,7 @@
  *   open: another run; moment: the run or the cursor moved; look: view, selection or hover
  * @typedef {"inspect" | "events" | "properties" | "faults" | "rules" | "settings"} Tab
  * @typedef {"islands" | "isolate" | "bridge" | "ring" | "one-way"} CutKind
- * @typedef {{ kind: CutKind, sides: Map<number, number> }} CutMode   sides: island number of each node; 2 is the bridge
+ * @typedef {{ kind: CutKind, sides: Map<number, number> }} CutMode   sides: side of each node; 2 is the bridge
  * @typedef {{ text: string, event: EventRow | null, verdict: VerdictRow | null }} Caption
  * @typedef {{ scenario: string, seed: string, link: Uint8Array | null, plan: object | null, event: number, branch: number, branches: Map<number, KeptBranch> }} Kept   scenario: empty if none tells it; plan: beside the link; branches: by number, each as it was left
  * @typedef {{ name: string, link: Uint8Array | null }} KeptBranch
@@ -82,7 +81,7 @@ export class App extends Runs {
     if (look.filter) this.filter = look.filter;
     const opened = new Promise((opened) => (this.isOpen = opened));
     await this.#openAddress();
-    // Somebody may have gone elsewhere meanwhile: then it is the look of what opens there.
+    // The user may have navigated meanwhile. The view settings then apply to the run that opens there.
     await opened;
     // Nobody has asked for the focus.
     if (look.tab) this.openPanel(look.tab, false);
@@ -91,14 +90,14 @@ export class App extends Runs {
     this.changed("look");
   }
 
-  /** Speaks another language from now on; whoever shows texts must be made anew. @param {import("./language.js").Lang} code */
+  /** Switches the language. Elements that show text must be rebuilt. @param {import("./language.js").Lang} code */
   async speak(code) {
     await changeLanguage(this, code);
   }
 
   /**
-   * The address has become another: another entry of the history, or another hash. The look in the query belongs to the run
-   * only where this page has written it there: whoever changes the hash alone leaves the look of the run before.
+   * Follows a new history entry or hash. The view settings in the query apply only if this page wrote them for this run,
+   * because editing just the hash leaves those of the previous run in place.
    *
    * @param {{ since?: number, run?: number } | null} state
    */
@@ -187,7 +186,7 @@ export class App extends Runs {
     history.replaceState(history.state, "", hash);
     const asked = location.hash;
     await this.#openAddress();
-    // Where somebody has gone meanwhile, this one keeps away.
+    // Do not override a newer navigation.
     if (location.hash !== asked) return false;
     if (this.run !== run) return true;
     history.replaceState(history.state, "", before || location.pathname + location.search);
@@ -290,9 +289,9 @@ export class App extends Runs {
       // What a link does not open, its plan does.
       const opened = (await this.openRun(source, at)) || (link && plan && (await this.openRun({ plan }, at)));
       if (opened) await this.regrow(kept);
-    } else if (this.foundByHand && plan) {
+    } else if (this.hasNoAddress && plan) {
       // With its broken rules, which no address names.
-      await this.openByHand({ plan: { ...plan, interventions: [] }, scenario });
+      await this.openWithoutAddress({ plan: { ...plan, interventions: [] }, scenario });
     } else {
       await this.openRun({ scenario, seed: kept.seed });
     }

@@ -64,8 +64,8 @@ class Branches extends Part {
   setUp() {
     this.append(this.#unfold, this.#tree, this.#more, this.#versus, this.#rename, this.#sheet, this.#card);
     this.on(["open", "branches"], () => this.#draw());
-    this.on(["open", "branches", "look"], () => setText(this.#versus, this.app.comparing ? t("End the comparison") : t("Compare..")));
-    setText(this.#versus, t("Compare.."));
+    this.on(["open", "branches", "look"], () => setText(this.#versus, this.app.comparing ? t("End the comparison") : t("Compare…")));
+    setText(this.#versus, t("Compare…"));
     this.on(["settings"], () => this.#repaint());
     this.on(["open", "branches", "failed"], () => this.#hide());
     this.onWindow("resize", () => this.#draw());
@@ -385,7 +385,7 @@ function rowOf(items, most) {
 function about({ parent, from_us, end_us }, items) {
   const from = items.find(({ branch }) => branch.id === parent)?.branch.name;
   const end = time(end_us);
-  return from === undefined ? t("Played up to {end}", { end }) : t("Leaves {branch} at {from}, played up to {end}", { branch: from, from: time(from_us), end });
+  return from === undefined ? t("Played up to {end}", { end }) : t("Forks from {branch} at {from}, played up to {end}", { branch: from, from: time(from_us), end });
 }
 
 /** @param {Element} button */

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Reading the tree of branches: each carries all that was done on it, so that it is read once for everybody who is told of a change.
+ * Reads the branch tree once per change and shares it, because each branch carries all its actions.
  *
  * @typedef {import("../netsplit.js").Lab} Lab
  */

@@ -1,10 +1,10 @@
 // @ts-check
-/** Runs with a rule of the protocol replaced by a wrong one: the same scenario again, from its start. */
+/** Restarts the scenario with a protocol rule broken or restored. */
 import { t } from "./language.js";
 import { runAgain } from "./run-again.js";
 
 /**
- * Runs the scenario again with a rule broken, or mended; the run before is kept.
+ * Turns a broken rule on or off, and saves the previous run.
  *
  * @param {import("./app.js").App} app @param {string} id @param {HTMLInputElement} input the rule's switch; it shows what is the case
  */
@@ -20,6 +20,7 @@ function run(app, id, on) {
   if (plan.mutants.includes(id) === on) return;
   const mutants = plan.mutants.filter((each) => each !== id);
   if (on) mutants.push(id);
-  const said = on ? t("The scenario runs again from its start, with {rule}.", { rule: id }) : t("The scenario runs again from its start, without {rule}.", { rule: id });
+  const rule = app.system?.mutants.find((mutant) => mutant.id === id)?.name ?? id;
+  const said = on ? t("The scenario restarts with the broken rule \"{rule}\".", { rule }) : t("The scenario restarts without the broken rule \"{rule}\".", { rule });
   runAgain(app, { ...plan, mutants }, said);
 }

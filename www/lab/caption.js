@@ -30,7 +30,7 @@ class CaptionBar extends Part {
       if (!this.app.lab && !this.app.failure && !this.app.caption.text) setText(this.#text, t("Loading the lab"));
     }, LOADING_MS);
     this.on(["open", "caption"], () => this.#draw());
-    // Nothing more comes while it stands still.
+    // No newer sentence will come while the run is paused.
     this.on(["moment"], () => this.#waits && !this.app.playing && this.#speak());
   }
 
@@ -44,16 +44,16 @@ class CaptionBar extends Part {
     setText(this.#text, unbroken(text));
     this.classList.toggle("violated", verdict !== null);
     const seen = verdict?.witness ? verdict : null;
-    // Where nothing was done by hand, there is nothing to leave out.
+    // A run without user actions cannot be shortened.
     const shorter = this.app.doneUntil(verdict?.witness?.at_us ?? -1).length > 0;
     const why = event !== null && hasReason(event) ? event : null;
     const from = this.app.lookedUpFrom;
     redraw(this.#more, [why, seen, shorter, from?.event], () => [
-      from && h("span", { class: "muted", key: "past" }, t("What you do here starts a new branch.")),
+      from && h("span", { class: "muted", key: "past" }, t("Any action here starts a new branch.")),
       from && h("button", { type: "button", key: "back", onclick: () => void this.app.seekEvent(from.event) }, t("Back to {time}", { time: time(from.at_us) })),
       why && h("button", { type: "button", class: "quiet", key: "why", onclick: () => openWhy(this.app, why) }, t("Why?")),
       seen &&
-        h("button", { type: "button", key: "witness", "aria-keyshortcuts": singleKey("w"), onclick: () => void this.app.showWitness(seen) }, t("Witness")),
+        h("button", { type: "button", key: "witness", "aria-keyshortcuts": singleKey("w"), onclick: () => void this.app.showEvidence(seen) }, t("Show evidence")),
       seen && shorter && h("button", { type: "button", key: "shortest", onclick: () => void shortestRun(this.app, seen) }, t("Shortest run")),
     ]);
     // Emptied in between: the same violation, met again, is news.
@@ -70,7 +70,7 @@ class CaptionBar extends Part {
   #speak() {
     clearTimeout(this.#waits);
     this.#waits = 0;
-    // What plays by itself does not talk into what somebody is still reading: until they press something.
+    // Autoplay does not interrupt a screen reader until the user has interacted with the page.
     if (this.app.playing && navigator.userActivation?.hasBeenActive === false) return;
     this.#spokenAt = performance.now();
     setText(this.#status, this.app.caption.text);

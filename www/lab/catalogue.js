@@ -1,14 +1,15 @@
 // @ts-check
 /**
- * The scenarios, a layer over the whole page; the run keeps its place. The whole card is one link.
+ * The scenario catalog, a layer over the whole page. The run keeps its position. Each card is one link.
  *
- * What is searched and chosen is kept in the address: `#scenarios?search=vote&level=first`; what it says beyond that is told.
+ * Search and filters are kept in the URL: `#scenarios?search=vote&level=first`. Unknown parameters are reported.
  *
  * @typedef {import("./app.js").App} App
  * @typedef {import("../netsplit.js").ScenarioCard} Card
  * @typedef {{ name: string, label: string, any: string, of: (card: Card) => string[], word: (value: string) => string }} Filter
  */
 import { CATALOGUE, formatAddress, isCatalogue, linkTo } from "./address.js";
+import { searchCards } from "./catalogue-search.js";
 import { openDialog } from "./dialog.js";
 import { h, redraw, setText } from "./dom.js";
 import { sentenceOf } from "./notice.js";
@@ -20,22 +21,22 @@ import { unchecked } from "./unchecked.js";
 import { list } from "./words.js";
 
 /** @type {() => Record<string, string>} */
-const levels = () => ({ first: t("to begin with"), second: t("for the second day"), deep: t("in depth") });
+const levels = () => ({ first: t("beginner"), second: t("intermediate"), deep: t("advanced") });
 /** @type {() => Record<string, string>} */
 const faults = () => ({
   crash: t("crashes"),
   pause: t("pauses"),
-  cut: t("cuts of the network"),
-  messages: t("lost and late messages"),
-  clock: t("wrong clocks"),
-  disk: t("bad disks"),
+  cut: t("network partitions"),
+  messages: t("lost and delayed messages"),
+  clock: t("clock skew and drift"),
+  disk: t("disk faults"),
 });
 /** @type {() => Record<string, string>} */
-const outcomes = () => ({ falls: t("a property falls"), holds: t("all properties hold") });
+const outcomes = () => ({ falls: t("property violated"), holds: t("all checks pass") });
 
 const ON_A_SHELF = 6;
 
-/** The broken rules by the property that falls: the one with the most scenarios first, and last what falls by no property. @param {Card[]} cards */
+/** Groups scenarios with broken rules by violated property: largest group first, those without a property last. @param {Card[]} cards */
 function byProperty(cards) {
   /** @type {Map<string, Card[]>} */
   const groups = new Map();
@@ -67,7 +68,7 @@ const allShelves = ({ core }) => [
   },
 ];
 
-/** The properties that fall, by name. @param {Card & { falls_names?: string[] }} card */
+/** The names of the violated properties. @param {Card & { falls_names?: string[] }} card */
 const fallsOf = (card) => card.falls_names ?? card.falls;
 
 /** Pictures are drawn when the page is built for a host; without them cards are text. */
@@ -181,7 +182,7 @@ class Catalogue {
     return [
       { name: "system", label: t("System"), any: t("any"), of: (card) => [card.system], word: system },
       { name: "fault", label: t("Fault"), any: t("any"), of: (card) => card.faults, word: (fault) => faults()[fault] ?? fault },
-      { name: "property", label: t("Property that falls"), any: t("any or none"), of: (card) => card.falls, word: property },
+      { name: "property", label: t("Violated property"), any: t("any or none"), of: (card) => card.falls, word: property },
       { name: "level", label: t("Level"), any: t("any"), of: (card) => [card.level], word: (level) => levels()[level] ?? level },
       {
         name: "outcome",
@@ -251,13 +252,13 @@ class Catalogue {
       const value = this.#selects.get(filter.name)?.value;
       return value ? [{ filter, value }] : [];
     });
-    const found = this.#app.catalogue.filter(
-      (card) =>
-        chosen.every(({ filter, value }) => filter.of(card).includes(value)) &&
-        words.every((word) => `${card.id} ${card.title} ${card.question} ${card.looks_for} ${card.mutants.join(" ")}`.toLowerCase().includes(word)),
+    const found = searchCards(
+      this.#app.catalogue.filter((card) => chosen.every(({ filter, value }) => filter.of(card).includes(value))),
+      this.#search.value,
+      (card) => this.#filters.flatMap((filter) => filter.of(card).map(filter.word)),
     );
     const filtered = words.length > 0 || chosen.length > 0;
-    setText(this.#more, chosen.length > 0 ? t("Filter: {n} on", { n: chosen.length }) : t("Filter"));
+    setText(this.#more, chosen.length > 0 ? t("Filter: {n} active", { n: chosen.length }) : t("Filter"));
     const shelves = allShelves(this.#app).filter((shelf) => this.#shelf === null || shelf.id === this.#shelf)
       .map((shelf) => ({ ...shelf, cards: shelf.pick(found) }))
       .filter((shelf) => shelf.cards.length > 0);
@@ -279,7 +280,7 @@ class Catalogue {
           h("h3", null, shelf.name),
           this.#cards(all ? shelf.cards : (shelf.few?.(shelf.cards) ?? shelf.cards).slice(0, ON_A_SHELF)),
           !all && h("button", { type: "button", class: "quiet", onclick: () => this.#showShelf(shelf.id) }, t("All {n}", { n: shelf.cards.length })),
-          this.#shelf !== null && h("button", { type: "button", class: "quiet", onclick: () => this.#clear() }, t("All shelves")),
+          this.#shelf !== null && h("button", { type: "button", class: "quiet", onclick: () => this.#clear() }, t("All topics")),
         );
       });
       return [...drawn, files];
@@ -297,7 +298,7 @@ class Catalogue {
         void showTrace(this.#app, trace);
       };
       const events = executions.reduce((sum, { events }) => sum + events, 0);
-      const about = [t("Foreign"), partial && t("Partial"), t("{n} {n|event|events}", { n: events })].filter((part) => part !== false);
+      const about = [t("Imported"), partial && t("Partial"), t("{n} {n|event|events}", { n: events })].filter((part) => part !== false);
       return h("li", { class: "card" }, h("button", { type: "button", onclick: show, "aria-current": trace === this.#app.trace ? "page" : null }, h("strong", null, trace.name), h("small", null, about.join(", "))));
     };
     return h("section", null, h("h3", null, t("Your files")), h("ul", { class: "cards" }, traces.map(card)));
@@ -322,8 +323,8 @@ class Catalogue {
       h("strong", null, card.title),
       h("span", null, card.question),
       h("small", null, `${card.system_name}, ${card.minutes} min, ${levels()[card.level] ?? card.level}`),
-      card.falls.length > 0 && h("small", null, unchecked()[card.falls[0] ?? ""] ?? t("Falls: {properties}", { properties: list(fallsOf(card)) })),
-      open && h("small", null, t("Open now")),
+      card.falls.length > 0 && h("small", null, unchecked()[card.falls[0] ?? ""] ?? t("Violates: {properties}", { properties: list(fallsOf(card)) })),
+      open && h("small", null, t("Currently open")),
     );
   }
 
@@ -345,7 +346,7 @@ class Catalogue {
     });
   }
 
-  /** Whoever has chosen a scenario goes on at its question. */
+  /** Moves the focus to the question once the chosen scenario opens. */
   #readOn() {
     const stop = this.#app.on(["open"], () => {
       stop();

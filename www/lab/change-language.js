@@ -3,10 +3,10 @@
 import { toldOf } from "./untold.js";
 import { keepInAddress, speak, t } from "./language.js";
 
-/** @param {import("./app.js").App} app @param {import("./language.js").Lang} code whoever shows texts must be made anew */
+/** @param {import("./app.js").App} app @param {import("./language.js").Lang} code elements that show text must be rebuilt */
 export async function changeLanguage(app, code) {
   const { core } = app;
-  if (!(await speak(code))) return app.say(t("The language cannot be loaded."));
+  if (!(await speak(code))) return app.say(t("The language could not be loaded."));
   core?.learn();
   app.settings.set("lang", code);
   keepInAddress();

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Selecting several nodes: by clicks with Shift or after *Select more*, by a band around them, by keys. Whoever does not see their
- * rings is told who they are.
+ * Selecting several nodes: with Shift-click, *Select more*, a rubber band or the keyboard. The selection is announced to
+ * screen readers.
  *
  * @typedef {import("./stage.js").Stage} Stage
  * @typedef {{ x: number, y: number }} Point

@@ -40,8 +40,8 @@ export class CompareBar extends Part {
   #timer = 0;
   /** What is done once both are at this moment. @type {{ again: () => void, at: Here, there: number, from_us: number } | null} */
   #waiting = null;
-  #progress = h("progress", { hidden: true, "aria-label": t("The other branch is played to this moment") });
-  #cancel = h("button", { type: "button", hidden: true, onclick: () => this.#stopWaiting(t("Not done.")) }, t("Cancel"));
+  #progress = h("progress", { hidden: true, "aria-label": t("The other branch is catching up") });
+  #cancel = h("button", { type: "button", hidden: true, onclick: () => this.#stopWaiting(t("Action canceled.")) }, t("Cancel"));
 
   setUp() {
     this.append(
@@ -86,16 +86,16 @@ export class CompareBar extends Part {
     return this.#waiting !== null;
   }
 
-  /** @param {() => void} again is called when both are at this moment, unless somebody leaves it */
+  /** @param {() => void} again is called when both are at this moment, unless the user leaves it */
   wait(again) {
     const { lab } = this.app;
     const there = lab?.compared();
     if (!lab || !there) return;
-    if (this.#waiting) return this.app.say(t("Not done: something else waits for \"{branch}\" already.", { branch: there.name }));
+    if (this.#waiting) return this.app.say(t("Not applied: another action is already waiting for \"{branch}\".", { branch: there.name }));
     this.#waiting = { again, at: hereOf(lab), there: there.branch, from_us: there.at_us };
     this.#go.hidden = true;
     this.#progress.hidden = this.#cancel.hidden = false;
-    this.app.say(t("First \"{branch}\" is played to this moment; then it is done in both.", { branch: there.name }));
+    this.app.say(t("Your action will apply to both branches once \"{branch}\" catches up.", { branch: there.name }));
     this.#draw();
   }
 
@@ -105,7 +105,7 @@ export class CompareBar extends Part {
     if (!lab) return;
     const now = hereOf(lab);
     if (there.branch !== awaited || now.branch !== at.branch || now.event !== at.event || now.at_us !== at.at_us) {
-      this.#stopWaiting(t("Not done: the moment was left before both branches had come to it."));
+      this.#stopWaiting(t("Not applied: you moved to another time before the other branch caught up."));
     } else if (there.there) {
       this.#stopWaiting(null);
       again();
@@ -113,7 +113,7 @@ export class CompareBar extends Part {
       this.#text.hidden = false;
       this.#progress.max = Math.max(1, at.at_us - from_us);
       this.#progress.value = Math.max(0, there.at_us - from_us);
-      setText(this.#text, t("\"{branch}\" is played to this moment first: {at} of {to}.", { branch: there.name, at: time(there.at_us), to: time(at.at_us) }));
+      setText(this.#text, t("\"{branch}\" is catching up: {at} of {to}.", { branch: there.name, at: time(there.at_us), to: time(at.at_us) }));
     }
   }
 

@@ -29,7 +29,7 @@ export class Comparison {
     this.bar = /** @type {import("./compare-bar.js").CompareBar} */ (document.createElement("netsplit-compare"));
     stage.dataset.split = "here";
     stage.before(this.bar);
-    this.stage = addStage(stage, "there", t("The branch that is compared with"));
+    this.stage = addStage(stage, "there", t("The other branch in the comparison"));
   }
 
   /** Shows one of them where there is no room for both. @param {"here" | "there"} side */
@@ -42,8 +42,8 @@ export class Comparison {
   /** @param {Acted} acted says where something was not done @returns {string} */
   refusals({ refused, there }) {
     const [here, other] = [currentBranchOf(this.#lab)?.name ?? "", this.#lab.compared()?.name ?? ""];
-    if (refused) return t("Done in \"{there}\" only; not in \"{here}\": {why}", { here, there: other, why: sentence(refused) });
-    if (there?.refused) return t("Not in \"{branch}\": {why}", { branch: other, why: sentence(there.refused) });
+    if (refused) return t("Applied in \"{there}\" but not in \"{here}\": {why}", { here, there: other, why: sentence(refused) });
+    if (there?.refused) return t("Not applied in \"{branch}\": {why}", { branch: other, why: sentence(there.refused) });
     return "";
   }
 
@@ -71,7 +71,7 @@ export class Comparison {
     const { waits } = this.bar;
     const focused = this.bar.contains(document.activeElement);
     leave(this.app);
-    this.app.say(waits ? t("The comparison has ended; what waited for the other branch is not done.") : t("The comparison has ended."));
+    this.app.say(waits ? t("The comparison has ended, so your pending action was canceled.") : t("The comparison has ended."));
     giveWay(this.app);
     this.app.enterLink(alone(location.hash), { state: null, push: true });
     // Its button is gone: the one that leads here again is below the time.
@@ -97,7 +97,7 @@ export class Comparison {
 
 /** @param {App} app ends the comparison; the address is left to who calls */
 function leave(app) {
-  if (app.comparing?.bar.waits) app.say(t("Not done."));
+  if (app.comparing?.bar.waits) app.say(t("Action canceled."));
   app.comparing?.remove();
   app.comparing = null;
   app.lab?.compare(null);

@@ -120,7 +120,7 @@ export class Core {
       this.#stop(error);
       throw new Stopped("the lab stopped", { cause: error });
     }
-    // A panic that somebody in between has swallowed: the answer comes from an instance that is lost.
+    // A caller in between swallowed a panic, so this result comes from a dead instance.
     if (this.#stopped) throw new Stopped("the lab stopped");
     return result instanceof Promise ? /** @type {T} */ (this.#owe(result)) : result;
   }

@@ -15,12 +15,12 @@ const MOST = 12;
 /** @param {App} app @param {Element} at */
 export function openCrash(app, at) {
   const up = app.lab?.nodes().filter((node) => node.status === "running" || node.status === "paused") ?? [];
-  if (up.length === 0) return app.say(t("No node runs now: there is nothing to crash."));
+  if (up.length === 0) return app.say(t("No node is running, so there is nothing to crash."));
   // Of a crowd those that do something else than most; the others are on the stage.
   const isUsual = (/** @type {string} */ key) => up.filter(({ role }) => role.key === key).length > up.length / 2;
   const some = up.length > CROWD ? up.filter(({ client, role }) => client || !isUsual(role.key)).slice(0, MOST) : up;
   openMenu(
-    some.length < up.length ? t("Crash (others: select them on the stage)") : t("Crash"),
+    some.length < up.length ? t("Crash (select other nodes in the cluster)") : t("Crash"),
     (some.length ? some : up.slice(0, MOST)).map((node) => ({
       label: node.client ? node.name : `${node.name}, ${node.role.name}`,
       run: () => void app.act({ crash: node.id }),

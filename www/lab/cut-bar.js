@@ -1,16 +1,16 @@
 // @ts-check
 /**
- * `<netsplit-cut-bar>`: stands in for the actions while the network is being cut. Every node is a switch between the
- * islands, here and on the canvas.
+ * `<netsplit-cut-bar>`: replaces the toolbar while the user edits a partition. Clicking a node, here or on the canvas,
+ * moves it to the other side.
  */
-import { cutAction, nodesOn, preset, sideNames, switchSide } from "./cutting.js";
+import { cutAction, nodesOn, preset, shapeHints, sideNames, switchSide } from "./cutting.js";
 import { h, redraw } from "./dom.js";
 import { t } from "./language.js";
 import { Part } from "./part.js";
 import { list } from "./words.js";
 
 /** @type {() => [import("./app.js").CutKind, string][]} */
-const presets = () => [["islands", t("Half")], ["isolate", t("Isolate")], ["bridge", t("Bridge")], ["ring", t("Ring")], ["one-way", t("One-way")]];
+const presets = () => [["islands", t("Split in half")], ["isolate", t("Isolate")], ["bridge", t("Bridge")], ["ring", t("Ring")], ["one-way", t("One-way")]];
 
 /** Larger clusters have no switch for each node: they are switched on the canvas. */
 const CROWD = 60;
@@ -36,7 +36,7 @@ class CutBar extends Part {
     if (!system || !cut) return;
     const { nodes } = system;
     redraw(this.#sheet, [cut.kind, [...cut.sides], nodes], () => [
-      h("p", { role: "status" }, this.#sentence()),
+      h("p", { role: "status" }, `${shapeHints()[cut.kind]} ${this.#sentence()}`.trim()),
       cut.kind !== "ring" &&
         nodes.length <= CROWD &&
         h(
@@ -56,9 +56,9 @@ class CutBar extends Part {
         { class: "row" },
         h(
           "div",
-          { role: "group", "aria-label": t("Kind of cut"), class: "row" },
+          { role: "group", "aria-label": t("Partition shape"), class: "row" },
           presets().map(([kind, label]) =>
-            h("button", { type: "button", key: kind, "aria-pressed": String(kind === cut.kind), onclick: () => preset(this.app, kind) }, label),
+            h("button", { type: "button", key: kind, title: shapeHints()[kind], "aria-pressed": String(kind === cut.kind), onclick: () => preset(this.app, kind) }, label),
           ),
         ),
         h("span", { class: "space" }),
@@ -69,14 +69,14 @@ class CutBar extends Part {
     if (opened) /** @type {HTMLElement | null} */ (this.querySelector("[data-key=islands]"))?.focus({ preventScroll: true });
   }
 
-  /** The actions are in their place again: who was in here is at the one that led here. */
+  /** Shows the toolbar again and returns the focus to the button that opened this bar. */
   #leave() {
     const actions = document.querySelector("netsplit-actions");
     actions?.classList.remove("away");
     /** @type {HTMLElement | null | undefined} */ (actions?.querySelector("[data-key=cut]"))?.focus({ preventScroll: true });
   }
 
-  /** What the cut would do, in words. */
+  /** Lists the nodes on each side. A ring has no sides. */
   #sentence() {
     const { system, cut } = this.app;
     if (!system || !cut) return "";
@@ -86,14 +86,14 @@ class CutBar extends Part {
       const all = nodesOn(cut, side).map((id) => nodes.find((node) => node.id === id)?.name ?? "");
       return all.length <= NAMED ? list(all) : t("{names} and {n} others", { names: all.slice(0, 3).join(", "), n: all.length - 3 });
     };
-    if (cut.kind === "ring") return t("Each server reaches only its two neighbours.");
-    if (cut.kind === "one-way") return t("Nothing that {from} sends reaches {to}.", { from: names(0) || t("nobody"), to: names(1) || t("anybody") });
-    const sides = { a: names(0) || t("nobody"), b: names(1) || t("nobody"), bridge: names(2) };
-    if (cut.kind === "bridge") return t("Island A: {a}. Island B: {b}; {bridge} reaches both.", sides);
+    if (cut.kind === "ring") return "";
+    if (cut.kind === "one-way") return t("From: {from}. To: {to}.", { from: names(0) || t("no nodes"), to: names(1) || t("no nodes") });
+    const sides = { a: names(0) || t("no nodes"), b: names(1) || t("no nodes"), bridge: names(2) };
+    if (cut.kind === "bridge") return t("Side A: {a}. Side B: {b}. Bridge: {bridge}.", sides);
     // Where no client is, nobody will ask for anything.
     const clients = nodes.filter((node) => node.client).map(({ id }) => cut.sides.get(id));
     const alone = [0, 1].filter((side) => clients.length > 0 && !clients.includes(side) && names(side));
-    return [t("Island A: {a}. Island B: {b}.", sides), ...alone.map((side) => t("No client can reach {names}.", { names: names(side) }))].join(" ");
+    return [t("Side A: {a}. Side B: {b}.", sides), ...alone.map((side) => t("No client can reach {names}.", { names: names(side) }))].join(" ");
   }
 
   #apply() {

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Cutting the network by hand: which node is on which side, and the cut that comes of it.
+ * Editing a partition: the side of each node, and the resulting action.
  *
  * @typedef {import("./app.js").App} App
  * @typedef {import("./app.js").CutKind} CutKind
@@ -8,8 +8,16 @@
  */
 import { t } from "./language.js";
 
-/** Sides are islands A and B; in a bridge one node stands on neither. */
-export const sideNames = () => [t("island A"), t("island B"), t("the bridge")];
+/** Indexed by side. A bridge node belongs to neither A nor B. */
+export const sideNames = () => [t("side A"), t("side B"), t("bridge")];
+/** One line that explains each partition shape. @type {() => Record<CutKind, string>} */
+export const shapeHints = () => ({
+  islands: t("No messages cross sides."),
+  isolate: t("One node loses all links."),
+  bridge: t("Only the bridge reaches both sides."),
+  ring: t("Each server reaches only its two neighbors."),
+  "one-way": t("Messages are lost in one direction only."),
+});
 const [A, B, BRIDGE] = [0, 1, 2];
 
 /** @param {App} app starts with the servers split in two halves and the clients with the larger one */
@@ -34,7 +42,7 @@ export function preset(app, kind) {
   app.setCut({ kind, sides: new Map(nodes.map(({ id }) => [id, side(id)])) });
 }
 
-/** @param {App} app @param {number} node moves it to the next side; islands cut another way become plain islands */
+/** @param {App} app @param {number} node moves it to the next side; an isolation becomes a plain two-sided partition */
 export function switchSide(app, node) {
   const { cut } = app;
   if (!cut || cut.kind === "ring") return;
@@ -50,7 +58,7 @@ export function switchSide(app, node) {
 }
 
 /**
- * Starts cutting along a line: nodes left and right of it are the islands.
+ * Starts a partition whose sides are the nodes left and right of a line.
  *
  * @param {App} app
  * @param {{ node: number, x: number, y: number }[]} centres

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * A dialog over the page: a title, a close button, its content. It is made when asked for and gone when closed. Whoever reads or
- * writes there misses nothing: the run stands still meanwhile, and goes on afterwards if it played.
+ * A modal dialog with a title and a close button, created on demand and removed when closed. A playing run pauses while the
+ * dialog is open and resumes afterward.
  */
 import { h } from "./dom.js";
 import { icon } from "./icons.js";
@@ -66,7 +66,7 @@ function appOfPage() {
   return root?.app ?? null;
 }
 
-/** The run that stands still for those who hold it. @type {import("../netsplit.js").Lab | null} */
+/** The run that `holdRun` has paused. @type {import("../netsplit.js").Lab | null} */
 let held = null;
 let holders = 0;
 
@@ -78,7 +78,7 @@ function pauseRun() {
   app.changed("moment");
 }
 
-/** Lets the run stand still, if it plays. @returns {() => void} once nobody holds it, it goes on, unless another has taken its place */
+/** Pauses the run if it is playing. @returns {() => void} once nobody holds it, it goes on, unless another has taken its place */
 export function holdRun() {
   const app = appOfPage();
   pauseRun();

@@ -1,5 +1,5 @@
 // @ts-check
-/** How the page looks and moves, what it speaks, and whether single keys do things. */
+/** The Display dialog: theme, motion, layout, language and shortcuts. */
 import { openDialog } from "./dialog.js";
 import { h } from "./dom.js";
 import { LANGUAGES, language, t } from "./language.js";
@@ -15,11 +15,11 @@ export function openDisplay(app) {
       rebuild();
       openDisplay(app).querySelector("select")?.focus();
     }),
-    choice(settings, "theme", t("Theme"), [["system", t("As the system")], ["light", t("Light")], ["dark", t("Dark")]]),
-    choice(settings, "motion", t("Motion"), [["system", t("As the system")], ["full", t("Messages glide")], ["reduced", t("Messages hop")]]),
-    choice(settings, "layout", t("Nodes stand"), [["ring", t("On a ring")], ["row", t("In a row")], ["two-sites", t("At two sites")]]),
+    choice(settings, "theme", t("Theme"), [["system", t("System default")], ["light", t("Light")], ["dark", t("Dark")]]),
+    choice(settings, "motion", t("Motion"), [["system", t("System default")], ["full", t("Smooth")], ["reduced", t("Reduced motion")]]),
+    choice(settings, "layout", t("Layout"), [["ring", t("Ring")], ["row", t("Row")], ["two-sites", t("Two sites")]]),
     // Buttons say which keys press them.
-    toggle(settings, "shortcuts", t("Single keys are shortcuts"), rebuild),
+    toggle(settings, "shortcuts", t("Single-key shortcuts"), rebuild),
     toggle(settings, "stopAtViolation", t("Pause when a property is violated")),
     present(settings),
   ]);
@@ -85,8 +85,8 @@ function toggle(settings, name, label, then = () => {}) {
   return h("label", { class: "toggle" }, input, label);
 }
 
-/** For this visit, and in the address: whoever opens the page tomorrow is in no lecture hall. @param {import("./settings.js").Settings} settings */
+/** Presentation mode lives in the URL and is not stored, so the next visit starts without it. @param {import("./settings.js").Settings} settings */
 function present(settings) {
   const input = h("input", { type: "checkbox", checked: settings.values.present, onchange: () => settings.override("present", input.checked) });
-  return h("label", { class: "toggle" }, input, t("Lecture hall: larger text, no story"));
+  return h("label", { class: "toggle" }, input, t("Presentation mode: larger text, no instructions"));
 }

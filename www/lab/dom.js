@@ -82,7 +82,7 @@ export function redraw(element, state, draw) {
   return true;
 }
 
-/** Whoever pressed something that is gone goes on with what is left in that part of the page, or else on the stage. @param {Element} place where it was */
+/** After the focused control is removed, focuses another one nearby, or else the stage. @param {Element} place where it was */
 export function focusNear(place) {
   let part = place;
   while (part.parentElement && !part.localName.includes("-")) part = part.parentElement;

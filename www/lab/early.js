@@ -1,5 +1,5 @@
 // @ts-check
-/** What is pressed before the lab is there: it is done as soon as the lab is. */
+/** Queues button presses until the lab has loaded. */
 import { t } from "./language.js";
 
 /** Where every button needs the lab; elsewhere it is marked. */
@@ -17,7 +17,7 @@ export function pressEarly(app) {
     event.stopPropagation();
     pressed = button;
     label = nameOf(button);
-    app.say(t("Loading the lab. Then comes: {button}", { button: label }));
+    app.say(t("Loading the lab. Up next: {button}", { button: label }));
   };
   addEventListener("click", keep, { capture: true });
   const stop = app.on(["open", "moment"], () => {

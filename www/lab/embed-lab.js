@@ -50,7 +50,7 @@ export async function openLab(options) {
   await app.start();
   await drawn;
   const { wrong } = options;
-  if (wrong.length > 0) void app.report([{ name: "", value: t("The embed cannot use what its address says of {name}.", { name: list(wrong) }) }]);
+  if (wrong.length > 0) void app.report([{ name: "", value: t("The embed's URL has an invalid value for {name}.", { name: list(wrong) }) }]);
   return app;
 }
 
@@ -74,7 +74,7 @@ function regions({ story, actions, views }) {
       h("div", { class: `embed-bar${views ? " with-views" : ""}` }, part("netsplit-views"), part("netsplit-full")),
       part("netsplit-stage"),
       actions && region("netsplit-actions", "toolbar", t("Actions")),
-      region("netsplit-cut-bar", "group", t("Cut the network")),
+      region("netsplit-cut-bar", "group", t("Partition the network")),
       part("netsplit-caption"),
       part("netsplit-failure"),
     ),

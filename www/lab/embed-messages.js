@@ -50,13 +50,13 @@ export function listen(embed) {
       return;
     }
     const read = readCommand(event.data);
-    if (!read.ok) return refuse(read.id, read.code, t("The embed does not understand this message: {place}.", { place: read.place || "?" }));
+    if (!read.ok) return refuse(read.id, read.code, t("The embed received an invalid message. Check this field: {place}.", { place: read.place || "?" }));
     const step = async () => {
       const refused = await obey(embed, read.command);
       if (refused) return refuse(read.id, refused.code, refused.message);
       tell("done", { id: read.id, state: stateOf(embed.app) });
     };
-    // Whatever becomes of one, the next is obeyed.
+    // A failed command does not block the next one.
     before = before.then(step).catch(() => refuse(read.id, stopped().code, stopped().message));
   });
   void embed.loaded.then((app) => notice(app, tell));
@@ -113,7 +113,7 @@ async function obey(embed, command) {
     case "seek": {
       const { end_us, events } = lab.cursor();
       const far = "event" in command ? command.event > events + AHEAD_EVENTS_MAX : command.time_us > end_us + AHEAD_US_MAX;
-      if (far) return { code: "too-far", message: t("That is too far beyond what was played.") };
+      if (far) return { code: "too-far", message: t("Cannot seek that far past the played part of the run.") };
       await ("event" in command ? app.seekEvent(command.event) : app.seekTime(command.time_us));
       return null;
     }
@@ -127,7 +127,7 @@ async function obey(embed, command) {
 }
 
 /** The lab cannot be loaded, or has stopped: it may do so while it obeys. */
-const stopped = () => ({ code: "stopped", message: t("The lab does not run.") });
+const stopped = () => ({ code: "stopped", message: t("The lab is not running.") });
 
 /** @param {App | null} app what a page is told of the run */
 function stateOf(app) {
@@ -150,7 +150,7 @@ function stateOf(app) {
     steps: lab.steps().map((step) => step.done),
     goal: lab.goal(),
     verdicts: { holds: many("holds"), violated: many("violated"), unknown: many("unknown") },
-    // Of a moment, which there is while it stands still.
+    // A fingerprint describes one moment, so only a paused run has one.
     fingerprint: playing ? null : lab.fingerprint(),
   };
 }

@@ -1,5 +1,5 @@
 // @ts-check
-/** What an embed shows before Play: the picture with which its scenario opens, the question, and the ways on. */
+/** The poster an embed shows before Play: the opening picture, the question and the controls. */
 import { h } from "./dom.js";
 import { icon } from "./icons.js";
 import { language, t } from "./language.js";
@@ -31,7 +31,7 @@ export function drawPoster(options, play) {
     // A scenario that there is no picture of: the button says enough.
     if (!words) return;
     title.textContent = words.title;
-    // It may say by now that the lab is on its way, or why not.
+    // Keep a loading or error message that is already there.
     if (question.textContent === "") question.textContent = words.question;
     document.title = `${words.title} - Netsplit`;
     const source = (/** @type {string} */ theme) => pictureOf(scenario, theme, "opening");

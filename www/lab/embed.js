@@ -1,8 +1,7 @@
 // @ts-check
 /**
- * An embed: a picture with a Play button, and after Play the lab itself, small enough to stand in a page of somebody
- * else's. Nothing but the picture and its words is loaded before; out of view it is paused, and does not begin to play. Of a run that
- * somebody sends there is no picture: the lab itself shows it, paused, as soon as it is in view.
+ * An embed for other sites: a poster with a Play button, then a compact lab. Only the poster loads before Play. Out of view,
+ * the embed pauses and does not start. A shared run has no poster, so the lab shows it, paused, as soon as it is in view.
  *
  * @typedef {import("./app.js").App} App
  */
@@ -40,7 +39,7 @@ export class Embed {
     });
   }
 
-  /** Whether somebody can see it: only then does it load the lab or play. */
+  /** Whether the embed is in view. It loads and plays only then. */
   async visible() {
     if (document.hidden) return false;
     await this.#looked;
@@ -51,9 +50,9 @@ export class Embed {
   load() {
     this.#loading ??= this.#load().catch(async (error) => {
       this.#loading = null;
-      // Its modules went with the version that they belong to.
+      // Publishing a new version removes the old version's modules.
       this.#outdated = await isOutdated();
-      this.poster.fail(this.#outdated ? t("A new version of the lab was published: Play loads it.") : t("The lab could not be loaded. Is the connection lost?"));
+      this.poster.fail(this.#outdated ? t("A new version of the lab is available. Press Play to load it.") : t("The lab could not be loaded. Check your connection."));
       throw error;
     });
     return this.#loading;

@@ -1,5 +1,5 @@
 // @ts-check
-/** Choosing of which nodes and of which kinds the list of events is: a button, and what it unfolds. */
+/** The button and panel that filter the event list by node and event type. */
 import { h, redraw } from "./dom.js";
 import { KINDS } from "./event-filter.js";
 import { t } from "./language.js";
@@ -12,10 +12,10 @@ const MANY = 24;
 export class FilterChoice {
   button = h("button", { type: "button", class: "quiet", "aria-expanded": "false", onclick: () => this.#unfold() }, t("Filter"));
   #nodes = h("div", { class: "row", role: "group", "aria-label": t("Nodes") });
-  #kinds = h("div", { class: "row", role: "group", "aria-label": t("Kinds of events") });
+  #kinds = h("div", { class: "row", role: "group", "aria-label": t("Event types") });
   element = h("div", { class: "event-filter", hidden: true }, this.#nodes, this.#kinds);
   #choose;
-  /** Nodes that were chosen since this is open: whoever gives one up may take it back. @type {Set<number>} */
+  /** Nodes chosen since the panel opened. They stay listed so that they can be chosen again. @type {Set<number>} */
   #once = new Set();
 
   /** @param {(part: Partial<Filter>) => void} choose */
@@ -38,14 +38,14 @@ export class FilterChoice {
     const on = nodes.length + kinds.length;
     // Its frame says it, too: as wide as before, it stays where it is.
     this.button.classList.toggle("quiet", on === 0);
-    if (on > 0) this.button.setAttribute("aria-label", t("Filter: {n} on", { n: on }));
+    if (on > 0) this.button.setAttribute("aria-label", t("Filter: {n} active", { n: on }));
     else this.button.removeAttribute("aria-label");
     const all = app.system?.nodes ?? [];
     for (const node of nodes) this.#once.add(node);
     const close = new Set([...this.#once, ...app.sight.chosen, app.selectedNode]);
     const offered = all.length > MANY ? all.filter(({ id }) => close.has(id)) : all;
     redraw(this.#nodes, [offered, nodes], () => {
-      if (offered.length === 0) return [h("p", { class: "muted" }, t("Select nodes on the stage to see only their events."))];
+      if (offered.length === 0) return [h("p", { class: "muted" }, t("Select nodes in the cluster to see only their events."))];
       if (offered.length <= MANY) return offered.map(({ id, name }) => this.#toggle(id, name, nodes, (nodes) => ({ nodes })));
       const pressed = nodes.length > 0;
       const choose = () => this.#choose({ nodes: pressed ? [] : offered.map(({ id }) => id) });

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * What the list of events shows: those of some nodes, of some kinds, or all; and what is sought among them. The address has it as
- * one text, `node:0,2 kind:faults,elections becomes leader`: without nodes and kinds it is what is sought.
+ * The event list's filter (nodes, event types) and search text. The URL holds them as one string:
+ * `node:0,2 kind:faults,elections becomes leader`.
  *
  * @typedef {import("../netsplit.js").EventRow} EventRow
  * @typedef {{ nodes: number[], kinds: string[], sought: string }} Filter   no nodes: all of them; no kinds: all of them
@@ -19,9 +19,9 @@ const FAULTS = new Set(["acted", "crashed", "paused", "resumed", "missed", "writ
  */
 export const KINDS = [
   // What starts later than the run was down before.
-  { id: "faults", name: () => t("Faults and what you did"), has: ({ kind, at_us }) => FAULTS.has(kind) || (kind === "started" && at_us > 0) },
+  { id: "faults", name: () => t("Faults and your actions"), has: ({ kind, at_us }) => FAULTS.has(kind) || (kind === "started" && at_us > 0) },
   { id: "elections", name: () => t("Elections"), has: ({ elects }) => elects },
-  { id: "operations", name: () => t("What clients do"), has: ({ kind, node }, clients) => kind === "invoked" || (node !== null && clients.has(node)) },
+  { id: "operations", name: () => t("Client activity"), has: ({ kind, node }, clients) => kind === "invoked" || (node !== null && clients.has(node)) },
   { id: "messages", name: () => t("Messages"), has: ({ kind }) => kind === "delivered" || kind === "lost" },
   { id: "timers", name: () => t("Timers"), has: ({ kind }) => kind === "timer-fired" },
   { id: "disk", name: () => t("Disk"), has: ({ kind }) => kind === "persisted" || kind === "write-failed" },

@@ -24,14 +24,14 @@ import { openWhy } from "./why.js";
 import { count, time } from "./words.js";
 
 /** @type {() => [Level, string][]} */
-const levels = () => [["story", t("Story#level")], ["protocol", t("Protocol")], ["everything", t("Everything")]];
+const levels = () => [["story", t("Key events")], ["protocol", t("Protocol")], ["everything", t("Everything")]];
 /** Entries of the list that are in the page: events, and folds of several. */
 const WINDOW = 60;
 /** Fewer equal neighbours are not worth a fold. */
 const FOLD_MIN = 3;
 
 class Events extends TabPart {
-  #levels = h("div", { class: "levels", role: "group", "aria-label": t("How much detail") });
+  #levels = h("div", { class: "levels", role: "group", "aria-label": t("Level of detail") });
   #choice = new FilterChoice((part) => this.#filter(part));
   #find = new EventFind((sought) => this.#filter({ sought }), (event) => this.#goTo(event));
   #status = h("p", { class: "muted", role: "status" });
@@ -110,7 +110,7 @@ class Events extends TabPart {
       ];
     });
     this.#tell(lab, complete, searched && sought !== "" ? filter.sought : "");
-    // Whoever chooses what is in the list keeps the choice in view.
+    // Do not scroll the filter out of view while the user edits it.
     if (drawn && this.#from === null && !this.#choice.isOpen) this.#showCurrent();
     if (!complete || !searched) this.#goOn();
   }

@@ -1,7 +1,6 @@
 // @ts-check
 /**
- * What else is said when the lab has stopped: the link that keeps the run, what becomes of all else that was open, and a report to
- * hand on.
+ * Details for the failure screen: a link to the run, what happens to other open work, and a report to copy.
  *
  * @typedef {import("./app.js").Failure} Failure
  */
@@ -15,7 +14,7 @@ import { fileName, runText, save } from "./run-file.js";
 export function tellMore(screen, failure) {
   const { kept } = failure;
   const [keeps, row] = /** @type {NodeListOf<HTMLElement>} */ (screen.querySelectorAll("p, .row"));
-  if (kept?.link) void linkOf(kept.link).then((text) => keeps?.append(" ", h("a", { href: text }, t("This link keeps it."))));
+  if (kept?.link) void linkOf(kept.link).then((text) => keeps?.append(" ", h("a", { href: text }, t("This link reopens it."))));
   const report = h("button", { type: "button", onclick: () => void copyReport(failure, report) }, t("Copy report"));
   const facts = [
     [t("Scenario"), kept?.scenario ?? ""],
@@ -52,13 +51,13 @@ async function linkOf(packed) {
   return textOf(packed);
 }
 
-/** @param {Failure} failure @returns {string[]} what becomes of all else that was open */
+/** @param {Failure} failure @returns {string[]} what happens to the other open branches, runs and traces */
 function others({ kept, runs = 0, traces = 0 }) {
   const branches = (kept?.branches.size ?? 1) - 1;
   return [
-    branches > 0 ? t("{n} more {n|branch|branches} of it {n|is|are} made again when it is open.", { n: branches }) : "",
-    runs > 0 ? t("{n} {n|run|runs} beside it {n|is|are} kept, too.", { n: runs }) : "",
-    traces > 0 ? t("Traces of other programs have to be opened again.") : "",
+    branches > 0 ? t("{n} more {n|branch|branches} will be restored when you reopen it.", { n: branches }) : "",
+    runs > 0 ? t("{n} other {n|run is|runs are} saved too.", { n: runs }) : "",
+    traces > 0 ? t("You will need to reopen imported traces.") : "",
   ].filter(Boolean);
 }
 

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * A search for a failure: the lab tries futures of the cursor (`src/timeline/futures.rs`) until a property falls in one. And the
- * shortest run: whatever was done by hand that a violation does not need is left out (`src/timeline/shortest.rs`).
+ * The failure search tries continuations from the cursor until one violates a property (`src/timeline/futures.rs`). The
+ * shortest run drops the user actions that a violation does not need (`src/timeline/shortest.rs`).
  *
  * @typedef {import("./app.js").App} App
  * @typedef {import("../netsplit.js").Failure} Failure
@@ -15,8 +15,8 @@ import { count, list } from "./words.js";
 const TOLD_MS = 200;
 /** From when on it is said that the shortest run is looked for, milliseconds. */
 const SLOW_MS = 300;
-/** So much of what was left out is named. */
-const NAMED_MAX = 2;
+/** The most changes that the result lists by name. */
+const NAMED_MAX = 3;
 
 /**
  * Searches from the cursor; from the same place again, it goes on where it was.
@@ -42,7 +42,7 @@ export async function searchFrom(app, goOn) {
   return ended.value;
 }
 
-/** Whoever has gone elsewhere is not led away from there. @param {import("../netsplit.js").Lab} lab @param {{ branch: number, event: number }} from */
+/** Whether the cursor is still where the search began. If the user moved it, it stays there. @param {import("../netsplit.js").Lab} lab @param {{ branch: number, event: number }} from */
 function isAt(lab, from) {
   const { branch, event } = lab.cursor();
   return branch === from.branch && event === from.event;
@@ -64,12 +64,12 @@ function tell(app, verdict, more) {
   app.show({ text: [verdict.text, more].filter(Boolean).join(" "), event: null, verdict });
 }
 
-/** Leaves out whatever was done by hand that a violation does not need. @param {App} app @param {VerdictRow} verdict */
+/** Drops the user actions that a violation does not need. @param {App} app @param {VerdictRow} verdict */
 export async function shortestRun(app, verdict) {
   const { lab } = app;
   if (!lab) return;
   if (app.playing) app.pause();
-  const slow = setTimeout(() => app.say(t("Looking for the shortest run..")), SLOW_MS);
+  const slow = setTimeout(() => app.say(t("Looking for the shortest run…")), SLOW_MS);
   const from = lab.cursor();
   const made = await lab.shortest(verdict.property).finally(() => clearTimeout(slow));
   if (lab !== app.lab) return;
@@ -77,10 +77,13 @@ export async function shortestRun(app, verdict) {
   if (!done) return;
   const { failure, kept, left_out } = done.value;
   const all = kept.length + left_out.length;
-  if (left_out.length === 0) return tell(app, verdict, t("Of the {n} things done by hand before it, none can be left out by itself.", { n: count(all) }));
-  const more = left_out.length - NAMED_MAX;
-  const named = list([...left_out.slice(0, NAMED_MAX), ...(more > 0 ? [t("{n} more", { n: count(more) })] : [])]);
-  const said = t("It takes {kept} of {all} things done by hand. Left out: {named}.", { kept: count(kept.length), all: count(all), named });
+  if (left_out.length === 0) return tell(app, verdict, t("No single change can be left out ({n} tried).", { n: count(all) }));
+  const more = kept.length - NAMED_MAX;
+  const named = list([...kept.slice(0, NAMED_MAX), ...(more > 0 ? [t("{n} more", { n: count(more) })] : [])]);
+  const said =
+    kept.length === 0
+      ? t("This run reaches a violation without any changes.")
+      : t("{kept} of {all} changes {kept|is|are} enough: {named}.", { kept: kept.length, all: count(all), named });
   if (isAt(lab, from)) await lead(app, failure, said);
   else {
     app.changed("branches");

@@ -51,11 +51,11 @@ class FailureScreen extends Part {
       "div",
       null,
       h("h2", null, t("The lab stopped at event {n}", { n: count(kept?.event ?? 0) })),
-      h("p", null, t("Your run is kept.")),
+      h("p", null, t("Your run is saved.")),
       h(
         "div",
         { class: "row" },
-        h("button", { type: "button", onclick: () => void this.app.again("just-before") }, t("Open just before")),
+        h("button", { type: "button", onclick: () => void this.app.again("just-before") }, t("Reopen just before the error")),
         h("button", { type: "button", onclick: () => void this.app.again("start") }, t("Start over")),
       ),
     );

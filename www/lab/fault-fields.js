@@ -83,7 +83,7 @@ export function nodeChoice(app, { label, each = "node", all = false }) {
 }
 
 /**
- * A choice among things that come and go; somebody who is choosing is left in peace.
+ * A select whose options come and go. It does not update while the user is choosing.
  *
  * @param {string} label @param {number} most how many of them are offered
  */
@@ -120,7 +120,7 @@ function figure(text, { min = 0, max = 1e9, step = 1 }, start = "") {
   };
   input.addEventListener("input", forgive);
   /** @param {string} [sentence] @returns {never} */
-  const refuse = (sentence = t("A number from {min} to {max} belongs here.", { min, max })) => {
+  const refuse = (sentence = t("Enter a number from {min} to {max}.", { min, max })) => {
     setText(why, sentence);
     label.append(why);
     input.setAttribute("aria-invalid", "true");
@@ -165,7 +165,7 @@ export function blank(text, range = {}) {
     },
     set present(values) {
       now = values;
-      input.placeholder = values.length > 1 ? t("differs") : String(values[0] ?? "");
+      input.placeholder = values.length > 1 ? t("mixed") : String(values[0] ?? "");
     },
   };
 }
@@ -188,5 +188,5 @@ export function number(text, start, range = {}) {
 /** Two fields that are a range say so if it ends before it begins. @param {{ value: number | null }} from @param {{ value: number | null, refuse: (why: string) => never }} to */
 export function checkRange(from, to) {
   const [least, most] = [from.value, to.value];
-  if (least !== null && most !== null && most < least) to.refuse(t("This is less than {least}, where it begins.", { least }));
+  if (least !== null && most !== null && most < least) to.refuse(t("The maximum must be at least {least}.", { least }));
 }

@@ -1,7 +1,6 @@
 // @ts-check
 /**
- * The groups of the tab Faults: what can be done to nodes, messages, partitions, clocks, disks, and what may happen next; links
- * are a file of their own.
+ * The groups of the Faults tab: nodes, messages, partitions, clocks, disks and pending events. Links are in `fault-links.js`.
  *
  * @typedef {import("./app.js").App} App
  * @typedef {import("./fault-fields.js").Group} Group
@@ -9,6 +8,7 @@
  * @typedef {Extract<Action, { disk: unknown }>["disk"]["act"]} DiskAct
  */
 import { preset, startCut } from "./cut-bar.js";
+import { shapeHints } from "./cutting.js";
 import { h, redraw, setText } from "./dom.js";
 import { button, checkRange, fields, nodeChoice, number, passing, PPM, row } from "./fault-fields.js";
 import { links } from "./fault-links.js";
@@ -25,8 +25,8 @@ const FSYNC_US = /** @type {const} */ ([500, 1000]);
 function nodes(app) {
   const node = nodeChoice(app, { label: t("Node") });
   const actions = h("div", { class: "row" });
-  const service = number(t("Time per message, ms"), 20, { min: 0 });
-  const queue = number(t("Messages that may wait"), 10, { min: 1 });
+  const service = number(t("Time per message (ms)"), 20, { min: 0 });
+  const queue = number(t("Queue limit (messages)"), 10, { min: 1 });
   const draw = () => {
     const { rows } = node;
     const items = rows.length === 1 && rows[0] ? nodeActions(app, rows[0]) : groupActions(app, rows);
@@ -42,7 +42,7 @@ function nodes(app) {
       node.label,
       actions,
       fields(service, queue),
-      row(button(app, t("Make it slow"), () => slow(service.value)), button(app, t("Make it fast again"), () => slow(0))),
+      row(button(app, t("Slow down"), () => slow(service.value)), button(app, t("Restore speed"), () => slow(0))),
     ],
     draw,
   };
@@ -71,11 +71,13 @@ function messages(app) {
 function partitions(app) {
   const servers = app.system?.nodes.filter((node) => !node.client).map((node) => node.id) ?? [];
   /** @type {(label: string, kind: import("./app.js").CutKind) => HTMLElement} */
-  const kind = (label, kind) => h("button", { type: "button", key: kind, onclick: () => preset(app, kind) }, label);
+  const kind = (label, kind) => h("button", { type: "button", key: kind, title: shapeHints()[kind], onclick: () => preset(app, kind) }, label);
+  const ring = button(app, t("Ring"), () => ({ cut: { ring: servers } }));
+  ring.title = shapeHints().ring;
   return {
     content: [
-      row(h("button", { type: "button", key: "cut", onclick: () => startCut(app) }, t("Cut the network.."))),
-      row(kind(t("Isolate"), "isolate"), kind(t("Bridge"), "bridge"), kind(t("One-way"), "one-way"), button(app, t("Ring"), () => ({ cut: { ring: servers } }))),
+      row(h("button", { type: "button", key: "cut", onclick: () => startCut(app) }, t("Partition…"))),
+      row(kind(t("Isolate"), "isolate"), kind(t("Bridge"), "bridge"), kind(t("One-way"), "one-way"), ring),
       row(button(app, t("Heal the network"), () => ({ heal: [] }))),
     ],
   };
@@ -85,8 +87,8 @@ function partitions(app) {
 function clocks(app) {
   const node = nodeChoice(app, { label: t("Node") });
   const now = h("p", { class: "muted" });
-  const jump = number(t("Wall clock jumps by, ms"), 400, { min: -1e9 });
-  const rate = number(t("Both clocks faster by, ppm"), 1000, { min: -999_999 });
+  const jump = number(t("Wall clock jump (ms)"), 400, { min: -1e9 });
+  const rate = number(t("Clock drift (ppm)"), 1000, { min: -999_999 });
   /** @type {(id: number, act: Extract<Action, { clock: unknown }>["clock"]["act"]) => Action} */
   const act = (id, act) => ({ clock: { node: id, act } });
   const draw = () => setText(now, clocksInWords(node.rows));
@@ -102,7 +104,7 @@ function clocks(app) {
       ...(wall_skew_us === 0 ? [] : [act(id, { jump: -Math.round(wall_skew_us) })]),
       ...(rate_ppm === 0 ? [] : [act(id, { rate: 0 })]),
     ]);
-    return acts.length ? acts : t("These clocks are right.");
+    return acts.length ? acts : t("These clocks are already accurate.");
   };
   return {
     content: [
@@ -111,9 +113,9 @@ function clocks(app) {
       fields(jump, rate),
       row(
         button(app, t("Jump"), () => node.ids.map((id) => act(id, { jump: Math.round(jump.value * 1000) }))),
-        button(app, t("Jump apart"), apart),
-        button(app, t("Set the rate"), () => node.ids.map((id) => act(id, { rate: rate.value }))),
-        button(app, t("Set them right"), right),
+        button(app, t("Skew clocks"), apart),
+        button(app, t("Set drift"), () => node.ids.map((id) => act(id, { rate: rate.value }))),
+        button(app, t("Reset clocks"), right),
       ),
     ],
     draw,
@@ -123,7 +125,7 @@ function clocks(app) {
 /** @param {import("../netsplit.js").NodeRow[]} rows */
 function clocksInWords(rows) {
   const wrong = rows.filter(({ wall_skew_us, rate_ppm }) => wall_skew_us !== 0 || rate_ppm !== 0);
-  if (wrong.length === 0) return t("The clocks are right.");
+  if (wrong.length === 0) return t("The clocks are accurate.");
   return wrong
     .map(({ name, wall_skew_us, rate_ppm }) => {
       const ahead = duration(Math.abs(wall_skew_us));
@@ -138,11 +140,11 @@ function clocksInWords(rows) {
 function disks(app) {
   const node = nodeChoice(app, { label: t("Node"), each: "server" });
   const now = h("p", { class: "muted" });
-  const fsyncMin = number(t("A write takes from, ms"), 1, { step: 0.1 });
-  const fsyncMax = number(t("to, ms"), 20, { step: 0.1 });
-  const lose = number(t("A crash loses unsynced writes, %"), 100, { max: 100 });
-  const torn = number(t("and leaves a torn record, %"), 0, { max: 100 });
-  const place = number(t("Record, counted from the newest"), 0);
+  const fsyncMin = number(t("Min write time (ms)"), 1, { step: 0.1 });
+  const fsyncMax = number(t("Max write time (ms)"), 20, { step: 0.1 });
+  const lose = number(t("Unsynced writes lost in a crash (%)"), 100, { max: 100 });
+  const torn = number(t("Torn record after a crash (%)"), 0, { max: 100 });
+  const place = number(t("Record (0 is the newest)"), 0);
   /** @type {(...acts: DiskAct[]) => Action[]} */
   const each = (...acts) => node.ids.flatMap((id) => acts.map((act) => ({ disk: { node: id, act } })));
   /** @returns {[number, number]} */
@@ -172,21 +174,21 @@ function disks(app) {
       node.label,
       now,
       fields(fsyncMin, fsyncMax),
-      row(button(app, t("Set the time of writes"), () => each({ fsync: fsync() }))),
+      row(button(app, t("Set write time"), () => each({ fsync: fsync() }))),
       fields(lose, torn),
       row(
-        button(app, t("Set the loss"), () => each({ "lose-unsynced": Math.round(lose.value * PPM) })),
-        button(app, t("Set torn records"), () => each({ "torn-tail": Math.round(torn.value * PPM) })),
+        button(app, t("Set loss rate"), () => each({ "lose-unsynced": Math.round(lose.value * PPM) })),
+        button(app, t("Set torn record rate"), () => each({ "torn-tail": Math.round(torn.value * PPM) })),
       ),
       fields(place),
       row(
-        button(app, t("Corrupt it"), () => each({ corrupt: place.value })),
+        button(app, t("Corrupt the record"), () => each({ corrupt: place.value })),
         button(app, t("Misdirect the next write there"), () => each({ misdirect: place.value })),
       ),
       row(
         button(app, t("Fill the disk"), () => each({ full: true })),
-        button(app, t("Make room again"), () => each({ full: false })),
-        button(app, t("As at the start"), healthy),
+        button(app, t("Free up space"), () => each({ full: false })),
+        button(app, t("Reset disks"), healthy),
       ),
     ],
     draw,
@@ -195,10 +197,10 @@ function disks(app) {
 
 /** What may happen next, in another order than the times say. @param {App} app @returns {Group} */
 function order(app) {
-  const choice = passing(t("What may happen next"), OFFERED);
+  const choice = passing(t("Event to trigger"), OFFERED);
   const draw = () => choice.offer((app.lab?.enabled() ?? []).map(({ item, text }) => ({ id: item, text })));
   const next = () => (choice.control.value === "" ? t("Nothing more will happen in this run.") : { choose: choice.control.value });
-  return { content: [choice.label, row(button(app, t("Let it happen now"), next))], draw };
+  return { content: [choice.label, row(button(app, t("Trigger now"), next))], draw };
 }
 
 export const groups = { nodes, messages, links, partitions, clocks, disks, order };

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * What can be done to links: to all messages, or those of one class or kind.
+ * Link faults, for all messages or for one class or type.
  *
  * @typedef {import("./app.js").App} App
  * @typedef {import("./fault-fields.js").Blank} Blank
@@ -17,11 +17,11 @@ const KIND = "kind:";
 /** What is often wanted, as it fills in the fields: loss, duplication, reordering in per cent; reordering, delays in milliseconds. @type {() => [string, (number | null)[]][]} */
 const presets = () => [
   [t("Healthy: 1 to 5 ms"), [0, 0, 0, null, 1, 5]],
-  [t("Lossy: 30 % are lost"), [30, null, null, null, null, null]],
+  [t("Lossy: 30% lost"), [30, null, null, null, null, null]],
   [t("Slow: 100 to 300 ms"), [null, null, null, null, 100, 300]],
   [t("Far away: 80 to 90 ms"), [null, null, null, null, 80, 90]],
-  [t("Out of order, and some twice"), [null, 20, 30, 200, null, null]],
-  [t("All of it at once"), [20, 10, 20, 200, 20, 200]],
+  [t("Reordered and duplicated"), [null, 20, 30, 200, null, null]],
+  [t("All faults at once"), [20, 10, 20, 200, 20, 200]],
 ];
 
 /** @param {App} app @returns {Group} */
@@ -29,11 +29,11 @@ export function links(app) {
   const from = nodeChoice(app, { label: t("From"), all: true });
   const to = nodeChoice(app, { label: t("To"), all: true });
   const kind = messageChoice(app);
-  const usual = h("select", null, h("option", { value: "" }, t("as filled in below")), presets().map(([name], n) => h("option", { value: n }, name)));
-  const [loss, duplicate, reorder] = [blank(t("Lost, %"), { max: 100 }), blank(t("Arrive twice, %"), { max: 100 }), blank(t("Leave the order, %"), { max: 100 })];
-  const [reorderBy, delayMin, delayMax] = [blank(t("By up to, ms")), blank(t("Delay from, ms")), blank(t("Delay to, ms"))];
+  const usual = h("select", null, h("option", { value: "" }, t("Custom")), presets().map(([name], n) => h("option", { value: n }, name)));
+  const [loss, duplicate, reorder] = [blank(t("Lost (%)"), { max: 100 }), blank(t("Duplicated (%)"), { max: 100 }), blank(t("Reordered (%)"), { max: 100 })];
+  const [reorderBy, delayMin, delayMax] = [blank(t("Reorder window (ms)")), blank(t("Min delay (ms)")), blank(t("Max delay (ms)"))];
   const all = [loss, duplicate, reorder, reorderBy, delayMin, delayMax];
-  const lasts = number(t("Clog for, ms"), 200, { min: 1 });
+  const lasts = number(t("Stall for (ms)"), 200, { min: 1 });
   const chosen = () => pairs(from.ids, to.ids);
   const presentOf = present(app);
   const draw = () => {
@@ -53,26 +53,26 @@ export function links(app) {
       ...part("reorder_ppm", reorder.value, PPM),
       ...part("reorder_us_max", reorderBy.value, 1000),
     };
-    if (Object.keys(set).length === 0) return t("Nothing is filled in: fill in what is to change; what is left blank stays as it is.");
+    if (Object.keys(set).length === 0) return t("Fill in at least one field. Blank fields keep their current value.");
     return { channel: { select: { from: from.isAll ? [] : from.ids, to: to.isAll ? [] : to.ids, ...kind.select }, set } };
   };
   return {
     content: [
       fields(from, to),
       kind.label,
-      field(t("Usual ones"), usual),
+      field(t("Preset"), usual),
       fields(...all),
-      row(button(app, t("Change these links"), change), button(app, t("Take back all changes"), () => "reset-channels")),
+      row(button(app, t("Change these links"), change), button(app, t("Reset all links"), () => "reset-channels")),
       row(
         button(app, t("Hold"), () => ({ hold: chosen() })),
         button(app, t("Release"), () => ({ release: chosen() })),
-        button(app, t("Cut these"), () => ({ cut: { links: chosen() } })),
-        button(app, t("Mend these"), () => ({ heal: chosen() })),
+        button(app, t("Cut these links"), () => ({ cut: { links: chosen() } })),
+        button(app, t("Heal these links"), () => ({ heal: chosen() })),
       ),
       fields(lasts),
       row(
-        button(app, t("Clog"), () => ({ clog: { links: chosen(), for_us: lasts.value * 1000 } })),
-        button(app, t("Clog node after node"), () => swizzle(app, lasts.value * 1000)),
+        button(app, t("Stall"), () => ({ clog: { links: chosen(), for_us: lasts.value * 1000 } })),
+        button(app, t("Stall nodes one by one"), () => swizzle(app, lasts.value * 1000)),
       ),
     ],
     draw,
@@ -89,12 +89,12 @@ function messageChoice(app) {
     h("option", { value: "request" }, t("Requests")),
     h("option", { value: "reply" }, t("Replies")),
     h("option", { value: "oneway" }, t("One-way messages")),
-    h("optgroup", { label: t("Of one kind") }, kinds.map(({ name }, n) => h("option", { value: `${KIND}${n}` }, name))),
+    h("optgroup", { label: t("By type") }, kinds.map(({ name }, n) => h("option", { value: `${KIND}${n}` }, name))),
   );
   const number = () => (control.value.startsWith(KIND) ? Number(control.value.slice(KIND.length)) : null);
   return {
     control,
-    label: field(t("Which messages"), control),
+    label: field(t("Applies to"), control),
     /** @returns {string} the class of all that are meant; empty: of any */
     get classOf() {
       const kind = number();

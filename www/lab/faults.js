@@ -32,7 +32,7 @@ class Faults extends TabPart {
     this.#filled = false;
     this.replaceChildren(
       this.#wrong,
-      ...[t("Nodes"), t("Messages"), t("Links"), t("Partitions"), t("Clocks"), t("Disks"), t("What comes next")].map((title, n) =>
+      ...[t("Nodes"), t("Messages"), t("Links"), t("Partitions"), t("Clocks"), t("Disks"), t("Pending events")].map((title, n) =>
         h("details", { class: "group", open: open[n], ontoggle: () => this.#fill() }, h("summary", null, title)),
       ),
     );
@@ -66,14 +66,14 @@ class Faults extends TabPart {
       spoken.length === 0
         ? []
         : [
-            h("h3", null, t("Now")),
+            h("h3", null, t("Active faults")),
             h("ul", null, spoken.slice(0, LISTED).map((text) => h("li", null, text))),
             spoken.length > LISTED && h("p", { class: "muted" }, t("{n} more links are faulty.", { n: spoken.length - LISTED })),
             h(
               "div",
               { class: "row" },
               this.#button(t("Heal all links"), { heal: [] }),
-              this.#button(t("Take back all channel changes"), "reset-channels"),
+              this.#button(t("Reset all link settings"), "reset-channels"),
             ),
           ],
     );

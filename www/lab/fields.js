@@ -1,5 +1,5 @@
 // @ts-check
-/** What forms are made of. */
+/** Form fields. */
 import { h } from "./dom.js";
 
 /** @param {string} label @param {HTMLElement} control */

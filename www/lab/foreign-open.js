@@ -13,6 +13,7 @@ import { openDialog } from "./dialog.js";
 import { h, redraw } from "./dom.js";
 import { showTraces } from "./foreign.js";
 import { language, t } from "./language.js";
+import { manualLink } from "./manual.js";
 import { count, refusal } from "./words.js";
 
 /** Bytes that are handed over at a time. */
@@ -87,7 +88,7 @@ let opened = 0;
  * @returns {Promise<TraceFile | string>} why not
  */
 async function read(app, file, patterns, signal, tell) {
-  if (file.size > SIZE_MAX) return t("The file is too large: it may have 1 GB.");
+  if (file.size > SIZE_MAX) return t("The file is too large. The limit is 1 GB.");
   if (!app.core) throw new Stopped("no lab is loaded");
   const begun = app.core.beginTrace({ size: file.size, ...patterns });
   if (!begun.ok) return refusal(begun.error);
@@ -103,7 +104,7 @@ async function read(app, file, patterns, signal, tell) {
     trace.free();
     return refusal(done.error);
   } catch (error) {
-    // Lost with the lab, if that has fallen.
+    // If the lab has crashed, the trace's memory is already gone.
     if (!app.failure) trace.free();
     return String(error);
   } finally {
@@ -118,9 +119,10 @@ function refuse(app, file, name, found, patterns) {
     openPatterns(app, { file, name }, patterns);
   };
   openDialog(t("This file cannot be opened"), (close) => [
-    h("p", null, t("{file} holds no event that can be read.", { file: name })),
+    h("p", null, t("{file} contains no readable events.", { file: name })),
     findings(found),
-    h("div", { class: "row" }, h("button", { type: "button", onclick: again(close) }, t("Read it with another parser.."))),
+    h("div", { class: "row" }, h("button", { type: "button", onclick: again(close) }, t("Try another parser…"))),
+    h("p", { class: "manual" }, manualLink("trace-format", t("Trace format"))),
   ]);
 }
 
@@ -178,9 +180,10 @@ export function openPatterns(app, source, patterns = null) {
       h("label", { class: "field" }, t("Parser: a regular expression with the groups host, clock and event"), parser),
       wrongParser,
       h("div", { class: "row" }, all.map(([name, pattern]) => h("button", { type: "button", class: "quiet", onclick: choose(pattern) }, name))),
-      h("label", { class: "field" }, t("Delimiter between executions, or nothing"), delimiter),
+      h("label", { class: "field" }, t("Delimiter between executions (optional)"), delimiter),
       wrongDelimiter,
       h("div", { class: "row" }, h("button", { type: "submit" }, t("Open"))),
+      h("p", { class: "manual" }, manualLink("trace-format", t("Trace format"))),
     ),
   ]);
   check();

@@ -80,7 +80,7 @@ class Foreign extends Part {
     const names = candidates.map(({ trace: other, execution }) => executionName(other, execution, trace));
     const beside = candidates.findIndex(({ trace: other, execution }) => other === trace.beside?.trace && execution === trace.beside.execution);
     redraw(this.#head, [trace.n, trace.execution, about.partial, this.app.tab !== null, names, beside], () => [
-      h("p", { class: "chip-text" }, t("Foreign")),
+      h("p", { class: "chip-text" }, t("Imported")),
       about.partial && h("p", { class: "chip-text partial" }, t("Partial")),
       h("h2", null, trace.name),
       about.executions.length > 1 && this.#executions(trace, about.executions),
@@ -91,13 +91,13 @@ class Foreign extends Part {
     ]);
     const hosts = execution.hosts.filter(([, events]) => events > 0);
     redraw(this.#about, [trace.n, trace.execution, about, language()], () => [
-      h("p", null, t("Another program recorded this: nothing can be played, broken or changed in it.")),
+      h("p", null, t("Another program recorded this trace, so you cannot play or change it.")),
       h("p", null, t("{n} {n|event|events}", { n: execution.events }), ", ", t("{n} {n|host|hosts}", { n: hosts.length }), execution.left_out > 0 && `; ${t("{n} could not be used", { n: count(execution.left_out) })}`, "."),
       about.findings.length > 0 &&
         h(
           "details",
           { open: errors > 0 },
-          h("summary", null, errors > 0 ? t("{n} {n|thing is|things are} wrong in this file", { n: errors }) : t("{n} {n|note|notes} on this file", { n: about.findings.length })),
+          h("summary", null, errors > 0 ? t("{n} {n|error|errors} in this file", { n: errors }) : t("{n} {n|note|notes} on this file", { n: about.findings.length })),
           findings(about.findings),
           about.unlisted > 0 && h("p", null, t("{n} more are not listed.", { n: count(about.unlisted) })),
         ),
@@ -143,8 +143,8 @@ class Foreign extends Part {
     const rows = Array.from({ length: listed }, (_, n) => diagram.diagram?.traceDifference(n)?.text ?? "");
     redraw(this.#differences, [diff, rows, language()], () => [
       h("h3", null, t("A: {a}, B: {b}", { a: diff.names[0], b: diff.names[1] })),
-      h("p", null, t("{same} {same|event is|events are} in both, {a} only in A, {b} only in B; {n} of those in both heard of others.", { same: diff.same, a: count(diff.only[0]), b: count(diff.only[1]), n: count(diff.otherwise) })),
-      diff.rough && h("p", null, t("They differ so much that more of their events may be in both.")),
+      h("p", null, t("{same} {same|event is|events are} in both, {a} only in A, {b} only in B. Shared events with different causes: {n}.", { same: diff.same, a: count(diff.only[0]), b: count(diff.only[1]), n: count(diff.otherwise) })),
+      diff.rough && h("p", null, t("The executions differ so much that the comparison may have missed shared events.")),
       rows.length === 0
         ? h("p", null, diff.text)
         : h(
@@ -182,7 +182,7 @@ class ForeignEvents extends TabPart {
     this.keep(["look"], () => this.#draw());
   }
 
-  /** Of two executions, whose events are listed. @param {OpenTrace} trace */
+  /** Draws the choice of which execution's events to list. @param {OpenTrace} trace */
   #drawSides(trace) {
     const { beside, side } = trace;
     this.#sides.hidden = !beside;
@@ -297,18 +297,18 @@ class ForeignInspect extends TabPart {
     const fields = [
       ...(beside ? [[t("Execution"), side === 1 ? `B: ${executionName(beside.trace, beside.execution, trace)}` : `A: ${executionName(trace)}`]] : []),
       [t("Host"), row.host],
-      [t("Event"), t("{n} of its host", { n: row.host_n })],
+      [t("Event"), t("{n} on this host", { n: row.host_n })],
       ...(row.line > 0 ? [[t("Line"), count(row.line)]] : []),
       ...(row.at_us === null ? [] : [[t("Time"), time(row.at_us)]]),
       ...row.fields,
     ];
     const others = [...(row.before === null ? [] : [row.before]), ...row.parents].flatMap((n) => file.events(execution, n, n + 1));
     return [
-      h("h3", null, row.text || t("An event without a text")),
+      h("h3", null, row.text || t("Event with no text")),
       h("dl", { class: "fields-list" }, fields.flatMap(([label, value]) => [h("dt", null, label), h("dd", null, value)])),
       h("h4", null, t("Clock")),
-      h("table", null, h("thead", null, h("tr", null, h("th", { scope: "col" }, t("Host")), h("th", { scope: "col" }, t("Events it knows")))), h("tbody", null, row.clock.map(([host, n]) => h("tr", null, h("td", null, host), h("td", null, count(n)))))),
-      others.length > 0 && h("h4", null, t("It comes after")),
+      h("table", null, h("thead", null, h("tr", null, h("th", { scope: "col" }, t("Host")), h("th", { scope: "col" }, t("Known events")))), h("tbody", null, row.clock.map(([host, n]) => h("tr", null, h("td", null, host), h("td", null, count(n)))))),
+      others.length > 0 && h("h4", null, t("Happens after")),
       others.length > 0 &&
         h("ol", { class: "events" }, others.map((other) => h("li", null, h("button", { type: "button", key: `to ${other.n}`, onclick: () => selectEvent(this.app, other.n) }, h("span", { class: "muted" }, `${other.host} ${other.host_n}`), " ", other.text)))),
     ];
@@ -318,7 +318,7 @@ customElements.define("netsplit-foreign-inspect", ForeignInspect);
 
 class ForeignNone extends TabPart {
   setUp() {
-    this.append(h("p", { class: "muted" }, t("A trace of another program has no simulation behind it: it can be read, not played, checked or broken.")));
+    this.append(h("p", { class: "muted" }, t("An imported trace is read-only. There is no simulation to play, check or inject faults into.")));
   }
 }
 customElements.define("netsplit-foreign-none", ForeignNone);

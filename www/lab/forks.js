@@ -137,14 +137,14 @@ class Forks extends Part {
     return fork ? sentenceOf(fork) : "";
   }
 
-  /** @param {1 | -1} way goes to the next fork, or to the one before */
+  /** @param {1 | -1} way goes to the next or previous fork */
   async jump(way) {
     const { app } = this;
     const { lab } = app;
     if (!lab) return;
     const now = lab.cursor().event;
     const to = way > 0 ? this.#forks.find(({ event }) => event > now) : this.#forks.findLast(({ event }) => event < now);
-    if (!to) return app.say(way > 0 ? t("No branch parts from this one later on.") : t("No branch parts from this one before."));
+    if (!to) return app.say(way > 0 ? t("This branch has no later fork.") : t("This branch has no earlier fork."));
     await this.#go(to.event);
   }
 
@@ -162,7 +162,7 @@ customElements.define("netsplit-forks", Forks);
 /** @param {Fork} fork */
 function sentenceOf({ branches }) {
   const names = branches.map(({ id, name }) => `${letterOf(id)} ${t("\"{text}\"", { text: name })}`);
-  return t("Here {branches} {n|parts|part} from this branch.", { n: names.length, branches: names.join(", ") });
+  return t("{branches} {n|forks|fork} from this branch here.", { n: names.length, branches: names.join(", ") });
 }
 
 /** @param {{ x: number, letters: string[] }} mark @param {number} width to the left of the track's end, so that it is in view */

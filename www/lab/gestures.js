@@ -313,7 +313,7 @@ export class Gestures {
   /** @param {Point} a @param {Point} b */
   #cutAlong(a, b) {
     const centres = this.#choosing.centres();
-    if (!cutAlong(this.#app, centres, a, b)) this.#app.say(t("The line leaves all nodes on one side: nothing is cut."));
+    if (!cutAlong(this.#app, centres, a, b)) this.#app.say(t("All nodes are on one side of the line, so there is no partition."));
   }
 
   /** @param {string} id */

@@ -1,5 +1,5 @@
 // @ts-check
-/** `<netsplit-header>`: what is open, and four ways to more. */
+/** `<netsplit-header>`: the title of the open run, and the Scenarios, Share, Display and Help buttons. */
 import { isCatalogue } from "./address.js";
 import { followCatalogue, openCatalogue } from "./catalogue.js";
 import { openDisplay } from "./display.js";

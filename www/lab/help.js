@@ -1,40 +1,53 @@
 // @ts-check
-/** Help: what one sees on the stage, and the key sheet. */
+/** The Help dialog: legend, links to the manual, and keyboard shortcuts. */
 import { openDialog } from "./dialog.js";
 import { h } from "./dom.js";
 import { t } from "./language.js";
 import { legend } from "./legend.js";
+import { manualLink } from "./manual.js";
+
+const manual = () => [
+  manualLink("index", t("Overview")),
+  manualLink("embedding", t("Embedding")),
+  manualLink("publishing", t("Publishing")),
+  manualLink("command-line", t("Command line")),
+  manualLink("javascript", t("JavaScript API")),
+  manualLink("performance", t("Performance")),
+  manualLink("trace-format", t("Trace format")),
+  manualLink("translating", t("Translating")),
+  manualLink("adding-a-system", t("Adding a system")),
+];
 
 /** @type {() => [string[], string][]} */
 const keys = () => [
   [[t("Space"), "K"], t("Play or pause")],
   [[t("Left"), t("Right")], t("One event back or forward")],
-  [[t("Shift + Left"), t("Shift + Right")], t("One story event back or forward")],
-  [[t("Page up"), t("Page down")], t("One story event back or forward: on the time bar, and anywhere in the lecture hall")],
-  [[t("Home"), t("End")], t("To the start, to the furthest moment played")],
+  [[t("Shift + Left"), t("Shift + Right")], t("Previous or next key event")],
+  [[t("Page up"), t("Page down")], t("Previous or next key event (on the time bar, or anywhere in presentation mode)")],
+  [[t("Home"), t("End")], t("Go to the start or to the furthest point played")],
   [["+", "-"], t("Faster, slower")],
   [["F"], t("Fork: start a new branch here")],
-  [["B", t("Shift + B")], t("To the next fork, to the one before")],
-  [[t("Ctrl + Z")], t("Undo the last intervention")],
+  [["B", t("Shift + B")], t("Next or previous fork")],
+  [[t("Ctrl + Z")], t("Undo your last action")],
   [["C"], t("Send a request")],
   [["D"], t("Details")],
-  [["W"], t("To the witness of what is violated")],
-  [[t("Up"), t("Down")], t("In the cluster: walk nodes, then messages")],
-  [[t("Enter"), t("Shift + F10")], t("In the cluster: what can be done there")],
-  [[t("Space"), t("Shift + Up"), t("Shift + Down")], t("In the cluster: select several")],
+  [["W"], t("Show evidence of a violation")],
+  [[t("Up"), t("Down")], t("In the cluster: move through nodes, then messages")],
+  [[t("Enter"), t("Shift + F10")], t("In the cluster: open the action menu")],
+  [[t("Space"), t("Shift + Up"), t("Shift + Down")], t("In the cluster: select several nodes")],
   [[t("Alt + arrows")], t("In the cluster: move the node")],
-  [["Z", t("Shift + Z"), "0"], t("In the cluster: closer, farther, all of it")],
-  [[t("Ctrl + arrows")], t("In cluster or logs: look elsewhere")],
-  [[t("Left"), t("Right"), t("Up"), t("Down")], t("In the space-time diagram: along a lane, to another lane")],
-  [[t("Shift + Left"), t("Shift + Right")], t("In the space-time diagram: along messages, to the cause or the effect")],
-  [[t("Enter"), t("Shift + Enter")], t("In the space-time diagram: select an event, draw the chain to another")],
-  [[t("Home"), t("End")], t("In the space-time diagram: look earlier, later")],
-  [["+", "-", "0"], t("On the time bar, and in the space-time diagram: closer, farther, all of it")],
+  [["Z", t("Shift + Z"), "0"], t("In the cluster: zoom in, zoom out, show all")],
+  [[t("Ctrl + arrows")], t("In the cluster or logs: pan the view")],
+  [[t("Left"), t("Right"), t("Up"), t("Down")], t("In the space-time diagram: move along or between lanes")],
+  [[t("Shift + Left"), t("Shift + Right")], t("In the space-time diagram: follow a message to its cause or effect")],
+  [[t("Enter"), t("Shift + Enter")], t("In the space-time diagram: select an event, show the causal chain to another")],
+  [[t("Home"), t("End")], t("In the space-time diagram: scroll back or forward")],
+  [["+", "-", "0"], t("On the time bar or in the space-time diagram: zoom in, zoom out, show all")],
   [["/"], t("In the space-time diagram: find events")],
-  [["N", t("Shift + N")], t("In the space-time diagram: the next find or difference, the one before")],
-  [["F2"], t("On a branch: give it a name")],
-  [[t("Esc")], t("Leave menu, mode, comparison, panel, selection, in turn")],
-  [["?"], t("This sheet")],
+  [["N", t("Shift + N")], t("In the space-time diagram: next or previous match or difference")],
+  [["F2"], t("On a branch: rename it")],
+  [[t("Esc")], t("Close the menu, mode, comparison, panel or selection, in that order")],
+  [["?"], t("Show this help")],
 ];
 
 /** @param {import("./app.js").App} app */
@@ -42,7 +55,9 @@ export function openHelp(app) {
   const seen = legend(app);
   openDialog(t("Help"), () => [
     ...(seen.length > 0 ? [h("h3", null, t("What you see")), ...seen] : []),
-    h("h3", null, t("Keys")),
+    h("h3", null, t("Manual")),
+    h("ul", { class: "manual" }, manual().map((link) => h("li", null, link))),
+    h("h3", null, t("Keyboard shortcuts")),
     h(
       "dl",
       { class: "keys" },
@@ -51,6 +66,6 @@ export function openHelp(app) {
         h("dd", null, does),
       ]),
     ),
-    h("p", null, t("Draw a line across the cluster to cut the network there; with Shift, draw around nodes to select them. Display turns off single keys that work everywhere.")),
+    h("p", null, t("Draw a line across the cluster to partition the network. Hold Shift and drag around nodes to select them. You can turn off global single-key shortcuts under Display.")),
   ]);
 }

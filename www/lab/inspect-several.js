@@ -42,7 +42,7 @@ export function drawCompared(app, compared) {
     different.length > 0 && h("h4", null, t("Where they differ")),
     different.length > 0 &&
       h("dl", { class: "fields-list" }, different.flatMap(({ label, values }) => [h("dt", null, label), h("dd", null, [...values].map(([value, nodes]) => h("div", null, value, " ", h("small", null, who(nodes)))))])),
-    same.length > 0 && h("h4", null, t("The same for all")),
+    same.length > 0 && h("h4", null, t("What they share")),
     same.length > 0 && h("dl", { class: "fields-list" }, same.flatMap(({ label, values }) => [h("dt", null, label), h("dd", null, ...values.keys())])),
   ];
 }

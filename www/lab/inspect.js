@@ -107,7 +107,7 @@ class Inspect extends TabPart {
             conflict ? t("{state}, differs from another node's", { state: entryState(state) }) : entryState(state),
           ]),
         ),
-      node.peers.length > 0 && h("h4", null, t("What it knows of the others")),
+      node.peers.length > 0 && h("h4", null, t("Its view of the other nodes")),
       node.peers.length > 0 &&
         table(
           [t("Node"), t("Next"), t("Matched"), t("In flight")],
@@ -127,7 +127,7 @@ class Inspect extends TabPart {
   }
 
   /**
-   * A node before the last event that happened to it: known soon after it is asked for, if the run stands still.
+   * A node's state before its latest event. Computed asynchronously, and only while the run is paused.
    *
    * @param {NodeRow} node @param {import("../netsplit.js").EventRow} [latest]
    */
@@ -161,7 +161,7 @@ class Inspect extends TabPart {
     this.#drawActions(["message", message.id], messageActions(this.app, message));
     const fields = [
       { label: t("Sent"), value: time(message.sent_us) },
-      ...(message.due_us === null ? [] : [{ label: message.lost ? t("Is lost") : t("Arrives"), value: time(message.due_us) }]),
+      ...(message.due_us === null ? [] : [{ label: message.lost ? t("Will be lost") : t("Arrives"), value: time(message.due_us) }]),
       ...message.fields,
     ];
     this.#last = { id: message.id, fields };
@@ -174,7 +174,7 @@ class Inspect extends TabPart {
     const { lab } = this.app;
     if (!lab) return;
     const fate = lab.fate(id);
-    const { text, event } = fate ?? { text: t("This message is not in flight at the cursor."), event: null };
+    const { text, event } = fate ?? { text: t("This message is not in flight at this moment."), event: null };
     redraw(this.#head, ["gone", text, event?.text], () => [
       h("p", null, text),
       event !== null && event.kind === "delivered" && h("p", null, event.text),
@@ -185,7 +185,7 @@ class Inspect extends TabPart {
     );
     const fields = this.#last?.id === id ? this.#last.fields : [];
     this.#was = new Map();
-    redraw(this.#state, ["gone", fields], () => [fields.length > 0 && h("h4", null, t("It carried")), this.#table(fields)]);
+    redraw(this.#state, ["gone", fields], () => [fields.length > 0 && h("h4", null, t("Contents")), this.#table(fields)]);
   }
 
   /** @param {import("../netsplit.js").Link} link */
@@ -206,7 +206,7 @@ class Inspect extends TabPart {
     const entry = at(node);
     const name = namesOf(this.app, [node]);
     const title = t("Entry {index} of {node}", { index: count(index), node: name });
-    redraw(this.#head, [title, entry?.label], () => [h("h3", null, title), !entry && h("p", null, t("It is not in the log any more."))]);
+    redraw(this.#head, [title, entry?.label], () => [h("h3", null, title), !entry && h("p", null, t("This entry is no longer in the log."))]);
     this.#drawActions(["entry", node], [{ label: t("Inspect {node}", { node: name }), run: () => this.app.select(`node:${node}`) }]);
     const servers = system.nodes.filter(({ client }) => !client).map(({ id }) => id);
     const same = servers.filter((id) => entry && at(id)?.epoch === entry.epoch && at(id)?.label === entry.label);
@@ -216,8 +216,8 @@ class Inspect extends TabPart {
           { label: t("Entry"), value: entry.label },
           { label: system.epoch_name, value: String(entry.epoch) },
           { label: t("State"), value: entryState(entry.state) },
-          { label: t("The same is at"), value: namesOf(this.app, same) || count(same.length) },
-          ...(others.length > 0 ? [{ label: t("Another one is at"), value: namesOf(this.app, others) || count(others.length) }] : []),
+          { label: t("Same entry on"), value: namesOf(this.app, same) || count(same.length) },
+          ...(others.length > 0 ? [{ label: t("Different entry on"), value: namesOf(this.app, others) || count(others.length) }] : []),
         ]
       : [];
     redraw(this.#state, ["entry", fields], () => [this.#table(fields)]);
@@ -231,11 +231,11 @@ class Inspect extends TabPart {
     redraw(this.#head, ["run"], () => [h("p", { class: "muted" }, t("Select a node or a message to see its state.")), h("h3", null, t("This run"))]);
     this.#drawActions(
       ["run", scenario.id],
-      scenario.id === "" ? [] : [{ label: t("Another seed"), run: () => this.app.visit(scenario.id, this.app.core?.freshSeed()) }],
+      scenario.id === "" ? [] : [{ label: t("New seed"), run: () => this.app.visit(scenario.id, this.app.core?.freshSeed()) }],
     );
     const fields = [
       { label: t("Scenario"), value: scenario.id || t("none") },
-      { label: t("System"), value: t("{system}, behaviour {n}", { system: system.id, n: system.behaviour }) },
+      { label: t("System"), value: t("{system}, behavior version {n}", { system: system.id, n: system.behaviour }) },
       { label: t("Seed"), value: lab.seed() },
       { label: t("Branch"), value: currentBranchOf(lab)?.name ?? "" },
       { label: t("Event"), value: t("{n} of {all}", { n: count(cursor.event), all: count(cursor.events) }) },

@@ -18,7 +18,7 @@ export function listenToKeys(app) {
   });
 }
 
-/** Whoever holds a key down stops at a violation, as playing does. @param {import("./app.js").App} app @param {KeyboardEvent} event */
+/** Key repeat stops at a violation, as playback does. @param {import("./app.js").App} app @param {KeyboardEvent} event */
 const holdsOn = (app, event) => event.repeat && app.caption.verdict !== null && ["Enter", " ", "ArrowRight"].includes(event.key);
 
 /** @param {import("./app.js").App} app @param {KeyboardEvent} event @param {HTMLElement} target */
@@ -74,7 +74,7 @@ function shortcut(app, event, target) {
       return true;
     case "b":
       if (app.forks) void app.forks.jump(event.shiftKey ? -1 : 1);
-      else app.say(t("This run has one branch only."));
+      else app.say(t("This run has only one branch."));
       return true;
     case "c":
       openRequest(app);
@@ -83,7 +83,7 @@ function shortcut(app, event, target) {
       app.togglePanel();
       return true;
     case "w":
-      toWitness(app);
+      toEvidence(app);
       return true;
     case "?":
       openHelp(app);
@@ -92,10 +92,10 @@ function shortcut(app, event, target) {
   return false;
 }
 
-/** Goes to where a property fell, from wherever the focus is. @param {import("./app.js").App} app */
-function toWitness(app) {
+/** Shows the evidence of a violation, wherever the focus is. @param {import("./app.js").App} app */
+function toEvidence(app) {
   const verdict = app.caption.verdict ?? app.lab?.verdicts().find((each) => each.status === "violated");
-  if (verdict) void app.showWitness(verdict);
+  if (verdict) void app.showEvidence(verdict);
   else app.say(t("No property is violated at this moment."));
 }
 

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The language of the page. English stands where it is used, `t("Send a request..")`; every other language is one file,
- * `data/words/<code>.json`, which is loaded when somebody reads it:
+ * The language of the page. English stands where it is used, `t("Send a request…")`; every other language is one file,
+ * `data/words/<code>.json`, which is loaded on demand:
  *
  * - `page`: what the page says itself, by its English text;
  * - `lab`: the lab's sentences by their keys, and the scenarios' texts; they are handed on to the lab;
@@ -41,7 +41,7 @@ async function textsIn(wanted) {
 
 /**
  * A text of the page: `{name}` stands for an argument, `{n|event|events}` for a word that follows a number. Numbers are
- * written as the language writes them; whoever wants more digits or fewer hands on a text.
+ * written as the language writes them; pass a string to control the digits.
  * `#word` at the end is not shown: it tells two texts apart that are the same in English only.
  *
  * @param {string} english @param {Record<string, string | number>} [args]

@@ -24,8 +24,8 @@ export function legend({ lab, system, trace }) {
   return [
     part(t("Nodes"), [...rolesOf(servers), ...nodeMarks(nodes, servers, system.epoch_name)]),
     part(t("Messages"), messageMarks(system.messages)),
-    part(t("What is broken"), faultMarks()),
-    part(t("Above the time"), timeMarks().map(([name, label]) => [timeMark(name, label), label])),
+    part(t("Faults"), faultMarks()),
+    part(t("Marks on the timeline"), timeMarks().map(([name, label]) => [timeMark(name, label), label])),
   ];
 }
 
@@ -50,9 +50,9 @@ function nodeMarks(nodes, servers, epoch) {
   /** @type {(Entry | false)[]} */
   const marks = [
     nodes.some(({ client }) => client) && [mark(s("rect", { x: -8, y: -8, width: 16, height: 16, rx: 4 })), t("A client")],
-    servers.some((node) => node.epoch !== null) && [mark(circle(8, "full"), text("2", "on-full")), t("Number and colour: its {epoch}", { epoch })],
-    servers.some(({ timers }) => timers.some(({ main }) => main)) && [mark(circle(5), s("path", { class: "ring", d: "M0-9A9 9 0 1 1-9 0" })), t("The ring runs out with its timer")],
-    servers.some(({ log }) => log) && [mark(s("path", { d: "M-10 4H10" }), s("rect", { class: "full", x: -10, y: -4, width: 9, height: 8 }), s("rect", { x: -1, y: -4, width: 6, height: 8 })), t("Its log: filled as far as it is committed")],
+    servers.some((node) => node.epoch !== null) && [mark(circle(8, "full"), text("2", "on-full")), t("Number and color: its {epoch}", { epoch })],
+    servers.some(({ timers }) => timers.some(({ main }) => main)) && [mark(circle(5), s("path", { class: "ring", d: "M0-9A9 9 0 1 1-9 0" })), t("Ring: time left on its timer")],
+    servers.some(({ log }) => log) && [mark(s("path", { d: "M-10 4H10" }), s("rect", { class: "full", x: -10, y: -4, width: 9, height: 8 }), s("rect", { x: -1, y: -4, width: 6, height: 8 })), t("Its log: committed entries are filled")],
   ];
   return marks.filter((each) => each !== false);
 }
@@ -74,10 +74,10 @@ function messageMarks(kinds) {
   /** @type {(Entry | false)[]} */
   const marks = [
     ...shapes.map((shape) => /** @type {Entry} */ ([mark(glyph(shape, "full")), `${purposes()[shape]}: ${named(shape)}`])),
-    kinds.some((kind) => kind.class !== "reply") && [mark(glyph(first, "full")), t("Filled: it asks or tells")],
+    kinds.some((kind) => kind.class !== "reply") && [mark(glyph(first, "full")), t("Filled: a request or one-way message")],
     kinds.some((kind) => kind.class === "reply") && [mark(glyph(first), s("path", { d: "M-3 0H3M0-3V3" })), t("Hollow: a reply; + is yes, - is no")],
-    [mark(s("path", { class: "strong", d: "M-6-6 6 6M-6 6 6-6" })), t("It is lost here")],
-    [mark(s("g", { transform: "translate(-4 0) scale(0.85)" }, glyph(first, "full")), s("path", { class: "strong", d: "M6-5V5M10-5V5" })), t("It is held, or waits")],
+    [mark(s("path", { class: "strong", d: "M-6-6 6 6M-6 6 6-6" })), t("Lost here")],
+    [mark(s("g", { transform: "translate(-4 0) scale(0.85)" }, glyph(first, "full")), s("path", { class: "strong", d: "M6-5V5M10-5V5" })), t("Held or queued")],
   ];
   return marks.filter((each) => each !== false);
 }
@@ -87,10 +87,10 @@ const faultMarks = () => [
   [mark(circle(8, "faint"), s("path", { class: "strong", d: "M-7-7-3-3M7-7 3-3M7 7 3 3M-7 7-3 3" })), t("Crashed")],
   [mark(circle(8, "full"), s("path", { class: "on-full", d: "M-2.5-4V4M2.5-4V4" })), t("Paused")],
   [mark(s("path", { class: "violated", d: "M-3.5-8.5h7l5 5v7l-5 5h-7l-5-5v-7Z" })), t("Halted: it broke a rule")],
-  [mark(s("rect", { x: -3, y: -9, width: 6, height: 18 }), s("rect", { class: "full", x: -3, y: 0, width: 6, height: 9 })), t("Slow: so much waits")],
-  [mark(circle(8), s("path", { class: "strong", d: "M0 0 4-4" }), s("path", { d: "M0 0V-6" })), t("Its clock is wrong")],
-  [mark(s("path", { class: "cut", d: "M-11 7 11-7" })), t("The network is cut here")],
-  [mark(s("path", { class: "faulty", d: "M-11 0H11" })), t("A link with faults")],
+  [mark(s("rect", { x: -3, y: -9, width: 6, height: 18 }), s("rect", { class: "full", x: -3, y: 0, width: 6, height: 9 })), t("Slow, with its queue")],
+  [mark(circle(8), s("path", { class: "strong", d: "M0 0 4-4" }), s("path", { d: "M0 0V-6" })), t("Clock skew or drift")],
+  [mark(s("path", { class: "cut", d: "M-11 7 11-7" })), t("A network partition")],
+  [mark(s("path", { class: "faulty", d: "M-11 0H11" })), t("A faulty link")],
 ];
 
 /** @param {import("../netsplit.js").Mark["shape"]} name @param {string} label as the time bar draws it, larger */

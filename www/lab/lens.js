@@ -1,7 +1,6 @@
 // @ts-check
 /**
- * Looking closer and elsewhere on the stage: zooming and moving over the cluster, and scrolling the logs. One eye, whatever moves
- * it: hands, wheel, keys, buttons.
+ * Zooming and panning the cluster, and scrolling the logs. Touch, wheel, keys and buttons all move the same viewport.
  *
  * @typedef {import("./stage.js").Stage} Stage
  * @typedef {{ x: number, y: number }} Point

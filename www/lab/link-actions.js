@@ -24,7 +24,7 @@ const nameOf = (app, id) => app.system?.nodes.find((node) => node.id === id)?.na
 export function toldLink(app, link) {
   const [a, b] = link.map((id) => nameOf(app, id));
   const spoken = directions(app, link).map((row) => row.spoken);
-  return { name: t("{a} and {b}", { a: a ?? "", b: b ?? "" }), spoken: spoken.length ? spoken : [t("Nothing is wrong with this link.")] };
+  return { name: t("{a} and {b}", { a: a ?? "", b: b ?? "" }), spoken: spoken.length ? spoken : [t("This link is healthy.")] };
 }
 
 /** @param {App} app @param {Link} link @returns {import("./menu.js").Item[]} */
@@ -40,7 +40,7 @@ export function linkActions(app, link) {
   return [
     ...(cut.length < 2 ? [{ label: t("Cut this link"), run: () => app.act({ cut: { links: both } }) }] : []),
     ...(cut.length === 0 ? both.map((one) => ({ label: t("Cut from {from} to {to}", way(one)), run: () => app.act({ cut: { links: [one] } }) })) : []),
-    ...(cut.length > 0 || clogged ? [{ label: t("Mend this link"), run: () => app.act({ heal: both }) }] : []),
+    ...(cut.length > 0 || clogged ? [{ label: t("Heal this link"), run: () => app.act({ heal: both }) }] : []),
     held ? { label: t("Release"), run: () => app.act({ release: both }) } : { label: t("Hold"), run: () => app.act({ hold: both }) },
   ];
 }

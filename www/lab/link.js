@@ -62,10 +62,10 @@ function textWith(packed, content) {
 export async function packedOf(hash) {
   const [, version] = /^#v(\d+)\./.exec(hash) ?? [];
   if (version !== undefined && version !== "1") {
-    const message = t("This link has version {version} of the format; this lab reads version 1.", { version });
+    const message = t("This link uses format version {version}, but this lab reads only version 1.", { version });
     return wrong("link-version", 3, message, null, t("Open it with the lab that made it, or with a newer one."));
   }
-  if (version === undefined) return wrong("link-text", 1, t("This is no link of a run."), null, t("A link begins with {start}", { start: PREFIX }));
+  if (version === undefined) return wrong("link-text", 1, t("This is not a link to a run."), null, t("A link begins with {start}", { start: PREFIX }));
   // Of a link with the wrong length nothing more is read, however long it is.
   const beginning = fromBase64(hash.slice(0, PREFIX.length + BEGINNING_LETTERS));
   const whole = typeof beginning === "number" ? 0 : announced(beginning);
@@ -75,18 +75,18 @@ export async function packedOf(hash) {
   }
   if (typeof beginning !== "number" && whole > 0 && whole < hash.length) {
     const more = count(hash.length - whole);
-    const message = t("This link has {n} characters, and {more} more that are not its own.", { n: count(whole), more });
+    const message = t("This link should have {n} characters but has {more} extra.", { n: count(whole), more });
     return wrong("link-damaged", whole, message, await scenarioIn(beginning));
   }
   const bytes = fromBase64(hash);
   if (typeof bytes === "number") {
-    return wrong("link-text", bytes + 1, t("Character {n} of this link, \"{letter}\", does not belong into one.", { n: count(bytes + 1), letter: hash[bytes] ?? "" }));
+    return wrong("link-text", bytes + 1, t("Character {n} of this link, \"{letter}\", is not valid.", { n: count(bytes + 1), letter: hash[bytes] ?? "" }));
   }
   try {
     const value = await through(bytes, new DecompressionStream("deflate-raw"), PACKED_MAX);
     return { ok: true, value, scenario: scenarioOf(value) };
   } catch (error) {
-    if (error instanceof TooLong) return wrong("link-too-long", hash.length, t("This link unfolds to more than {n} kB.", { n: PACKED_MAX >> 10 }));
+    if (error instanceof TooLong) return wrong("link-too-long", hash.length, t("This link expands to more than {n} kB.", { n: PACKED_MAX >> 10 }));
     return wrong("link-damaged", hash.length, t("This link of {n} characters is damaged or cut off.", { n: count(hash.length) }), await scenarioIn(bytes));
   }
 }
@@ -98,7 +98,7 @@ export async function packedOf(hash) {
  * @param {string | null} scenario its id, where it is known
  * @returns {Unpacked}
  */
-function wrong(code, at, message, scenario = null, hint = scenario ? t("Ask for it again, or open the scenario without its interventions.") : t("Ask for it again.")) {
+function wrong(code, at, message, scenario = null, hint = scenario ? t("Ask for the link again, or open the scenario without the sender's actions.") : t("Ask for the link again.")) {
   return { ok: false, error: { code, place: `character ${at}`, message, hint }, scenario };
 }
 

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * What a run takes that is played for long, or fast: an end, and a window of time.
+ * Support for long or fast runs: a stopping point and a time window.
  *
  * @typedef {import("./app.js").App} App
  */
@@ -14,8 +14,8 @@ export function prepareLongRuns(app) {
 }
 
 /**
- * A story ends when its question is answered, however fast it is played; then Play goes on. Whoever is not to be stopped by a violation
- * is not stopped by that either: often it is the answer.
+ * Playback pauses at the scenario's goal at any speed, and Play continues from there. Turning off pausing at violations turns
+ * this off too, because the goal is often a violation.
  *
  * @param {App} app
  */

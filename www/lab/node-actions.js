@@ -27,7 +27,7 @@ export function nodeActions(app, node) {
   const item = (label, action) => ({ label, run: () => app.act(action) });
   const up = status === "running" || status === "paused";
   return [
-    ...(node.client && up ? [{ label: t("Send a request.."), run: () => openRequest(app, id) }] : []),
+    ...(node.client && up ? [{ label: t("Send a request…"), run: () => openRequest(app, id) }] : []),
     ...(up ? [item(t("Crash"), { crash: id })] : []),
     ...(status !== "crashed" && status !== "halted"
       ? []
@@ -39,9 +39,9 @@ export function nodeActions(app, node) {
     ...(status === "paused" ? [item(t("Resume"), { resume: id })] : []),
     item(t("Isolate"), { cut: { isolate: id } }),
     ...(status === "running"
-      ? node.timers.map((timer) => item(t("Let the {timer} timer run out", { timer: timer.name }), { choose: timer.item }))
+      ? node.timers.map((timer) => item(t("Trigger {timer} timeout", { timer: timer.name }), { choose: timer.item }))
       : []),
-    { label: t("Only events of {node}", { node: node.name }), run: () => onlyEventsOf(app, [id]) },
+    { label: t("Only events on {node}", { node: node.name }), run: () => onlyEventsOf(app, [id]) },
     ...(app.view === "cluster" ? placeActions(app, [id]) : []),
   ];
 }
@@ -63,8 +63,8 @@ function placeActions(app, nodes) {
   };
   return [
     ...(sight.choosing ? [] : [{ label: t("Select more"), run: more }]),
-    ...(here ? [{ label: t("Put back"), run: putBack(nodes) }] : []),
-    ...(moved.size > here ? [{ label: t("Put all back"), run: putBack() }] : []),
+    ...(here ? [{ label: t("Reset position"), run: putBack(nodes) }] : []),
+    ...(moved.size > here ? [{ label: t("Reset all positions"), run: putBack() }] : []),
   ];
 }
 
@@ -102,7 +102,7 @@ export function messageActions(app, message) {
     item(t("Drop"), "drop"),
     item(t("Duplicate"), "duplicate"),
     ...DELAYS_US.map((us) => item(t("Delay by {time}", { time: duration(us) }), { delay: us })),
-    ...(othersThan(app, message).length ? [{ label: t("Swap with.."), run: () => openSwap(app, message) }] : []),
+    ...(othersThan(app, message).length ? [{ label: t("Swap with…"), run: () => openSwap(app, message) }] : []),
   ];
 }
 
@@ -116,7 +116,7 @@ function openSwap(app, message) {
     run: () => void app.act({ message: { message: message.id, act: { swap: other.id } } }),
   }));
   const at = document.activeElement ?? document.body;
-  openMenu(t("Swap times of arrival with"), items, at);
+  openMenu(t("Swap arrival times with"), items, at);
 }
 
 /** The nodes that are selected together, if they are several, in order. @param {App} app @returns {NodeRow[]} */

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `<netsplit-notice>`: what could not be used of the address, all of it in one sentence above the caption. It stands until it is
- * dismissed, something is done by hand, or another address is opened.
+ * `<netsplit-notice>`: reports the invalid parts of the URL above the caption, until the user dismisses it, acts, or opens
+ * another URL.
  *
  * @typedef {import("./app.js").App} App
  * @typedef {import("./address.js").Look} Look
@@ -52,12 +52,12 @@ export function sentenceOf(problems) {
   const unknown = [...new Set(problems.filter(({ value }) => value === undefined).map(({ name }) => name))];
   const sentences = problems.flatMap(({ name, value, known }) => {
     if (value === undefined || name === "scenario") return [];
-    if (known) return t("The address asks for {name} {value}; there is: {known}.", { name, value, known: known.join(", ") });
-    if (name === "seed") return t("The seed {seed} is not a whole number from 0 to {max}; the scenario's own is used.", { seed: value, max: String(SEED_MAX) });
-    if (name === "select") return t("The address selects {what}, which this run does not have.", { what: value });
+    if (known) return t("The URL asks for {name} {value}, but the options are: {known}.", { name, value, known: known.join(", ") });
+    if (name === "seed") return t("The seed {seed} is not a whole number from 0 to {max}, so the scenario's default is used.", { seed: value, max: String(SEED_MAX) });
+    if (name === "select") return t("The URL selects {what}, which this run does not have.", { what: value });
     return value;
   });
-  const names = unknown.length > 0 && t("The address names {name}, which the lab does not know; the rest of it is used.", { name: list(unknown) });
+  const names = unknown.length > 0 && t("The unknown URL parameter {name} was ignored.", { name: list(unknown) });
   return [...new Set([...(names ? [names] : []), ...sentences])].join(" ");
 }
 
@@ -113,7 +113,7 @@ class Notice extends Part {
 }
 customElements.define("netsplit-notice", Notice);
 
-/** @param {App} app tells whether something more was done by hand */
+/** @param {App} app tells whether the user has acted since */
 function doneIn({ lab }) {
   return JSON.stringify(lab && branchesOf(lab).map(({ id, current, interventions }) => [id, current, interventions.length]));
 }

@@ -20,7 +20,7 @@ export function openFile(app, close) {
     accept: ".json,.jsonl,.log,.txt,application/json,text/plain",
     class: "hidden",
     tabindex: -1,
-    "aria-label": t("A run that was saved (JSON), or a trace of another program"),
+    "aria-label": t("A saved run (JSON) or a trace from another program"),
     onchange: async () => {
       const file = input.files?.[0];
       input.value = "";
@@ -41,8 +41,8 @@ export function openFile(app, close) {
   return h(
     "div",
     { class: "open-file" },
-    h("button", { type: "button", onclick: () => input.click() }, t("Open a file..")),
-    h("button", { type: "button", class: "quiet", onclick: paste }, t("Paste a trace..")),
+    h("button", { type: "button", onclick: () => input.click() }, t("Open a file…")),
+    h("button", { type: "button", class: "quiet", onclick: paste }, t("Paste a trace…")),
     input,
     said,
   );
@@ -66,7 +66,7 @@ async function isRun(file) {
 
 /** @param {import("./app.js").App} app @param {File} file @returns {Promise<(Node | string)[] | null>} why not */
 async function openRun(app, file) {
-  if (file.size > SIZE_MAX) return [t("{file} is too large for a run: it may have {n} MB.", { file: file.name, n: SIZE_MAX >> 20 })];
+  if (file.size > SIZE_MAX) return [t("{file} is too large for a run. The limit is {n} MB.", { file: file.name, n: SIZE_MAX >> 20 })];
   const text = await file.text();
   /** @type {unknown} */
   let plan;
@@ -75,7 +75,7 @@ async function openRun(app, file) {
   } catch (error) {
     return [...place(file.name, text, error)];
   }
-  if (typeof plan !== "object" || plan === null || Array.isArray(plan)) return [t("{file} holds no run: a run is an object.", { file: file.name })];
+  if (typeof plan !== "object" || plan === null || Array.isArray(plan)) return [t("{file} is not a saved run: expected a JSON object.", { file: file.name })];
   const wrong = await app.openPlan(plan, file.name);
   return wrong === null ? null : [`${file.name}: ${wrong}`];
 }

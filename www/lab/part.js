@@ -1,5 +1,5 @@
 // @ts-check
-/** What every element of the page has in common: it finds the lab that it belongs to, and is set up once. */
+/** The base class of the page's elements: finds its lab and sets itself up once. */
 
 export class Part extends HTMLElement {
   #ready = false;

@@ -15,7 +15,7 @@ const CELL = 48;
 
 /** @type {() => [string, Place[], [number, number][]][]} */
 const presets = () => [
-  [t("Request and answer"), [at(0, 0), at(1, 1), at(1, 2), at(0, 3)], [[0, 1], [2, 3]]],
+  [t("Request and reply"), [at(0, 0), at(1, 1), at(1, 2), at(0, 3)], [[0, 1], [2, 3]]],
   [t("Broadcast"), [at(0, 0), at(1, 2), at(2, 2), at(3, 2)], [[0, 1], [0, 2], [0, 3]]],
   [t("Gather"), [at(1, 0), at(2, 0), at(3, 0), at(0, 2), at(0, 3), at(0, 4)], [[0, 3], [1, 4], [2, 5]]],
 ];
@@ -69,7 +69,7 @@ export function openPattern(search) {
       chosen = null;
     } else if (chosen === null) {
       chosen = place;
-      said.textContent = t("Choose the event that the message goes to, or the same again to take it away.");
+      said.textContent = t("Choose the event that receives the message, or choose this event again to remove it.");
     } else if (same(chosen, place)) {
       drawing.events = drawing.events.filter((each) => !same(each, place));
       drawing.messages = drawing.messages.filter((ends) => !ends.some((each) => same(each, place)));
@@ -84,7 +84,7 @@ export function openPattern(search) {
   /** @param {Place} a @param {Place} b */
   const connect = (a, b) => {
     const [from, to] = a.column <= b.column ? [a, b] : [b, a];
-    if (from.lane === to.lane || from.column === to.column) return void (said.textContent = t("A message goes to a later moment on another lane."));
+    if (from.lane === to.lane || from.column === to.column) return void (said.textContent = t("A message must arrive later and on another lane."));
     const known = drawing.messages.findIndex(([x, y]) => same(x, from) && same(y, to));
     if (known >= 0) drawing.messages.splice(known, 1);
     else drawing.messages.push([from, to]);
@@ -97,14 +97,14 @@ export function openPattern(search) {
     /** @param {Place} place */
     const index = (place) => events.findIndex((each) => same(each, place));
     const messages = drawing.messages.map(([a, b]) => /** @type {[number, number]} */ ([index(a), index(b)]));
-    if (events.length === 0) return void (said.textContent = t("Draw an event first: press a place on a lane."));
-    if (!connected(events, messages)) return void (said.textContent = t("All events must hang together, by messages or by a common lane."));
+    if (events.length === 0) return void (said.textContent = t("Add an event first by choosing a spot on a lane."));
+    if (!connected(events, messages)) return void (said.textContent = t("All events must be connected by messages or by a shared lane."));
     close();
     search(events.map(({ lane }) => lane), messages);
   };
 
   openDialog(t("Find a pattern"), (close) => [
-    h("p", null, t("The pattern is found wherever messages run like this between any lanes; along a lane other events may lie between.")),
+    h("p", null, t("The pattern matches wherever any lanes exchange messages in this order, even with other events in between.")),
     h(
       "div",
       { class: "row" },

@@ -1,7 +1,6 @@
 // @ts-check
 /**
- * `<netsplit-properties>`: what is checked while one looks, each with its verdict and a way to the witness; and the search for
- * a run in which one of them falls.
+ * `<netsplit-properties>`: the checked properties with their verdicts and evidence, and the search for a run that violates one.
  */
 import { branchesOf } from "./branches.js";
 import { h, redraw } from "./dom.js";
@@ -50,7 +49,7 @@ class Properties extends TabPart {
               h("h3", null, verdict.name, " ", h("small", null, verdictWord(verdict.status))),
               h("p", null, verdict.text),
               verdict.witness &&
-                h("button", { type: "button", key: verdict.property, onclick: () => void this.app.showWitness(verdict) }, t("Witness")),
+                h("button", { type: "button", key: verdict.property, onclick: () => void this.app.showEvidence(verdict) }, t("Show evidence")),
             ),
           ),
         ),
@@ -72,10 +71,10 @@ class Properties extends TabPart {
       this.#done = { of, runs: 0 };
       this.#told.textContent = "";
     }
-    const state = this.#under ? "stop" : this.#done.runs > 0 ? "longer" : this.#hasFallen ? "another" : "search";
+    const state = this.#under ? "stop" : this.#done.runs > 0 ? "longer" : this.#hasViolation ? "another" : "search";
     const labels = {
       stop: t("Stop the search"),
-      longer: t("Search longer"),
+      longer: t("Keep searching"),
       another: t("Search for another failure from here"),
       search: t("Search for a failure from here"),
     };
@@ -84,8 +83,8 @@ class Properties extends TabPart {
     ]);
   }
 
-  /** Whether a property has fallen already: what is searched for is the fall of another. */
-  get #hasFallen() {
+  /** Whether a property is already violated. The search then looks for a different one. */
+  get #hasViolation() {
     return this.app.need().verdicts().some(({ status }) => status === "violated");
   }
 
@@ -121,10 +120,10 @@ class Properties extends TabPart {
     const branch = branchesOf(lab).find(({ id }) => id === found?.branch)?.name ?? "";
     this.#told.textContent = found
       ? found.branch === from
-        ? t("The run itself comes to a violation; nothing had to be changed.")
-        : t("Found in run {n}: {branch}. The future before is kept.", { n: runs, branch })
-      : this.#hasFallen
-        ? t("No other property falls in {runs} runs, {events} events. This is not a proof.", { runs, events })
+        ? t("This run reaches a violation without any changes.")
+        : t("Found in run {n}: {branch}. Your previous timeline is saved.", { n: runs, branch })
+      : this.#hasViolation
+        ? t("No other violation in {runs} runs, {events} events. This is not a proof.", { runs, events })
         : t("No violation in {runs} runs, {events} events. This is not a proof.", { runs, events });
     this.#drawSearch();
   }
@@ -132,4 +131,4 @@ class Properties extends TabPart {
 customElements.define("netsplit-properties", Properties);
 
 /** @param {string} status */
-const verdictWord = (status) => ({ holds: t("holds"), violated: t("violated"), unknown: t("unknown") })[status] ?? status;
+const verdictWord = (status) => ({ holds: t("passes"), violated: t("violated"), unknown: t("unknown") })[status] ?? status;

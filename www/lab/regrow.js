@@ -13,7 +13,7 @@ export async function regrow(app, { branches, branch: current }) {
   const { lab } = app;
   if (!lab) return;
   await lab.arrive();
-  // Somebody may fork while the others are made.
+  // The user may fork while the other branches are being restored.
   const own = lab.cursor().branch;
   /** @type {string[]} */
   const lost = [];
@@ -32,5 +32,5 @@ export async function regrow(app, { branches, branch: current }) {
   if (lab !== app.lab) return;
   app.keepPlan();
   app.changed("branches");
-  if (lost.length > 0) app.say(t("Not kept: {branches}.", { branches: list(lost) }));
+  if (lost.length > 0) app.say(t("Could not restore: {branches}.", { branches: list(lost) }));
 }

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * What a reload would lose: the address has one branch of a run, and of a run in which nothing was done by hand only the name. The
- * browser keeps the rest for this tab: where the run stood, and its branches with their names.
+ * Saves in this tab's storage what a reload would lose: the cursor, and the branches with their names. The URL holds only one
+ * branch, or just the scenario if the user has not acted.
  *
  * @typedef {import("./app.js").App} App
  * @typedef {{ address: string, event: number, playing: boolean, branch: number, branches: [number, string, string | null][] }} Left   branches: number, name, and link as text

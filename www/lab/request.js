@@ -5,7 +5,7 @@ import { h, setText } from "./dom.js";
 import { field, select } from "./fields.js";
 import { t } from "./language.js";
 
-/** Written by hand, so that they differ from what the workload writes. */
+/** The user's values start high, so that they differ from those the workload writes. */
 let nextValue = 1001;
 
 /** @param {import("../netsplit.js").AskedNumber["usual"]} usual */
@@ -19,7 +19,7 @@ export function openRequest(app, client) {
   const servers = system.nodes.filter((node) => !node.client);
   // What the open variant of the system understands, and in which form, it says itself.
   const asks = app.need().asks();
-  if (clients.length === 0 || asks.length === 0) return app.say(t("No client takes part in this scenario."));
+  if (clients.length === 0 || asks.length === 0) return app.say(t("This scenario has no clients."));
 
   const verb = select("verb", asks.map(({ verb }) => [verb, verb]), (asks.find(({ usual }) => usual) ?? asks[0])?.verb);
   const chosen = () => /** @type {import("../netsplit.js").Ask} */ (asks.find((ask) => ask.verb === verb.value));
@@ -32,7 +32,7 @@ export function openRequest(app, client) {
   const numbers = h("div", { class: "fields" });
   const draw = () => {
     const { names_server, numbers: asked, target } = chosen();
-    setText(/** @type {Element} */ (on.firstElementChild), names_server ? t("Whom") : t("Key"));
+    setText(/** @type {Element} */ (on.firstElementChild), names_server ? t("Server") : t("Key"));
     if (names_server) key.value = servers.at(-1)?.name ?? "";
     to.hidden = !target;
     numbers.replaceChildren(

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * The rules as they stand in the protocol's source: what they say, where they are from, their right and their wrong lines.
+ * Shows rules from the protocol's source: description, origin, and the correct and broken code.
  *
  * @typedef {import("../netsplit.js").RuleSource} Rule
  * @typedef {import("../netsplit.js").Excerpts} Excerpts
@@ -44,7 +44,7 @@ const inWords = (text) =>
 export function ruleCode(rule, wrong) {
   return h(
     "pre",
-    { class: "code", tabindex: 0, role: "region", "aria-label": wrong ? t("Code of {rule}, as it is broken", { rule: rule.name }) : t("Code of {rule}", { rule: rule.name }) },
+    { class: "code", tabindex: 0, role: "region", "aria-label": wrong ? t("Code of {rule}, broken version", { rule: rule.name }) : t("Code of {rule}", { rule: rule.name }) },
     h("code", null, ...rule.head.map(line), ...(wrong ? marked(wrong, rule.right) : rule.right.map(line)), line("}")),
   );
 }
@@ -56,8 +56,8 @@ export function rightAndWrong(rule, wrong) {
   return h(
     "div",
     { class: "sides" },
-    side(t("Right#rule"), rule.right.map((text) => line(text.slice(4)))),
-    side(t("Wrong#rule"), marked(wrong.map((text) => text.slice(4)), rule.right.map((text) => text.slice(4)))),
+    side(t("Correct"), rule.right.map((text) => line(text.slice(4)))),
+    side(t("Broken"), marked(wrong.map((text) => text.slice(4)), rule.right.map((text) => text.slice(4)))),
   );
 }
 

@@ -29,7 +29,7 @@ class Rules extends TabPart {
   #topics(system) {
     const { mutants = [] } = this.app.lab?.rules() ?? {};
     return [
-      h("p", null, t("Each switch replaces one rule of the protocol by a wrong one, and opens the scenario that shows what comes of it, if there is one.")),
+      h("p", null, t("Each switch breaks one rule of the protocol. If a scenario shows the consequences, the switch opens it.")),
       ...topics(rulesOf(this.app, system)?.rules ?? []).map(([topic, rules]) =>
         h(
           "section",
@@ -71,7 +71,7 @@ class Rules extends TabPart {
   #switch(mutant, input) {
     const card = this.#card(mutant);
     if (input.checked && card && card.id !== this.app.scenario?.id) {
-      // It is on when that is open.
+      // The switch turns on once that scenario has opened.
       input.checked = false;
       this.app.visit(card.id);
     } else void setMutant(this.app, mutant.id, input);

@@ -1,9 +1,8 @@
 // @ts-check
 /**
- * The address names the run also once something was done by hand: its link takes the place of what was there, without a new entry.
- * Reload, Back and Forward then find all of it again, and who copies the address sends it. It is written after each deed, now
- * and then while the run plays, when it stands still, and when the page is left or hidden. A run in which nothing was done by hand
- * keeps its address in words.
+ * Once the user has acted, the run's link replaces the URL without a new history entry, so that Reload, Back, Forward and copying
+ * the URL all keep the run. It is written after each action, periodically during playback, on pause, and when the page is left
+ * or hidden. A run without user actions keeps its readable URL.
  *
  * @typedef {import("./app.js").App} App
  */
@@ -33,7 +32,7 @@ export function followRun(app) {
   // What is kept of a run that plays, for the case that the lab stops, is a link: it costs nothing more.
   app.on(["moment"], () => void (app.playing && app.kept?.link !== written && write(app)), { slow: true });
   addEventListener("popstate", atRest);
-  // Of a page that is left, both come, in either order.
+  // Leaving a page fires both events, in either order.
   const leave = () => {
     writeNow(app);
     keepForReload(app);
@@ -75,7 +74,7 @@ function isNamed(app) {
 }
 
 /** Whether the address in words would not lead back to it. @param {App} app */
-function isByHand({ lab, foundByHand }) {
+function isByHand({ lab, hasNoAddress }) {
   const branches = lab ? branchesOf(lab) : [];
-  return foundByHand || branches.length > 1 || branches.some(({ interventions }) => interventions.length > 0);
+  return hasNoAddress || branches.length > 1 || branches.some(({ interventions }) => interventions.length > 0);
 }

@@ -12,5 +12,5 @@ export function runAgain(app, plan, said) {
   const before = app.runs.find((run) => run.input === inputOf(plan));
   if (before) return app.backTo(before);
   const { scenario } = app;
-  if (app.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan })) app.say(`${said} ${t("The run before is kept, beside the branches.")}`);
+  if (app.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan })) app.say(`${said} ${t("Your previous run is saved.")}`);
 }

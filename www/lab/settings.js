@@ -3,7 +3,7 @@
  * How the visitor wants the page: theme, motion, shortcuts, language. Kept in this browser where it allows that; nothing needs it.
  *
  * @typedef {{ theme: "system" | "light" | "dark", motion: "system" | "full" | "reduced", shortcuts: boolean, stopAtViolation: boolean, present: boolean, lang: string, layout: "ring" | "row" | "two-sites" }} Values
- *   present: as in a lecture hall; for one visit, never kept; lang: the code of the language that was chosen, or nothing
+ *   present: presentation mode; for one visit, never kept; lang: the code of the language that was chosen, or nothing
  */
 
 const PLACE = "netsplit.display";
@@ -15,7 +15,7 @@ let singleKeys = true;
 /** What a button says of the single key that presses it: nothing, while those are switched off. @param {string} key */
 export const singleKey = (key) => singleKeys && key;
 
-/** The settings; tells whoever asks when what they amount to has changed. */
+/** The settings. Notifies listeners when their effective values change. */
 export class Settings extends EventTarget {
   constructor() {
     super();

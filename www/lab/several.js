@@ -24,7 +24,7 @@ export function actOnAll(app, actions) {
   const [last] = [...nodes].slice(-1);
   if (last !== undefined) nodes.delete(last);
   const names = namesOf(app, nodes) || t("{n} others", { n: nodes.size });
-  app.actAll(actions, nodes.size > 0 ? t("The same for {names}; Undo takes all of it back.", { names }) : "");
+  app.actAll(actions, nodes.size > 0 ? t("Also applied to {names}. Undo reverts them all.", { names }) : "");
 }
 
 /** The node to which something is done. @param {Action} action */

@@ -1,5 +1,5 @@
 // @ts-check
-/** Text to be copied: in a field, so that it can be had by hand where a browser does not let the page copy. */
+/** Text to copy. It is shown in a field, so that the user can copy it if the browser blocks the clipboard. */
 import { h } from "./dom.js";
 import { t } from "./language.js";
 
@@ -21,13 +21,13 @@ export function copyable(label, input) {
   );
 }
 
-/** @param {string} text @param {HTMLElement} said @param {HTMLInputElement | HTMLTextAreaElement} [input] where it can be copied by hand */
+/** @param {string} text @param {HTMLElement} said @param {HTMLInputElement | HTMLTextAreaElement} [input] where the user can copy it */
 export async function copy(text, said, input) {
   try {
     await navigator.clipboard.writeText(text);
     said.textContent = t("Copied.");
   } catch {
     input?.select();
-    said.textContent = input ? t("Selected: copy it with the keyboard.") : t("This browser does not let the page copy; save it instead.");
+    said.textContent = input ? t("The text is selected. Copy it with the keyboard.") : t("This browser blocks copying. Save a file instead.");
   }
 }

@@ -1,10 +1,11 @@
 // @ts-check
-/** An embed of this run for a page of one's own: what it holds, how it looks, and the lines to copy. */
+/** Share > Embed: the options, a preview and the HTML snippet. */
 import { formatAddress } from "./address.js";
 import { isOrigin } from "./embed-options.js";
 import { h } from "./dom.js";
 import { language, t } from "./language.js";
 import { field, select } from "./fields.js";
+import { manualLink } from "./manual.js";
 import { copyable } from "./share-copy.js";
 import { count } from "./words.js";
 
@@ -19,11 +20,11 @@ export function embedOptions(app, link) {
   const id = scenario?.id ?? "";
   /** @type {[string, string][]} */
   const places = [["here", t("This run, at event {n}", { n: count(lab?.cursor().event ?? 0) })]];
-  if (id) places.push(["start", t("The scenario, from its opening")]);
+  if (id) places.push(["start", t("The start of the scenario")]);
   const start = select("start", places, "here");
   const size = select("size", [["small", t("Small")], ["medium", t("Medium")], ["large", t("Large")]].map(([name, label]) => [name ?? "", `${label}, ${SIZES[/** @type {keyof typeof SIZES} */ (name)].join(" x ")}`]), "medium");
-  const theme = select("theme", [["", t("As the reader's system")], ["light", t("Light")], ["dark", t("Dark")]], "");
-  const flags = [check("story", t("Question and steps")), check("actions", t("Actions")), check("views", t("Choice of views"))];
+  const theme = select("theme", [["", t("Reader's default")], ["light", t("Light")], ["dark", t("Dark")]], "");
+  const flags = [check("story", t("Question and steps")), check("actions", t("Actions")), check("views", t("View tabs"))];
   const parent = h("input", { type: "url", name: "parent", placeholder: "https://course.example", autocomplete: "off", spellcheck: "false", "aria-describedby": "embed-parent" });
   const wrong = h("p", { role: "status", class: "muted" });
   const preview = h("div", { class: "embed-preview" });
@@ -45,7 +46,7 @@ export function embedOptions(app, link) {
   const draw = () => {
     const [width, height] = SIZES[/** @type {keyof typeof SIZES} */ (size.value)];
     const bad = parent.value !== "" && !isOrigin(parent.value);
-    wrong.textContent = bad ? t("An origin is a scheme, a host and perhaps a port, such as {origin}.", { origin: "https://course.example" }) : "";
+    wrong.textContent = bad ? t("An origin is a scheme, a host and an optional port, such as {origin}.", { origin: "https://course.example" }) : "";
     snippet.value = frameOf({ src: address(), title: t("Netsplit: {scenario}", { scenario: scenario?.title ?? "" }), width, height });
     const scale = Math.min(1, (preview.clientWidth || width) / width);
     // A new frame each time: one that is sent elsewhere leaves an entry in the history.
@@ -59,10 +60,11 @@ export function embedOptions(app, link) {
     { class: "embed-options", onchange: draw },
     h("div", { class: "fields" }, field(t("Opens with"), start), field(t("Size"), size), field(t("Theme"), theme)),
     h("div", { class: "row" }, flags.map(({ label }) => label)),
-    field(t("Origin of the page that sends it messages, if any"), parent),
+    field(t("Origin of the page that controls the embed (optional)"), parent),
     wrong,
     preview,
     copyable(t("Snippet"), snippet),
+    h("p", { class: "manual" }, manualLink("embedding", t("How to embed the lab"))),
   );
   requestAnimationFrame(draw);
   return form;

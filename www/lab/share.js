@@ -45,7 +45,7 @@ export async function openShare(app) {
 /** @param {import("./app.js").App} app @param {string} text of the link @param {number} event where it stands */
 function linked(app, text, event) {
   return [
-    h("p", null, t("Everything done by hand is in it, and the place in time: event {n}.", { n: count(event) })),
+    h("p", null, t("The link includes all your actions and opens at event {n}.", { n: count(event) })),
     copyable(t("Link"), lineToCopy(new URL(text, location.href).href)),
     copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)),
     embed(app, text),
@@ -55,10 +55,10 @@ function linked(app, text, event) {
 /** @param {import("./app.js").Lab} lab a run that no link carries */
 function tooLong(lab) {
   const done = count(currentBranchOf(lab)?.interventions.length ?? 0);
-  return h("p", { role: "status" }, t("This run is too large for a link: {n} things were done by hand in it. Save it as a file instead.", { n: done }));
+  return h("p", { role: "status" }, t("This run is too large for a link because it has {n} actions. Save it as a file instead.", { n: done }));
 }
 
-/** @param {import("./app.js").App} app @param {string} link an embed is made ready when somebody wants one */
+/** @param {import("./app.js").App} app @param {string} link an embed is made ready on demand */
 function embed(app, link) {
   const place = h("div");
   const fill = () => {
@@ -85,7 +85,7 @@ function traces(lab, name) {
 /** Of a trace of another program there is what it shows and its file: it is no run of the lab. @param {import("./app.js").App} app @param {import("./app.js").OpenTrace} trace */
 function shownTrace(app, { name, source }) {
   return [
-    h("p", null, t("Another program recorded this: nothing can be played, broken or changed in it.")),
+    h("p", null, t("Another program recorded this trace, so you cannot play or change it.")),
     h("h3", null, t("Picture")),
     picture(app, name.replace(/\.\w+$/, "")),
     h("h3", null, t("File")),
@@ -93,14 +93,14 @@ function shownTrace(app, { name, source }) {
   ];
 }
 
-/** @param {import("./app.js").App} app @param {string} name a picture is drawn when somebody wants one */
+/** @param {import("./app.js").App} app @param {string} name a picture is drawn on demand */
 function picture(app, name) {
   const said = h("span", { role: "status" });
   const draw = (/** @type {(svg: string) => void} */ hand) => {
     const lab = app.trace ? null : app.lab;
     const svg = app.diagram?.(PICTURE) ?? lab?.svg(app.view, { ...app.paintOptions(PICTURE), verdicts_elsewhere: false });
     if (svg?.ok) hand(svg.value);
-    else said.textContent = t("There is no picture of this view.");
+    else said.textContent = t("This view cannot be saved as a picture.");
   };
   return h(
     "div",

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * How the stage is looked at: which part of it and how large, where nodes were put by hand, which nodes are selected
- * together. It belongs to the eye, not to the run: no link carries it.
+ * The view state of the stage: viewport, zoom, dragged nodes and multiple selection. It is not part of the run, so links do
+ * not carry it.
  *
  * @typedef {{ zoom: number, x: number, y: number }} Camera   x, y: what is in the middle, parts (0 to 1) of the whole
  * @typedef {{ first: number | null, row: number }} LogAt   first: position at the left; null for the newest
@@ -21,7 +21,7 @@ export class Sight {
   chosen = new Set();
   /** A click adds to them. */
   choosing = false;
-  /** Nodes put by hand, for each layout. @type {Record<string, Map<number, [number, number]>>} */
+  /** Positions of dragged nodes, for each layout. @type {Record<string, Map<number, [number, number]>>} */
   #moved = {};
 
   /** For another run: nothing is chosen, moved or enlarged. */

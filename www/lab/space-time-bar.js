@@ -1,5 +1,5 @@
 // @ts-check
-/** The controls of a diagram: its bar, what stands under More.., the dialog of its lanes. */
+/** The controls of a diagram: its toolbar, the More menu and the Lanes dialog. */
 import { openDialog } from "./dialog.js";
 import { h, redraw } from "./dom.js";
 import { t } from "./language.js";
@@ -27,49 +27,49 @@ import { openMenu } from "./menu.js";
  *   chooseLanes: () => void,
  *   compare: (with_: number | null) => void,
  *   save: () => void,
- * }} Deeds
+ * }} Handlers
  */
 
 export class Bar {
   element = h("div", { class: "st-bar", role: "toolbar", "aria-label": t("Space-time diagram") });
   #state;
-  #deeds;
+  #lastActions;
 
-  /** @param {() => State} state @param {Deeds} deeds */
-  constructor(state, deeds) {
+  /** @param {() => State} state @param {Handlers} handlers */
+  constructor(state, handlers) {
     this.#state = state;
-    this.#deeds = deeds;
+    this.#lastActions = handlers;
   }
 
   draw() {
     const state = this.#state();
     const { timed, axis, finding, chaining, chosen } = state;
-    const deeds = this.#deeds;
+    const handlers = this.#lastActions;
     redraw(this.element, [timed, axis, chosen, chaining, finding], () => [
-      timed && button(t("Time"), () => deeds.setAxis("time"), { key: "time", "aria-pressed": String(axis === "time") }),
-      timed && button(t("Order"), () => deeds.setAxis("order"), { key: "order", "aria-pressed": String(axis === "order") }),
-      button("\u2212", () => deeds.zoom(2), { key: "out", "aria-label": t("Zoom out"), title: t("Zoom out") }),
-      button("+", () => deeds.zoom(0.5), { key: "in", "aria-label": t("Zoom in"), title: t("Zoom in") }),
-      button(t("All"), () => deeds.all(), { key: "all", title: t("Show all of the run") }),
-      button(t("Find.."), () => deeds.find(), { key: "find", "aria-expanded": String(finding) }),
-      button(t("More.."), (event) => this.#more(/** @type {Element} */ (event.currentTarget)), { key: "more" }),
-      chosen && button(t("Chain to.."), () => deeds.chainTo(), { key: "chain", "aria-pressed": String(chaining) }),
+      timed && button(t("Time"), () => handlers.setAxis("time"), { key: "time", "aria-pressed": String(axis === "time") }),
+      timed && button(t("Order"), () => handlers.setAxis("order"), { key: "order", "aria-pressed": String(axis === "order") }),
+      button("\u2212", () => handlers.zoom(2), { key: "out", "aria-label": t("Zoom out"), title: t("Zoom out") }),
+      button("+", () => handlers.zoom(0.5), { key: "in", "aria-label": t("Zoom in"), title: t("Zoom in") }),
+      button(t("All"), () => handlers.all(), { key: "all", title: t("Show the whole run") }),
+      button(t("Find…"), () => handlers.find(), { key: "find", "aria-expanded": String(finding) }),
+      button(t("More…"), (event) => this.#more(/** @type {Element} */ (event.currentTarget)), { key: "more" }),
+      chosen && button(t("Chain to…"), () => handlers.chainTo(), { key: "chain", "aria-pressed": String(chaining) }),
     ]);
   }
 
   /** @param {Element} at */
   #more(at) {
     const { collapsed, others, compared } = this.#state();
-    const deeds = this.#deeds;
+    const handlers = this.#lastActions;
     openMenu(
       t("Space-time diagram"),
       [
-        { label: collapsed ? t("Show local events one by one") : t("Collapse local events"), run: () => deeds.collapse() },
-        { label: t("Lanes.."), run: () => deeds.chooseLanes() },
-        { label: t("Find a pattern.."), run: () => deeds.findPattern() },
-        ...others.map(({ id, name }) => ({ label: t("Compare with {branch}", { branch: name }), run: () => deeds.compare(id) })),
-        ...(compared === null ? [] : [{ label: t("End the comparison"), run: () => deeds.compare(null) }]),
-        { label: t("Save a picture (SVG)"), run: () => deeds.save() },
+        { label: collapsed ? t("Expand local events") : t("Collapse local events"), run: () => handlers.collapse() },
+        { label: t("Lanes…"), run: () => handlers.chooseLanes() },
+        { label: t("Find a pattern…"), run: () => handlers.findPattern() },
+        ...others.map(({ id, name }) => ({ label: t("Compare with {branch}", { branch: name }), run: () => handlers.compare(id) })),
+        ...(compared === null ? [] : [{ label: t("End the comparison"), run: () => handlers.compare(null) }]),
+        { label: t("Save a picture (SVG)"), run: () => handlers.save() },
       ],
       at,
     );
@@ -82,7 +82,7 @@ const button = (label, onclick, props) => h("button", { type: "button", class: "
 /** Chooses which lanes are drawn. @param {import("../netsplit.js").SpaceTimeLane[]} lanes @param {Set<number>} hidden is changed @param {() => void} changed */
 export function chooseLanes(lanes, hidden, changed) {
   openDialog(t("Lanes"), () => [
-    h("p", null, t("A hidden lane leaves the order of the others as it was: dotted lines stand for what went through it.")),
+    h("p", null, t("Hiding a lane preserves the causal order. Dotted lines show messages that passed through it.")),
     ...lanes.map(({ name, events }, lane) =>
       h(
         "label",

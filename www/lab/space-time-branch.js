@@ -54,7 +54,7 @@ export class CompareBranch {
     if (!diff) return void requestAnimationFrame(() => this.#tell());
     if (diff.first === null) app.say(t("Both branches have the same events so far."));
     else {
-      app.say(t("They differ from event {n} on: {here} events are only here, {there} only there.", { n: count(diff.first + 1), here: count(diff.only_here), there: count(diff.only_there) }));
+      app.say(t("The branches diverge at event {n}: {here} events are only in this one, {there} only in the other.", { n: count(diff.first + 1), here: count(diff.only_here), there: count(diff.only_there) }));
       this.#of.found(Math.min(diff.first, lab.eventCount() - 1));
     }
     this.#of.ask();

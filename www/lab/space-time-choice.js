@@ -77,7 +77,7 @@ export class Choice {
   chainTo() {
     this.chaining = !this.chaining;
     this.#of.changed();
-    this.#of.telling().tell(this.chaining ? t("Choose the other event: the shortest chain between the two is drawn.") : "");
+    this.#of.telling().tell(this.chaining ? t("Choose a second event to see the shortest causal chain between the two.") : "");
   }
 
   /** @param {Subject} subject @param {number} a @param {number} b */

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Where two executions differ: the sentence of one difference, and the way to the next and to the one before.
+ * Describes one difference between two executions, with buttons for the next and previous one.
  *
  * @typedef {import("../netsplit.js").TraceDiagram} TraceDiagram
  * @typedef {import("../netsplit.js").TraceDifference} TraceDifference

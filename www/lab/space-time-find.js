@@ -21,7 +21,7 @@ import { count } from "./words.js";
 
 export class Find {
   element = h("form", { class: "st-find", hidden: true, onsubmit: (/** @type {Event} */ event) => this.#submit(event) });
-  #words = h("input", { type: "search", "aria-label": t("Words in the events' sentences") });
+  #words = h("input", { type: "search", "aria-label": t("Search event text") });
   #count = h("output", { class: "muted" });
   #searching = false;
   /** Something is looked for. */
@@ -55,7 +55,7 @@ export class Find {
         h("button", { type: "button", class: "quiet", "aria-label": t("Previous match"), title: t("Previous match"), onclick: () => this.next(true) }, "\u2039"),
         h("button", { type: "submit", class: "quiet", "aria-label": t("Next match"), title: t("Next match") }, "\u203a"),
         this.#count,
-        h("button", { type: "button", class: "quiet", onclick: () => this.drawPattern() }, t("Pattern..")),
+        h("button", { type: "button", class: "quiet", onclick: () => this.drawPattern() }, t("Pattern…")),
         h("button", { type: "button", class: "quiet", onclick: () => this.#close() }, t("Close")),
       );
     }
@@ -106,7 +106,7 @@ export class Find {
     this.#searching = Boolean(on?.ok && !on.value.done && this.#target.isConnected());
     if (!on?.ok) return;
     const { found, undecided, read, all, done } = on.value;
-    const known = undecided > 0 ? t("{n} {n|match|matches}; given up at {m} {m|event|events}", { n: found, m: undecided }) : t("{n} {n|match|matches}", { n: found });
+    const known = undecided > 0 ? t("{n} {n|match|matches}; search incomplete for {m} {m|event|events}", { n: found, m: undecided }) : t("{n} {n|match|matches}", { n: found });
     setText(this.#count, done ? known : t("{n} so far, {read} of {all} events", { n: count(found), read: count(read), all: count(all) }));
     if (found > 0 && this.#jumps) this.next(false, this.#target.from());
     this.#jumps &&= found === 0 && !done;

@@ -12,7 +12,7 @@
  *   next: (back: boolean) => void,
  *   find: () => void,
  *   leave: () => boolean,
- * }} Deeds   leave: false if there was nothing to leave
+ * }} Handlers   leave: false if there was nothing to leave
  */
 
 /** @type {Record<string, Way>} */
@@ -20,21 +20,21 @@ const PLAIN = { ArrowRight: "later", ArrowLeft: "earlier", ArrowUp: "above", Arr
 /** @type {Record<string, Way>} */
 const WITH_SHIFT = { ...PLAIN, ArrowRight: "effect", ArrowLeft: "cause" };
 
-/** @param {KeyboardEvent} event @param {Deeds} deeds @returns {boolean} whether it means anything here */
-export function pressed(event, deeds) {
+/** @param {KeyboardEvent} event @param {Handlers} handlers @returns {boolean} whether it means anything here */
+export function pressed(event, handlers) {
   const { key, shiftKey } = event;
   if (event.ctrlKey || event.metaKey || event.altKey) return false;
   const way = (shiftKey ? WITH_SHIFT : PLAIN)[key];
-  if (way) deeds.walk(way, shiftKey);
-  else if (key === "Enter") deeds.choose(shiftKey);
-  else if (key === "Home") deeds.pan(-1);
-  else if (key === "End") deeds.pan(1);
-  else if (key === "+" || key === "=") deeds.zoom(0.5);
-  else if (key === "-") deeds.zoom(2);
-  else if (key === "0") deeds.all();
-  else if (key === "n" || key === "N") deeds.next(key === "N");
-  else if (key === "/") deeds.find();
-  else if (key === "Escape") return deeds.leave();
+  if (way) handlers.walk(way, shiftKey);
+  else if (key === "Enter") handlers.choose(shiftKey);
+  else if (key === "Home") handlers.pan(-1);
+  else if (key === "End") handlers.pan(1);
+  else if (key === "+" || key === "=") handlers.zoom(0.5);
+  else if (key === "-") handlers.zoom(2);
+  else if (key === "0") handlers.all();
+  else if (key === "n" || key === "N") handlers.next(key === "N");
+  else if (key === "/") handlers.find();
+  else if (key === "Escape") return handlers.leave();
   else return false;
   return true;
 }

@@ -1,5 +1,5 @@
 // @ts-check
-/** The note of a space-time diagram: what is pointed at, or what is going on, in the corner that hides nothing of it. */
+/** The note in a free corner of a space-time diagram. It describes the hovered item or the current activity. */
 import { h, redraw } from "./dom.js";
 
 /** Corners in the order in which they are preferred. */

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Reading what a diagram shows, a slice at a time, and comparing it with another branch: how much of a frame that may take, what is
- * said meanwhile, and when what is there so far is worth a picture.
+ * Loads and compares a diagram's events in slices: the time budget per frame, progress messages, and when to draw partial
+ * results.
  *
  * @typedef {import("../netsplit.js").SpaceTimeSource} Source
  * @typedef {import("../netsplit.js").SpaceTimeRead} Read
@@ -23,7 +23,7 @@ export class Reading {
   /** A picture was put off to this frame, which is its own. */
   #owed = false;
 
-  /** Reads on: a slice; while nothing plays, as many as a frame has room for, if it has no picture of the one before to paint. @param {Source} source @param {boolean} playing */
+  /** Reads one more slice. While paused with nothing left to paint, reads as many as fit in a frame. @param {Source} source @param {boolean} playing */
   on(source, playing) {
     const begun = performance.now();
     const end = begun + (this.#owed ? 0 : READING_MS);
@@ -56,5 +56,5 @@ export const isWhole = ({ read, all, compared }) => read >= all && compared >= C
 /** @param {Read} read @returns {string} what it is at; empty if nothing is left to do */
 export function busyWith({ read, all, compared }) {
   if (read < all) return t("Reading events: {read} of {all}.", { read: count(read), all: count(all) });
-  return compared < COMPARED ? t("Comparing the branches: {percent} %.", { percent: Math.floor((compared * 100) / COMPARED) }) : "";
+  return compared < COMPARED ? t("Comparing the branches: {percent}%.", { percent: Math.floor((compared * 100) / COMPARED) }) : "";
 }

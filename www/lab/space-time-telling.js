@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * What a diagram says: aloud, for those who do not see it, and in its note, where what is pointed at comes before what is going on.
+ * A diagram's messages, for screen readers and for its note. The hovered item takes priority in the note.
  *
  * @typedef {import("../netsplit.js").SpaceTimeLane} Lane
  * @typedef {{ text: string, n: number, stamp: number[] }} Row
@@ -8,7 +8,7 @@
  *   event: (n: number) => Row | null | undefined,
  *   lanes: () => Lane[],
  *   marks: (pointed: number | null) => { x: number, y: number }[],
- * }} Told   marks: where what somebody looks at stands in the page, for notes not to hide it
+ * }} NoteSource   marks: page positions that notes must not cover
  */
 import { h, setText } from "./dom.js";
 import { Note } from "./space-time-note.js";
@@ -19,7 +19,7 @@ export class Telling {
   #status = "";
   #of;
 
-  /** @param {Told} of */
+  /** @param {NoteSource} of */
   constructor(of) {
     this.#of = of;
   }

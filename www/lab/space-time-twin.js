@@ -11,7 +11,7 @@ import { time } from "./words.js";
 
 /** Most events that are listed. */
 const TWIN_MAX = 300;
-/** How long the picture stands still before its twin follows, and how long a twin is kept while it moves, milliseconds. */
+/** Delay before the accessible twin follows a settled picture, and its refresh interval while the picture moves, in milliseconds. */
 const STILL_MS = 160;
 const MOVING_MS = 1000;
 
@@ -26,12 +26,12 @@ export class Twin {
       role: "listbox",
       tabindex: 0,
       class: "twin",
-      "aria-label": t("Space-time diagram. Left and Right walk along a lane, with Shift along messages; Up and Down change the lane; Enter goes there."),
+      "aria-label": t("Space-time diagram. Left and Right move along a lane, or along messages with Shift. Up and Down change lanes. Enter goes to the event."),
       ...listeners,
     });
   }
 
-  /** It follows the picture as soon as that stands still; now and then, while it moves by itself. @param {() => void} draw @param {boolean} moves */
+  /** Redraws once the picture settles, and periodically during playback. @param {() => void} draw @param {boolean} moves */
   soon(draw, moves) {
     if (this.#timer !== 0 && moves && performance.now() - this.#drawnAt > MOVING_MS) return;
     clearTimeout(this.#timer);
@@ -75,7 +75,7 @@ function around(source, look, event, timeOf) {
   const at = timeOf(event);
   return [
     ` ${at === undefined ? "" : time(at)}`,
-    row.heard.length > 0 ? t("Hears a message.") : "",
+    row.heard.length > 0 ? t("Receives a message.") : "",
     row.sent.length > 0 ? t("Sends {n} {n|message|messages}.", { n: row.sent.length }) : "",
   ].filter((part) => part !== "").join(" ");
 }

@@ -17,7 +17,7 @@ export class Window {
   painted = null;
   /** Where it first stands has been decided. */
   begun = false;
-  /** Somebody has it in the hand: it does not move by itself. */
+  /** While the user drags the window, it does not follow the cursor. */
   held = false;
 
   get range() {
@@ -39,7 +39,7 @@ export class Window {
     this.begun = false;
   }
 
-  /** Somebody wants to see this. @param {Range | null} range */
+  /** Shows a range that the user chose. @param {Range | null} range */
   take(range) {
     this.range = range;
     this.begun = true;
@@ -114,7 +114,7 @@ export class Window {
     else if (place < from) this.range = { from: Math.max(0, place - span * 0.15), to: Math.max(0, place - span * 0.15) + span };
   }
 
-  /** Where it first stands, unless somebody has decided that: it ends a little after a place. @param {number} from @param {number} to */
+  /** Sets the initial range, ending a little after a position, unless the user has chosen one. @param {number} from @param {number} to */
   begin(from, to) {
     if (this.range) return;
     const span = Math.max(to - from, 1);

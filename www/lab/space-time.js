@@ -3,10 +3,10 @@
  * `<netsplit-space-time>`: the space-time diagram on the stage.
  *
  * Dragging and wheels move and zoom the window; a click on an event goes there and selects it: its past and its future stay,
- * the rest fades. A second event, with Shift or with "Chain to..", shows the shortest chain between the two. With the
+ * the rest fades. A second event, with Shift or with "Chain to…", shows the shortest chain between the two. With the
  * keyboard: Left and Right walk along a lane, with Shift along messages, Up and Down change the lane.
  *
- * The diagram is drawn by the lab; nothing here knows what happened. Each of its trades is a module of its own, `space-time-*.js`:
+ * The diagram is drawn by the lab; nothing here knows what happened. Each of its concerns is a module of its own, `space-time-*.js`:
  * whose it is (a run, a trace), reading it, what is in the window, the pointer, keys, what is chosen, the twin in the document, the controls,
  * finding, differences, the branch that is compared with, and what is said.
  *
@@ -53,7 +53,7 @@ class SpaceTime extends Part {
     telling: () => this.#telling,
   });
 
-  /** Its own; along the time of a run, the one of the time bar. */
+  /** The diagram's own window, or the time bar's when the axis is the run's time. */
   #window = new Window();
   #pointer = new Pointer(this.#plot, {
     window: () => this.#window,
@@ -132,7 +132,7 @@ class SpaceTime extends Part {
     if (this.#root?.diagram === this.#picture) this.#root.diagram = null;
   }
 
-  /** Whose diagram it is. @type {Subject | null} */
+  /** The run or trace that the diagram shows. @type {Subject | null} */
   #subject = null;
 
   get #source() {
@@ -337,7 +337,7 @@ class SpaceTime extends Part {
     this.#choice.point(hit);
   }
 
-  /** Where what somebody looks at stands in the page, for notes not to hide it. @param {number | null} pointed */
+  /** Page positions of the items in focus, which notes must not cover. @param {number | null} pointed */
   #marks(pointed) {
     const box = this.#plot.getBoundingClientRect();
     const { zoom } = this.app.settings;
@@ -361,7 +361,7 @@ class SpaceTime extends Part {
       walk: (way, alongMessages) => {
         const to = this.#source?.spaceTimeWalk(from, way, this.#look()) ?? null;
         if (to !== null) this.#focusEvent(to);
-        else this.#telling.say(alongMessages ? t("No message leads further.") : t("The lane ends here."));
+        else this.#telling.say(alongMessages ? t("There is no message to follow.") : t("The lane ends here."));
       },
       choose: (second) => choice.select(from, second),
       pan: (part) => this.#window.pan(part),

@@ -1,5 +1,5 @@
 // @ts-check
-/** What there is to press on the stage while one looks at a part of it, or has several nodes selected. */
+/** The buttons on the stage while it is zoomed in or several nodes are selected. */
 import { h, redraw } from "./dom.js";
 import { t } from "./language.js";
 import { openActions } from "./node-actions.js";
@@ -21,10 +21,10 @@ export function stageTools(stage, lens, choosing) {
     const older = scrolls && log.first !== null;
     const several = view === "cluster" && (chosen.size > 1 || sight.choosing);
     redraw(tools, [partly, older, several, chosen.size], () => [
-      several && button("chosen", t("{n} selected..", { n: chosen.size }), openChosen),
+      several && button("chosen", t("{n} selected…", { n: chosen.size }), openChosen),
       several && button("done", t("Clear"), () => choosing.choose([])),
-      partly && button("closer", "+", () => lens.zoomBy(1), t("Closer")),
-      partly && button("farther", "−", () => lens.zoomBy(-1), t("Farther")),
+      partly && button("closer", "+", () => lens.zoomBy(1), t("Zoom in")),
+      partly && button("farther", "−", () => lens.zoomBy(-1), t("Zoom out")),
       partly && button("all", t("Show all"), () => lens.showAll()),
       older && button("newest", t("Newest entries"), () => lens.showAll()),
     ]);

@@ -33,7 +33,7 @@ export class Stage extends Part {
     tabindex: 0,
     class: "twin",
     "aria-multiselectable": "true",
-    "aria-label": t("Cluster: nodes, then messages. Up and Down walk them, Enter shows what can be done."),
+    "aria-label": t("Cluster: nodes, then messages. Up and Down move through them. Enter opens the action menu."),
     onkeydown: (/** @type {KeyboardEvent} */ event) => this.#key(event),
     onfocus: () => this.#focused(),
   });

@@ -28,12 +28,12 @@ export async function stepStory(app) {
 async function stepOnce(app) {
   const lab = app.need();
   const stepped = await lab.stepStory({ limit_us: lab.cursor().at_us + FAR_US });
-  // Somebody has gone elsewhere.
+  // The user has moved elsewhere.
   if (lab !== app.lab || (!stepped.ok && stepped.error.code === "replaced")) return false;
   const done = app.accept(stepped);
   if (!done) return false;
   const { ended, event } = done.value;
-  const none = t("Nothing of the story happens in the next {time}. The run goes on.", { time: duration(FAR_US) });
+  const none = t("No key event happens in the next {time}. The run continues.", { time: duration(FAR_US) });
   app.stepped(event, ended === "quiet" ? t("Nothing more will happen in this run.") : none);
   return ended === "reached";
 }

@@ -19,7 +19,7 @@ class Story extends Part {
   #said = h("p", { role: "status", class: "hidden" });
   /** @type {number | null} the answer that was chosen, from 0 */
   #answer = null;
-  /** Whether somebody wants to read what happens without seeing it first. */
+  /** Whether the user asked for the explanation before finishing the steps. */
   #asked = false;
 
   setUp() {
@@ -47,7 +47,7 @@ class Story extends Part {
         h("button", { type: "button", class: "unfold", "aria-expanded": "false", onclick: () => this.#unfold() }, scenario.question),
         h("span", { class: "question" }, scenario.question),
       ),
-      h("p", null, scenario.other_rules ? t("You changed the rules of this run. When its steps are done, you see what the checks say.") : scenario.sentences),
+      h("p", null, scenario.other_rules ? t("You changed the rules of this run. Finish the steps to see which checks pass.") : scenario.sentences),
     ]);
     if (focused && other) this.#head.querySelector("h2")?.focus();
   }
@@ -79,7 +79,7 @@ class Story extends Part {
         if (n !== open) return h("li", null, h("span", null, step.text));
         // While it plays until then there is nothing to do but to watch.
         const press = () => (watched ? this.app.pause() : void this.app.doStep(n));
-        const label = acts ? step.text : watched ? t("Stop") : t("Play until then");
+        const label = acts ? step.text : watched ? t("Stop") : t("Play to the next step");
         const button = h("button", { type: "button", class: goal || watched ? "" : "primary", key: "step", onclick: press, "aria-describedby": !acts && "then" }, label);
         return h("li", { "aria-current": "step" }, h("div", null, !acts && h("p", { id: "then" }, step.text), button));
       }),
@@ -92,7 +92,7 @@ class Story extends Part {
     this.#drawEnd(scenario, told, done.includes(true));
     // One thing to press: the next step, or else this.
     for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", goal);
-    setText(this.#said, goal ? t("The question is answered; the story tells what happened.") : "");
+    setText(this.#said, goal ? t("The scenario is complete. See \"What happened\" for the explanation.") : "");
     // Its button is gone with the last step, or with the question what happens.
     const step = /** @type {HTMLElement | null} */ (this.#steps.querySelector("[data-key=step]"));
     const lost = pressed ? !step : focused && document.activeElement === document.body;
@@ -119,13 +119,13 @@ class Story extends Part {
       if (told && this.#answer !== null) {
         const right = this.#answer === prediction.right;
         const answer = prediction.answers[prediction.right] ?? "";
-        return [h("p", null, right ? t("You expected this: {answer}.", { answer }) : t("You expected: {guess}. It is: {answer}.", { guess: prediction.answers[this.#answer] ?? "", answer }))];
+        return [h("p", null, right ? t("You predicted correctly: {answer}.", { answer }) : t("You predicted: {guess}. What happened: {answer}.", { guess: prediction.answers[this.#answer] ?? "", answer }))];
       }
       return [
         h(
           "details",
           { open: this.#answer !== null },
-          h("summary", { key: "guess" }, t("Guess first")),
+          h("summary", { key: "guess" }, t("Make a prediction")),
           h(
             "fieldset",
             { class: "choice" },
@@ -158,7 +158,7 @@ class Story extends Part {
     const found = failed.length
       ? t("{n} of {all} checks failed: {names}.", { n: failed.length, all, names: list(failed.map(({ name }) => name)) })
       : t("None of the {all} checks failed.", { all });
-    return `${found} ${t("The scenario's own explanation is about other rules.")}`;
+    return `${found} ${t("The scenario's explanation applies only to its original rules.")}`;
   }
 
   /** @param {import("../netsplit.js").ScenarioText} scenario @param {boolean} told @param {boolean} begun */
@@ -170,7 +170,7 @@ class Story extends Part {
     };
     const happened = told && scenario.other_rules ? this.#checks() : scenario.happened;
     const drawn = redraw(this.#end, [scenario.id, told ? catalogue.length : begun, told && happened], () => {
-      if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Tell what happens"))];
+      if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
       const [next, ...others] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
       return [
         // Where the story is a strip, this unfolds it.

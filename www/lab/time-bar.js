@@ -110,7 +110,7 @@ class TimeBar extends Part {
     else if (!this.#tree) this.#branches.prepend(document.createElement("netsplit-branches"));
     redraw(this.#kept, runs.map(({ n, name }) => [n, name]), () =>
       runs.map((run, n) =>
-        h("button", { type: "button", class: "quiet", key: `run${n}`, title: run.name, onclick: () => this.app.backTo(run) }, t("Back to {run}", { run: run.name })),
+        h("button", { type: "button", class: "quiet", key: `run${n}`, title: run.scenario.title, onclick: () => this.app.backTo(run) }, t("Back to {run}", { run: run.name })),
       ),
     );
     // What was pressed may be gone with what it did: Fork, Undo, the way back.

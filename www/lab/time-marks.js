@@ -1,5 +1,5 @@
 // @ts-check
-/** What the marks above the time say: below it where there is room, and in the help. */
+/** Labels of the timeline's marks, shown below it if there is room, and in Help. */
 import { t } from "./language.js";
 
 /** In the order in which they are met. @type {() => [import("../netsplit.js").Mark["shape"], string][]} */
@@ -8,5 +8,5 @@ export const timeMarks = () => [
   ["commit", t("commit")],
   ["fault", t("fault")],
   ["violation", t("violation")],
-  ["intervention", t("done by hand")],
+  ["intervention", t("your action")],
 ];

@@ -1,10 +1,9 @@
 // @ts-check
 /**
- * The window of time: which part of what was played the time bar and every view with a time axis show. There is one for all of
- * them; whoever zooms or moves it in one place does it everywhere.
+ * The visible time range, shared by the time bar and every view with a time axis. Zooming or panning one moves them all.
  *
- * Until somebody does, it is by itself one to work with: all of a short run, the last part of a long one, and in a diagram so much
- * that its events can be told apart. It goes along with the cursor, and while time runs fast it is as long as it takes to follow.
+ * Until the user does so, the range is automatic: all of a short run, the end of a long one, and in a diagram as much as keeps
+ * events distinct. It follows the cursor, and widens during fast playback.
  *
  * @typedef {import("./app.js").App} App
  * @typedef {import("./space-time-window.js").Range} Range
@@ -34,7 +33,7 @@ export function timeWindow(app) {
 
 export class TimeWindow extends Window {
   #app;
-  /** How long it is by somebody's choice, microseconds; null: by itself. @type {number | null} */
+  /** The length that the user chose, in microseconds, or null for automatic. @type {number | null} */
   #chosen = null;
   /** How long a diagram wants it, as long as there is one. @type {number | null} */
   #fitting = null;
@@ -60,7 +59,7 @@ export class TimeWindow extends Window {
     const { from, to } = super.range ?? {};
     const { sight } = this.#app;
     super.range = range;
-    // What shows the time ahead goes on with that, until somebody wants to see another.
+    // A view that shows time ahead keeps its span until the user picks another.
     const span = range && (this.#app.viewText()?.axis !== "ahead" || this.#chosen !== null) ? range : null;
     if (from === range?.from && to === range?.to && span?.from === sight.span?.[0]) return;
     sight.span = span && [span.from, span.to];
@@ -111,7 +110,7 @@ export class TimeWindow extends Window {
     super.take(range ?? this.#all());
   }
 
-  /** Whether somebody wants to see all. */
+  /** Whether the user chose to see the whole run. */
   get isAll() {
     return this.#chosen === Infinity;
   }

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * `<netsplit-zoom>`, in the time bar: its window of time. Once a run is long, or somebody zooms, a thin line above the marks says
+ * `<netsplit-zoom>`, in the time bar: its window of time. Once a run is long, or the user zooms, a thin line above the marks says
  * where the window lies in all that was played: it can be dragged, and a double click shows all. From then
  * on the marks are its own.
  *
@@ -27,15 +27,15 @@ class Zoom extends Part {
   #said = h("span", { role: "status", class: "hidden" });
   /** Where there is room below the scrubber, which has a text for ears. */
   #key = h("ul", { "aria-hidden": "true" });
-  #switch = button(t("All"), t("Show all of the run"), () => this.#all());
+  #switch = button(t("All"), t("Show the whole run"), () => this.#all());
   #buttons = h(
     "div",
-    { role: "group", hidden: true, "aria-label": t("Time in view") },
+    { role: "group", hidden: true, "aria-label": t("Visible time range") },
     button("\u2212", t("Zoom out"), () => this.#zoom(2)),
     button("+", t("Zoom in"), () => this.#zoom(0.5)),
     this.#switch,
   );
-  /** Somebody drags the time: its window stands still. */
+  /** The window stays fixed while the user drags the scrubber. */
   #grasped = false;
   /** Said to the scrubber when this is gone. */
   #ends = new AbortController();
@@ -90,7 +90,7 @@ class Zoom extends Part {
     // A diagram has the same.
     const elsewhere = this.app.diagram !== null;
     const idle = elsewhere || (!isPart && !window.isLong);
-    // Whoever pressed one of them goes on with the time.
+    // If one of these buttons had the focus, move it to the scrubber.
     if (idle && this.#buttons.contains(document.activeElement)) this.#scrubber.querySelector("input")?.focus();
     this.#buttons.hidden = idle;
     this.#whole.hidden = elsewhere || !isPart;

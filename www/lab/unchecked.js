@@ -1,8 +1,8 @@
 // @ts-check
 import { t } from "./language.js";
 
-/** What comes of a broken rule and is told by no property of a run, by what falls with it. @type {() => Record<string, string>} */
+/** Consequences of broken rules that no property checks, keyed by the id in `falls`. @type {() => Record<string, string>} */
 export const unchecked = () => ({
-  liveness: t("No property is violated, but the cluster may get no further."),
-  linearizability: t("The history is not linearizable, which no property here checks."),
+  liveness: t("No property is violated, but the cluster may stop making progress."),
+  linearizability: t("The history is not linearizable, but no check here detects that."),
 });

@@ -19,7 +19,7 @@ export async function isOutdated() {
   }
 }
 
-/** Looks whenever somebody comes back to the tab. */
+/** Checks for a new version whenever the user returns to the tab. */
 export function followVersion() {
   document.addEventListener("visibilitychange", async () => {
     if (document.hidden || !(await isOutdated()) || document.querySelector(".new-version")) return;
@@ -27,7 +27,7 @@ export function followVersion() {
     const button = h("button", { type: "button", onclick: () => void reload() }, t("Reload"));
     document.querySelector("netsplit-caption")?.before(h("div", { class: "new-version" }, text, button));
     // Said once it stands in the page: then it is heard, too.
-    requestAnimationFrame(() => (text.textContent = t("A new version of this page was published.")));
+    requestAnimationFrame(() => (text.textContent = t("A new version of this page is available.")));
   });
 }
 

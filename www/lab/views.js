@@ -6,6 +6,13 @@ import { t } from "./language.js";
 import { Part } from "./part.js";
 import { singleKey } from "./settings.js";
 
+/** The text of the properties chip. @param {number} failed @param {number} passed @param {number} unknown */
+function summary(failed, passed, unknown) {
+  if (failed > 0) return t("{n} of {all} {all|check|checks} failed", { n: failed, all: failed + passed + unknown });
+  if (unknown === 0 && passed > 1) return t("All {n} checks pass", { n: passed });
+  return [passed > 0 && t("{n} {n|check passes|checks pass}", { n: passed }), unknown > 0 && t("{n} unknown", { n: unknown })].filter(Boolean).join(", ");
+}
+
 class Views extends Part {
   #tabs = h("div", { role: "tablist", "aria-label": t("View"), onkeydown: (/** @type {KeyboardEvent} */ event) => this.#key(event) });
   #chip = h("button", { type: "button", class: "chip", onclick: () => this.app.openPanel("properties") });
@@ -64,25 +71,21 @@ class Views extends Part {
     /** @param {string} status */
     const many = (status) => verdicts.filter((verdict) => verdict.status === status).length;
     const [violated, unknown, holds] = [many("violated"), many("unknown"), many("holds")];
-    const text = [
-      violated > 0 && t("{n} violated", { n: violated }),
-      holds > 0 && t("{n} {n|holds|hold}", { n: holds }),
-      unknown > 0 && t("{n} unknown", { n: unknown }),
-    ].filter((part) => part !== false);
+    const text = summary(violated, holds, unknown);
     const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
     const most = { violated, holds, unknown }[worst];
     redraw(this.#chip, [worst, text], () => [
       verdictIcon(worst),
       h("span", { class: "hidden" }, `${t("Properties")}: `),
-      h("span", { class: "chip-words" }, text.join(", ")),
+      h("span", { class: "chip-words" }, text),
       // Where there is no room for words.
       h("span", { class: "chip-count", "aria-hidden": "true" }, String(most)),
     ]);
     this.#chip.classList.toggle("violated", violated > 0);
     this.#chip.hidden = verdicts.length === 0;
 
-    const foreign = this.app.provenance?.matches === false ? [t("Not the run that was sent.")] : [];
-    setText(this.#broken, [...foreign, ...system.broken.map((mutant) => `${t("Rule broken: {rule}.", { rule: mutant.name })} ${mutant.about}`)].join(" "));
+    const foreign = this.app.provenance?.matches === false ? [t("This run differs from the one that was shared.")] : [];
+    setText(this.#broken, [...foreign, ...system.broken.map((mutant) => `${t("Broken rule: {rule}.", { rule: mutant.name })} ${mutant.about}`)].join(" "));
   }
 }
 customElements.define("netsplit-views", Views);

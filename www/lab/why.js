@@ -82,9 +82,9 @@ function tell(app, rule, source) {
   return [
     h("h3", null, t("The rule"), " ", h("code", null, rule.name)),
     ...ruleWords(rule),
-    ...(mutant ? [h("p", { class: "broken" }, t("It is broken in this run."), " ", mutant.about)] : []),
+    ...(mutant ? [h("p", { class: "broken" }, t("This rule is broken in this run."), " ", mutant.about)] : []),
     ruleCode(rule, wrong?.lines),
-    ...(wrong ? [h("p", null, t("The right rule:")), ruleCode(rule)] : []),
+    ...(wrong ? [h("p", null, t("The correct rule:")), ruleCode(rule)] : []),
     h("p", { class: "muted" }, t("{file}, line {n}", { file: source, n: rule.line })),
   ];
 }

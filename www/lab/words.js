@@ -45,9 +45,9 @@ function figure(value, least, most, grouped = false) {
 export function speed(usPerMs) {
   if (usPerMs === FASTEST) return t("full speed");
   if (usPerMs === 60_000) return t("1 min per second");
-  if (usPerMs > 1000) return t("{n} x faster", { n: trimmed(usPerMs / 1000) });
+  if (usPerMs > 1000) return t("{n}× speed", { n: trimmed(usPerMs / 1000) });
   if (usPerMs === 1000) return t("real time");
-  return t("{n} x slower", { n: Math.round(1000 / usPerMs) });
+  return t("1/{n} speed", { n: Math.round(1000 / usPerMs) });
 }
 
 /** @param {...number} usPerMs speeds that must be among them @returns {number[]} the speeds to choose from, slowest first */

@@ -38,7 +38,7 @@ class Settings extends TabPart {
     if (!lab || !system) return;
     const plan = lab.plan() as Plan;
     redraw(this, [system.id, plan.cluster, plan.settings, plan.workload.generator], () => [
-      h("p", null, t("A change runs the scenario again from its start, with the same seed and your actions.")),
+      h("p", null, t("Changing a setting restarts the scenario with the same seed and replays your actions.")),
       this.#group(t("Cluster"), clusterFields(plan, lab)),
       this.#group(
         t("Settings"),
@@ -60,7 +60,7 @@ class Settings extends TabPart {
     input.addEventListener("change", () => {
       const typed = Math.round(input.valueAsNumber * unit.size);
       if (Number.isNaN(typed) || typed < min || typed > max) {
-        this.app.say(t("{setting} can be {range}.", { setting: label, range: hint }));
+        this.app.say(t("{setting} must be {range}.", { setting: label, range: hint }));
         input.value = String(value / unit.size);
       } else this.#run(field.set(typed), label, `${numbers(typed / unit.size)} ${unit.name}`.trim());
     });
@@ -75,7 +75,7 @@ class Settings extends TabPart {
   }
 
   #run(plan: Plan, setting: string, value: string) {
-    runAgain(this.app, plan, t("The scenario runs again from its start. {setting}: {value}.", { setting, value }));
+    runAgain(this.app, plan, t("The scenario restarts. {setting}: {value}.", { setting, value }));
     // What was refused shows its old value again.
     redraw(this, null, () => []);
     this.#draw();
@@ -115,7 +115,7 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
   const slower = (value: number) => (us: number) => Math.max(1, Math.round((us * 1e9) / value / mean));
   const load: Field = {
     key: "load",
-    label: t("Requests of each client, a second"),
+    label: t("Requests per client per second"),
     // In thousandths: some ask less than once a second.
     value: Math.round(1e9 / mean),
     min: 1,
