@@ -143,26 +143,26 @@ fn a_scenario_that_does_not_keep_its_promise_fails_with_status_1() {
     let output = netsplit(&["verify", file.to_str().unwrap()]);
     assert_eq!(output.status.code(), Some(1));
     let told = String::from_utf8_lossy(&output.stdout);
-    assert!(told.contains("FAILED raft/first-election") && told.contains("not so:"), "{told}");
+    assert!(told.contains("FAILED raft/first-election") && told.contains("not true:"), "{told}");
 }
 
 #[test]
 fn unusable_input_is_told_with_a_hint_and_status_2() {
-    unusable(&["run", "raft/leader-crsh"], "no scenario", "did you mean `raft/leader-crash`?");
+    unusable(&["run", "raft/leader-crsh"], "unknown scenario", "did you mean `raft/leader-crash`?");
     unusable(&["run", "nowhere.toml"], "nowhere.toml", "readable");
     unusable(&["run", "raft/leader-crash", "--until", "soon"], "soon", "unit of time");
     unusable(&["run", "rpc/contended-row", "--set", "back-off=3"], "no setting `back-off`", "did you mean `backoff`?");
     unusable(&["run", "rpc/contended-row", "--set", "backoff=9"], "backoff cannot be 9", "0 to 4");
-    unusable(&["run", "rpc/contended-row", "--set", "backoff"], "no setting", "NAME=VALUE");
+    unusable(&["run", "rpc/contended-row", "--set", "backoff"], "not a setting", "NAME=VALUE");
     unusable(&["run", "rpc/contended-row", "--set", "backoff=full"], "`full` is not a whole number", "--help");
-    unusable(&["run", "rpc/contended-row", "--clients", "1000"], "too many together", "at most 1000");
-    unusable(&["run", "rpc/contended-row", "--clients", "0"], "no client is there to ask", "plan.cluster.clients");
+    unusable(&["run", "rpc/contended-row", "--clients", "1000"], "too many in total", "at most 1000");
+    unusable(&["run", "rpc/contended-row", "--clients", "0"], "no client to send", "plan.cluster.clients");
     unusable(&["run", "rpc/contended-row", "--runs", "0"], "0 is not in", "--help");
     unusable(&["run", "rpc/contended-row", "--runs", "2", "--json"], "cannot be used with", "--help");
-    unusable(&["run", "rpc/first-call", "--twin"], "has no twin", "leave --twin out");
-    unusable(&["svg", "raft/leader-crash", "--view", "map"], "no view", "cluster");
-    unusable(&["mutants", "--system", "rafd"], "no system", "did you mean `raft`?");
-    unusable(&["verify", "nothing"], "no scenario", "netsplit scenarios");
+    unusable(&["run", "rpc/first-call", "--twin"], "has no twin", "remove --twin");
+    unusable(&["svg", "raft/leader-crash", "--view", "map"], "unknown view", "cluster");
+    unusable(&["mutants", "--system", "rafd"], "unknown system", "did you mean `raft`?");
+    unusable(&["verify", "nothing"], "unknown scenario", "netsplit scenarios");
     unusable(&["dance"], "dance", "--help");
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("unknown-key.toml");
     std::fs::write(&file, "id = \"raft/x\"\ntitel = \"X\"\n").unwrap();
@@ -201,8 +201,8 @@ fn a_link_is_run_up_to_its_moment_and_compared() {
     assert_eq!(other.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&other.stderr).contains("Not the run that was sent"));
     assert!(netsplit(&["svg", "--link", &text("strange")]).status.success());
-    unusable(&["run", "--link", &link[..60]], "This link ends after 60 of", "Ask for it again");
-    unusable(&["run", "--link", "raft/leader-crash"], "no link of a run", "begins with #v1.");
+    unusable(&["run", "--link", &link[..60]], "This link ends after 60 of", "Ask the sender");
+    unusable(&["run", "--link", "raft/leader-crash"], "not a link to a run", "starts with #v1.");
 }
 
 #[test]
@@ -312,5 +312,5 @@ fn two_executions_are_compared_and_the_first_difference_is_named() {
     assert_eq!((rows.len(), &rows[0]["same"], &rows[0]["only"]), (2, &serde_json::json!(2), &serde_json::json!([1, 1])));
     let drawn = netsplit(&["diff", "--from", "shiviz", "--to", "svg", "-a", "one", "-b", "two", &both]);
     assert!(String::from_utf8(drawn.stdout).unwrap().contains(">First difference<"));
-    unusable(&["diff", "--from", "shiviz", "-b", "three", &both], "no execution is called `three`", "there is: one, two");
+    unusable(&["diff", "--from", "shiviz", "-b", "three", &both], "unknown execution `three`", "choose from: one, two");
 }

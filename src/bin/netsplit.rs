@@ -1,4 +1,4 @@
-//! The native command line. What it can do is in `netsplit/`.
+//! The native command line. Its subcommands are in `netsplit/`.
 
 #[path = "netsplit/cli.rs"]
 mod cli;

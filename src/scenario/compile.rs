@@ -1,4 +1,4 @@
-//! From the text form to a [`Plan`] and a [`Lesson`], with every mistake that only meaning can show.
+//! Compiles a parsed scenario into a [`Plan`] and a [`Lesson`], and reports all semantic errors.
 
 use super::diagnostic::{Diagnostic, did_you_mean};
 use super::lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
@@ -19,13 +19,13 @@ use crate::systems::corrections::corrections;
 use crate::timeline::predicate::Predicate;
 use std::collections::BTreeMap;
 
-/// Most servers of a scenario.
+/// Maximum number of servers in a scenario.
 pub const SERVERS_MAX: u16 = MAX_NODES as u16;
-/// Most clients of a scenario.
+/// Maximum number of clients in a scenario.
 pub const CLIENTS_MAX: u16 = MAX_NODES as u16;
 /// Longest title, in characters.
 pub const TITLE_MAX: usize = 40;
-/// Most words of what happened.
+/// Maximum length of the explanation (`happened`), in words.
 pub const HAPPENED_WORDS_MAX: usize = 60;
 
 /// A scenario that can run.
@@ -33,15 +33,14 @@ pub const HAPPENED_WORDS_MAX: usize = 60;
 pub struct Compiled {
     /// The input of the run.
     pub plan: Plan,
-    /// What is told, asked and expected.
+    /// The scenario's texts, steps and expectations.
     pub lesson: Lesson,
 }
 
 impl Compiled {
-    /// The lesson as it is told of another plan than its own. Where the rules are not those of the scenario, what its steps wait
-    /// for may never come: they end with the scenario's time. Where a broken rule is put right, nothing is known to fall on the way any
-    /// more: what falls still is news, and pauses what plays. A rule that was corrected since the run was made is none that somebody
-    /// changed.
+    /// Adapts the lesson to a modified plan. With different rules a step's condition may never come true, so steps also end when
+    /// the scenario's time is up. Once a broken rule is fixed, no violation is expected any more, so any violation pauses
+    /// playback. A rule that was corrected after the run was made does not count as a modification.
     pub fn lesson_of(self, plan: &Plan) -> Lesson {
         let all_in = |these: &[String], others: &[String]| these.iter().all(|mutant| others.contains(mutant));
         let as_broken = all_in(&self.plan.mutants, &plan.mutants);
@@ -62,7 +61,7 @@ impl Compiled {
     }
 }
 
-/// Gives every name its meaning. Reports all mistakes that it finds, each with the path of its value.
+/// Resolves all names. Reports every error it finds, each with the path of its value.
 pub fn compile(scenario: &text::Scenario, info: &SystemInfo) -> Result<Compiled, Vec<Diagnostic>> {
     let text::Cluster { servers, clients } = scenario.plan.cluster;
     let cluster = Cluster { servers: servers.min(SERVERS_MAX), clients: clients.min(CLIENTS_MAX) };
@@ -73,8 +72,7 @@ pub fn compile(scenario: &text::Scenario, info: &SystemInfo) -> Result<Compiled,
     if compiler.wrong.is_empty() { Ok(Compiled { plan, lesson }) } else { Err(compiler.wrong) }
 }
 
-/// An action in the words of a scenario, for a cluster in which `roles` names who plays which part now (first come, first
-/// served), so that `leader` can stand for a node.
+/// Compiles an action. `roles` lists the nodes' current roles, so that `leader` can refer to a node; the first match wins.
 pub fn action(
     action: &text::Action,
     nodes: impl Into<NodeNames>,
@@ -86,7 +84,7 @@ pub fn action(
     let action = compiler.action("do", action);
     match compiler.wrong.into_iter().next() {
         Some(wrong) => Err(wrong),
-        None => action.ok_or_else(|| Diagnostic::at("do", "this action means nothing here", "")),
+        None => action.ok_or_else(|| Diagnostic::at("do", "this action is not valid here", "")),
     }
 }
 
@@ -95,14 +93,14 @@ pub fn operation(ask: &str, target: Option<NodeId>, info: &SystemInfo) -> Result
     let mut words = ask.split_whitespace();
     let wrong = |message: String, hint: String| Err(Diagnostic::at("", message, hint));
     let (Some(verb), Some(key)) = (words.next(), words.next()) else {
-        return wrong(format!("`{ask}` is no operation"), "write verb, key and numbers, for example `put x 7`".into());
+        return wrong(format!("`{ask}` is not an operation"), "write a verb, a key and any values, for example `put x 7`".into());
     };
     if !info.verbs.contains(&verb) {
-        return wrong(format!("clients of {} do not know `{verb}`", info.id), did_you_mean(verb, info.verbs.iter().copied()));
+        return wrong(format!("clients of {} do not support `{verb}`", info.id), did_you_mean(verb, info.verbs.iter().copied()));
     }
     let args: Result<Vec<u64>, _> = words.map(str::parse).collect();
     let Ok(args) = args else {
-        return wrong(format!("`{ask}` has a value that is no number"), "values are whole numbers, for example `put x 7`".into());
+        return wrong(format!("`{ask}` has a value that is not a number"), "values are whole numbers, for example `put x 7`".into());
     };
     Ok(Operation { verb: verb.to_owned(), key: key.to_owned(), args, target })
 }
@@ -125,7 +123,7 @@ impl<'a> Compiler<'a> {
 
     fn system(&mut self, name: &str) {
         if name != self.info.id {
-            self.wrong("system", format!("`{name}` is not this system"), format!("write `{}`", self.info.id));
+            self.wrong("system", format!("expected a different system than `{name}`"), format!("write `{}`", self.info.id));
         }
     }
 
@@ -135,14 +133,14 @@ impl<'a> Compiler<'a> {
         if !(1..=SERVERS_MAX).contains(&plan.cluster.servers) {
             self.wrong(
                 "plan.cluster.servers",
-                format!("{} servers are no cluster", plan.cluster.servers),
+                format!("a cluster cannot have {} servers", plan.cluster.servers),
                 format!("1 to {SERVERS_MAX}"),
             );
         }
         if plan.cluster.clients > CLIENTS_MAX {
             self.wrong(
                 "plan.cluster.clients",
-                format!("{} clients are too many", plan.cluster.clients),
+                format!("a cluster cannot have {} clients", plan.cluster.clients),
                 format!("at most {CLIENTS_MAX}"),
             );
         }
@@ -152,12 +150,12 @@ impl<'a> Compiler<'a> {
         {
             self.wrong(
                 "plan.cluster",
-                format!("{} servers and {} clients are too many together", plan.cluster.servers, plan.cluster.clients),
+                format!("{} servers and {} clients are too many in total", plan.cluster.servers, plan.cluster.clients),
                 format!("at most {MAX_NODES} nodes"),
             );
         }
         if plan.end.us == 0 {
-            self.wrong("plan.end", "a run must last for some time", "for example `10 s`");
+            self.wrong("plan.end", "the run must be longer than 0 s", "for example `10 s`");
         }
         let named = self.particulars(system, plan);
         for (i, id) in plan.mutants.iter().enumerate() {
@@ -195,7 +193,7 @@ impl<'a> Compiler<'a> {
             self.wrong(
                 "plan.nodes",
                 problem,
-                format!("letters, digits, spaces and -, at most {NAME_MAX}, another for each node"),
+                format!("use a unique name of up to {NAME_MAX} letters, digits, spaces and hyphens"),
             );
         }
         for (i, own) in plan.pairs.iter().enumerate() {
@@ -220,13 +218,13 @@ impl<'a> Compiler<'a> {
     ) -> Vec<Setting> {
         let mut settings: Vec<Setting> =
             numbers.iter().map(|(name, value)| self.setting(&format!("{path}.settings.{name}"), of, name, *value)).collect();
-        // A number in its place is what somebody wants otherwise than the scenario.
+        // A numeric setting of the same name is an override and takes precedence.
         for (name, word) in choices.iter().filter(|(name, _)| !numbers.contains_key(*name)) {
             let path = format!("{path}.choices.{name}");
             let words = self.info.choices(name);
             match words.iter().position(|known| known.eq_ignore_ascii_case(word)) {
                 Some(value) => settings.push(self.setting(&path, of, name, value as i64)),
-                None if words.is_empty() => self.wrong(path, format!("{name} is no choice"), "numbers stand in `settings`"),
+                None if words.is_empty() => self.wrong(path, format!("{name} takes a number, not a name"), "put it in `settings`"),
                 None => self.wrong(path, format!("{name} cannot be `{word}`"), did_you_mean(word, words.iter().copied())),
             }
         }
@@ -243,7 +241,7 @@ impl<'a> Compiler<'a> {
                 self.wrong(path, format!("{name} cannot be set here"), self.info.scope(name).place());
             }
             Some(setting) if !(setting.min..=setting.max).contains(&value) => {
-                let hint = format!("{} to {}; it is {} if left out", setting.min, setting.max, setting.default);
+                let hint = format!("{} to {}; the default is {}", setting.min, setting.max, setting.default);
                 self.wrong(path, format!("{name} cannot be {value}"), hint);
             }
             Some(_) => {}
@@ -254,7 +252,7 @@ impl<'a> Compiler<'a> {
     fn mutant(&mut self, path: &str, id: &str) {
         if !self.info.mutants.iter().any(|mutant| mutant.id == id) {
             let hint = did_you_mean(id, self.info.mutants.iter().map(|mutant| mutant.id));
-            self.wrong(path, format!("{} has no mutant `{id}`", self.info.id), hint);
+            self.wrong(path, format!("{} has no broken rule `{id}`", self.info.id), hint);
         }
     }
 
@@ -270,7 +268,7 @@ impl<'a> Compiler<'a> {
         if default.reorder_ppm > 0 && default.reorder_us_max == 0 {
             self.wrong(
                 "plan.network.reorder",
-                "a reordered message comes no later than others",
+                "reordering needs an extra delay",
                 "set `reorder_by`, for example `20 ms`",
             );
         }
@@ -320,17 +318,17 @@ impl<'a> Compiler<'a> {
 
     fn rate(&mut self, path: &str, ppm: i64) {
         if ppm <= -1_000_000 {
-            self.wrong(path, "a clock cannot stand still or run backwards", "more than -1000000");
+            self.wrong(path, "a clock cannot stop or run backward", "more than -1000000");
         }
         if ppm > 1_000_000_000 {
-            self.wrong(path, "no clock runs a thousand times too fast", "at most 1000000000");
+            self.wrong(path, "this clock rate is too high", "at most 1000000000");
         }
     }
 
     fn workload(&mut self, plan: &text::Plan) -> Workload {
         if self.cluster.clients == 0 && (plan.generator.is_some() || !plan.operations.is_empty()) {
             let path = if plan.generator.is_some() { "plan.generator" } else { "plan.operations" };
-            self.wrong(path, "no client is there to ask", "set plan.cluster.clients");
+            self.wrong(path, "there is no client to send the request", "set plan.cluster.clients");
             return Workload::default();
         }
         let operations =
@@ -359,7 +357,7 @@ impl<'a> Compiler<'a> {
             None => None,
         };
         if target.is_some_and(|target| self.cluster.is_client(target)) {
-            self.wrong(format!("{path}.of"), "clients answer no requests", names_of(&self.cluster));
+            self.wrong(format!("{path}.of"), "a request must go to a server, not a client", names_of(&self.cluster));
         }
         match operation(ask, target, self.info) {
             Ok(operation) => Some(operation),
@@ -372,22 +370,22 @@ impl<'a> Compiler<'a> {
 
     fn generator(&mut self, generator: &text::Generator) -> Generator {
         if generator.from >= generator.until {
-            self.wrong("plan.generator.until", "it ends before it begins", format!("later than {}", generator.from));
+            self.wrong("plan.generator.until", "the generator ends before it starts", format!("later than {}", generator.from));
         }
         if generator.every.min.us == 0 {
-            self.wrong("plan.generator.every", "operations without end at one moment", "for example `20 ms to 60 ms`");
+            self.wrong("plan.generator.every", "the interval between operations must be above zero", "for example `20 ms to 60 ms`");
         }
         if generator.keys == 0 {
             self.wrong("plan.generator.keys", "operations need a key", "at least 1");
         }
         if generator.mix.values().all(|weight| *weight == 0) {
-            self.wrong("plan.generator.mix", "nothing is ever asked", "for example `mix = { put = 1 }`");
+            self.wrong("plan.generator.mix", "the mix contains no operations", "for example `mix = { put = 1 }`");
         }
         for verb in generator.mix.keys().filter(|verb| !self.info.verbs.contains(&verb.as_str())) {
             let hint = did_you_mean(verb, self.info.verbs.iter().copied());
             self.wrong.push(Diagnostic::at(
                 format!("plan.generator.mix.{verb}"),
-                format!("clients of {} do not know `{verb}`", self.info.id),
+                format!("clients of {} do not support `{verb}`", self.info.id),
                 hint,
             ));
         }
@@ -472,7 +470,7 @@ impl<'a> Compiler<'a> {
             text::Cut::Islands(islands) => {
                 let path = at("islands");
                 if islands.is_empty() {
-                    self.wrong(&path, "no islands are no cut", "for example `islands = [[\"S1\", \"S2\"]]`");
+                    self.wrong(&path, "a partition needs at least one group of nodes", "for example `islands = [[\"S1\", \"S2\"]]`");
                 }
                 let islands: Vec<Vec<NodeId>> =
                     islands.iter().enumerate().map(|(i, island)| self.nodes(&format!("{path}[{i}]"), island)).collect();
@@ -508,7 +506,7 @@ impl<'a> Compiler<'a> {
             free.iter().map(|node| nodes.iter().position(|other| other == node).map(|at| at as u16)).collect();
         let order = order.filter(|order| order.len() == nodes.len());
         if order.is_none() && self.wrong.len() == before {
-            self.wrong(format!("{path}.free"), "not the same nodes are freed", "name every node of `nodes` once");
+            self.wrong(format!("{path}.free"), "`free` and `nodes` list different nodes", "name every node of `nodes` once");
         }
         Some(Action::SwizzleClog { nodes, step_us: step.us, free_order: order? })
     }
@@ -537,7 +535,7 @@ impl<'a> Compiler<'a> {
             ["message", ..] => self.message(path, item),
             _ => {
                 let hint = "write `timer election of S2`, `message 3 from S1 to S2` or `write 2 of S1`";
-                self.wrong(path, format!("`{item}` names nothing that can happen"), hint);
+                self.wrong(path, format!("`{item}` is not a timer, message or write"), hint);
                 None
             }
         }
@@ -553,7 +551,7 @@ impl<'a> Compiler<'a> {
         let Some((number, from, to)) = parts else {
             self.wrong(
                 path,
-                format!("`{message}` names no message"),
+                format!("`{message}` does not identify a message"),
                 "write `message 3 from S1 to S2`, counted from 1 on that link",
             );
             return None;
@@ -565,7 +563,7 @@ impl<'a> Compiler<'a> {
     fn ordinal(&mut self, path: &str, number: &str) -> Option<u32> {
         let found = number.parse::<u32>().ok().and_then(|number| number.checked_sub(1));
         if found.is_none() {
-            self.wrong(path, format!("`{number}` is no position"), "the first is 1");
+            self.wrong(path, format!("`{number}` is not a valid position"), "positions start at 1");
         }
         found
     }
@@ -581,7 +579,7 @@ impl<'a> Compiler<'a> {
             let hint = if self.roles.is_empty() {
                 names_of(&self.cluster)
             } else {
-                format!("{}, or a role that a node has now", names_of(&self.cluster))
+                format!("{}; a node's current role also works", names_of(&self.cluster))
             };
             self.wrong(path, format!("no node is named `{name}`"), hint);
         }
@@ -603,7 +601,7 @@ impl<'a> Compiler<'a> {
 
     fn some_nodes(&mut self, path: &str, names: &[String]) -> Vec<NodeId> {
         if names.is_empty() {
-            self.wrong(path, "no nodes are named here", names_of(&self.cluster));
+            self.wrong(path, "the list of nodes is empty", names_of(&self.cluster));
         }
         self.nodes(path, names)
     }
@@ -611,14 +609,14 @@ impl<'a> Compiler<'a> {
     fn once(&mut self, path: &str, nodes: &[NodeId]) {
         let again = (1..nodes.len()).find(|at| nodes[..*at].contains(&nodes[*at]));
         if let Some(at) = again {
-            self.wrong(path, format!("{} stands here twice", self.cluster.name(nodes[at])), "name each node once");
+            self.wrong(path, format!("{} is listed twice", self.cluster.name(nodes[at])), "name each node once");
         }
     }
 
     /// `S1 -> S2`, `S1 <-> S2, S3`, `all -> S1`
     fn links(&mut self, path: &str, texts: &[String]) -> Option<Vec<(NodeId, NodeId)>> {
         if texts.is_empty() {
-            self.wrong(path, "no links are named here", "write for example `S1 -> S2`, `S1 <-> S2, S3` or `all -> S1`");
+            self.wrong(path, "the list of links is empty", "for example `S1 -> S2`, `S1 <-> S2, S3` or `all -> S1`");
             return None;
         }
         let mut links = Vec::new();
@@ -629,7 +627,7 @@ impl<'a> Compiler<'a> {
                 None => (false, text.split_once("->")),
             };
             let Some((from, to)) = sides else {
-                self.wrong(path, format!("`{text}` is no link"), "write for example `S1 -> S2`, `S1 <-> S2, S3` or `all -> S1`");
+                self.wrong(path, format!("`{text}` is not a link"), "for example `S1 -> S2`, `S1 <-> S2, S3` or `all -> S1`");
                 continue;
             };
             let (from, to) = (self.side(&path, from), self.side(&path, to));
@@ -644,7 +642,7 @@ impl<'a> Compiler<'a> {
         links.sort();
         links.dedup();
         if links.is_empty() && self.wrong.is_empty() {
-            self.wrong(path, "no links are left", "a node has no link to itself");
+            self.wrong(path, "this selects no links", "a node has no link to itself");
         }
         (!links.is_empty()).then_some(links)
     }
@@ -669,7 +667,7 @@ impl<'a> Compiler<'a> {
         }
         self.within("start_at", scenario.start_at, scenario.plan.end);
         if !(1..=3).contains(&scenario.steps.len()) {
-            self.wrong("steps", format!("{} steps", scenario.steps.len()), "one to three");
+            self.wrong("steps", format!("the scenario has {} steps", scenario.steps.len()), "one to three");
         }
         let steps = scenario.steps.iter().enumerate().filter_map(|(i, step)| self.step(i, step)).collect();
         let goal = self.predicate("goal", &scenario.goal);
@@ -681,7 +679,7 @@ impl<'a> Compiler<'a> {
         }
         let prediction = scenario.prediction.as_ref().map(|prediction| self.prediction(prediction));
         if scenario.expect.is_empty() {
-            self.wrong("expect", "it asserts nothing", "say with `[[expect]]` what must come of it");
+            self.wrong("expect", "the scenario has no expectations", "add an `[[expect]]` that says what must happen");
         }
         let end = scenario.plan.end;
         let expect = self.expectations("expect", &scenario.expect, end);
@@ -718,8 +716,8 @@ impl<'a> Compiler<'a> {
         match scenario.id.split_once('/') {
             Some((system, rest)) if system == scenario.system && name(rest) => {}
             _ => {
-                let hint = format!("`{}/` and small letters, digits and hyphens", scenario.system);
-                self.wrong("id", format!("`{}` is not the address of a scenario of {}", scenario.id, scenario.system), hint);
+                let hint = format!("use `{}/` followed by lowercase letters, digits and hyphens", scenario.system);
+                self.wrong("id", format!("`{}` is not a valid scenario id for {}", scenario.id, scenario.system), hint);
             }
         }
         for (path, text) in [
@@ -730,7 +728,7 @@ impl<'a> Compiler<'a> {
             ("happened", &scenario.happened),
         ] {
             if text.trim().is_empty() {
-                self.wrong(path, format!("`{path}` is empty"), "write it for somebody who has not seen this before");
+                self.wrong(path, format!("`{path}` is empty"), "write it for a reader who is new to the topic");
             }
         }
         let length = scenario.title.chars().count();
@@ -739,20 +737,20 @@ impl<'a> Compiler<'a> {
         }
         let words = scenario.happened.split_whitespace().count();
         if words > HAPPENED_WORDS_MAX {
-            self.wrong("happened", format!("what happened takes {words} words"), format!("at most {HAPPENED_WORDS_MAX}"));
+            self.wrong("happened", format!("the explanation has {words} words"), format!("at most {HAPPENED_WORDS_MAX}"));
         }
         if !(1..=60).contains(&scenario.minutes) {
-            self.wrong("minutes", format!("{} minutes", scenario.minutes), "1 to 60");
+            self.wrong("minutes", format!("a scenario cannot take {} minutes", scenario.minutes), "1 to 60");
         }
         if scenario.sources.is_empty() {
-            self.wrong("sources", "it names no source", "a paper and its section, or a report");
+            self.wrong("sources", "the scenario cites no source", "cite a paper and its section, or a report");
         }
     }
 
     fn step(&mut self, i: usize, step: &text::Step) -> Option<LessonStep> {
         let path = format!("steps[{i}]");
         if step.text.trim().is_empty() {
-            self.wrong(format!("{path}.text"), "the step says nothing", "write what to do, for example `Crash the leader`");
+            self.wrong(format!("{path}.text"), "the step has no text", "write what to do, for example `Crash the leader`");
         }
         if let Some(action) = &step.action {
             // Roles are filled when the button is pressed; here any node may stand for them.
@@ -768,7 +766,7 @@ impl<'a> Compiler<'a> {
     fn prediction(&mut self, prediction: &text::Prediction) -> Prediction {
         let answers = prediction.answers.len();
         if !(2..=4).contains(&answers) {
-            self.wrong("prediction.answers", format!("{answers} answers"), "two to four");
+            self.wrong("prediction.answers", format!("the prediction has {answers} answers"), "two to four");
         }
         if !(1..=answers).contains(&(prediction.right as usize)) {
             self.wrong("prediction.right", format!("there is no answer {}", prediction.right), format!("1 to {answers}"));
@@ -801,10 +799,10 @@ impl<'a> Compiler<'a> {
     fn twin(&mut self, twin: &text::Twin, plan: &Plan, end: text::Time) -> Twin {
         for (i, id) in twin.without.iter().enumerate().filter(|(_, id)| !plan.mutants.contains(id)) {
             let hint = did_you_mean(id, plan.mutants.iter().map(String::as_str));
-            self.wrong(format!("twin.without[{i}]"), format!("`{id}` is not switched on here"), hint);
+            self.wrong(format!("twin.without[{i}]"), format!("`{id}` is not listed in plan.mutants"), hint);
         }
         if plan.mutants.is_empty() {
-            self.wrong("twin", "a twin needs a mutant to switch off", "name one in plan.mutants");
+            self.wrong("twin", "a twin needs a broken rule to switch off", "name one in plan.mutants");
         }
         let without = if twin.without.is_empty() { plan.mutants.clone() } else { twin.without.clone() };
         Twin { without, expect: self.expectations("twin.expect", &twin.expect, end) }

@@ -1,13 +1,13 @@
-//! What is wrong with a text, where, and what to do about it.
+//! Error reports with a location, a message and a hint.
 //!
 //! Knows nothing of the rest of the crate, so that the build script can use it too.
 
 use std::fmt;
 
-/// One thing that is wrong.
+/// One error.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Diagnostic {
-    /// Where.
+    /// The location of the error.
     pub place: Place,
     /// What is wrong.
     pub message: String,
@@ -15,12 +15,12 @@ pub struct Diagnostic {
     pub hint: String,
 }
 
-/// A place in a text, or in a structure that never was a text.
+/// A location in a text or a data structure.
 #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Place {
     /// The file's name, or empty.
     pub file: String,
-    /// The way to the value: `plan.faults[2].at`; empty if it is not known.
+    /// The path to the value, e.g. `plan.faults[2].at`; empty if unknown.
     pub path: String,
     /// Line from 1; 0 if it is not known.
     pub line: u32,
@@ -29,13 +29,13 @@ pub struct Place {
 }
 
 impl Diagnostic {
-    /// Something wrong with the value at `path`.
+    /// An error in the value at `path`.
     pub fn at(path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) -> Diagnostic {
         let place = Place { path: path.into(), ..Place::default() };
         Diagnostic { place, message: message.into(), hint: hint.into() }
     }
 
-    /// Something wrong at a character of the value at `path`, from 1.
+    /// Points the error at a character of the value, counted from 1.
     pub fn at_column(mut self, column: u32) -> Diagnostic {
         self.place.column = column;
         self
@@ -84,18 +84,18 @@ pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) ->
     (near(&best) <= 1.max(word.chars().count() / 3)).then_some(best)
 }
 
-/// "Did you mean `x`?", or the list of what there is.
+/// "Did you mean `x`?", or the list of valid choices.
 pub fn did_you_mean<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str> + Clone) -> String {
     if let Some(best) = nearest(word, candidates.clone()) {
         return format!("did you mean `{best}`?");
     }
     let all: Vec<&str> = candidates.into_iter().collect();
-    if all.is_empty() { "there are none here".to_owned() } else { format!("there is: {}", all.join(", ")) }
+    if all.is_empty() { "none are available here".to_owned() } else { format!("choose from: {}", all.join(", ")) }
 }
 
-/// Number of letters to insert, remove, replace, or to swap with their neighbour.
+/// Edit distance: insertions, deletions, substitutions and swaps of adjacent letters.
 fn distance(a: &str, b: &str) -> usize {
-    // Words only: nobody waits for the distance between two novels.
+    // The cost is quadratic, so long inputs are truncated.
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().take(64).collect(), b.chars().take(64).collect());
     let mut rows: Vec<Vec<usize>> = vec![(0..=b.len()).collect()];
     for i in 1..=a.len() {
@@ -123,7 +123,7 @@ mod tests {
         assert_eq!(nearest("titel", words), Some("title"));
         assert_eq!(nearest("Step", words), Some("steps"));
         assert_eq!(nearest("zebra", words), None);
-        assert_eq!(did_you_mean("zebra", words), "there is: title, question, steps");
+        assert_eq!(did_you_mean("zebra", words), "choose from: title, question, steps");
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! What a scenario tells, asks and expects: all of it but the input of the run.
+//! A scenario's texts, steps and expectations: everything except the input of the run.
 
 use super::compile;
 use super::diagnostic::Diagnostic;
@@ -12,10 +12,10 @@ use crate::sim::plan::Action;
 use crate::timeline::predicate::Predicate;
 use serde::{Deserialize, Serialize};
 
-/// What a scenario tells, asks and expects.
+/// The scenario's texts, steps and expectations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lesson {
-    /// Its address in words: `raft/leader-crash`.
+    /// The scenario's id, e.g. `raft/leader-crash`.
     pub id: String,
     /// The system it runs.
     pub system: String,
@@ -27,7 +27,7 @@ pub struct Lesson {
     pub about: String,
     /// What to look for: one line for lists.
     pub looks_for: String,
-    /// How much the reader should know before.
+    /// The difficulty: beginner, intermediate or advanced.
     pub level: Level,
     /// How long it takes a newcomer.
     pub minutes: u32,
@@ -43,21 +43,21 @@ pub struct Lesson {
     pub steps: Vec<LessonStep>,
     /// When the question is answered.
     pub goal: Predicate,
-    /// Ids of properties whose fall does not pause what plays: it is part of the way to the goal.
+    /// Ids of properties that are violated on the way to the goal. These violations do not pause playback.
     pub plays_on: Vec<String>,
-    /// A guess to make before.
+    /// A prediction that the reader makes before the run.
     pub prediction: Option<Prediction>,
-    /// What happened.
+    /// The explanation shown once the goal is reached.
     pub happened: String,
-    /// Ids of scenarios to go on with.
+    /// Ids of scenarios to try next.
     pub next: Vec<String>,
-    /// Where it comes from.
+    /// References: papers, sections, reports.
     pub sources: Vec<String>,
-    /// What must come of it.
+    /// The expectations that the run must meet.
     pub expect: Vec<Expectation>,
-    /// The same with a broken rule put right.
+    /// The same run with broken rules fixed.
     pub twin: Option<Twin>,
-    /// It is told of a run with other broken rules than the scenario's: what happened there is for the checks to say.
+    /// True if the run's broken rules differ from the scenario's, so that `happened` may not apply.
     pub other_rules: bool,
 }
 
@@ -72,10 +72,10 @@ pub struct LessonStep {
     pub until: Predicate,
 }
 
-/// A guess to make before the run shows it.
+/// A prediction that the reader makes before the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Prediction {
-    /// What is to be guessed.
+    /// The question that the reader is asked.
     pub question: String,
     /// Two to four answers.
     pub answers: Vec<String>,
@@ -83,18 +83,18 @@ pub struct Prediction {
     pub right: u32,
 }
 
-/// Something that must be so.
+/// An assertion about the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Expectation {
-    /// When it is looked at.
+    /// When the expectation is checked.
     pub when: When,
     /// What must hold then.
     pub that: Predicate,
-    /// What it shows.
+    /// What the expectation demonstrates; `netsplit verify` prints it on failure.
     pub why: String,
 }
 
-/// A moment at which an expectation is looked at.
+/// When the expectation is checked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum When {
     /// At the end of the run.
@@ -105,17 +105,17 @@ pub enum When {
     First(Predicate),
 }
 
-/// The same run with rules put right.
+/// The same run with broken rules fixed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Twin {
     /// Mutants that are switched off.
     pub without: Vec<String>,
-    /// What must come of it, besides that every property holds.
+    /// The expectations that it must meet, in addition to passing all checks.
     pub expect: Vec<Expectation>,
 }
 
 impl Lesson {
-    /// The action of a step as things stand in this run: `leader` is whoever leads now. `None` if the step offers none.
+    /// A step's action in the current state, where `leader` means the current leader. `None` if the step has no action.
     pub fn action(&self, step: usize, run: &dyn Run) -> Option<Result<Action, Diagnostic>> {
         let action = self.steps.get(step)?.action.as_ref()?;
         let nodes = run.nodes();
@@ -123,7 +123,7 @@ impl Lesson {
     }
 }
 
-/// Who plays which part: running nodes, servers first, those of the latest epoch first.
+/// The roles of running nodes: servers first, latest epoch first.
 fn roles(nodes: &[NodeView]) -> Vec<(&'static str, NodeId)> {
     let mut running: Vec<&NodeView> = nodes.iter().filter(|node| node.status == NodeStatus::Running).collect();
     sort_few(&mut running, |a, b| (a.client, std::cmp::Reverse(a.epoch), a.id) < (b.client, std::cmp::Reverse(b.epoch), b.id));

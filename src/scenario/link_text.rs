@@ -16,7 +16,7 @@ const HEAD: usize = 4;
 /// That block, before its content: not the last, stored; four bytes; the same inverted.
 const STORED: [u8; 5] = [0, HEAD as u8, 0, !(HEAD as u8), 0xff];
 
-/// The text of a link. An error if it would be longer than is read.
+/// The text of a link. Fails if it exceeds the size limit.
 pub fn write(link: &Link) -> Result<String, LinkError> {
     Ok(text_of(&link.pack()?))
 }
@@ -33,7 +33,7 @@ pub fn text_of(packed: &[u8]) -> String {
     format!("{PREFIX}{}", base64(&bytes))
 }
 
-/// Reads the text of a link; what stands before the `#` of an address does not matter. Total.
+/// Parses the text of a link, ignoring anything before the `#`. Never panics.
 pub fn read(text: &str) -> Result<Link, LinkError> {
     Link::unpack(&packed_of(text)?)
 }
@@ -44,12 +44,12 @@ pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
     let text = text.find('#').map_or(text, |at| &text[at + 1..]);
     let Some(code) = text.strip_prefix(&PREFIX[1..]) else {
         if let Some(version) = text.strip_prefix('v').and_then(|text| text.split_once('.')?.0.parse::<u32>().ok()) {
-            let message = format!("This link has version {version} of the text; this lab reads version 1.");
-            let hint = "Open it with the lab that made it, or with a newer one.";
+            let message = format!("This link uses encoding version {version}; this lab reads version 1.");
+            let hint = "Open it in the version of the lab that created it, or a newer one.";
             return Err(LinkError::new("link-version", "character 3", message, hint));
         }
-        let hint = "A link begins with #v1. and goes on with letters, digits, - and _.";
-        return Err(LinkError::new("link-text", "character 1", "This is no link of a run.", hint));
+        let hint = "A link starts with #v1. followed by letters, digits, - and _.";
+        return Err(LinkError::new("link-text", "character 1", "This is not a link to a run.", hint));
     };
     let length = PREFIX.len() + code.len();
     // Of a link with the wrong length nothing more is read, however long it is.
@@ -63,13 +63,13 @@ pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
             LinkError::ask_again(
                 "link-damaged",
                 place,
-                format!("This link has {whole} characters, and {more} more that are not its own."),
+                format!("This link should have {whole} characters but has {more} more."),
             )
         });
     }
     decompress_to_vec_with_limit(&unbase64(code)?, PACKED_MAX).map_err(|error| match error.status {
         TINFLStatus::HasMoreOutput => {
-            let message = format!("This link unfolds to more than {PACKED_MAX} bytes.");
+            let message = format!("This link expands to more than {PACKED_MAX} bytes.");
             LinkError::new("link-too-long", "", message, "Save the run as a file instead.")
         }
         TINFLStatus::FailedCannotMakeProgress | TINFLStatus::NeedsMoreInput => LinkError::ask_again(
@@ -109,7 +109,7 @@ fn unbase64(code: &str) -> Result<Vec<u8>, LinkError> {
     for (at, letter) in code.chars().enumerate() {
         let Some(value) = LETTERS.iter().position(|known| *known as char == letter) else {
             let at = PREFIX.len() + at + 1;
-            let message = format!("Character {at} of this link, `{}`, does not belong into one.", letter.escape_default());
+            let message = format!("Character {at} of this link, `{}`, is not allowed in a link.", letter.escape_default());
             return Err(LinkError::ask_again("link-text", format!("character {at}"), message));
         };
         bits = bits << 6 | value as u32;

@@ -3,14 +3,14 @@
 //! - [`schema`]: what is written down, as plain data;
 //! - [`toml`] (feature `cli`): reads it, and says where it is wrong;
 //! - [`predicate`]: the text of predicates;
-//! - [`compile`](mod@compile): gives every name its meaning: a [`Plan`](crate::sim::plan::Plan) and a [`Lesson`];
-//! - [`verify`](mod@verify): runs a scenario and looks whether everything comes of it that should;
+//! - [`compile`](mod@compile): resolves all names and produces a [`Plan`](crate::sim::plan::Plan) and a [`Lesson`];
+//! - [`verify`](mod@verify): runs a scenario and checks that it behaves as expected;
 //! - [`library`]: the scenarios that come with the laboratory;
 //! - [`foreign`]: traces that other programs wrote;
 //! - [`saved`]: a run as a file;
 //! - [`link`]: a whole run in a few hundred bytes; [`link_text`] (feature `cli`): its text, natively.
 //!
-//! A mistake is a [`Diagnostic`] with a place, a message and a hint. No input makes this room panic.
+//! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
 
 pub mod compile;
 pub mod diagnostic;

@@ -35,7 +35,7 @@ fn check_in(predicate: &Predicate, cluster: &NodeNames, info: &SystemInfo) -> Kn
 }
 
 fn one_of(what: &str, word: &str, known: &[&str]) -> Known {
-    let unknown = || Diagnostic::at("", format!("no {what} is `{word}`"), did_you_mean(word, known.iter().copied()));
+    let unknown = || Diagnostic::at("", format!("unknown {what} `{word}`"), did_you_mean(word, known.iter().copied()));
     if known.contains(&word) { Ok(()) } else { Err(unknown()) }
 }
 
@@ -51,7 +51,7 @@ pub(super) fn event(key: &str, info: &SystemInfo) -> Known {
         Some(meant) => format!("did you mean `{meant}`?"),
         None => "`netsplit run --json` prints the key of every event".to_owned(),
     };
-    Err(Diagnostic::at("", format!("no event is called `{key}`"), hint))
+    Err(Diagnostic::at("", format!("unknown event `{key}`"), hint))
 }
 
 /// Checks the id of a property.
@@ -106,10 +106,10 @@ pub(super) fn value(test: &Test, cluster: &NodeNames, info: &SystemInfo) -> Know
         return Ok(());
     }
     let hint = match kinds.first() {
-        Some(FieldKind::Int | FieldKind::Duration) => "it is a number".to_owned(),
-        Some(FieldKind::Node) => format!("it is a node or `none`; {}", names_of(cluster)),
-        Some(FieldKind::Nodes) => "compare it with a node, or with how many there are".to_owned(),
-        Some(FieldKind::Data) => "it is text".to_owned(),
+        Some(FieldKind::Int | FieldKind::Duration) => "the field is a number".to_owned(),
+        Some(FieldKind::Node) => format!("the field is a node or `none`; {}", names_of(cluster)),
+        Some(FieldKind::Nodes) => "compare it with a node or a number of nodes".to_owned(),
+        Some(FieldKind::Data) => "the field is text".to_owned(),
         None | Some(FieldKind::Bool | FieldKind::Word(_)) => did_you_mean(&found, words.iter().copied()),
     };
     Err(Diagnostic::at("", format!("`{field}` is never `{found}`"), hint))
@@ -152,21 +152,21 @@ mod tests {
     #[test]
     fn what_a_system_does_not_have_is_refused_where_it_stands() {
         for (system, text, column, message, hint) in [
-            ("raft", "no event raft.comits at S1", 10, "no event is called `raft.comits`", "did you mean `raft.commits`?"),
+            ("raft", "no event raft.comits at S1", 10, "unknown event `raft.comits`", "did you mean `raft.commits`?"),
             ("raft", "3 x event becomes-leader", 11, "`becomes-leader`", "did you mean `raft.becomes-leader`?"),
             ("raft", "event lock.holds", 7, "`lock.holds`", "prints the key"),
             ("raft", "1 node with rolle = leader", 13, "nodes of raft have no field `rolle`", "did you mean `role`?"),
             ("raft", "not S1.trem >= 2", 8, "`trem`", "did you mean `term`?"),
-            ("rpc", "S1.epoch = 2", 4, "`epoch`", "there is: role, status, "),
+            ("rpc", "S1.epoch = 2", 4, "`epoch`", "choose from: role, status, "),
             ("raft", "time >= 1 s or S1.role = leeder", 26, "`role` is never `leeder`", "did you mean `leader`?"),
-            ("raft", "S1.role = holder", 11, "`holder`", "there is: follower, "),
+            ("raft", "S1.role = holder", 11, "`holder`", "choose from: follower, "),
             ("raft", "S1.status != crahsed", 14, "`crahsed`", "did you mean `crashed`?"),
-            ("raft", "S1.term = leader", 11, "`term` is never `leader`", "it is a number"),
+            ("raft", "S1.term = leader", 11, "`term` is never `leader`", "the field is a number"),
             ("raft", "S1.leader = S9", 13, "`leader` is never `S9`", "S1 to S5"),
-            ("raft", "S1.role = 3", 11, "`role` is never `3`", "there is: "),
-            ("lock", "c1.believes = true", 15, "`believes` is never `true`", "there is: yes, no"),
+            ("raft", "S1.role = 3", 11, "`role` is never `3`", "choose from: "),
+            ("lock", "c1.believes = true", 15, "`believes` is never `true`", "choose from: yes, no"),
             ("rpc", "1 client with breaker = opened", 25, "`breaker` is never `opened`", "did you mean `open`?"),
-            ("raft", "verdict effect-once = holds", 9, "raft has no property `effect-once`", "there is: election-safety"),
+            ("raft", "verdict effect-once = holds", 9, "raft has no property `effect-once`", "choose from: election-safety"),
         ] {
             let wrong = refused(system, text);
             assert_eq!(wrong.place.column, column, "{text}: {wrong}");
@@ -197,8 +197,8 @@ mod tests {
         assert_eq!(check(&event(Some(NodeId(6))), CLUSTER, info), Ok(()));
         assert!(refused(event(Some(NodeId(7)))).contains("no node has the number 7"));
         let verdict = Predicate::Verdict { property: "log-matching".into(), status: "hold".into() };
-        assert!(refused(Predicate::Not(Box::new(verdict))).contains("no verdict is `hold`"));
+        assert!(refused(Predicate::Not(Box::new(verdict))).contains("unknown verdict `hold`"));
         let operations = Predicate::Operations { outcome: "okay".into(), count: Count::All };
-        assert!(refused(Predicate::And(vec![operations])).contains("no outcome is `okay`"));
+        assert!(refused(Predicate::And(vec![operations])).contains("unknown outcome `okay`"));
     }
 }

@@ -15,7 +15,7 @@
 //!
 //! The names of events, properties and fields, and the values of fields, are those of the plan's system: [`parse_for`] checks them.
 //!
-//! Between tests of one node stands a comma, between predicates `and`. `not` binds tighter than `and`, `and` tighter than
+//! Commas separate conditions on one node, and `and` joins predicates. `not` binds tighter than `and`, and `and` tighter than
 //! `or`.
 
 use super::diagnostic::{Diagnostic, did_you_mean};
@@ -43,11 +43,11 @@ fn parse_with(text: &str, cluster: NodeNames, info: Option<&SystemInfo>) -> Resu
     let tokens = tokens(text)?;
     let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, end: text.chars().count() as u32 + 1, depth: 0 };
     if tokens.is_empty() {
-        return Err(parser.wrong("the predicate is empty", "write for example `1 server with role = leader`"));
+        return Err(parser.wrong("the predicate is empty", "for example `1 server with role = leader`"));
     }
     let predicate = parser.any_of()?;
     if parser.peek().is_some() {
-        return Err(parser.unexpected("`and`, `or`, or the end", "a comma separates tests of one node; predicates need `and`"));
+        return Err(parser.unexpected("`and`, `or`, or the end", "use commas between conditions on one node, and `and` between predicates"));
     }
     Ok(predicate)
 }
@@ -55,9 +55,9 @@ fn parse_with(text: &str, cluster: NodeNames, info: Option<&SystemInfo>) -> Resu
 /// A predicate with the names of a cluster: parsing its text gives it back.
 #[derive(Clone, Copy, Debug)]
 pub struct Shown<'a, N = Cluster> {
-    /// What is shown.
+    /// The predicate to format.
     pub predicate: &'a Predicate,
-    /// Whose nodes it is about.
+    /// The cluster that supplies the node names.
     pub cluster: &'a N,
 }
 
@@ -116,8 +116,8 @@ fn tokens(text: &str) -> Result<Vec<Token>, Diagnostic> {
             match SIGNS.iter().find(|sign| rest.starts_with(**sign)) {
                 Some(sign) => Kind::Sign(sign),
                 None => {
-                    let message = format!("`{first}` has no meaning here");
-                    return Err(Diagnostic::at("", message, "write for example `S1.role = leader`").at_column(column));
+                    let message = format!("unexpected character `{first}`");
+                    return Err(Diagnostic::at("", message, "for example `S1.role = leader`").at_column(column));
                 }
             }
         };
@@ -160,14 +160,14 @@ impl Parser<'_> {
 
     fn one(&mut self) -> Parsed<Predicate> {
         if self.depth >= DEPTH_MAX {
-            return Err(self.wrong("this is nested too deeply", "write fewer parentheses"));
+            return Err(self.wrong("this is nested too deeply", "use fewer parentheses"));
         }
         self.depth += 1;
         let one = if self.take("not") {
             self.one().map(|inner| Predicate::Not(Box::new(inner)))
         } else if self.take("(") {
             let inner = self.any_of();
-            inner.and_then(|inner| self.expect(")", "the parenthesis that closes").map(|()| inner))
+            inner.and_then(|inner| self.expect(")", "a closing parenthesis").map(|()| inner))
         } else {
             self.atom()
         };
@@ -251,9 +251,9 @@ impl Parser<'_> {
             self.node_list()?
         };
         if count == Count::All {
-            self.expect(":", "a colon, then what all must pass")?
+            self.expect(":", "a colon, then the condition that all must meet")?
         } else {
-            self.expect("with", "`with`, then what a node must pass")?
+            self.expect("with", "`with`, then the condition that a node must meet")?
         }
         let mut tests = vec![self.test()?];
         while self.take(",") {
@@ -308,7 +308,7 @@ impl Parser<'_> {
             return Err(self.unexpected("=, !=, <, <=, > or >=", "compare the field with a value"));
         };
         let column = self.column();
-        // A node may be called like the value of a field.
+        // A node's name may coincide with a field value.
         let nodes = self.info.is_none_or(|info| names::holds_nodes(&field, info));
         let test = Test { field, compare, with: self.operand(nodes)? };
         self.known(column, |info| names::value(&test, &self.cluster, info))?;
@@ -442,7 +442,7 @@ impl Parser<'_> {
     }
 
     fn expect(&mut self, text: &str, hint: &str) -> Parsed<()> {
-        if self.take(text) { Ok(()) } else { Err(self.unexpected(&format!("`{text}`"), &format!("here belongs {hint}"))) }
+        if self.take(text) { Ok(()) } else { Err(self.unexpected(&format!("`{text}`"), &format!("write {hint}"))) }
     }
 
     fn column(&self) -> u32 {
@@ -480,7 +480,7 @@ pub(super) fn names_of(cluster: &NodeNames) -> String {
 
 fn time(number: &str, unit: &str, column: u32) -> Parsed<u64> {
     let time: Result<Time, String> = format!("{number} {unit}").parse();
-    time.map(|time| time.us).map_err(|message| Diagnostic::at("", message, "whole microseconds at the least").at_column(column))
+    time.map(|time| time.us).map_err(|message| Diagnostic::at("", message, "the smallest unit is one microsecond").at_column(column))
 }
 
 fn signed(negative: bool, value: i64) -> i64 {
@@ -641,7 +641,7 @@ mod tests {
 
     #[test]
     fn what_is_wrong_has_a_column_and_a_hint() {
-        check("", 1, "write for example");
+        check("", 1, "for example");
         check("S9.role = leader", 1, "S1 to S5; clients are client 1 to client 2");
         check("S1.role leader", 9, "compare the field");
         check("1 server with role = ", 22, "term >= 2");
@@ -649,9 +649,9 @@ mod tests {
         check("verdict election-safety = hold", 27, "did you mean `holds`");
         check("time >= 3", 10, "us, ms, s");
         check("evnt world.crashed", 1, "did you mean `event`");
-        check("S1.role = leader S2.role = leader", 18, "predicates need `and`");
-        check("(S1.role = leader", 18, "closes");
-        check("S1.role = leader & S2.term = 1", 18, "write for example");
+        check("S1.role = leader S2.role = leader", 18, "`and` between predicates");
+        check("(S1.role = leader", 18, "closing");
+        check("S1.role = leader & S2.term = 1", 18, "for example");
         check("all servers committed = 2", 13, "colon");
         check(&"(".repeat(10_000), 65, "fewer");
         check(&"not ".repeat(10_000), 257, "fewer");

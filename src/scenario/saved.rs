@@ -1,4 +1,4 @@
-//! A run as a file: its plan as JSON, and with which rules it was made.
+//! A saved run: its plan as JSON, and the version of the rules that made it.
 //!
 //! ```json
 //! { "behaviour": 1, "system": "raft", "seed": 7, "cluster": { "servers": 5, "clients": 1 }, ... }
@@ -37,12 +37,12 @@ fn latest(system: &str) -> u32 {
 }
 
 impl SavedRun {
-    /// A run of today.
+    /// A run with the current behavior version.
     pub fn new(plan: Plan) -> SavedRun {
         SavedRun { behaviour: latest(&plan.system), plan }
     }
 
-    /// Reads what was written. Fields that nobody knows are passed over.
+    /// Reads a saved run, ignoring unknown fields.
     pub fn read(from: &Plain) -> Result<SavedRun, Wrong> {
         let plan: Plan = from.read()?;
         let behaviour = match from.get("behaviour") {
@@ -56,9 +56,9 @@ impl SavedRun {
     /// The plan that gives the same run today. An error if a newer version than this one made it.
     pub fn today(self) -> Result<Plan, Wrong> {
         let latest = latest(&self.plan.system);
-        // Of a system that is not there, whoever opens the plan says so.
+        // An unknown system is reported later, when the plan is opened.
         if latest > 0 && self.behaviour > latest {
-            let why = format!("version {} of {} made this run; this lab has version {latest}", self.behaviour, self.plan.system);
+            let why = format!("this run was made with version {} of {}; this lab has version {latest}", self.behaviour, self.plan.system);
             return Err(Wrong { place: ".behaviour".into(), why });
         }
         Ok(corrections::as_of(self.plan, self.behaviour))

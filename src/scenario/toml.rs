@@ -1,4 +1,4 @@
-//! Reads the text form from TOML, with the line and column of what is wrong.
+//! Parses scenarios from TOML and reports errors with line and column.
 //!
 //! Native only: the page gets its scenarios from the blob that the build script makes with this very file.
 
@@ -10,7 +10,7 @@ use toml_edit::{ImDocument, Item, Table};
 /// How many mistakes are reported at once.
 const MOST: usize = 20;
 
-/// Reads one scenario. `file` is only named in what is wrong. Reports as many mistakes as can be told apart.
+/// Parses one scenario and reports as many distinct errors as possible. `file` is used only in error messages.
 pub fn parse(file: &str, text: &str) -> Result<Scenario, Vec<Diagnostic>> {
     let mut wrong = Vec::new();
     let mut text = text.to_owned();
@@ -19,7 +19,7 @@ pub fn parse(file: &str, text: &str) -> Result<Scenario, Vec<Diagnostic>> {
             Ok(document) => document,
             Err(error) => {
                 let place = place_of(file, &text, error.span());
-                let hint = "strings stand in double quotes, and every key on a line of its own".to_owned();
+                let hint = "put strings in double quotes and each key on its own line".to_owned();
                 wrong.push(Diagnostic { place, message: in_one_line(error.message()), hint });
                 return Err(wrong);
             }

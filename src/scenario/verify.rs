@@ -1,11 +1,11 @@
-//! Runs a scenario without a viewer, the way an attentive reader would, and looks whether everything comes of it that should.
+//! Runs a scenario headless, as an attentive reader would, and checks that it behaves as expected.
 //!
-//! The reader does what each step's button offers, at the opening moment or as soon as the step before is done, and nothing
-//! else. All steps, and then the goal, must be reached before the end, every expectation must hold when it is due, and the verdicts
-//! must be those that the scenario stands for: a property that a mutant breaks falls, and without a mutant none does.
+//! The reader performs each step's action, at the opening moment or as soon as the previous step is done, and nothing else. All
+//! steps, and then the goal, must be reached before the end. Every expectation must be true when it is due. Each mutant must
+//! violate its property, and without mutants no property may be violated.
 //!
-//! What some mutants break no checker tells: that a cluster gets on, that clients see one store. With them nothing falls; the
-//! goal is the harm itself, and without the mutant it must be out of reach.
+//! Some mutants break liveness or linearizability, which no checker covers. In their scenarios the goal describes the harm
+//! itself, and it must not be reached without the mutant.
 
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
@@ -20,10 +20,10 @@ use crate::systems;
 use crate::systems::open;
 use crate::timeline::{Predicate, Watch};
 
-/// What came of a run.
+/// The result of verifying a run.
 #[derive(Clone, Debug)]
 pub struct Report {
-    /// Everything that was looked at, in the order of the scenario.
+    /// All checks, in the scenario's order.
     pub checks: Vec<Check>,
     /// Every property at the end.
     pub verdicts: Vec<Verdict>,
@@ -36,20 +36,20 @@ pub struct Report {
 }
 
 impl Report {
-    /// True if everything came of it that should.
+    /// True if every check passed.
     pub fn passed(&self) -> bool {
         self.checks.iter().all(|check| check.failure.is_none())
     }
 }
 
-/// One thing that was looked at.
+/// The result of one check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
     /// What it shows, in the scenario's words.
     pub what: String,
-    /// When it was looked at, microseconds; `None` if that moment never came.
+    /// When it was checked, microseconds; `None` if that moment never came.
     pub at_us: Option<u64>,
-    /// Why it is not so.
+    /// Why the check failed; `None` if it passed.
     pub failure: Option<String>,
 }
 
@@ -82,26 +82,26 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     Ok(Some(reader.report(checks)))
 }
 
-/// The verdicts at the end: these properties fell, or none did.
+/// Checks that these properties end up violated or, if the list is empty, that none does.
 fn fallen(verdicts: &[Verdict], falls: &[&str]) -> Vec<Check> {
     if falls.is_empty() {
         let violated = verdicts.iter().find(|verdict| verdict.status == Status::Violated);
         let failure = violated.map(|verdict| format!("{} is violated", verdict.property));
-        return vec![Check { what: "no property falls".to_owned(), at_us: None, failure }];
+        return vec![Check { what: "no property is violated".to_owned(), at_us: None, failure }];
     }
     falls_of(verdicts, falls)
 }
 
-/// The verdicts at the end: these properties fell.
+/// Checks that these properties end up violated.
 fn falls_of(verdicts: &[Verdict], falls: &[&str]) -> Vec<Check> {
     let status = |property: &str| verdicts.iter().find(|verdict| verdict.property == property).map(|verdict| verdict.status);
     let check = |property: &&str| Check {
-        what: format!("{property} falls"),
+        what: format!("{property} is violated"),
         at_us: verdicts.iter().find(|v| v.property == *property).and_then(|v| v.witness.as_ref()).map(|witness| witness.at_us),
         failure: match status(property) {
             Some(Status::Violated) => None,
-            Some(status) => Some(format!("it {}", if status == Status::Holds { "holds" } else { "is unknown" })),
-            None => Some("no checker knows it".to_owned()),
+            Some(status) => Some(format!("the check {}", if status == Status::Holds { "passes" } else { "is inconclusive" })),
+            None => Some("no check covers this property".to_owned()),
         },
     };
     falls.iter().map(check).collect()
@@ -111,7 +111,7 @@ fn falls_of(verdicts: &[Verdict], falls: &[&str]) -> Vec<Check> {
 struct Reader<'a> {
     scenario: &'a Compiled,
     run: Box<dyn Run>,
-    /// For each step, and last for the goal: until when, and when that was.
+    /// The condition of each step, then of the goal, with the time at which it was met.
     untils: Vec<(Watch, Option<u64>)>,
     /// The step that the reader is at.
     step: usize,
@@ -128,7 +128,7 @@ struct Watched<'a> {
     expectation: &'a Expectation,
     when: Option<Watch>,
     that: Watch,
-    /// When it was looked at, and whether it was so.
+    /// When it was checked, and whether it was true.
     found: Option<(u64, bool)>,
 }
 
@@ -179,7 +179,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Looks at everything that is due to be looked at, and does what the reader does next.
+    /// Evaluates everything that is due and performs the reader's next action.
     fn look(&mut self) {
         let now = self.run.now_us();
         let settled = self.run.next_due_us().is_none_or(|due| due > now);
@@ -247,7 +247,7 @@ impl<'a> Reader<'a> {
         self.untils.iter_mut().map(|(until, _)| until).chain(expectations)
     }
 
-    /// The next time, microseconds, at which something must be looked at although nothing may happen then.
+    /// The next time, in microseconds, at which a condition must be evaluated even if no event occurs.
     fn next_look_us(&self, now: u64) -> u64 {
         let untils = self.untils.iter().filter(|(_, reached)| reached.is_none()).filter_map(|(until, _)| until.next_time(now));
         let open = || self.expectations.iter().filter(|watched| watched.found.is_none());
@@ -260,7 +260,7 @@ impl<'a> Reader<'a> {
         untils.chain(whens).chain(times).chain(start).filter(|at_us| *at_us > now).min().unwrap_or(u64::MAX)
     }
 
-    /// Whether the steps and the goal were reached, and the goal not before the last step: its answer is told at once.
+    /// Checks that the steps and the goal were reached. The goal must come last because it reveals the explanation.
     fn reached(&self) -> Vec<Check> {
         let texts = self.scenario.lesson.steps.iter().map(|step| format!("step: {}", step.text)).chain(["goal".to_owned()]);
         let check = |(what, (until, reached)): (String, &(Watch, Option<u64>))| Check {
@@ -268,12 +268,12 @@ impl<'a> Reader<'a> {
             at_us: *reached,
             failure: reached.is_none().then(|| match &self.refused {
                 Some(why) => why.clone(),
-                None => format!("never so: {}", self.text(until.predicate())),
+                None => format!("never became true: {}", self.text(until.predicate())),
             }),
         };
         let mut checks: Vec<Check> = texts.zip(&self.untils).map(check).collect();
         if let (Some(goal), Some(step)) = (checks.last_mut(), self.open_at_goal) {
-            goal.failure = Some(format!("reached while step {} is open", step + 1));
+            goal.failure = Some(format!("reached before step {} was done", step + 1));
         }
         checks
     }
@@ -282,9 +282,9 @@ impl<'a> Reader<'a> {
     fn spared(&self) -> Check {
         let (goal, reached) = &self.untils[self.untils.len() - 1];
         Check {
-            what: "the goal is out of reach".to_owned(),
+            what: "the goal is not reached".to_owned(),
             at_us: *reached,
-            failure: reached.map(|_| format!("reached all the same: {}", self.text(goal.predicate()))),
+            failure: reached.map(|_| format!("reached anyway: {}", self.text(goal.predicate()))),
         }
     }
 
@@ -294,9 +294,9 @@ impl<'a> Reader<'a> {
             at_us: watched.found.map(|(at_us, _)| at_us),
             failure: match (watched.found, &watched.expectation.when) {
                 (Some((_, true)), _) => None,
-                (Some((_, false)), _) => Some(format!("not so: {}", self.text(&watched.expectation.that))),
-                (None, When::First(when)) => Some(format!("its moment never came: {}", self.text(when))),
-                (None, _) => Some("the run ended before its moment".to_owned()),
+                (Some((_, false)), _) => Some(format!("not true: {}", self.text(&watched.expectation.that))),
+                (None, When::First(when)) => Some(format!("its `when` condition never became true: {}", self.text(when))),
+                (None, _) => Some("the run ended before this could be checked".to_owned()),
             },
         };
         self.expectations.iter().map(check).collect()
@@ -317,7 +317,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Takes down one event and its notes.
+/// Collects one event and its notes.
 #[derive(Default)]
 struct Heard {
     event: Option<Event>,

@@ -445,13 +445,13 @@ fn a_bad_link_says_what_is_wrong_where_and_what_to_do() {
     let whole = text.len();
     let short = whole - 100;
     refused(&text[..short], "link-truncated", &format!("This link ends after {short} of {whole} characters."));
-    refused(&format!("{text}AAAA"), "link-damaged", "4 more that are not its own");
+    refused(&format!("{text}AAAA"), "link-damaged", "but has 4 more");
     refused(&text.replacen("#v1.", "#v1.!", 1), "link-text", "Character 5 of this link, `!`");
     refused("#v1.", "link-truncated", "too early");
-    refused("#raft/leader-crash", "link-text", "no link");
+    refused("#raft/leader-crash", "link-text", "not a link");
     refused("#v7.AAAA", "link-version", "version 7");
     refused(&link_text::text_of(&[9, 0, 0, 0, 1]), "link-version", "version 9");
-    refused(&link_text::text_of(&vec![1; PACKED_MAX + 1]), "link-too-long", "unfolds to more");
+    refused(&link_text::text_of(&vec![1; PACKED_MAX + 1]), "link-too-long", "expands to more");
     let unknown = Link { scenario: None, ..links().remove(0) }.pack().expect("short enough");
     assert!(Link::unpack(&unknown).is_ok(), "a plan needs no story");
     // Only old links need to know the scenario.

@@ -1,7 +1,7 @@
 //! Arguments, exit status, and what the commands share.
 //!
-//! Results go to standard output. What is wrong goes to standard error, with a hint; the exit status is then 2 if the input
-//! could not be used, and 1 if something that should hold does not.
+//! Results go to standard output. Errors go to standard error, with a hint. The exit status is 2 for unusable input and 1 for a
+//! failed check.
 
 mod convert;
 mod diff;
@@ -34,56 +34,56 @@ struct Cli {
 enum Command {
     /// Run a scenario and print what happened, the verdicts, and the run's fingerprint
     Run(run::Arguments),
-    /// Draw the moment of a run as SVG
+    /// Draw one moment of a run as SVG
     Svg(svg::Arguments),
-    /// Draw every scenario at its telling moment, as SVG files
+    /// Draw the key moment of every scenario as SVG files
     Pictures(pictures::Arguments),
-    /// List the scenarios that come with the laboratory
+    /// List the built-in scenarios
     Scenarios(scenarios::Arguments),
-    /// Run scenarios and look whether everything comes of them that should
+    /// Run scenarios and check that they behave as expected
     Verify(verify::Arguments),
-    /// Read a trace that another program wrote, check it, and write it in another form
+    /// Check a trace from another program and convert it to another format
     Convert(convert::Arguments),
-    /// Compare two executions that another program recorded: what only one has, and where they first differ
+    /// Compare two recorded executions and show where they differ
     Diff(diff::Arguments),
-    /// List the broken rules of a system, and the property that falls with each
+    /// List a system's broken rules and the property that each one violates
     Mutants(mutants::Arguments),
 }
 
-/// Which run.
+/// Arguments that select a run.
 #[derive(Args)]
 struct Source {
     /// A built-in scenario (`raft/leader-crash`) or a TOML file
     #[arg(required_unless_present = "link")]
     scenario: Option<String>,
-    /// Seed of every draw, instead of the scenario's
+    /// Random seed (default: the scenario's)
     #[arg(long, conflicts_with = "link")]
     seed: Option<u64>,
-    /// A link of the page (`#v1....`, or the whole address): its run with everything done by hand, up to its moment
+    /// Replay a shared link (`#v1.…` or the whole URL), including the sender's actions, up to the moment it was shared
     #[arg(long, conflicts_with = "scenario")]
     link: Option<String>,
 }
 
-/// In which language.
+/// The output language.
 #[derive(Args)]
 struct Language {
-    /// The language of sentences: en or de
+    /// Output language: en or de
     #[arg(long, default_value = "en", value_parser = lang)]
     lang: Lang,
 }
 
 fn lang(code: &str) -> Result<Lang, String> {
     let all = Lang::ALL.map(Lang::code).join(" or ");
-    Lang::from_code(code).ok_or_else(|| format!("`{code}` is no language of the laboratory: {all}"))
+    Lang::from_code(code).ok_or_else(|| format!("unknown language `{code}`: use {all}"))
 }
 
 /// Why a command ended early.
 enum Failure {
     /// The input could not be used.
     Unusable(Vec<Diagnostic>),
-    /// Something does not hold that should; it has been told already.
+    /// A check failed, and the failure has already been printed.
     Failed,
-    /// Nobody reads the output any more.
+    /// Writing the output failed.
     Output(io::Error),
 }
 
@@ -113,7 +113,7 @@ impl From<io::Error> for Failure {
     }
 }
 
-/// Reads the arguments, runs the command, and says how it went.
+/// Parses the arguments, runs the command and returns its exit status.
 pub(crate) fn main() -> ExitCode {
     let cli = Cli::parse();
     let mut out = io::BufWriter::new(io::stdout().lock());
@@ -129,7 +129,7 @@ pub(crate) fn main() -> ExitCode {
     };
     match done.and_then(|()| Ok(out.flush()?)) {
         Ok(()) => ExitCode::SUCCESS,
-        // A reader such as `head` that has seen enough is no failure.
+        // It is not an error when a reader such as `head` closes the pipe early.
         Err(Failure::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(Failure::Output(error)) => {
             eprintln!("netsplit: {error}");
@@ -153,7 +153,7 @@ impl Source {
         self.load_changed(|_| ())
     }
 
-    /// The same, with something changed in its text before it is given a meaning.
+    /// Like `load`, but applies `change` to the scenario before compiling it.
     fn load_changed(&self, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
         let mut compiled = load_changed(self.scenario.as_deref().unwrap_or_default(), change)?;
         compiled.plan.seed = self.seed.unwrap_or(compiled.plan.seed);
@@ -171,7 +171,7 @@ fn load(name: &str) -> Result<Compiled, Failure> {
     load_changed(name, |_| ())
 }
 
-/// The same, with something changed in its text before it is given a meaning.
+/// Like `load`, but applies `change` to the scenario before compiling it.
 fn load_changed(name: &str, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
     if let Some(built_in) = library::find(name) {
         let mut scenario = built_in.clone();
@@ -183,12 +183,12 @@ fn load_changed(name: &str, change: impl FnOnce(&mut schema::Scenario)) -> Resul
         let ids = library::all().iter().map(|scenario| scenario.id.as_str());
         let hint = match scenario::diagnostic::nearest(name, ids) {
             Some(near) => format!("did you mean `{near}`?"),
-            None => "`netsplit scenarios` lists them; a file's name ends in .toml".to_owned(),
+            None => "run `netsplit scenarios` for a list, or give a file name ending in .toml".to_owned(),
         };
-        return Err(Diagnostic::at("", format!("no scenario is called `{name}`"), hint).into());
+        return Err(Diagnostic::at("", format!("unknown scenario `{name}`"), hint).into());
     }
     let text = std::fs::read_to_string(name)
-        .map_err(|error| Diagnostic::at("", format!("{name}: {error}"), "the file must be readable, and UTF-8 text"))?;
+        .map_err(|error| Diagnostic::at("", format!("{name}: {error}"), "check that the file exists, is readable and contains UTF-8 text"))?;
     let mut parsed = toml::parse(name, &text).map_err(Failure::Unusable)?;
     change(&mut parsed);
     compile(&parsed).map_err(|mut diagnostics| {
@@ -205,7 +205,7 @@ fn system_named(name: &str) -> Result<&'static netsplit::contract::inspect::Syst
     systems::info(name).ok_or_else(|| {
         let known: Vec<&str> = systems::systems().iter().map(|info| info.id).collect();
         let hint = scenario::diagnostic::did_you_mean(name, known.iter().copied());
-        Diagnostic::at("system", format!("no system is called `{name}`"), hint)
+        Diagnostic::at("system", format!("unknown system `{name}`"), hint)
     })
 }
 

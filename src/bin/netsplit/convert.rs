@@ -1,4 +1,4 @@
-//! `netsplit convert`: a trace that another program wrote, checked, in another form.
+//! `netsplit convert`: checks a trace from another program and converts it to another format.
 
 use super::traces::{Reading, named};
 use super::{Done, Failure};
@@ -13,31 +13,31 @@ use std::io::Write;
 pub(super) struct Arguments {
     #[command(flatten)]
     reading: Reading,
-    /// What to write, to standard output: one JSON object a line, a log with its parser, or a picture
+    /// Format to write to standard output
     #[arg(long, value_enum)]
     to: Output,
-    /// Only the execution with this name, or with this number from 1, the largest first
+    /// Convert only this execution, given by name or number (1 is the largest)
     #[arg(long)]
     execution: Option<String>,
-    /// The file; - for standard input
+    /// Trace file, or - for standard input
     file: String,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 pub(super) enum To {
-    /// One JSON object a line
+    /// One JSON object per line
     Jsonl,
-    /// The layout of GoVector, as ShiViz opens it
+    /// GoVector log format, which ShiViz can open
     Shiviz,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 enum Output {
-    /// One JSON object a line
+    /// One JSON object per line
     Jsonl,
-    /// The layout of GoVector, as ShiViz opens it
+    /// GoVector log format, which ShiViz can open
     Shiviz,
-    /// The space-time diagram of one execution: the largest, if none is named
+    /// Space-time diagram of one execution (default: the largest)
     Svg,
 }
 
@@ -61,7 +61,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 fn draw(traces: &[&Trace], arguments: &Arguments, out: &mut impl Write) -> Done {
     let scene = traces.first().and_then(|trace| picture(trace, arguments.reading.lang.lang));
     let scene = scene.ok_or_else(|| {
-        Diagnostic::at("--to", "this execution has no picture", "at most 65,535 hosts, and an order that does not go in a circle")
+        Diagnostic::at("--to", "cannot draw this execution", "a diagram allows at most 65,535 hosts and no causal cycles")
     })?;
     out.write_all(to_svg(&scene, Theme::Light.palette()).as_bytes())?;
     Ok(())

@@ -1,4 +1,4 @@
-//! `netsplit diff`: two executions that another program recorded, and where they first part.
+//! `netsplit diff`: compares two recorded executions and shows where they differ.
 
 use super::traces::{Reading, named};
 use super::{Done, Failure, json_line};
@@ -15,28 +15,28 @@ use std::io::Write;
 pub(super) struct Arguments {
     #[command(flatten)]
     reading: Reading,
-    /// What to write, to standard output: sentences, one JSON object a line, or a picture
+    /// Format to write to standard output
     #[arg(long, value_enum, default_value = "text")]
     to: Output,
-    /// The first execution: its name, or its number from 1, the largest first
+    /// First execution, by name or number (1 is the largest)
     #[arg(short, long, default_value = "1")]
     a: String,
-    /// The second execution; without it 2, or 1 of another file
+    /// Second execution (default: 2, or 1 if a second file is given)
     #[arg(short, long)]
     b: Option<String>,
-    /// The file; - for standard input
+    /// Trace file, or - for standard input
     file: String,
-    /// Another file, for the second execution
+    /// File to take the second execution from (default: the same file)
     other: Option<String>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 enum Output {
-    /// A sentence for each difference, the first one first, with the events
+    /// One sentence per difference, earliest first, with its events
     Text,
-    /// The figures, then an object for each difference
+    /// A summary, then one JSON object per difference
     Jsonl,
-    /// Both space-time diagrams in one
+    /// Both executions in one space-time diagram
     Svg,
 }
 
@@ -63,7 +63,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         }
         Output::Svg => {
             let scene = picture(traces, sentences).ok_or_else(|| {
-                Diagnostic::at("--to", "these executions have no picture", "at most 65,535 hosts in both together")
+                Diagnostic::at("--to", "cannot draw these executions", "a diagram allows at most 65,535 hosts in total")
             })?;
             out.write_all(to_svg(&scene, Theme::Light.palette()).as_bytes())?;
         }
@@ -72,7 +72,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     if comparison.differences().is_empty() && !partial { Ok(()) } else { Err(Failure::Failed) }
 }
 
-/// Most events of a difference that are written out for each side.
+/// Maximum number of events printed for each side of a difference.
 const LISTED_MAX: usize = 20;
 
 fn tell(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>, out: &mut impl Write) -> Done {
@@ -92,7 +92,7 @@ fn tell(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>, 
                 writeln!(out, "  {sign} {} {} {message}", traces[side as usize].host(event), event.n)?;
             }
             if events.len() > LISTED_MAX {
-                writeln!(out, "  {sign} .. {}", events.len() - LISTED_MAX)?;
+                writeln!(out, "  {sign} … {} more", events.len() - LISTED_MAX)?;
             }
         }
     }

@@ -7,10 +7,10 @@ use std::io::Write;
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
-    /// Which system
+    /// System whose broken rules to list
     #[arg(long, default_value = "raft")]
     system: String,
-    /// One JSON object a line
+    /// Print one JSON object per line
     #[arg(long)]
     json: bool,
 }
@@ -20,11 +20,11 @@ struct Row {
     id: &'static str,
     /// The function in `rules.rs` that it replaces.
     rule: &'static str,
-    /// The property that falls.
+    /// The property that it violates.
     property: &'static str,
     /// Whether a check reports that while the system runs.
     checked: bool,
-    /// The scenario that shows it fall, if there is one.
+    /// The scenario that shows the violation, if there is one.
     scenario: Option<&'static str>,
 }
 

@@ -1,5 +1,5 @@
-//! `netsplit pictures`: each scenario's run at its telling moment, for lists, and at the moment with which it opens, for embeds
-//! before Play; and the words beside them.
+//! `netsplit pictures`: draws each scenario at its key moment (for lists) and at its opening moment (for embeds before Play), and
+//! writes the captions.
 
 use super::{Done, Failure, compile};
 use netsplit::contract::inspect::Status;
@@ -17,11 +17,11 @@ use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
-    /// Where the pictures go: `raft-leader-crash.light.svg`, `raft-leader-crash.dark.svg`, in languages other than English
-    /// `raft-leader-crash.de.light.svg`; the same of `raft-leader-crash.opening`; and `raft-leader-crash.json` with title, question
-    /// and what is to be seen when it opens, in every language
+    /// Output folder. Files are named like `raft-leader-crash.light.svg`, `raft-leader-crash.dark.svg` and, in German,
+    /// `raft-leader-crash.de.light.svg`. Pictures of the opening moment start with `raft-leader-crash.opening`.
+    /// `raft-leader-crash.json` has the title, the question and a description of the opening picture in every language
     folder: PathBuf,
-    /// Width in logical pixels: no more than a picture has on a card, so that nothing in it shrinks there
+    /// Width in logical pixels; the default fits a scenario card without scaling down
     #[arg(long, default_value_t = 288, value_parser = clap::value_parser!(u32).range(64..=16_384))]
     width: u32,
     /// Height in logical pixels
@@ -31,7 +31,7 @@ pub(super) struct Arguments {
 
 pub(super) fn run(arguments: &Arguments) -> Done {
     fs::create_dir_all(&arguments.folder)?;
-    // The words beside a picture say what falls; which rule is broken stands on it.
+    // The caption names the violated property. The picture itself names the broken rule.
     let sized = |(width, height)| ViewOptions { verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
     for scenario in library::all() {
         let compiled = compile(scenario).map_err(Failure::Unusable)?;
@@ -47,14 +47,14 @@ pub(super) fn run(arguments: &Arguments) -> Done {
 /// Width and height of the stage in an embed of the usual size, logical pixels.
 const EMBED: (f64, f64) = (640.0, 300.0);
 
-/// The run as it is, in every language and theme, into files whose names begin so.
+/// Draws the current state in every language and theme, into files whose names start with `name`.
 fn draw(name: &str, scenario: &Compiled, playback: &mut Playback, options: &ViewOptions) -> Done {
     let view = &scenario.lesson.view;
     for lang in Lang::ALL {
         let options = ViewOptions { lang, ..options.clone() };
         // Its chips are rows of the lab.
         playback.set_lang(lang);
-        let unknown = || Diagnostic::at(&scenario.lesson.id, format!("no view is called `{view}`"), "a view of its system");
+        let unknown = || Diagnostic::at(&scenario.lesson.id, format!("unknown view `{view}`"), "use one of the system's views");
         let scene = playback.scene(view, &options).ok_or_else(unknown)?;
         for (kind, theme) in [("light", Theme::Light), ("dark", Theme::Dark)] {
             let ending = if lang == Lang::En { kind.to_owned() } else { format!("{}.{kind}", lang.code()) };
@@ -64,7 +64,7 @@ fn draw(name: &str, scenario: &Compiled, playback: &mut Playback, options: &View
     Ok(())
 }
 
-/// What stands beside a picture, by language, as JSON.
+/// A picture's captions by language, as JSON.
 fn words(scenario: &Compiled, playback: &Playback, options: &ViewOptions) -> String {
     let mut by_lang = serde_json::Map::new();
     for lang in Lang::ALL {
@@ -87,8 +87,7 @@ fn opened(scenario: &Compiled) -> Result<Playback, Failure> {
     Ok(playback)
 }
 
-/// A run at the moment at which its question is answered, after a reader has done what the steps offer; with a broken rule,
-/// at the moment at which its property has fallen, too.
+/// Performs the steps and plays until the goal is reached and, with a broken rule, until its property is violated.
 fn telling(scenario: &Compiled) -> Result<Playback, Failure> {
     let lesson = &scenario.lesson;
     let mut playback = opened(scenario)?;
@@ -98,7 +97,7 @@ fn telling(scenario: &Compiled) -> Result<Playback, Failure> {
         if done >= offered {
             offered = done + 1;
             if let Some(action) = lesson.action(done, playback.session().run()) {
-                // A step that cannot be done as things stand is left out: `verify` is there to complain.
+                // Skip a step that is not possible right now; `verify` reports those.
                 let _ = playback.act(action?);
             }
         }
@@ -109,7 +108,7 @@ fn telling(scenario: &Compiled) -> Result<Playback, Failure> {
     Ok(playback)
 }
 
-/// Whether what the broken rules stand for has fallen, if a checker tells.
+/// Whether the broken rules have violated their properties, as far as checkers cover them.
 fn fallen(playback: &Playback, scenario: &Compiled) -> bool {
     let run = playback.session().run();
     run.info().falls_with(&scenario.plan.mutants).is_empty()

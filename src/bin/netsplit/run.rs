@@ -22,28 +22,28 @@ use std::io::Write;
 pub(super) struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// When to stop, instead of the scenario's end: `10s`, `150ms`
+    /// Stop at this simulated time, such as `10s` or `150ms` (default: the scenario's end)
     #[arg(long, value_parser = duration)]
     until: Option<u64>,
-    /// One JSON object a line
+    /// Print one JSON object per line
     #[arg(long)]
     json: bool,
-    /// The events as a trace, and nothing else: as ShiViz opens it, or one JSON object a line
+    /// Print only the events, as a trace in this format
     #[arg(long, value_enum, conflicts_with_all = ["json", "level"])]
     to: Option<To>,
-    /// How much to tell: story, protocol or everything; all of it with --json
+    /// Level of detail: story, protocol or everything (default: story, or everything with --json)
     #[arg(long, value_parser = level)]
     level: Option<Level>,
-    /// How many clients there are, in place of the scenario's
+    /// Number of clients (default: the scenario's)
     #[arg(long, value_name = "N", conflicts_with = "link")]
     clients: Option<u16>,
-    /// A setting of the system in place of the scenario's: `backoff=4`; may be given several times
+    /// Override a setting, such as `backoff=4`; can be repeated
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting, conflicts_with = "link")]
     set: Vec<(String, i64)>,
-    /// Without the broken rules that the scenario's twin does without
+    /// Run the scenario's twin: the same run with the broken rule fixed
     #[arg(long, conflicts_with = "link")]
     twin: bool,
-    /// So many runs, with this seed and those that follow: what comes of them in the mean
+    /// Run N times with consecutive seeds and print the mean results
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with_all = ["link", "json", "to", "level"])]
     runs: Option<u32>,
     #[command(flatten)]
@@ -51,14 +51,14 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    /// The scenario, with everything changed that was asked for.
+    /// Loads the scenario and applies the command-line overrides.
     fn load(&self) -> Result<Compiled, Failure> {
         let mut scenario = self.source.load_changed(|text| {
             text.plan.cluster.clients = self.clients.unwrap_or(text.plan.cluster.clients);
             text.plan.settings.extend(self.set.iter().cloned());
         })?;
         if self.twin {
-            let hint = "leave --twin out: only a scenario with a broken rule has one";
+            let hint = "remove --twin: it needs a scenario with a broken rule";
             let twin = scenario.lesson.twin.as_ref();
             let twin = twin.ok_or_else(|| Diagnostic::at("twin", "this scenario has no twin", hint))?;
             scenario.plan.mutants.retain(|id| !twin.without.contains(id));
@@ -143,7 +143,7 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
     to.write(&traces, out)
 }
 
-/// Plays a link's run up to its moment (or `--until`), and looks whether it is the run that was sent.
+/// Plays a link's run up to its moment (or `--until`) and checks that it matches the sender's run.
 fn follow(link: &Link, arguments: &Arguments, out: &mut impl Write) -> Done {
     let session = Session::open(link.plan.clone(), Default::default(), netsplit::systems::open).map_err(Failure::from)?;
     let mut playback = Playback::new(session, arguments.lang.lang, Goals::default(), 1.0);
@@ -191,7 +191,7 @@ fn follow(link: &Link, arguments: &Arguments, out: &mut impl Write) -> Done {
     match provenance {
         Some(found) if found.matches == Some(false) => {
             eprintln!("netsplit: {}", found.text.unwrap_or_default());
-            eprintln!("  its fingerprint was {}", found.expected);
+            eprintln!("  expected fingerprint {}", found.expected);
             Err(Failure::Failed)
         }
         _ => Ok(()),
@@ -219,7 +219,7 @@ fn summary<'a>(scenario: &'a Compiled, run: &dyn Run, end_us: u64) -> Summary<'a
 }
 
 fn setting(text: &str) -> Result<(String, i64), String> {
-    let (name, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is no setting: write NAME=VALUE"))?;
+    let (name, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is not a setting: write NAME=VALUE"))?;
     let value = value.trim().parse().map_err(|_| format!("`{value}` is not a whole number"))?;
     Ok((name.trim().to_owned(), value))
 }
@@ -229,14 +229,14 @@ fn level(text: &str) -> Result<Level, String> {
         "story" => Ok(Level::Story),
         "protocol" => Ok(Level::Protocol),
         "everything" => Ok(Level::Everything),
-        other => Err(format!("`{other}` is no level: story, protocol or everything")),
+        other => Err(format!("unknown level `{other}`: use story, protocol or everything")),
     }
 }
 
 /// Puts events into words, one by one.
 struct Teller {
     speech: Speech,
-    /// The index of every event so far, for causes and witnesses.
+    /// The index of every event so far, for causes and evidence.
     indexes: HashMap<EventId, u64>,
     told: u64,
     event: Option<Event>,
@@ -257,13 +257,13 @@ impl Teller {
         self.event = None;
         self.notes.clear();
         self.before = None;
-        // Of a crash the story tells what the node was before; only the plan's actions need that look.
+        // The sentence for a crash describes the node before it. Only planned actions need that snapshot.
         let planned = run.next_due_us().is_some_and(|due| self.planned_us.contains(&due));
         let nodes = planned.then(|| run.nodes());
         run.step(self);
         let node = self.event.as_ref().and_then(Event::node);
         let before = nodes.zip(node).and_then(|(nodes, node)| nodes.into_iter().nth(node.index()));
-        // Only a crash is told with it, which leaves what is in memory as it was.
+        // Only crashes use the last write, and a crash leaves the stored core unchanged.
         self.before = before.map(|node| NodeBefore { last_write: run.last_write(node.id), node, request: None });
     }
 

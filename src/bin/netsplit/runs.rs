@@ -1,4 +1,4 @@
-//! `netsplit run --runs`: one plan with many seeds, and what comes of it in the mean.
+//! `netsplit run --runs`: runs one plan with many seeds and prints the mean results.
 
 use super::Done;
 use netsplit::base::NodeId;
@@ -13,14 +13,14 @@ use std::io::Write;
 /// What is measured of each run.
 type Figures = Vec<(Label, f64)>;
 
-/// What a figure is of.
+/// The quantity that a figure measures.
 #[derive(Clone, PartialEq, Eq)]
 enum Label {
     /// Milliseconds until the last operation returned.
     Last,
     /// Operations with this outcome.
     Outcome(&'static str),
-    /// A number that a server says of itself.
+    /// A numeric field of a server.
     Field(NodeId, &'static str),
 }
 
@@ -40,9 +40,9 @@ pub(super) fn run(mut plan: Plan, runs: u32, end_us: u64, lang: Lang, out: &mut 
             }
         }
     }
-    writeln!(out, "{runs} runs, seeds {first} to {}: mean, and its standard error", plan.seed)?;
+    writeln!(out, "{runs} runs, seeds {first} to {}: mean ± standard error", plan.seed)?;
     for (label, mut values) in all {
-        // A figure that a run does not show is none.
+        // A figure that is missing from a run counts as zero.
         values.resize(runs as usize, 0.0);
         let (mean, error) = mean(&values);
         let text = match label {
@@ -80,7 +80,7 @@ fn play(run: &mut dyn Run, end_us: u64) -> Figures {
     figures
 }
 
-/// The mean, and how far it is likely to be from that of endless runs; 0 of a single run, of which nobody knows.
+/// The mean and its standard error. With a single run the error is undefined and reported as 0.
 fn mean(values: &[f64]) -> (f64, f64) {
     let n = values.len() as f64;
     let mean = values.iter().sum::<f64>() / n;

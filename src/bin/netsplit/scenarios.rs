@@ -1,4 +1,4 @@
-//! `netsplit scenarios`: what there is to look at.
+//! `netsplit scenarios`: lists the built-in scenarios.
 
 use super::{Done, Language, json_line};
 use netsplit::view::report;
@@ -6,7 +6,7 @@ use std::io::Write;
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
-    /// One JSON object a line
+    /// Print one JSON object per line
     #[arg(long)]
     json: bool,
     #[command(flatten)]

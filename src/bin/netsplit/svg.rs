@@ -10,20 +10,20 @@ use netsplit::timeline::Session;
 use netsplit::view::playback::{Goals, Playback};
 use std::io::Write;
 
-/// Of a run that no scenario tells, as in the page; microseconds for each millisecond.
+/// Playback speed without a scenario, as on the page: virtual microseconds per real millisecond.
 const PACE: u64 = 33;
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// The moment, instead of the one at which the page opens: `3.2s`
+    /// Simulated time to draw, such as `3.2s` (default: where the page opens)
     #[arg(long, value_parser = duration)]
     at: Option<u64>,
-    /// cluster, log, ...: the scenario's own if it is left out
+    /// View to draw, such as cluster or log (default: the scenario's)
     #[arg(long)]
     view: Option<String>,
-    /// light or dark
+    /// Color theme: light or dark
     #[arg(long, default_value = "light", value_parser = theme)]
     theme: Theme,
     /// Width in logical pixels
@@ -56,12 +56,12 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let playback = Playback::new(session, lang, Goals::default(), pace as f64);
     let options = ViewOptions { lang, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
     let scene = playback.scene(&view, &options).ok_or_else(|| {
-        Diagnostic::at("--view", format!("no view is called `{view}`"), did_you_mean(&view, views.iter().copied()))
+        Diagnostic::at("--view", format!("unknown view `{view}`"), did_you_mean(&view, views.iter().copied()))
     })?;
     out.write_all(to_svg(&scene, arguments.theme.palette()).as_bytes())?;
     Ok(())
 }
 
 fn theme(name: &str) -> Result<Theme, String> {
-    Theme::from_name(name).ok_or_else(|| format!("`{name}` is no theme: light or dark"))
+    Theme::from_name(name).ok_or_else(|| format!("unknown theme `{name}`: use light or dark"))
 }

@@ -1,4 +1,4 @@
-//! Traces of other programs, as the commands that take them read them.
+//! Reads traces from other programs for `convert` and `diff`.
 
 use super::{Failure, Language};
 use netsplit::scenario::foreign::{Finding, Format, Imported, Importer, Options, Trace, Weight};
@@ -9,13 +9,13 @@ use std::io::Read;
 /// How a file is to be read.
 #[derive(clap::Args)]
 pub(super) struct Reading {
-    /// What the file is written in; without it, what its first line looks like
+    /// Input format (default: detected from the first line)
     #[arg(long, value_enum)]
     from: Option<From>,
-    /// The parser, for a log that does not begin with it: a regular expression with host, clock and event
+    /// Regular expression with the groups host, clock and event, for a log that has no parser on its first line
     #[arg(long)]
     parser: Option<String>,
-    /// The delimiter between executions, a regular expression: its group `trace` names them
+    /// Regular expression that separates executions; its group `trace` names them
     #[arg(long)]
     delimiter: Option<String>,
     #[command(flatten)]
@@ -26,12 +26,12 @@ pub(super) struct Reading {
 enum From {
     /// ShiViz or GoVector: line 1 is the parser, line 2 the delimiter or empty, then the log
     Shiviz,
-    /// One JSON object a line
+    /// One JSON object per line
     Jsonl,
 }
 
 impl Reading {
-    /// What a file holds; what was found in it is told. An error if it has no event that can be read.
+    /// Imports a file and prints its findings. Fails if the file has no readable event.
     pub(super) fn import(&self, file: &str) -> Result<Imported, Failure> {
         let bytes = read(file)?;
         let format = self.from.map(|from| match from {
@@ -76,7 +76,7 @@ fn read(file: &str) -> Result<Vec<u8>, Diagnostic> {
         "-" => std::io::stdin().lock().read_to_end(&mut bytes).map(drop),
         _ => std::fs::read(file).map(|read| bytes = read),
     };
-    done.map(|()| bytes).map_err(|error| Diagnostic::at("", format!("{file}: {error}"), "the file must be readable"))
+    done.map(|()| bytes).map_err(|error| Diagnostic::at("", format!("{file}: {error}"), "check that the file exists and is readable"))
 }
 
 /// The execution with a name, or with a number from 1; `option` is what asks for it.
@@ -85,6 +85,6 @@ pub(super) fn named<'a>(traces: &'a [Trace], wanted: &str, option: &str) -> Resu
     let numbered = || wanted.parse::<usize>().ok().and_then(|n| traces.get(n.checked_sub(1)?));
     named.or_else(numbered).ok_or_else(|| {
         let names: Vec<&str> = traces.iter().map(|trace| trace.name.as_str()).collect();
-        Diagnostic::at(option, format!("no execution is called `{wanted}`"), format!("there is: {}", names.join(", ")))
+        Diagnostic::at(option, format!("unknown execution `{wanted}`"), format!("choose from: {}", names.join(", ")))
     })
 }

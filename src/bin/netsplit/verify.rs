@@ -1,4 +1,4 @@
-//! `netsplit verify`: does everything come of a scenario that should?
+//! `netsplit verify`: checks that scenarios behave as expected.
 
 use super::{Done, Failure, json_line, load, seconds};
 use netsplit::scenario::{Compiled, Report, library, verify, verify_twin};
@@ -7,12 +7,12 @@ use std::io::{self, Write};
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
-    /// Built-in scenarios or files; all built-in ones if there are none
+    /// Built-in scenarios or TOML files (default: all built-in scenarios)
     scenarios: Vec<String>,
-    /// Only scenarios with a broken rule, each with its twin: the property must fall, and in the twin all must hold
+    /// Verify only scenarios with a broken rule: its property must be violated, and all checks must pass once the rule is fixed
     #[arg(long)]
     mutants: bool,
-    /// One JSON object a line
+    /// Print one JSON object per line
     #[arg(long)]
     json: bool,
 }

@@ -1,6 +1,6 @@
-//! What was found in a file that is not as it should be.
+//! Errors and notices about a trace file.
 
-/// How much it matters.
+/// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
     /// Something is lost or cannot be true: the trace is partial.
@@ -19,12 +19,12 @@ impl Weight {
     }
 }
 
-/// One thing that was found. `trace.` and its code are the key of its sentence, with `.hint` that of what was expected.
+/// One error or notice. Its message has the key `trace.<code>`, and its hint `trace.<code>.hint`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// What: `clock-gap`.
+    /// A stable code, e.g. `clock-gap`.
     pub code: &'static str,
-    /// How much it matters.
+    /// The severity of a finding.
     pub weight: Weight,
     /// Line from 1; 0 if it concerns the whole file.
     pub line: u32,
@@ -32,7 +32,7 @@ pub struct Finding {
     pub column: u32,
     /// The line itself, or the part of it around the column.
     pub excerpt: String,
-    /// What the sentence names.
+    /// The arguments of the message.
     pub args: Vec<(&'static str, String)>,
 }
 
@@ -48,7 +48,7 @@ impl Finding {
         Finding { weight: Weight::Notice, ..Finding::error(code, args) }
     }
 
-    /// The same with a place.
+    /// Adds a line and column.
     pub fn at(self, line: u32, column: u32) -> Finding {
         Finding { line, column, ..self }
     }
@@ -79,10 +79,10 @@ pub struct Findings {
 }
 
 impl Findings {
-    /// Most that are listed of each weight.
+    /// Maximum number of findings listed per severity.
     pub const LISTED_MAX: u64 = 200;
 
-    /// One more.
+    /// Counts a finding, and lists it if there is room.
     pub fn add(&mut self, finding: Finding) {
         let count = match finding.weight {
             Weight::Error => &mut self.errors,

@@ -6,7 +6,7 @@ use super::trace::{Build, Draft, Texts, Trace};
 use super::{jsonl, shiviz};
 use std::sync::Arc;
 
-/// What a file is written in.
+/// The format of a trace file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// [`shiviz`].
@@ -30,7 +30,7 @@ impl Format {
 /// How a file is to be read.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// What it is written in; `None`: what its first line looks like, or what a parser is given for.
+    /// The format. `None` means ShiViz if a parser is given, and otherwise detects it from the first line.
     pub format: Option<Format>,
     /// The parser, if the file does not begin with it; then it has no delimiter either.
     pub parser: Option<String>,
@@ -38,17 +38,17 @@ pub struct Options {
     pub delimiter: Option<String>,
 }
 
-/// What came of a file.
+/// The result of an import.
 #[derive(Debug, Default)]
 pub struct Imported {
     /// Its executions, those with most events first, as ShiViz has them.
     pub traces: Vec<Trace>,
-    /// What concerns all of the file.
+    /// Findings about the file as a whole.
     pub findings: Findings,
 }
 
 impl Imported {
-    /// True if something of the file is missing, or cannot be true.
+    /// True if part of the file was unusable or inconsistent.
     pub fn partial(&self) -> bool {
         self.findings.errors > 0 || self.traces.iter().any(Trace::partial)
     }
@@ -62,7 +62,7 @@ impl Imported {
 /// How far an import has got.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// In thousandths.
+    /// Progress in thousandths.
     pub permille: u32,
     /// Events read so far.
     pub events: u64,
@@ -91,13 +91,13 @@ enum Stage {
 }
 
 impl Importer {
-    /// Begins.
+    /// Starts an import with no input yet.
     pub fn new(options: Options) -> Importer {
         let stage = Stage::Taking(Decoder::default());
         Importer { options, stage, imported: Imported::default(), format: Format::Shiviz, events: 0, total: 0 }
     }
 
-    /// All of a file at once.
+    /// Imports a whole file in one call.
     pub fn read(options: Options, bytes: &[u8]) -> Imported {
         let mut importer = Importer::new(options);
         importer.push(bytes);
@@ -113,14 +113,14 @@ impl Importer {
         }
     }
 
-    /// Room for a file of so many bytes.
+    /// Reserves memory for a file of this size.
     pub fn reserve(&mut self, bytes: usize) {
         if let Stage::Taking(decoder) = &mut self.stage {
             decoder.reserve(bytes);
         }
     }
 
-    /// The file ends here.
+    /// Marks the end of the input.
     pub fn close(&mut self) {
         let Stage::Taking(decoder) = std::mem::replace(&mut self.stage, Stage::Done) else { return };
         let (text, findings) = decoder.finish();
@@ -144,7 +144,7 @@ impl Importer {
         };
     }
 
-    /// Goes on until it is done, or until `spent` says so.
+    /// Continues until it is done, or until `spent` returns true.
     pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> Progress {
         loop {
             let stage = std::mem::replace(&mut self.stage, Stage::Done);
@@ -156,7 +156,7 @@ impl Importer {
         }
     }
 
-    /// How far it has got.
+    /// The progress so far.
     pub fn progress(&self) -> Progress {
         let part = |done: u32, total: u32| (u64::from(done) * 500 / u64::from(total.max(1))) as u32;
         let permille = match &self.stage {
@@ -174,12 +174,12 @@ impl Importer {
         Progress { permille, events: self.events, done: matches!(self.stage, Stage::Done) }
     }
 
-    /// What came of it.
+    /// Consumes the importer and returns the result.
     pub fn into_imported(mut self) -> Imported {
         self.take()
     }
 
-    /// What came of it, taken out.
+    /// Moves the result out of the importer.
     pub fn take(&mut self) -> Imported {
         std::mem::take(&mut self.imported)
     }

@@ -1,9 +1,9 @@
-//! As much of JSON as traces need, read straight from the text, with the place of every mistake.
+//! A small JSON reader for traces. It reads straight from the text and reports the position of every error.
 
 use crate::base::plain::Plain;
 use std::borrow::Cow;
 
-/// Where a text stops being what it should, and what would have been right there.
+/// A syntax error: its position and what was expected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unexpected {
     /// Byte, from the beginning of the text.
@@ -28,7 +28,7 @@ impl<'a> Json<'a> {
         Json { text, at: 0, replaced: None }
     }
 
-    /// The first byte of the first escape that was half of a pair without the other half: U+FFFD was read in its place.
+    /// Byte offset of the first unpaired surrogate escape, which was read as U+FFFD.
     pub fn replaced(&self) -> Option<usize> {
         self.replaced
     }
@@ -150,7 +150,7 @@ impl<'a> Json<'a> {
         })
     }
 
-    /// The second half of a pair, if it follows; anything else is left where it is.
+    /// Reads a low surrogate if one follows, and otherwise consumes nothing.
     fn second_half(&mut self) -> Option<u16> {
         let begin = self.at;
         if self.text[begin..].starts_with("\\u") {
@@ -181,7 +181,7 @@ impl<'a> Json<'a> {
         value.ok_or(Unexpected { at: if fraction { self.at } else { begin }, expected: "0-9" })
     }
 
-    /// The same, if it is one: otherwise the place does not change.
+    /// Like `whole`, but consumes nothing if there is no such number.
     pub fn whole_if_it_is(&mut self) -> Option<u64> {
         let begin = self.at;
         let value = self.whole().ok();
@@ -191,7 +191,7 @@ impl<'a> Json<'a> {
         value
     }
 
-    /// Any value; what it is, as it is written.
+    /// Reads any value and returns its source text.
     pub fn any(&mut self) -> Read<&'a str> {
         self.peek();
         let begin = self.at;
@@ -237,7 +237,7 @@ impl<'a> Json<'a> {
         }
     }
 
-    /// In an object, what stands before a value.
+    /// Skips the key if the enclosing bracket opens an object.
     fn skip_key(&mut self, bracket: u8) -> Read<()> {
         if bracket == b'[' {
             return Ok(());
@@ -249,7 +249,7 @@ impl<'a> Json<'a> {
         self.expect(b':', ":")
     }
 
-    /// A text that nobody reads: what was replaced in it is not told.
+    /// Skips a string without reporting replaced characters.
     fn skip_string(&mut self) -> Read<()> {
         let replaced = self.replaced;
         self.string()?;

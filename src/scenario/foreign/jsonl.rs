@@ -1,4 +1,4 @@
-//! Traces as JSON Lines: one object a line, one line an event. `docs/trace-format.md` is the description for others.
+//! Reads traces as JSON Lines, one event per line. The format is specified in `docs/trace-format.md`.
 
 use super::finding::Finding;
 use super::json::{Json, Unexpected};
@@ -27,9 +27,9 @@ struct Line {
     clock_at: Option<usize>,
     after_at: Option<usize>,
     at_us: Option<u64>,
-    /// Where a time stands that is none.
+    /// Position of an invalid time.
     no_time_at: Option<usize>,
-    /// Where half of a pair stands without its other half.
+    /// Position of an unpaired surrogate.
     replaced_at: Option<usize>,
     /// Fields: names, values, and where those stand.
     details: Vec<(String, Span, usize)>,
@@ -37,7 +37,7 @@ struct Line {
 
 /// What lines are expected to look like.
 const EXAMPLE: &str = r#"{"host":"a","clock":{"a":1},"event":".."}"#;
-/// Bytes that are read between two looks at the clock, if lines are short.
+/// Bytes read between checks of the time budget, if lines are short.
 const SLICE: usize = 4_096;
 
 /// Why a line cannot be used: the code, the byte, what it is about.
@@ -65,7 +65,7 @@ impl Reader {
         (self.drafts, self.made.made)
     }
 
-    /// Goes on until all is read, or until `spent` says so. True when all is read.
+    /// Continues until all is read, or until `spent` returns true. True when all is read.
     pub fn work(&mut self, text: &Text, spent: &mut dyn FnMut() -> bool) -> bool {
         while self.line <= text.lines() {
             let mut read = 0;

@@ -1,8 +1,8 @@
-//! Traces that other programs wrote: read, checked, written.
+//! Reads, checks and writes traces from other programs.
 //!
 //! - [`text`](mod@text): a file's bytes as text, whatever their encoding, with its lines;
 //! - [`pattern`]: regular expressions in the dialect of JavaScript, in linear time;
-//! - [`shiviz`]: the format of ShiViz and GoVector; [`jsonl`]: one JSON object a line (docs/trace-format.md);
+//! - [`shiviz`]: the format of ShiViz and GoVector; [`jsonl`]: one JSON object per line (docs/trace-format.md);
 //! - [`trace`]: what both become: hosts, events, vectors, and who knew of whom; checked strictly on the way;
 //! - [`import`]: from bytes to traces, in slices;
 //! - [`compare`]: two executions, and where they differ;
@@ -12,8 +12,8 @@
 //! `govec.go` have it. ShiViz accepts vectors that no run can have: it checks that each host's counters run from 1 without gaps
 //! and refer to events that exist. Here, a vector must also be exactly the merge of those it grew from, and its own tick.
 //!
-//! Nothing in here panics or gives up on a file: what is wrong is a [`Finding`] with line and column, what can be read is
-//! read, and a trace that lacks something says that it is partial.
+//! Nothing here panics or gives up on a file. Each problem becomes a [`Finding`] with line and column, everything readable is
+//! read, and an incomplete trace is marked as partial.
 
 pub mod compare;
 pub mod finding;

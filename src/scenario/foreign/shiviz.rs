@@ -2,7 +2,7 @@
 //!
 //! A file begins with the parser, a pattern with the groups `host`, `clock` and `event` (others become fields of the event);
 //! its second line is the delimiter, a pattern that parts the executions and may name them (`trace`), or empty; the log follows.
-//! The parser may match anywhere, the delimiter whole lines. Text that the parser does not match is passed over. A clock is a JSON object from hosts to counts; if it is none, `\"` is
+//! The parser may match anywhere, the delimiter whole lines. Text that the parser does not match is skipped. A clock is a JSON object from hosts to counts; if it is none, `\"` is
 //! read as `"` (traces of TLA+ are written so).
 
 use super::finding::Finding;
@@ -25,7 +25,7 @@ pub const DELIMITER: &str = r"^=== (?<trace>.*) ===$";
 const STEPS_MAX: u64 = 32;
 /// Steps that a search may take in any case.
 const STEPS_FREE: u64 = 1 << 20;
-/// Steps between two looks at the clock.
+/// Steps between checks of the time budget.
 const FUEL: u64 = 1 << 14;
 
 /// How the log of a file is to be read.
@@ -96,7 +96,7 @@ impl Layout {
     }
 }
 
-/// What is wrong with one of the two patterns as somebody types it: columns are those of the pattern.
+/// Validates a pattern as the user types it. Columns refer to the pattern.
 pub fn check(which: Pattern, written: &str) -> Result<Option<Program>, Vec<Finding>> {
     let written = written.trim_end();
     let written = match which {
@@ -129,7 +129,7 @@ impl Parser {
     }
 }
 
-/// Most executions of a file: each takes a few hundred bytes, whatever is in it.
+/// Maximum number of executions of a file: each takes a few hundred bytes, whatever is in it.
 const EXECUTIONS_MAX: u32 = 10_000;
 
 /// Reads the log of a file, in slices.
@@ -149,7 +149,7 @@ pub struct Reader {
     /// The execution that is being read.
     part: usize,
     drafts: Vec<Draft>,
-    /// How far the log has been read, and lines of it that were passed over.
+    /// How far the log has been read, and lines of it that were skipped.
     read_to: u32,
     passed_over: (u64, u32),
     steps: u64,
@@ -157,7 +157,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// Begins.
+    /// Starts reading at the beginning of the log.
     pub fn new(layout: Layout, text: &Text) -> Reader {
         let (from, end) = (layout.log_from, text.as_str().len() as u32);
         let splitting = layout.delimiter.as_ref().map(|delimiter| Search::new(&delimiter.program, from as usize, end as usize));
@@ -189,7 +189,7 @@ impl Reader {
         self.drafts
     }
 
-    /// Goes on until all is read, or until `spent` says so. True when all is read.
+    /// Continues until all is read, or until `spent` returns true. True when all is read.
     pub fn work(&mut self, text: &Text, spent: &mut dyn FnMut() -> bool) -> bool {
         loop {
             let done = if self.splitting.is_some() { self.split(text) } else { self.read(text, spent) };
@@ -249,7 +249,7 @@ impl Reader {
         self.parts.retain(|(_, from, to)| !text.slice((*from, *to)).trim().is_empty());
     }
 
-    /// Something that concerns all of the file.
+    /// Records a finding about the whole file.
     fn find(&mut self, finding: Finding) {
         let mut draft = Draft::named("");
         draft.find(finding);
@@ -329,7 +329,7 @@ impl Reader {
         }
     }
 
-    /// Counts the lines that say something and were not matched.
+    /// Counts the nonblank lines that did not match.
     fn pass_over(&mut self, text: &Text, from: u32, to: u32) {
         let between = text.slice((from, to));
         if between.trim().is_empty() {
@@ -365,7 +365,7 @@ impl Reader {
         let clock = span(parser.clock).unwrap_or(nothing);
         draft.begin(host);
         for group in &parser.others {
-            // A group that holds nothing tells nothing.
+            // Skip empty groups.
             if let Some(value) = span(*group).filter(|(from, to)| from < to) {
                 draft.detail(text, &parser.program.names()[*group], value, value.0);
             }
@@ -403,7 +403,7 @@ fn read_clock(draft: &mut Draft, text: &Text, clock: Span) -> Result<(), Unexpec
     Ok(())
 }
 
-/// Reads a clock into a draft. Answers where half of a pair stands without its other half.
+/// Reads a clock into a draft. Returns the position of an unpaired surrogate, if any.
 fn clock_entries(draft: &mut Draft, written: &str) -> Result<Option<usize>, Unexpected> {
     let mut json = Json::new(written);
     json.object(|json, host, _| clock_entry(draft, json, &host))?;

@@ -18,7 +18,7 @@ pub struct Text {
 }
 
 impl Text {
-    /// A text that is there already.
+    /// Indexes the lines of a decoded string.
     pub fn new(text: String) -> Text {
         let mut decoder = Decoder { encoding: Some(Encoding::Utf8), lines: vec![0], ..Decoder::default() };
         decoder.text.reserve(text.len());
@@ -26,7 +26,7 @@ impl Text {
         decoder.finish().0
     }
 
-    /// All of it.
+    /// The whole text.
     pub fn as_str(&self) -> &str {
         &self.text
     }
@@ -106,7 +106,7 @@ pub struct Decoder {
     /// Bytes, or halves of pairs, that are no text: where, up to [`LOST_MAX`], and how many.
     lost: Vec<u32>,
     lost_count: u64,
-    /// More came than is read.
+    /// The input exceeded the size limit.
     cut: bool,
 }
 
@@ -127,7 +127,7 @@ impl Decoder {
         self.decode(bytes);
     }
 
-    /// Room for so many bytes.
+    /// Reserves memory for a file of this size.
     pub fn reserve(&mut self, bytes: usize) {
         self.text.reserve(bytes.min(BYTES_MAX));
     }
@@ -177,7 +177,7 @@ impl Decoder {
         (text, findings)
     }
 
-    /// Looks at the first bytes and decides.
+    /// Detects the encoding from the first bytes.
     fn begin(&mut self, bytes: &[u8]) {
         let (encoding, mark) = match bytes {
             [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8, 3),
@@ -257,7 +257,7 @@ impl Decoder {
         self.rest = bytes[at..].to_vec();
     }
 
-    /// Something that is no text.
+    /// Records input that cannot be decoded.
     fn lose(&mut self) {
         self.put("");
         if self.lost.len() < LOST_MAX {

@@ -1,11 +1,11 @@
-//! A link: a whole run in a few hundred bytes, and where in it to stand.
+//! A link: a whole run in a few hundred bytes, and a position in it.
 //!
 //! The packed form, before compression:
 //!
 //! | bytes | what |
 //! |---|---|
 //! | 1 | version of the format: 3 |
-//! | 3 | length of the link's text in characters, least byte first; 0 if it is not known. Whoever makes the text fills it in, so that a reader can tell how much of a link is missing |
+//! | 3 | length of the link's text in characters, least byte first; 0 if it is not known. The text encoder fills it in, so that a reader can tell how much of a link is missing |
 //! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario that tells its story, the branch's name, the cursor, its fingerprint, and [`Marks`] on the way there. [Phrases](phrases) that many runs have are written as codes |
 //!
 //! The text is `#v1.` and base64url(deflate-raw(packed)): that `1` is of the text, and the same for all versions. The page makes it with what the browser has
@@ -44,20 +44,20 @@ const HEAD: usize = 4;
 const NAME_MAX: usize = 200;
 /// The furthest moment that a link may name, microseconds: what a number in JavaScript holds.
 const MOMENT_MAX_US: u64 = (1 << 53) - 1;
-const ASK_AGAIN: &str = "Ask for it again, or open the scenario without its interventions.";
+const ASK_AGAIN: &str = "Ask the sender for the link again, or open the original scenario.";
 
 /// What a link carries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// Id of the built-in scenario that tells the story, if one does.
+    /// Id of the built-in scenario that the run belongs to, if any.
     pub scenario: Option<String>,
-    /// The input of the run, with everything done by hand.
+    /// The input of the run, including the viewer's actions.
     pub plan: Plan,
-    /// What the branch is called, in the words of who made the link; `None` of the original.
+    /// The sender's name for the branch; `None` for the original.
     pub branch: Option<String>,
-    /// Where to stand.
+    /// The position at which the link opens.
     pub cursor: Moment,
-    /// Version of the system's behaviour with which it was made.
+    /// Version of the system's behavior with which it was made.
     pub behaviour: u32,
     /// Fingerprint of everything up to the cursor.
     pub fingerprint: Fingerprint,
@@ -65,32 +65,32 @@ pub struct Link {
     pub marks: Marks,
 }
 
-/// Fingerprints at evenly spaced events before the cursor, so that a run unlike its link can be told where it begins to differ.
-/// The last word is the fingerprint at the cursor: these are cut short, and none is there in links of version 1.
+/// Truncated fingerprints at evenly spaced events before the cursor. They locate where a replay starts to differ; the full
+/// fingerprint at the cursor decides whether it does. Links of version 1 have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
     /// Number of events before the cursor.
     pub events: u64,
-    /// The first 32 bits of the fingerprints after as many events as the [spacing](Marks::spacing) says, twice as many, ..
+    /// The first 32 bits of the fingerprint at each multiple of the [spacing](Marks::spacing).
     pub prints: Vec<u32>,
 }
 
-/// Most marks of a link.
+/// Maximum number of marks of a link.
 const MARKS_MAX: u64 = 16;
 
 impl Marks {
-    /// Events between two marks of a run so long: a power of two, so that marks stay where they are while it grows.
+    /// Events between marks in a run of this length. It is a power of two, so marks stay in place as the run grows.
     pub fn spacing(events: u64) -> u64 {
         (events / (MARKS_MAX + 1) + 1).next_power_of_two()
     }
 
-    /// After how many events the marks of a run so long stand, ascending; all before its end.
+    /// The event counts at which a run of this length has marks, ascending and all before its end.
     pub fn places(events: u64) -> impl Iterator<Item = u64> {
         let spacing = Marks::spacing(events);
         (1..=MARKS_MAX).map(move |n| n * spacing).take_while(move |place| *place < events)
     }
 
-    /// The same with what the fingerprint there is to begin with.
+    /// Each mark's event count, with the expected fingerprint prefix.
     pub fn placed(&self) -> impl Iterator<Item = (u64, u32)> {
         Marks::places(self.events).zip(self.prints.iter().copied())
     }
@@ -130,12 +130,12 @@ impl LinkError {
     }
 
     fn ends_early(at: usize, length: usize) -> LinkError {
-        let message = format!("This link ends too early: at byte {at} of {length} more is announced.");
+        let message = format!("This link ends too early: more data was expected at byte {at} of {length}.");
         LinkError::ask_again("link-truncated", format!("byte {at}"), message)
     }
 
     fn goes_on(at: usize, rest: usize) -> LinkError {
-        let message = format!("This link goes on for {rest} bytes after its end.");
+        let message = format!("This link has {rest} extra bytes at the end.");
         LinkError::ask_again("link-damaged", format!("byte {at}"), message)
     }
 }
@@ -148,7 +148,7 @@ impl fmt::Display for LinkError {
 
 impl std::error::Error for LinkError {}
 
-/// What stands in a link besides the run.
+/// The contents of a link other than the run.
 #[derive(Serialize, Deserialize)]
 struct Place {
     scenario: Option<String>,
@@ -160,7 +160,7 @@ struct Place {
     prints: String,
 }
 
-/// The content of a link: a saved run that says where to stand.
+/// The content of a link: a saved run and a position in it.
 #[derive(Serialize)]
 struct Content {
     link: Place,
@@ -176,7 +176,7 @@ impl Content {
 }
 
 impl Link {
-    /// The packed form. An error if it would be longer than is read: `link-too-long`.
+    /// The packed form. Fails with `link-too-long` if it exceeds the size limit.
     pub fn pack(&self) -> Result<Vec<u8>, LinkError> {
         let place = Place {
             scenario: self.scenario.clone(),
@@ -191,26 +191,26 @@ impl Link {
         let mut packed = vec![VERSION, 0, 0, 0];
         phrases::fold(&json, &mut packed);
         if packed.len() > PACKED_MAX || json.len() > JSON_MAX {
-            let message = format!("A link of this run would hold {} bytes; at most {PACKED_MAX} are read.", packed.len());
+            let message = format!("A link to this run would take {} bytes; the limit is {PACKED_MAX}.", packed.len());
             return Err(too_long(message));
         }
         Ok(packed)
     }
 
-    /// Reads the packed form. Total: whatever the bytes are, the answer is a link or what is wrong with them.
+    /// Reads the packed form. Any input gives a link or an error, never a panic.
     pub fn unpack(bytes: &[u8]) -> Result<Link, LinkError> {
         let Some(version) = bytes.first() else {
             return Err(LinkError::ask_again("link-empty", "byte 0", "This link is empty."));
         };
         if bytes.len() > PACKED_MAX {
-            let message = format!("This link holds {} bytes; at most {PACKED_MAX} are read.", bytes.len());
+            let message = format!("This link has {} bytes; the limit is {PACKED_MAX}.", bytes.len());
             return Err(too_long(message));
         }
         let link = match version {
             1 | 2 => old::unpack(*version, bytes)?,
             &VERSION => unpack(bytes)?,
             _ => {
-                let message = format!("This link has version {version} of the format; this lab reads versions 1 to {VERSION}.");
+                let message = format!("This link uses format version {version}; this lab reads versions 1 to {VERSION}.");
                 return Err(newer("byte 0", message));
             }
         };
@@ -220,18 +220,18 @@ impl Link {
     fn checked(self) -> Result<Link, LinkError> {
         let Marks { events, prints } = &self.marks;
         if *events > MOMENT_MAX_US || prints.len() as u64 > MARKS_MAX {
-            let message = format!("This link has {} marks in {events} events.", prints.len());
+            let message = format!("This link has {} fingerprints for {events} events, which is over the limit.", prints.len());
             return Err(LinkError::ask_again("link-value", "marks", message));
         }
         if self.cursor.at_us > MOMENT_MAX_US {
-            let message = format!("This link's moment, {} us, is further than any run goes.", self.cursor.at_us);
+            let message = format!("This link points to {} us, later than any run can last.", self.cursor.at_us);
             return Err(LinkError::ask_again("link-value", "cursor", message));
         }
         if let Some(name) = self.branch.as_ref().filter(|name| name.chars().count() > NAME_MAX) {
-            let message = format!("This link names a branch in {} characters; {NAME_MAX} are read.", name.chars().count());
+            let message = format!("This link's branch name has {} characters; the limit is {NAME_MAX}.", name.chars().count());
             return Err(LinkError::ask_again("link-value", "branch", message));
         }
-        // Its story may be gone; its run is not.
+        // The run still opens if its scenario has been removed.
         Ok(Link { scenario: self.scenario.filter(|id| library::find(id).is_some()), ..self })
     }
 }
@@ -241,7 +241,7 @@ fn unpack(bytes: &[u8]) -> Result<Link, LinkError> {
     let damaged = |at: usize| LinkError::damaged(at, bytes.len());
     let json = phrases::unfold(bytes.get(HEAD..).unwrap_or_default(), JSON_MAX);
     if json.len() > JSON_MAX {
-        return Err(too_long(format!("This link unfolds to more than {JSON_MAX} bytes.")));
+        return Err(too_long(format!("This link expands to more than {JSON_MAX} bytes.")));
     }
     let json = String::from_utf8(json).map_err(|wrong| damaged(wrong.utf8_error().valid_up_to()))?;
     let mut text = Json::new(&json);
@@ -252,13 +252,13 @@ fn unpack(bytes: &[u8]) -> Result<Link, LinkError> {
     if text.end().is_err() {
         return Err(LinkError::goes_on(text.position(), json.len() - text.position()));
     }
-    // Whoever did not know a field or a word of it would play another run.
+    // Ignoring an unknown field or value would replay a different run.
     let unknown =
-        |wrong: Wrong| newer(&wrong.place, format!("This lab cannot read {} of this link: {}.", wrong.place, wrong.why));
+        |wrong: Wrong| newer(&wrong.place, format!("This lab cannot read {} in this link: {}.", wrong.place, wrong.why));
     let content = Content::read(&told).map_err(unknown)?;
     let read = Json::new(&to_json(&content)).plain(DEPTH_MAX).unwrap_or(Plain::Null);
     if let Some(place) = told.missing_in(&read) {
-        return Err(unknown(Wrong { place, why: "it does not know what that means".into() }));
+        return Err(unknown(Wrong { place, why: "unknown field or value".into() }));
     }
     let Content { link: Place { scenario, branch, cursor, events, fingerprint, prints }, run } = content;
     let digits = |digits: &str| u32::from_str_radix(digits, 16).ok();
@@ -272,7 +272,7 @@ fn unpack(bytes: &[u8]) -> Result<Link, LinkError> {
 }
 
 fn newer(place: &str, message: String) -> LinkError {
-    LinkError::new("link-version", place, message, "Open it with the lab that made it, or with a newer one.")
+    LinkError::new("link-version", place, message, "Open it in the version of the lab that created it, or a newer one.")
 }
 
 fn too_long(message: String) -> LinkError {

@@ -1,4 +1,4 @@
-//! Links of versions 1 and 2. None is made any more; all of them open.
+//! Reads links of versions 1 and 2, which are no longer written.
 //!
 //! In postcard, after the head: the run, the branch's name, the cursor, the version of the system's behavior, in version 2
 //! [`Marks`], and the fingerprint at the cursor. The run is a whole plan, or a scenario's id and what differs from its plan.
@@ -20,7 +20,7 @@ use serde::Deserialize;
 const RELEASED: &str = include_str!("released.jsonl");
 /// What a line of it begins with, before the scenario's id.
 const LINE: &str = "{\"scenario\":\"";
-/// So many events of a run are played to find out whether a link is of it.
+/// Maximum number of events replayed to find out which plan a link belongs to.
 const LOOK_EVENTS: u64 = 200_000;
 
 /// The content of a link of version 1.
@@ -129,7 +129,7 @@ fn id_in(line: &'static str) -> Option<&'static str> {
     Some(line.strip_prefix(LINE)?.split_once('"')?.0)
 }
 
-/// Whether a plan's run has this fingerprint there; no, if that is too far to look.
+/// Whether a plan's run has this fingerprint at the cursor; false if the cursor is too far ahead.
 fn gives(plan: &Plan, cursor: Moment, fingerprint: Fingerprint) -> bool {
     let Ok(mut session) = Session::open(plan.clone(), Config::default(), systems::open) else { return false };
     session.seek_moment_begin(cursor);
@@ -139,9 +139,9 @@ fn gives(plan: &Plan, cursor: Moment, fingerprint: Fingerprint) -> bool {
 fn unknown_scenario(id: &str) -> LinkError {
     let id: String = id.chars().take(80).collect();
     let hint = match nearest(&id, RELEASED.lines().filter_map(id_in)) {
-        Some(near) => format!("Did you mean {near}? Open that, or this link with a newer lab."),
-        None => "Open it with a newer lab, or choose one of the scenarios.".to_owned(),
+        Some(near) => format!("Did you mean {near}? If not, open this link in a newer version of the lab."),
+        None => "Open it in a newer version of the lab, or choose another scenario.".to_owned(),
     };
-    let message = format!("This link plays {id}, which this lab does not have.");
+    let message = format!("This link needs the scenario {id}, which this lab does not have.");
     LinkError::new("link-scenario", format!("byte {}", HEAD + 1), message, hint)
 }

@@ -1,4 +1,4 @@
-//! Phrases that stand in the JSON of many runs: a link has a short code in place of each, which keeps it short enough to be pasted.
+//! Phrases common in the JSON of runs. A link replaces each with a short code, which keeps it short enough to paste.
 //!
 //! The table never changes, nor does its order: links that were made with it must open. What is not in it stays as it is.
 

@@ -1,15 +1,15 @@
-//! What two lists have in common, in order: the fewest places that only one of them has.
+//! Aligns two lists by their longest common subsequence.
 //!
-//! Myers, "An O(ND) Difference Algorithm and Its Variations", Algorithmica 1, 1986: greedily, by furthest points. The search for
-//! the shortest way is bounded: after so many differences, the furthest point that was reached counts as right, and the search
-//! begins anew there. The steps for two lists of N places together are then at most proportional to N times the bound, and what
-//! is found is still in order, but perhaps not the most.
+//! This is the greedy algorithm of Myers, "An O(ND) Difference Algorithm and Its Variations", Algorithmica 1, 1986. The search is
+//! bounded: after a set number of differences it accepts the furthest point reached and restarts there. For two lists with N
+//! elements in total, the cost is then proportional to N times the bound at worst. The result is still a common subsequence, but
+//! may not be the longest.
 
 /// No point.
 const NOWHERE: u32 = u32::MAX;
-/// Comparisons that a search may cost, about.
+/// Approximate budget of comparisons for one search.
 const COMPARISONS: usize = 40_000_000;
-/// Places of an end that are looked at in one step.
+/// Elements of a common prefix or suffix compared per step.
 const PLACES: u32 = 4_096;
 /// Least and most differences after which a search begins anew.
 const DIFFERENCES: (usize, usize) = (64, 1_500);
@@ -24,11 +24,11 @@ pub(super) struct Align {
     furthest: Vec<Vec<u32>>,
     cap: usize,
     trimming: Trimming,
-    /// Whether the search has begun anew, so that there may be a shorter way.
+    /// Whether the search has restarted, so that the alignment may not be optimal.
     pub(super) rough: bool,
 }
 
-/// Which end is looked at for what is the same.
+/// The end from which equal elements are being trimmed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Trimming {
     Head,
@@ -37,13 +37,13 @@ enum Trimming {
 }
 
 impl Align {
-    /// Of lists so long.
+    /// Starts aligning lists of lengths `a` and `b`.
     pub(super) fn new(a: u32, b: u32) -> Align {
         Align { from: (0, 0), to: (a, b), furthest: Vec::new(), cap: 0, trimming: Trimming::Head, rough: false }
     }
 
-    /// Aligns what is left for one more difference, after a look at both ends; `found` is told of places that are the same, as many as the third number
-    /// says. True when all is aligned.
+    /// Trims both ends, then extends the search by one difference. Calls `found` with both starts and the length of each matching
+    /// stretch. Returns true when done.
     pub(super) fn step(&mut self, same: impl Fn(u32, u32) -> bool, mut found: impl FnMut(u32, u32, u32)) -> bool {
         if self.trimming != Trimming::Done {
             self.trim(&same, &mut found);
@@ -71,7 +71,7 @@ impl Align {
         false
     }
 
-    /// The same at both ends needs no search.
+    /// A common prefix or suffix needs no search.
     fn trim(&mut self, same: &impl Fn(u32, u32) -> bool, found: &mut impl FnMut(u32, u32, u32)) {
         let room = (self.to.0 - self.from.0).min(self.to.1 - self.from.1).min(PLACES);
         if self.trimming == Trimming::Head {
@@ -128,7 +128,7 @@ impl Align {
         (0..=d).map(point).collect()
     }
 
-    /// Tells what is the same on the way to a point.
+    /// Reports the matches along the path to a point.
     fn walk_back(&self, d: usize, at: usize, found: &mut impl FnMut(u32, u32, u32)) {
         let (n, m) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
         let (mut at, mut d) = (at, d);
@@ -144,7 +144,7 @@ impl Align {
         }
     }
 
-    /// Too many differences: the furthest point is right.
+    /// Accepts the furthest point and restarts from it, after too many differences.
     fn begin_anew(&mut self, d: usize, found: &mut impl FnMut(u32, u32, u32)) {
         let m = self.to.1 - self.from.1;
         let reach = |at: usize| {
@@ -175,7 +175,7 @@ mod tests {
         (pairs, align.rough)
     }
 
-    /// The length of the longest list that both have, by the table of all.
+    /// The length of the longest common subsequence, by dynamic programming.
     fn longest(a: &[u8], b: &[u8]) -> usize {
         let mut row = vec![0; b.len() + 1];
         for x in a {

@@ -1,12 +1,12 @@
-//! Two executions compared: which events are in both, which in only one, and where they first part.
+//! Compares two executions: which events are in both, which in only one, and where they first diverge.
 //!
-//! Hosts are the same by their names. Along each host the events are aligned by their texts, so that as few as possible are in
-//! only one; times and other fields do not count, since no two executions have the same. An event that is in both may still have
-//! *heard otherwise*: its clock grew from an event of another host, or from another event of that host.
+//! Hosts are matched by name. Each host's events are aligned by their texts, leaving as few as possible unmatched. Times and
+//! other fields are ignored because they differ between any two executions. A matched event may still have *heard otherwise*: its
+//! clock was merged from a different host, or from a different event of that host.
 //!
-//! A *difference* is a stretch of one host between two events that are in both, or an event that heard otherwise. Differences
-//! are in the order of Lamport's time: before the first one, nothing differs that it can have followed from. ShiViz compares
-//! sets of texts for each host; an event that comes once more or in another order is no difference there.
+//! A *difference* is a stretch of one host between two matched events, or an event that heard otherwise. Differences are ordered
+//! by Lamport time, so no other difference can have caused the first. ShiViz compares sets of texts per host instead, and so
+//! ignores repeated and reordered events.
 
 mod align;
 mod order;
@@ -17,12 +17,12 @@ pub use order::Order;
 use std::collections::HashMap;
 use std::ops::Range;
 
-/// One of the two.
+/// One of the two executions being compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Side {
-    /// The first.
+    /// The first execution.
     A,
-    /// The second.
+    /// The second execution.
     B,
 }
 
@@ -35,13 +35,13 @@ impl Side {
         if self == Side::A { Side::B } else { Side::A }
     }
 
-    /// Its letter.
+    /// The letter that labels this side in the output.
     pub fn letter(self) -> &'static str {
         if self == Side::A { "A" } else { "B" }
     }
 }
 
-/// How an event stands to the other execution.
+/// How an event relates to the other execution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
     /// It is in both.
@@ -61,7 +61,7 @@ pub struct Difference {
     pub events: [Range<u32>; 2],
     /// The one event of each is in both, and heard otherwise.
     pub otherwise: bool,
-    /// Lamport's time of its first event.
+    /// Lamport time of its first event.
     pub depth: u32,
 }
 
@@ -81,14 +81,14 @@ impl Difference {
 
 /// No event.
 const NONE: u32 = u32::MAX;
-/// Events between two looks at the clock.
+/// Events processed between checks of the time budget.
 const SLICE: usize = 512;
 
 /// A comparison, made in slices: see [`work`](Comparison::work).
 #[derive(Debug)]
 pub struct Comparison {
     stage: Stage,
-    /// Which of a stage's things is next.
+    /// Index of the next item in the current stage.
     at: usize,
     hosts: Vec<[Option<u32>; 2]>,
     /// A hash of each event's text, by side.
@@ -124,14 +124,14 @@ enum Stage {
 }
 
 impl Comparison {
-    /// All at once.
+    /// Compares two traces in one call.
     pub fn new(a: &Trace, b: &Trace) -> Comparison {
         let mut comparison = Comparison::begin(a, b);
         comparison.work([a, b], &mut || false);
         comparison
     }
 
-    /// Nothing is compared yet.
+    /// Starts an incremental comparison.
     pub fn begin(a: &Trace, b: &Trace) -> Comparison {
         let hosts = matched(a, b);
         let mut counterparts = vec![NONE; a.hosts.len()];
@@ -160,7 +160,7 @@ impl Comparison {
         }
     }
 
-    /// Compares on until it is done, or until `spent` says so. True when it is done. The traces are those that it was begun with.
+    /// Continues until done or until `spent` returns true. Returns true when done. Pass the same traces as to `begin`.
     pub fn work(&mut self, traces: [&Trace; 2], spent: &mut dyn FnMut() -> bool) -> bool {
         while self.stage != Stage::Done {
             match self.stage {
@@ -178,7 +178,7 @@ impl Comparison {
         self.stage == Stage::Done
     }
 
-    /// How far it is, in thousandths.
+    /// Progress in thousandths.
     pub fn permille(&self) -> u32 {
         let part = |from: u32, size: u32, all: usize| from + (size as usize * self.at.min(all) / all.max(1)) as u32;
         match self.stage {
@@ -201,14 +201,14 @@ impl Comparison {
         self.partners[side as usize].get(event as usize).copied().filter(|partner| *partner != NONE)
     }
 
-    /// How an event stands to the other execution.
+    /// How an event relates to the other execution.
     pub fn mark(&self, side: Side, event: u32) -> Mark {
         let Some(partner) = self.partner(side, event) else { return Mark::Only };
         let a = if side == Side::A { event } else { partner };
         if self.otherwise.get(a as usize).copied().unwrap_or_default() { Mark::Otherwise } else { Mark::Same }
     }
 
-    /// The differences, the first one first.
+    /// The differences, earliest first.
     pub fn differences(&self) -> &[Difference] {
         &self.differences
     }
@@ -224,7 +224,7 @@ impl Comparison {
         (both, self.otherwise.iter().filter(|otherwise| **otherwise).count() as u64)
     }
 
-    /// True if a host differs so much that more of its events may be in both than are told.
+    /// True if a host differs so much that some matching events may have been missed.
     pub fn rough(&self) -> bool {
         self.rough
     }
@@ -272,7 +272,7 @@ impl Comparison {
         }
     }
 
-    /// Looks whether events that are in both heard of the same events.
+    /// Checks whether matched events heard of the same events.
     fn hear(&mut self, [a, b]: [&Trace; 2]) {
         let mut looked_at = 0;
         while self.at < a.events.len() && looked_at < SLICE {
@@ -397,7 +397,7 @@ fn matched(a: &Trace, b: &Trace) -> Vec<[Option<u32>; 2]> {
     hosts
 }
 
-/// FNV-1a, so that most texts that differ are known to differ at a glance.
+/// FNV-1a, to tell most different texts apart quickly.
 fn hash(text: &str) -> u64 {
     text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }

@@ -1,13 +1,13 @@
-//! The order of things by whole numbers, found in slices: a counting sort, none of whose steps grows with what is sorted.
+//! An incremental counting sort. The cost of a step does not depend on the size of the input.
 
-/// Things in the order of their keys; those with the same key stay as they were.
+/// A stable sort of items by integer key.
 #[derive(Debug)]
 pub struct Order {
     stage: Stage,
     at: usize,
     /// By key: first how many have it, then where the next one of them comes.
     next: Vec<u32>,
-    /// Numbers of the things.
+    /// Item indexes.
     order: Vec<u32>,
 }
 
@@ -20,12 +20,12 @@ enum Stage {
 }
 
 impl Order {
-    /// Of so many things, fewer than 2³², whose keys are at most `key_max`.
+    /// Starts sorting `things` items (fewer than 2³²) with keys up to `key_max`.
     pub fn begin(things: usize, key_max: u32) -> Order {
         Order { stage: Stage::Count, at: 0, next: vec![0; key_max as usize + 1], order: vec![0; things] }
     }
 
-    /// Goes on by so many steps; true when it is done. `key` tells the key of a thing by its number, every time the same.
+    /// Runs `steps` steps and returns true when done. `key` maps an index to its key and must not change between calls.
     pub fn work(&mut self, key: impl Fn(usize) -> u32, steps: usize) -> bool {
         let all = if let Stage::Sum { .. } = self.stage { self.next.len() } else { self.order.len() };
         let to = all.min(self.at.saturating_add(steps));
@@ -57,7 +57,7 @@ impl Order {
         self.stage == Stage::Done
     }
 
-    /// Numbers of the things in their order, once it is found.
+    /// The item indexes in sorted order, once the sort is done.
     pub fn numbers(&self) -> &[u32] {
         &self.order
     }

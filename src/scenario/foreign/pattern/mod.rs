@@ -18,7 +18,7 @@
 //! | `(...)` | the same as `(?:...)`: unnamed groups are not kept |
 //! | `{` where no count can stand | itself, as in `(?<clock>{.*})`; so are `}` and `]` |
 //! | `.` | anything but `\n`, `\r`, U+2028 and U+2029 |
-//! | `^` `$` | the begin and the end of a line, everywhere (flag `m`) |
+//! | `^` `$` | the start and the end of a line, everywhere (flag `m`) |
 //! | `\d` `\w` `\b` | ASCII, as in JavaScript; `\s` is its white space, with U+FEFF and the Unicode spaces |
 //! | `[^]` `[]` | anything, nothing |
 //! | `\n \r \t \v \f \0 \xHH \uHHHH \cX` | that character |

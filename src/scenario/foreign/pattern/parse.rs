@@ -6,9 +6,9 @@ use super::class::{self, Class};
 /// What is wrong with a pattern, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PatternError {
-    /// What.
+    /// The kind of error.
     pub problem: Problem,
-    /// The character at which, from 1.
+    /// Position in the pattern, in characters from 1.
     pub column: u32,
     /// What the problem is about: the name of a group, a sign; empty if it needs none.
     pub what: String,
@@ -43,14 +43,14 @@ pub enum Problem {
     BadName,
     /// Two groups have this name.
     NameTwice,
-    /// Groups in groups, too many.
+    /// Groups are nested too deeply.
     TooDeep,
-    /// It has too many characters, or its counts make too much of it.
+    /// The pattern is too long, or its repetition counts expand too far.
     TooLarge,
 }
 
 impl Problem {
-    /// The end of its key in the catalogue of sentences.
+    /// The end of its key in the catalog of sentences.
     pub fn code(self) -> &'static str {
         match self {
             Problem::LookAround => "pattern-look-around",
@@ -91,7 +91,7 @@ pub(super) enum Node {
     Repeat { node: Box<Node>, min: u32, max: Option<u32>, greedy: bool },
 }
 
-/// What must be so between two characters.
+/// A zero-width assertion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Assertion {
     LineStart,

@@ -42,10 +42,10 @@ pub(super) enum Instruction {
     Class(u32),
     /// As many characters of a set as there are, then fewer. The number of this place among the joins.
     Star(u32, u32),
-    /// First this way, then that.
+    /// Try the first target, then the second.
     Split(u32, u32),
     Jump(u32),
-    /// The place goes into a slot: 2n for the begin of group n, 2n + 1 for its end.
+    /// The place goes into a slot: 2n for the start of group n, 2n + 1 for its end.
     Save(u32),
     Assert(Assertion),
     /// Several ways meet here: its number among the joins.
@@ -53,7 +53,7 @@ pub(super) enum Instruction {
     Match,
 }
 
-/// Most instructions of a pattern.
+/// Maximum number of instructions of a pattern.
 const CODE_MAX: usize = 4_096;
 
 pub(super) fn compile(tree: &Tree, bounds: Bounds) -> Result<Program, PatternError> {
@@ -173,7 +173,7 @@ impl Compiler {
         Some(())
     }
 
-    /// So many times at most.
+    /// Compiles up to `most` repetitions.
     fn some(&mut self, node: &Node, most: u32, greedy: bool) -> Done<()> {
         let mut splits = Vec::new();
         for _ in 0..most {

@@ -1,4 +1,4 @@
-//! Patterns of files whose lines end in CR LF: when they are searched, those ends are LF.
+//! Adapts patterns written for CR LF files, whose line endings are normalized to LF before the search.
 
 use super::class::Class;
 use super::parse::{Assertion, Node};

@@ -43,7 +43,7 @@ pub enum Outcome {
 
 const NONE: usize = usize::MAX;
 
-/// Something to be done when the present way fails.
+/// A backtracking step, taken when the current path fails.
 #[derive(Clone, Copy, Debug)]
 enum Frame {
     /// Go on here.
@@ -57,7 +57,7 @@ enum Frame {
 /// A search through one text. It goes from match to match, and can stop at any step.
 #[derive(Debug)]
 pub struct Search {
-    /// The text's begin and end.
+    /// The text's start and end.
     begin: usize,
     end: usize,
     /// Where the present attempt began.
@@ -137,7 +137,7 @@ impl Search {
         }
     }
 
-    /// The begin of the next line. Beyond the end if there is none.
+    /// The start of the next line. Beyond the end if there is none.
     fn line_after(&mut self, text: &[u8], at: usize) -> usize {
         let mut at = at;
         while at < self.end {
@@ -275,7 +275,7 @@ struct Marks {
 
 /// Places of the text on one page.
 const PAGE: usize = 256;
-/// Most words of marks at once: 32 MB.
+/// Maximum number of words of marks at once: 32 MB.
 const WORDS_MAX: usize = 4 << 20;
 const SPARE_MAX: usize = 16;
 

@@ -5,7 +5,7 @@ use crate::scenario::foreign::finding::{Finding, Findings, Weight};
 use crate::scenario::foreign::text::Text;
 use std::collections::HashMap;
 
-/// Most names of fields of an execution: each is looked at wherever events are shown or written.
+/// Maximum number of names of fields of an execution: each is looked at wherever events are shown or written.
 pub const FIELDS_MAX: usize = 1_000;
 
 /// An event as a file tells it.
@@ -27,15 +27,15 @@ pub(super) struct Raw {
 /// One event to be added to a draft.
 #[derive(Clone, Copy, Debug)]
 pub struct Entry<'a> {
-    /// Its host.
+    /// The name of the host where the event happened.
     pub host: &'a str,
     /// Line in the file, from 1.
     pub line: u32,
     /// Byte of the file at which its clock stands.
     pub clock_at: u32,
-    /// What it is.
+    /// The event's text.
     pub message: Span,
-    /// When, microseconds.
+    /// The event's time in microseconds, if the file gives one.
     pub at_us: Option<u64>,
 }
 
@@ -71,7 +71,7 @@ impl Draft {
         Draft { name: name.to_owned(), ..Draft::default() }
     }
 
-    /// Its name.
+    /// The execution's name; may be empty.
     pub fn name(&self) -> &str {
         &self.name
     }
@@ -86,12 +86,12 @@ impl Draft {
         self.raws.is_empty()
     }
 
-    /// Something about this execution.
+    /// Records a finding about this execution.
     pub fn find(&mut self, finding: Finding) {
         self.findings.add(finding);
     }
 
-    /// Something about a byte of the file. Where that is, is looked up only for what is listed.
+    /// Records a finding at a byte offset. Line and column are computed only for listed findings.
     pub fn find_at(&mut self, text: &Text, at: u32, finding: Finding) {
         let known = if finding.weight == Weight::Error { self.findings.errors } else { self.findings.notices };
         self.findings.add(if known < Findings::LISTED_MAX { text.locate(finding, at) } else { finding });
@@ -128,8 +128,7 @@ impl Draft {
         self.pending.clear();
     }
 
-    /// Something else about the event that is being read, which stands at a byte of the file. What is told of a field last
-    /// counts.
+    /// Adds a field, found at a byte of the file, to the current event. The last value of a field wins.
     pub fn detail(&mut self, text: &Text, field: &str, value: Span, at: u32) {
         let Some(field) = self.field(field) else {
             if !std::mem::replace(&mut self.too_many_fields, true) {

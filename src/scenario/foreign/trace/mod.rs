@@ -1,19 +1,19 @@
-//! A trace: hosts, events, what each knew of the others; and how it is made of what a file says.
+//! A trace (hosts, events and their causal order), and how it is built from a file.
 //!
 //! A file gives, for each event, a host and a vector: how many events of each host it knows, itself included. That alone says
 //! who knew of whom, so that the order of the file does not matter. [`Draft`] collects the events as they are read; [`Build`]
 //! sorts, connects and checks them:
 //!
-//! 1. Each host's events, by their own count, must be 1, 2, 3, ..
+//! 1. Each host's events, by their own count, must be 1, 2, 3, …
 //! 2. Where an event's entry for another host is greater than that of the event before it, it *grew*: it has heard, directly or
 //!    not, of that event, which must exist.
 //! 3. The strict check, which ShiViz has but never calls: the vector is exactly the merge of the vector before it, of those of
 //!    the events it grew from, and of its own tick. It is enough that none of these knows more than the event itself: each entry
-//!    that is greater than before is somebody's own count.
+//!    that is greater than before is some host's own count.
 //! 4. Its *parents* are the events that it grew from, without those of which another parent knew already.
 //!
-//! An event whose clock cannot be read, or that stands twice, is left out; references that lead nowhere are left out; vectors
-//! that contradict each other are kept as they are written. All of it is told, and the trace is then *partial*.
+//! Duplicate events, events with unreadable clocks and dangling references are dropped. Contradictory vectors are kept as
+//! written. Each case is reported and makes the trace *partial*.
 
 mod build;
 mod draft;
@@ -26,7 +26,7 @@ use super::finding::Findings;
 use super::text::Text;
 use std::sync::Arc;
 
-/// The texts that a file's traces are cut from: the file itself, and texts that are not in it as they are meant.
+/// The strings that a file's traces refer to: the file itself, plus unescaped and generated text.
 #[derive(Debug, Default)]
 pub struct Texts {
     /// The file.
@@ -41,7 +41,7 @@ pub type Span = (u32, u32);
 pub const MADE: u32 = 1 << 31;
 
 impl Texts {
-    /// A piece.
+    /// The text of a span.
     pub fn slice(&self, (start, end): Span) -> &str {
         if start < MADE {
             return self.file.slice((start, end));
@@ -57,7 +57,7 @@ impl Texts {
     }
 }
 
-/// Someone who has events.
+/// A process that appears in the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Host {
     /// The name in the clocks.
@@ -66,18 +66,18 @@ pub struct Host {
     pub events: Vec<u32>,
 }
 
-/// One event. Its texts and lists are had from the trace.
+/// One event. Its texts and lists are stored in the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     /// Number of its host.
     pub host: u32,
     /// Its own count, from 1.
     pub n: u32,
-    /// Lamport's time: 1 more than that of everything it knows.
+    /// Lamport time: 1 more than the highest among the events it knows.
     pub depth: u32,
     /// Line in the file, from 1; 0 if it comes from no file.
     pub line: u32,
-    /// When, microseconds, if the file says so.
+    /// The event's time in microseconds, if the file gives one.
     pub at_us: Option<u64>,
     message: Span,
     /// In `clocks`.
@@ -88,12 +88,12 @@ pub struct Event {
     parents: (u32, u32),
 }
 
-/// One execution: a run that somebody else recorded.
+/// One execution, recorded by another program.
 #[derive(Debug)]
 pub struct Trace {
     /// What the delimiter calls it; empty if there is none.
     pub name: String,
-    /// In the order in which the file names them. One that is only spoken of has no events.
+    /// Hosts in order of first appearance. A host that appears only in other hosts' clocks has no events.
     pub hosts: Vec<Host>,
     /// All events, each after everything it knows of.
     pub events: Vec<Event>,
@@ -112,7 +112,7 @@ pub struct Trace {
 }
 
 impl Trace {
-    /// True if something of the file is missing in it, or cannot be true.
+    /// True if part of the file was unusable or inconsistent.
     pub fn partial(&self) -> bool {
         self.findings.errors > 0
     }
@@ -127,7 +127,7 @@ impl Trace {
         &self.clocks[range(event.clock)]
     }
 
-    /// The events that it knows of directly, without the one before it at its host: positions in [`Trace::events`].
+    /// Its direct causes, except the previous event on its host: positions in [`Trace::events`].
     pub fn parents(&self, event: &Event) -> &[u32] {
         &self.parents[range(event.parents)]
     }

@@ -1,4 +1,4 @@
-//! What the making of a trace walks with: who waits for whom, and one vector spread out.
+//! Working state for building a trace: the topological sort, and one vector clock in dense form.
 
 /// Finds an order in which every event comes after what it knows of.
 #[derive(Debug, Default)]
@@ -15,7 +15,7 @@ pub(super) struct Ordering {
     pub(super) waits: Vec<(u32, u32)>,
 }
 
-/// One vector, spread out by host, with the stamps that tell which entries are of now.
+/// A vector clock indexed by host, with stamps that mark the current entries.
 #[derive(Debug, Default)]
 pub(super) struct Vector {
     pub(super) now: u32,
@@ -47,7 +47,7 @@ impl Vector {
         self.set(host, known.max(count));
     }
 
-    /// Somebody that the event knows of knows so many events of a host.
+    /// Records that a predecessor of the event knows `count` events of `host`.
     pub(super) fn learn(&mut self, host: u32, count: u32) {
         let known = self.via(host);
         self.via[host as usize] = (self.now, known.max(count));

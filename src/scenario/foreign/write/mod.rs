@@ -1,5 +1,5 @@
-//! Traces as text: the layout of GoVector, and JSON Lines. What is written is read again as the same events, with the same
-//! order, texts, times and fields; names that a format cannot have are changed, each to one of its own.
+//! Writes traces in GoVector's format or as JSON Lines. Reading the output gives the same events, order, texts, times and fields.
+//! Names that a format does not allow are changed and stay unique.
 
 mod names;
 mod parser;
@@ -35,7 +35,7 @@ pub fn shiviz(traces: &[&Trace], out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Writes traces as JSON Lines, one event a line.
+/// Writes traces as JSON Lines, one event per line.
 pub fn jsonl(traces: &[&Trace], out: &mut dyn Write) -> io::Result<()> {
     let executions = names::of_executions(traces, str::to_owned);
     let (fields, places) = names::all_fields(traces);

@@ -1,10 +1,10 @@
-//! Names as a format can have them, each of its own.
+//! Makes names valid and unique for an output format.
 
 use crate::scenario::foreign::pattern::spaces;
 use crate::scenario::foreign::trace::Trace;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Gives each wish a name: those that `fits` keep it where it is free, all others are numbered where it is taken.
+/// Assigns unique names. Names that are already valid have priority, and duplicates get a number.
 fn each_its_own(wishes: &[(String, bool)], between: char) -> Vec<String> {
     let mut taken: BTreeSet<String> = BTreeSet::new();
     let mut names: Vec<Option<String>> =
@@ -25,7 +25,7 @@ fn each_its_own(wishes: &[(String, bool)], between: char) -> Vec<String> {
     names.into_iter().flatten().collect()
 }
 
-/// Names of executions in a file of their own: one alone is called what it is called, even nothing; several have a name each.
+/// Names executions for output. A single one keeps its name, even if empty; several get unique names.
 pub(super) fn of_executions(traces: &[&Trace], written: fn(&str) -> String) -> Vec<String> {
     if let [alone] = traces {
         return vec![written(&alone.name)];

@@ -1,5 +1,4 @@
-//! The parser of a log that is written here, and the part of each event that it is made for: times before the host, fields behind
-//! the message.
+//! Generates the parser for an exported log and writes events to match it: times before the host, fields after the message.
 
 use super::names::{all_fields, of_groups};
 use super::{TIMESTAMP, is_time, one_cell, one_line};

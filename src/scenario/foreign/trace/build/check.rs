@@ -35,7 +35,7 @@ struct Back {
 /// How an event knows another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Relation {
-    /// It is the one before it at its host.
+    /// The previous event on the same host.
     Before,
     /// Its clock grew to it.
     Known,
@@ -57,7 +57,7 @@ impl Build {
                 back.count += u64::from(back.last != raw);
                 back.last = raw;
             }
-            // Where no clock was wrong so far, who knows of an event knows all that it knew.
+            // While all clocks are consistent, knowing an event implies knowing everything it knew.
             if self.clean && host != own && self.vector.via(host) >= n {
                 continue;
             }
@@ -68,7 +68,7 @@ impl Build {
         self.end_check(raw);
     }
 
-    /// The next event's vector is spread out; those that it must know all of are listed, who knows most first.
+    /// Expands the next event's vector and lists the events it must dominate, best informed first.
     fn begin_check(&mut self) {
         let Some(&raw) = self.sequence.get(self.at) else { return self.end_checks() };
         self.at += 1;
@@ -128,7 +128,7 @@ impl Build {
         self.to(Stage::Merge);
     }
 
-    /// Times that not all events have, or that contradict what is known, are shown, and order nothing.
+    /// Reports missing or contradictory times. Such times are shown but do not order events.
     fn tell_times(&mut self) {
         let events = self.sequence.len() as u64;
         if let Some((n, first)) = self.times.missing.filter(|(n, _)| *n < events) {

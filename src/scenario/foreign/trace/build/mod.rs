@@ -17,7 +17,7 @@ pub struct Build {
     draft: Draft,
     texts: Arc<Texts>,
     stage: Stage,
-    /// Where the stage stands.
+    /// Position within the current stage.
     at: usize,
     /// In the present host's list: how many were looked at, and how many of them are kept.
     within: usize,
@@ -37,7 +37,7 @@ pub struct Build {
     /// The place of each raw event among the events of the trace.
     place: Vec<u32>,
     events: Vec<Event>,
-    /// Entries of clocks, about, that were looked at since the last look at the clock on the wall.
+    /// Approximate number of clock entries processed since the time budget was last checked.
     cost: usize,
     /// Nothing was found to be wrong with any clock so far.
     clean: bool,
@@ -62,13 +62,13 @@ enum Stage {
 const NOWHERE: u32 = u32::MAX;
 /// Events of a host that are looked at in one go.
 const HOST_SLICE: usize = 64;
-/// Entries of clocks that are looked at between two looks at the clock on the wall.
+/// Clock entries processed between checks of the time budget.
 const LOOK: usize = 2_048;
 /// What a step costs beside the entries that it looks at.
 const STEP: usize = 8;
 
 impl Build {
-    /// Begins.
+    /// Starts building a trace from a draft.
     pub fn new(draft: Draft, texts: Arc<Texts>) -> Build {
         Build {
             draft,
@@ -111,7 +111,7 @@ impl Build {
         }
     }
 
-    /// Goes on until it is done, or until `spent` says so. True when it is done.
+    /// Continues until it is done, or until `spent` returns true. True when it is done.
     pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
         while self.stage != Stage::Done {
             self.cost = 0;
@@ -334,7 +334,7 @@ impl Build {
         self.sequence.push(raw);
     }
 
-    /// Nothing can go on: either all is done, or events know of each other in a circle. One reference of it is left out.
+    /// No host can advance, so either all events are ordered or there is a causal cycle. Drops one edge of the cycle.
     fn unblock(&mut self) {
         let Some(own) = self.draft.own.get(self.at) else {
             let hosts = self.draft.hosts.len();
