@@ -1,10 +1,10 @@
-//! The decisions that the papers name, one small pure function each, and the wrong versions of them.
+//! The decisions that the papers name, one small pure function each, and their broken versions.
 //!
 //! A mutant replaces exactly one rule, here and nowhere else. Each is a bug that real implementations have had.
 //!
-//! The page shows these functions as they stand, right and wrong lines beside each other; `tests/rules.rs` cuts them out. So
-//! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the right rule. A doc comment
-//! ends its sentence with where the rule is from: `(paper 5.2)`, `(thesis 6.2)`.
+//! The page shows these functions verbatim, with correct and broken lines side by side (see `tests/rules.rs`). So
+//! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the correct rule. A doc comment
+//! ends its sentence with the rule's source: `(paper 5.2)`, `(thesis 6.2)`.
 
 use super::entry::{Index, Term};
 use super::node_set::NodeSet;
@@ -29,27 +29,27 @@ mutants! {
     NoPersistVote, "no_persist_vote", "vote_to_write", ES, "the vote is never written, only the term";
     ClearVoteSameTerm, "clear_vote_same_term", "vote_after_step_down", ES, "stepping down forgets the vote, even within a term";
     NoSelfVote, "no_self_vote", "vote_of_a_candidate", ES, "a candidate counts its own vote but does not record it";
-    CountDupVotes, "count_dup_votes", "tally", ES, "grants are counted, not voters";
-    StaleVoteResp, "stale_vote_resp", "vote_is_of_this_election", ES, "a grant of an earlier term counts";
-    EvenMajority, "even_majority", "majority", ES, "half of the others, rounded down, and one";
-    NoUpToDateCheck, "no_up_to_date_check", "is_up_to_date", LC, "any log will do";
+    CountDupVotes, "count_dup_votes", "tally", ES, "vote messages are counted instead of voters";
+    StaleVoteResp, "stale_vote_resp", "vote_is_of_this_election", ES, "a vote from an earlier term counts";
+    EvenMajority, "even_majority", "majority", ES, "half of the others, rounded down, plus one";
+    NoUpToDateCheck, "no_up_to_date_check", "is_up_to_date", LC, "voters do not compare logs";
     IndexBeforeTerm, "index_before_term", "is_up_to_date", LC, "the longer log wins, whatever its last term";
-    LeaderIgnoresHigherTerm, "leader_ignores_higher_term", "steps_down_for_response", LIV, "a response of a higher term changes nothing";
-    PreVoteHidesTerm, "pre_vote_hides_term", "term_of_a_refused_pre_vote", LIV, "the refusal carries the asker's term";
-    FixedTimeout, "fixed_timeout", "election_timeout", LIV, "the least timeout, always";
-    Fig8, "fig8", "commits_by_counting", LC, "an entry of any term is committed by counting copies";
-    AeAlwaysTruncates, "ae_always_truncates", "truncates_from", LC, "everything after the previous entry goes";
-    NoPrevTermCheck, "no_prev_term_check", "logs_agree_at", LM, "it is enough that there is a previous entry";
-    BriefCommitIndex, "brief_commit_index", "position_of_majority", LC, "one copy too few: the leader counts twice";
-    CommitToLastIndex, "commit_to_last_index", "follower_commit", SMS, "up to the last entry, verified or not";
-    HeartbeatCommitUnclipped, "heartbeat_commit_unclipped", "follower_commit", SMS, "the leader's commit index as it is";
-    CommitRegress, "commit_regress", "follower_commit", MON, "also backwards";
-    AckLastIndex, "ack_last_index", "acknowledged_index", LC, "up to the last entry, verified or not";
-    StaleAckOtherLeadership, "stale_ack_other_leadership", "ack_is_of_this_leadership", LC, "an answer to an earlier leadership counts";
-    AckBeforeFsync, "ack_before_fsync", "ack_waits_for_disk", LC, "the answer does not wait for the disk";
-    NoSessionDedup, "no_session_dedup", "is_duplicate", LIN, "a repeated request is taken for a new one";
-    LocalLeaderRead, "local_leader_read", "needs_log", LIN, "a leader answers reads from its own store";
-    DeadLeaderBars, "dead_leader_bars", "leader_bars_election", LIV, "a leader bars elections until the voter's own timer runs out";
+    LeaderIgnoresHigherTerm, "leader_ignores_higher_term", "steps_down_for_response", LIV, "a leader ignores higher terms in responses";
+    PreVoteHidesTerm, "pre_vote_hides_term", "term_of_a_refused_pre_vote", LIV, "a rejection omits the voter's term";
+    FixedTimeout, "fixed_timeout", "election_timeout", LIV, "every server uses the shortest timeout";
+    Fig8, "fig8", "commits_by_counting", LC, "an entry from any term is committed by counting copies";
+    AeAlwaysTruncates, "ae_always_truncates", "truncates_from", LC, "everything after the previous entry is deleted";
+    NoPrevTermCheck, "no_prev_term_check", "logs_agree_at", LM, "the previous entry's term is not checked";
+    BriefCommitIndex, "brief_commit_index", "position_of_majority", LC, "the leader counts its own copy twice";
+    CommitToLastIndex, "commit_to_last_index", "follower_commit", SMS, "a follower commits unchecked entries";
+    HeartbeatCommitUnclipped, "heartbeat_commit_unclipped", "follower_commit", SMS, "the leader's commit index is copied unchecked";
+    CommitRegress, "commit_regress", "follower_commit", MON, "the commit index can decrease";
+    AckLastIndex, "ack_last_index", "acknowledged_index", LC, "a follower acknowledges unchecked entries";
+    StaleAckOtherLeadership, "stale_ack_other_leadership", "ack_is_of_this_leadership", LC, "an acknowledgment from an earlier term counts";
+    AckBeforeFsync, "ack_before_fsync", "ack_waits_for_disk", LC, "entries are acknowledged before they are on disk";
+    NoSessionDedup, "no_session_dedup", "is_duplicate", LIN, "a retry is treated as a new request";
+    LocalLeaderRead, "local_leader_read", "needs_log", LIN, "a leader serves reads from its own store";
+    DeadLeaderBars, "dead_leader_bars", "leader_bars_election", LIV, "a leader blocks elections until the voter's own timer expires";
 }
 
 /// No mutant has this name.
@@ -80,13 +80,13 @@ impl From<Rules> for Vec<String> {
 /// Why a vote is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// The vote of this term is somebody else's.
+    /// The server has already voted for this other candidate in the current term.
     VotedFor(NodeId),
     /// The candidate's log is behind the voter's.
     LogBehind,
 }
 
-/// The end of a log: what elections compare (paper 5.4.1).
+/// The last entry of a log, which voters compare (paper 5.4.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LogEnd {
     /// Term of the last entry.
@@ -97,7 +97,7 @@ pub struct LogEnd {
 
 /// Elections.
 impl Rules {
-    /// "Election timeouts are chosen randomly from a fixed interval" (paper 5.2): least and greatest wait in microseconds.
+    /// "Election timeouts are chosen randomly from a fixed interval" (paper 5.2). Returns that interval in microseconds.
     pub fn election_timeout(self, least_us: u64, greatest_us: u64) -> (u64, u64) {
         if self.has(Mutant::FixedTimeout) {
             return (least_us, least_us);
@@ -105,7 +105,7 @@ impl Rules {
         (least_us, greatest_us)
     }
 
-    /// A majority of `voters` servers: any two of them share a server (paper 5.2).
+    /// The majority size for `voters` servers: any two majorities overlap in at least one server (paper 5.2).
     pub fn majority(self, voters: usize) -> usize {
         if self.has(Mutant::EvenMajority) {
             return voters.saturating_sub(1) / 2 + 1;
@@ -113,7 +113,8 @@ impl Rules {
         voters / 2 + 1
     }
 
-    /// "Updated on stable storage before responding to RPCs" (paper figure 2): the vote that goes to disk with the term.
+    /// A server saves its vote along with its term. Both are "updated on stable storage before responding to RPCs" (paper
+    /// figure 2).
     pub fn vote_to_write(self, voted_for: Option<NodeId>) -> Option<NodeId> {
         if self.has(Mutant::NoPersistVote) {
             return None;
@@ -121,8 +122,8 @@ impl Rules {
         voted_for
     }
 
-    /// A server votes for at most one candidate in a term (paper 5.2): what remains of its vote of `old_term` when it becomes a
-    /// follower in `new_term`. Only a new term clears it.
+    /// A server votes for at most one candidate per term (paper 5.2). When it becomes a follower, it clears its vote only if
+    /// `new_term` is higher than `old_term`.
     pub fn vote_after_step_down(self, old_term: Term, new_term: Term, voted_for: Option<NodeId>) -> Option<NodeId> {
         if self.has(Mutant::ClearVoteSameTerm) {
             return None;
@@ -130,7 +131,7 @@ impl Rules {
         if new_term > old_term { None } else { voted_for }
     }
 
-    /// A candidate "votes for itself" (paper 5.2), and that is its vote of the term.
+    /// A candidate "votes for itself" (paper 5.2), which uses up its one vote for the term.
     pub fn vote_of_a_candidate(self, id: NodeId) -> Option<NodeId> {
         if self.has(Mutant::NoSelfVote) {
             return None;
@@ -138,7 +139,7 @@ impl Rules {
         Some(id)
     }
 
-    /// Counts a vote. A majority is of servers (paper 5.2): the same vote delivered twice is one.
+    /// A candidate counts voters, not messages (paper 5.2), so a vote that is delivered twice counts once.
     pub fn tally(self, votes: &mut Votes, voter: NodeId) {
         votes.granted.insert(voter);
         if self.has(Mutant::CountDupVotes) {
@@ -148,8 +149,8 @@ impl Rules {
         votes.counted = votes.granted.len() as u32;
     }
 
-    /// A vote counts in the election of its own term: "votes from a majority of the servers in the full cluster for the same
-    /// term" (paper 5.2).
+    /// A vote counts only in the term in which it was cast. A candidate needs "votes from a majority of the servers in the full
+    /// cluster for the same term" (paper 5.2).
     pub fn vote_is_of_this_election(self, vote_term: Term, current_term: Term) -> bool {
         if self.has(Mutant::StaleVoteResp) {
             return true;
@@ -157,8 +158,8 @@ impl Rules {
         vote_term == current_term
     }
 
-    /// The voter denies its vote "if its own log is more up-to-date than that of the candidate": the later last term wins, and
-    /// with equal terms the longer log (paper 5.4.1).
+    /// The voter denies its vote "if its own log is more up-to-date than that of the candidate". The log whose last entry has
+    /// the higher term wins; if the terms are equal, the longer log wins (paper 5.4.1).
     pub fn is_up_to_date(self, candidate: LogEnd, voter: LogEnd) -> bool {
         if self.has(Mutant::NoUpToDateCheck) {
             return true;
@@ -169,8 +170,8 @@ impl Rules {
         (candidate.term, candidate.index) >= (voter.term, voter.index)
     }
 
-    /// RequestVote, receiver's rule 2 (paper figure 2): grant if the vote is free or already this candidate's, and the
-    /// candidate's log is at least as up-to-date.
+    /// RequestVote, receiver's rule 2 (paper figure 2): a server grants its vote if it has not voted for another candidate and
+    /// the candidate's log is at least as up-to-date as its own.
     pub fn grant_vote(
         self,
         voted_for: Option<NodeId>,
@@ -185,11 +186,11 @@ impl Rules {
         }
     }
 
-    /// The leader that bars an election: "if a server receives a RequestVote request within the minimum election timeout of
-    /// hearing from a current leader, it does not update its term or grant its vote" (thesis 4.2.3, 9.6). `silent_us` is how
-    /// long the server has not heard from its leader, by its own clock. A leader that asks for votes itself bars nobody.
+    /// An active leader blocks elections: "if a server receives a RequestVote request within the minimum election timeout of
+    /// hearing from a current leader, it does not update its term or grant its vote" (thesis 4.2.3, 9.6). `silent_us` is the
+    /// time since the server last heard from its leader, by its own clock. The leader's own vote requests are never blocked.
     ///
-    /// The timeouts of most servers are longer than the minimum. If they refused votes until their own timers ran out, the first
+    /// Most servers have a timeout longer than the minimum. If they refused to vote until their own timers expired, the first
     /// candidates after a crash could not win.
     pub fn leader_bars_election(
         self,
@@ -204,9 +205,8 @@ impl Rules {
         leader.filter(|leader| *leader != candidate && silent_us < least_timeout_us)
     }
 
-    /// The term in the refusal of a pre-vote: the voter's, from which an asker that fell behind learns where the cluster is.
-    /// Otherwise a server with the better log and the lower term, and one with the worse log and the higher term, refuse each
-    /// other for ever (thesis 9.6).
+    /// A server that rejects a pre-vote reports its own term, so that a candidate with an old term can catch up. Otherwise two
+    /// servers reject each other forever when one has the newer log and the other the higher term (thesis 9.6).
     pub fn term_of_a_refused_pre_vote(self, own_term: Term, asked_term: Term) -> Term {
         if self.has(Mutant::PreVoteHidesTerm) {
             return asked_term.saturating_sub(1);
@@ -215,7 +215,7 @@ impl Rules {
     }
 
     /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (paper figure 2,
-    /// rules for all servers), for responses.
+    /// rules for all servers). This function handles responses.
     pub fn steps_down_for_response(self, response_term: Term, current_term: Term, leads: bool) -> bool {
         if self.has(Mutant::LeaderIgnoresHigherTerm) {
             return response_term > current_term && !leads;
@@ -232,8 +232,8 @@ impl Rules {
 
 /// Replication and commitment.
 impl Rules {
-    /// AppendEntries, receiver's rule 2 (paper figure 2): the log contains an entry at the previous index with the previous
-    /// term. `found` is the term it has there.
+    /// AppendEntries, receiver's rule 2 (paper figure 2): the follower must have the entry that precedes the new ones, with the
+    /// same term as the leader. `found` is the term of the follower's entry at that index.
     pub fn logs_agree_at(self, prev_term: Term, found: Option<Term>) -> bool {
         if self.has(Mutant::NoPrevTermCheck) {
             return found.is_some();
@@ -242,10 +242,10 @@ impl Rules {
     }
 
     /// AppendEntries, receiver's rule 3 (paper figure 2): "if an existing entry conflicts with a new one (same index but
-    /// different terms), delete the existing entry and all that follow it". Where to cut, if at all; `conflict` is the first
-    /// index at which the terms differ.
+    /// different terms), delete the existing entry and all that follow it". Returns the first index to delete, if any;
+    /// `conflict` is the first index at which the terms differ.
     ///
-    /// Cutting without a conflict loses entries that were acknowledged, when a request comes late or twice.
+    /// Truncating without a conflict loses acknowledged entries when a request is delayed or duplicated.
     pub fn truncates_from(self, prev_index: Index, last_index: Index, conflict: Option<Index>) -> Option<Index> {
         if self.has(Mutant::AeAlwaysTruncates) {
             return if last_index > prev_index { Some(prev_index + 1) } else { conflict };
@@ -253,8 +253,8 @@ impl Rules {
         conflict
     }
 
-    /// What a follower acknowledges: the entries that it verified against the leader's, those of the request. Beyond them its
-    /// log may be another leader's (thesis, appendix B).
+    /// A follower acknowledges its log only as far as this request has shown it to match the leader's. Any later entries may
+    /// come from a different leader (thesis, appendix B).
     pub fn acknowledged_index(self, last_verified: Index, last_index: Index) -> Index {
         if self.has(Mutant::AckLastIndex) {
             return last_index;
@@ -262,8 +262,8 @@ impl Rules {
         last_verified
     }
 
-    /// Whether an acknowledgement waits until the entries are on disk: "updated on stable storage before responding" (paper
-    /// figure 2).
+    /// A follower acknowledges entries only once they are on disk. The log is "updated on stable storage before responding"
+    /// (paper figure 2).
     pub fn ack_waits_for_disk(self) -> bool {
         if self.has(Mutant::AckBeforeFsync) {
             return false;
@@ -271,8 +271,8 @@ impl Rules {
         true
     }
 
-    /// An acknowledgement counts in the leadership that it answers: later the follower's log may have been cut (thesis,
-    /// appendix B).
+    /// A leader counts only acknowledgments from its current term. Entries acknowledged in an earlier term may have been
+    /// deleted since (thesis, appendix B).
     pub fn ack_is_of_this_leadership(self, ack_term: Term, current_term: Term) -> bool {
         if self.has(Mutant::StaleAckOtherLeadership) {
             return true;
@@ -281,7 +281,7 @@ impl Rules {
     }
 
     /// AppendEntries, receiver's rule 5 (paper figure 2): "if leaderCommit > commitIndex, set commitIndex = min(leaderCommit,
-    /// index of last new entry)". What is not verified is not committed.
+    /// index of last new entry)". A follower commits only entries that it has checked against the leader's log.
     pub fn follower_commit(self, commit: Index, leader_commit: Index, last_verified: Index, last_index: Index) -> Index {
         if self.has(Mutant::CommitRegress) {
             return leader_commit.min(last_verified);
@@ -295,8 +295,8 @@ impl Rules {
         commit.max(leader_commit.min(last_verified))
     }
 
-    /// Which of the match indexes of all voters, the leader's own among them, sorted from the greatest down, is the one that
-    /// a majority has reached (paper 5.3): the position counts from 0.
+    /// The leader sorts the match indexes of all voters, including its own, from highest to lowest. The one at this position,
+    /// counting from 0, is the highest index that a majority has stored (paper 5.3).
     pub fn position_of_majority(self, voters: usize) -> usize {
         if self.has(Mutant::BriefCommitIndex) {
             return (voters / 2).saturating_sub(1);
@@ -304,8 +304,8 @@ impl Rules {
         voters / 2
     }
 
-    /// "Only log entries from the leader's current term are committed by counting replicas" (paper 5.4.2); all before them
-    /// are committed with them.
+    /// "Only log entries from the leader's current term are committed by counting replicas" (paper 5.4.2). Earlier entries are
+    /// committed along with them.
     pub fn commits_by_counting(self, entry_term: Term, current_term: Term) -> bool {
         if self.has(Mutant::Fig8) {
             return true;
@@ -317,7 +317,7 @@ impl Rules {
 /// Clients.
 impl Rules {
     /// "If it receives a command whose serial number has already been executed, it responds immediately without re-executing
-    /// the request" (paper 8). `known` is the greatest number known of that client.
+    /// the request" (paper 8). `known` is the highest serial number seen from that client.
     pub fn is_duplicate(self, known: Option<u32>, seq: u32) -> bool {
         if self.has(Mutant::NoSessionDedup) {
             return false;
@@ -325,7 +325,7 @@ impl Rules {
         known.is_some_and(|known| seq <= known)
     }
 
-    /// A read takes its place in the log like any other operation: a leader that answers from its own store may have been
+    /// Reads go through the log like any other operation. A leader's own store may be stale, because the leader may have been
     /// replaced without knowing it (paper 8).
     pub fn needs_log(self, op: &Op) -> bool {
         if self.has(Mutant::LocalLeaderRead) {
