@@ -45,6 +45,9 @@ fn the_last_user_has_moved_after_156_seconds_at_worst_and_after_96_with_fast_che
             plan.faults = vec![at(100_000 + seed * 731, Action::Crash(VIRGINIA))];
             let run = run(&plan, 300 * SECOND);
             let (noticed, left) = (duration(&*run, VIRGINIA, "noticed-after"), duration(&*run, VIRGINIA, "left-after"));
+            let failover = traffic_of(&*run).and_then(|traffic| traffic.failover).expect("Virginia is down");
+            assert_eq!((failover.limit.checks_s, failover.limit.total_s()), (noticed_s, left_s));
+            assert!(failover.is_over && failover.elapsed.total_s().abs_diff(left / SECOND) <= 1, "{failover:?}");
             slowest = (slowest.0.max(noticed), slowest.1.max(left));
             assert_eq!(others(&*run, Status::Holds), Vec::<String>::new());
         }
@@ -82,6 +85,20 @@ fn a_crowd_and_single_users_see_the_same_shares_and_errors() {
 }
 
 #[test]
+fn open_connections_and_minimum_ttls_keep_users_in_a_drained_region() {
+    let load = |more: &[(&str, i64)], at_s: u64| {
+        let mut plan = plan(2, 3, 2, more);
+        let operation = Operation { verb: "drain".to_owned(), key: "Virginia".to_owned(), args: Vec::new(), target: None };
+        plan.workload.operations = vec![PlannedOperation { at_us: 10 * SECOND, client: NodeId(7), operation }];
+        traffic_of(&*run(&plan, at_s * SECOND)).expect("a router").regions[0].rate.requests
+    };
+    assert_eq!(load(&[], 100), 0);
+    for (setting, staying) in [(("connection_us", 300_000_000), 100), (("late_resolvers", 3), 30)] {
+        assert_eq!((load(&[setting], 100), load(&[setting], 320)), (staying, 0), "{setting:?}");
+    }
+}
+
+#[test]
 fn an_hour_without_a_healthy_region_ends_like_any_other() {
     for ttl in [0, 60_000_000] {
         let mut plan = plan(2, 3, 2, &[("ttl_us", ttl)]);
@@ -89,6 +106,7 @@ fn an_hour_without_a_healthy_region_ends_like_any_other() {
         let run = run(&plan, 3_600 * SECOND);
         let traffic = traffic_of(&*run).expect("a router");
         assert!(traffic.regions.iter().all(|region| !region.runs && !region.is_healthy));
+        assert_eq!(traffic.failover, None, "users have nowhere to go");
         let sent: u32 = traffic.regions.iter().map(|region| region.rate.requests).sum();
         assert_eq!(sent, 200, "users go on trying");
         assert!(run.executed() < 500_000, "{} events with a TTL of {ttl} us", run.executed());
@@ -117,7 +135,7 @@ fn what_cannot_work_is_told_with_its_place_and_a_hint() {
         (("slow", "eu-west-1", &[u64::MAX]), "up to one hour"),
         (("pay", "x", &[0]), "charges nothing"),
         (("pay", "cart", &[1]), "no account"),
-        (("put", "x", &[1]), "they know pay"),
+        (("put", "x", &[1]), "known: pay"),
     ] {
         let (verb, key, args) = ask;
         let mut plan = plan(3, 3, 1, &[]);

@@ -141,3 +141,31 @@ fn plots_show_the_window_of_time_that_is_looked_at_and_say_who_gets_how_much() {
     assert!(scene(None).label.starts_with("In second 19, users send 6000 requests, and "), "{}", scene(None).label);
     assert!(scene(Some((1e6, 5e6))).label.ends_with("and 0 fail."));
 }
+
+#[test]
+fn the_map_shows_a_failover_with_its_worst_case_at_every_width() {
+    let run = run(3, 6, 0, &[Action::Crash(NodeId(2))]);
+    for (width, height) in [(360.0, 280.0), (1140.0, 600.0)] {
+        let svg = to_svg(&map(&*run, &ViewOptions::sized(width, height)), Theme::Light.palette());
+        assert!(svg.contains("96 s + 60 s = 156 s</text>"), "at {width}");
+    }
+}
+
+#[test]
+fn weighted_regions_show_their_expected_share() {
+    let scene = map(&*run(4, 6, 3, &[]), &ViewOptions::sized(1140.0, 600.0));
+    let label = scene.find("node:2").and_then(|shape| shape.label.clone()).unwrap_or_default();
+    assert!(label.ends_with("by weight it should get 25 %."), "{label}");
+}
+
+#[test]
+fn requests_without_an_address_count_as_errors() {
+    // Geolocation without a default record: the only region is in America, the users are in Paris.
+    let mut plan = Plan::new("router", 4, 1);
+    plan.cluster.clients = 1;
+    let settings = [("regions", 1), ("policy", 1), ("default_record", 0), ("ttl_us", 86_400_000_000)];
+    plan.settings = settings.map(|(name, value)| Setting { name: name.to_owned(), value }).into();
+    let (run, options) = (crate::common::run(&plan, 10 * SECOND), ViewOptions::sized(1140.0, 600.0));
+    assert!(map(&*run, &options).label.ends_with("100 requests fail per second."));
+    assert!(draw("regions", &*run, &options).label.ends_with("and 100 fail."));
+}

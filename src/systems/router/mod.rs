@@ -1,8 +1,9 @@
 //! Global routing as the catalogue offers it: users all over the world, regions that serve them, name servers that send them there,
-//! and health checkers that look which region is well.
+//! and health checkers that probe the regions.
 
 pub mod checks;
 pub mod core;
+pub mod failover;
 mod setup;
 mod show;
 pub mod traffic;
@@ -47,10 +48,13 @@ pub static ENTRY: Entry = Entry {
     shelf: Shelf { id: "router", broken_rules: true },
     beside_others: &[],
     usual_verb: "pay",
-    numbers: &[("pay", &[AMOUNT])],
+    numbers: &[("pay", &[AMOUNT]), ("weigh", &[WEIGHT]), ("fail", &[PERCENT]), ("slow", &[DELAY])],
 };
 
 const AMOUNT: Number = Number { key: "router.ask.amount", usual: Usual::Is(5) };
+const WEIGHT: Number = Number { key: "router.setting.weight", usual: Usual::Is(0) };
+const PERCENT: Number = Number { key: "router.ask.percent", usual: Usual::Is(100) };
+const DELAY: Number = Number { key: "router.ask.delay", usual: Usual::Is(500) };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 1;
@@ -73,7 +77,7 @@ impl Router {
         let region = place.and_then(|place| self.config.regions.iter().position(|region| region.place == place));
         region.map(|region| region as u8).ok_or_else(|| {
             let known: Vec<&str> = self.config.regions.iter().map(|region| PLACES[usize::from(region.place)].code).collect();
-            format!("\"{name}\" is no region of this plan; known: {}", known.join(", "))
+            format!("\"{name}\" is not a region in this plan; known: {}", known.join(", "))
         })
     }
 }
@@ -110,7 +114,7 @@ impl Deployment for Router {
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
         let verb = operation.verb.as_str();
         if operation.target.is_some() {
-            return Err(format!("{verb} finds its way by itself; leave the server out"));
+            return Err(format!("{verb} is routed automatically; do not name a server"));
         }
         let number = |most: u64, what: &str| match operation.args[..] {
             [number] if number <= most => Ok(number),
@@ -125,13 +129,13 @@ impl Deployment for Router {
             };
         }
         if !VERBS.contains(&verb) {
-            return Err(format!("\"{verb}\" means nothing to these users; they know {}", VERBS.join(", ")));
+            return Err(format!("\"{verb}\" is not an operation of the router; known: {}", VERBS.join(", ")));
         }
         let region = self.region(&operation.key)?;
         let order = match verb {
             "weigh" => Order::Weigh(region, number(255, "a weight from 0 to 255")? as u32),
-            "fail" => Order::Fail(number(100, "how many percent of the requests fail, from 0 to 100")? as u32),
-            "slow" => Order::Slow(number(3_600_000, "by how many milliseconds, up to one hour")? * 1_000),
+            "fail" => Order::Fail(number(100, "the percentage of requests that fail, from 0 to 100")? as u32),
+            "slow" => Order::Slow(number(3_600_000, "a delay in milliseconds, up to one hour")? * 1_000),
             _ => {
                 none()?;
                 Order::Drain(region, verb == "drain")

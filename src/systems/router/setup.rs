@@ -150,7 +150,7 @@ pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
     };
     let checkers: Vec<CheckerConfig> = (regions + 2..servers).enumerate().map(|(n, node)| checker((n, node))).collect();
     if checkers.iter().any(|checker| checker.timeout_us > checker.interval_us) {
-        let message = "a checker waits longer than until its next check";
+        let message = "the health check timeout is longer than the interval";
         return Err(OpenError::new("settings.check_timeout_us", "bad-value", message, "no more than check_interval_us"));
     }
     let users = |(n, node)| {
@@ -177,8 +177,8 @@ fn placed(figures: Vec<Figures>) -> Result<Vec<RegionConfig>, OpenError> {
     let mut taken: Vec<u8> = Vec::new();
     for place in figures.iter().filter_map(|figures| chosen(figures.place)) {
         if taken.contains(&place) {
-            let message = format!("two regions stand in {}", PLACES[usize::from(place)].name);
-            return Err(OpenError::new("settings.place", "bad-value", message, "a place of its own for each region"));
+            let message = format!("two regions are in {}", PLACES[usize::from(place)].name);
+            return Err(OpenError::new("settings.place", "bad-value", message, "give each region its own location"));
         }
         taken.push(place);
     }

@@ -10,9 +10,12 @@ use crate::sim::kernel::Process;
 use crate::systems::router::Router;
 pub use crate::systems::router::checks::seconds::{PlaceSecond, Rate, Trouble};
 use crate::systems::router::core::config::{Config, Regions};
+use crate::systems::router::core::dns::Dns;
 pub use crate::systems::router::core::places::{Continent, PLACES, Place, SOURCE};
 use crate::systems::router::core::policy::Policy;
 use crate::systems::router::core::role::Role;
+use crate::systems::router::core::rules::Rules;
+use crate::systems::router::failover::{self, Failover};
 
 /// Everything that a map shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,7 +24,7 @@ pub struct Traffic {
     pub policy: &'static str,
     /// How long answers may be kept, microseconds.
     pub ttl_us: u64,
-    /// The name service.
+    /// The DNS service.
     pub dns: NodeId,
     /// The payment service.
     pub payments: NodeId,
@@ -31,25 +34,29 @@ pub struct Traffic {
     pub checkers: Vec<CheckerTraffic>,
     /// Users, by their nodes.
     pub users: Vec<UsersTraffic>,
+    /// The failover from the region that went down last, while it is down.
+    pub failover: Option<Failover>,
 }
 
 /// A region.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RegionTraffic {
-    /// Its node.
+    /// Node id in the cluster.
     pub node: NodeId,
-    /// Its place.
+    /// Index into [`PLACES`].
     pub place: u8,
     /// The process runs.
     pub runs: bool,
-    /// The name service takes it for healthy.
+    /// The DNS service considers it healthy.
     pub is_healthy: bool,
-    /// Answers do not name it, because somebody wants it so.
+    /// An operator has removed it from DNS answers.
     pub is_drained: bool,
-    /// For each checker in [`Traffic::checkers`], whether it takes the region for healthy.
+    /// For each checker in [`Traffic::checkers`], whether it considers the region healthy.
     pub health: Vec<bool>,
     /// Its record's weight.
     pub weight: u32,
+    /// Under weighted routing, the share of requests that it should get, parts per million.
+    pub expected_ppm: Option<u64>,
     /// Requests that users sent there, and errors that they got from there.
     pub rate: Rate,
     /// How many requests it can serve in a second.
@@ -65,9 +72,9 @@ pub struct RegionTraffic {
 /// A health checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CheckerTraffic {
-    /// Its node.
+    /// Node id in the cluster.
     pub node: NodeId,
-    /// Its place.
+    /// Index into [`PLACES`].
     pub place: u8,
     /// The process runs.
     pub runs: bool,
@@ -76,14 +83,24 @@ pub struct CheckerTraffic {
 /// The users of a place, or a single one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UsersTraffic {
-    /// Their node.
+    /// Node id in the cluster.
     pub node: NodeId,
-    /// Their place.
+    /// Index into [`PLACES`].
     pub place: u8,
     /// One user only.
     pub is_single: bool,
     /// Where their requests went: positions in [`Traffic::regions`] with requests and errors, without those that got none.
     pub flows: Vec<(u8, Rate)>,
+    /// Requests that failed because DNS gave no address.
+    pub unresolved: u32,
+}
+
+impl UsersTraffic {
+    /// All their requests and errors, including requests that reached no region.
+    pub fn rate(&self) -> Rate {
+        let unresolved = Rate { requests: self.unresolved, errors: self.unresolved };
+        self.flows.iter().fold(unresolved, |sum, (_, rate)| sum.and(*rate))
+    }
 }
 
 /// A second of a run.
@@ -95,6 +112,13 @@ pub struct Second {
     pub regions: Vec<Rate>,
     /// For each place where users live, in the order in which [`Traffic::users`] first names it.
     pub places: Vec<(u8, PlaceSecond)>,
+}
+
+impl Second {
+    /// All requests and errors, including requests that reached no region.
+    pub fn rate(&self) -> Rate {
+        self.places.iter().fold(Rate::default(), |sum, (_, place)| sum.and(place.rate))
+    }
 }
 
 /// The traffic of a run; `None` if it has none.
@@ -113,6 +137,7 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
         node: config.users(at),
         place: config.users[at].place,
         is_single: config.users[at].requests == 1,
+        unresolved: seconds.unresolved(at),
         flows: config
             .all_regions()
             .iter()
@@ -134,6 +159,7 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
             is_drained: dns.drained().has(at),
             health: views.iter().map(|healthy| healthy.has(at)).collect(),
             weight: dns.weights()[usize::from(at)],
+            expected_ppm: (config.policy == Policy::Weighted).then(|| expected_ppm(dns, at)),
             rate: flows.fold(Rate::default(), |sum, (_, rate)| sum.and(*rate)),
             capacity: settings.capacity,
             queue: (region.waiting(world.local_time(node)), settings.queue),
@@ -145,15 +171,35 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
         let node = config.checker(at);
         CheckerTraffic { node, place: config.checkers[at].place, runs: runs(node) }
     };
+    let regions: Vec<RegionTraffic> = config.all_regions().iter().filter_map(region).collect();
+    let is_cached = |region: u8| {
+        users.iter().filter(|users| runs(users.node)).any(|users| match world.core(users.node) {
+            Role::Users(users) => users.config().requests > 0 && users.resolvers().iter().any(|each| each.cached().has(region)),
+            _ => false,
+        })
+    };
     Some(Traffic {
+        failover: failover::latest(config, dns, &regions, is_cached, run.now_us()),
         policy: policy_key(config.policy),
         ttl_us: config.ttl_us,
         dns: Config::DNS,
         payments: Config::PAYMENTS,
-        regions: config.all_regions().iter().filter_map(region).collect(),
+        regions,
         checkers: (0..config.checkers.len()).map(checker).collect(),
         users,
     })
+}
+
+/// A region's share of weighted answers under the correct rules, parts per million.
+fn expected_ppm(dns: &Dns, region: u8) -> u64 {
+    let eligible = Rules::RIGHT.eligible(dns.listed().and(dns.healthy()), dns.listed());
+    if !eligible.has(region) {
+        return 0;
+    }
+    let weight = |region: u8| dns.weights()[usize::from(region)];
+    let sum = eligible.iter().map(weight).sum();
+    let share = |region| u64::from(Rules::RIGHT.share(weight(region), sum));
+    share(region) * 1_000_000 / eligible.iter().map(share).sum::<u64>()
 }
 
 /// The seconds of a run that are over and in which something happened, from the one with this number on, oldest first.

@@ -9,7 +9,7 @@ use crate::systems::router::core::dns::{Answered, Dns};
 use crate::systems::router::core::places::{PLACES, distance_km, round_trip_us};
 use crate::systems::router::core::policy::{ANSWERS_MAX, Policy};
 
-/// The name service may have answered.
+/// The DNS service may have answered.
 pub(super) fn check(event: &Event, config: &Config, dns: &Dns, falls: &mut Falls) {
     let Some(Answered { to, regions }) = dns.last() else { return };
     let allowed = allowed(config, dns, config.place(to));
@@ -34,7 +34,7 @@ pub(super) fn check(event: &Event, config: &Config, dns: &Dns, falls: &mut Falls
     }
 }
 
-/// The regions that an answer to somebody at `here` may name: each alone, or several if the policy names several.
+/// The regions that an answer to a resolver at `here` may name: each alone, or several if the policy names several.
 fn allowed(config: &Config, dns: &Dns, here: u8) -> Regions {
     let place = |region: u8| config.regions[usize::from(region)].place;
     let keep = |of: Regions, holds: &dyn Fn(u8) -> bool| {

@@ -11,14 +11,14 @@ use crate::systems::router::core::users::{Step, Users};
 #[derive(Clone, Debug)]
 pub(super) struct Caches {
     /// By resolver; those of the same users stand together.
-    told: Vec<Option<Told>>,
+    cached: Vec<Option<CacheEntry>>,
     /// Where those of each users begin.
     first: Vec<u32>,
 }
 
 /// When an answer came, and for how long it may be used, microseconds by the clock of its users.
 #[derive(Clone, Copy, Debug)]
-struct Told {
+struct CacheEntry {
     at_us: u64,
     most_us: u64,
 }
@@ -29,13 +29,13 @@ impl Caches {
         for users in &config.users {
             first.push(first[first.len() - 1] + users.resolvers.max(1));
         }
-        Caches { told: vec![None; first[first.len() - 1] as usize], first }
+        Caches { cached: vec![None; first[first.len() - 1] as usize], first }
     }
 
     /// Users did something.
     pub(super) fn users(&mut self, event: &Event, config: &Config, node: NodeId, now_us: u64, users: &Users, falls: &mut Falls) {
         let Some(at) = config.users_at(node) else { return };
-        let own = &mut self.told[self.first[at] as usize..self.first[at + 1] as usize];
+        let own = &mut self.cached[self.first[at] as usize..self.first[at + 1] as usize];
         if event.kind == EventKind::Started {
             own.fill(None);
         }
@@ -44,28 +44,28 @@ impl Caches {
                 Step::Hears { resolver, ttl_us } => {
                     let settings = &config.users[at];
                     let least_us = if resolver < settings.late_resolvers { settings.least_ttl_us } else { 0 };
-                    own[resolver as usize] = Some(Told { at_us: now_us, most_us: ttl_us.max(least_us) });
+                    own[resolver as usize] = Some(CacheEntry { at_us: now_us, most_us: ttl_us.max(least_us) });
                     continue;
                 }
                 Step::Uses { resolver } => (resolver, &notes::CACHED_FOR_TTL_VIOLATED),
                 Step::Asks { resolver } => (resolver, &notes::CACHED_FOR_TTL_VIOLATED_EARLY),
                 _ => continue,
             };
-            let Some(told) = own[resolver as usize] else { continue };
-            let age_us = now_us.saturating_sub(told.at_us);
-            let is_wrong = if matches!(step, Step::Uses { .. }) { age_us > told.most_us } else { age_us < told.most_us };
+            let Some(cached) = own[resolver as usize] else { continue };
+            let age_us = now_us.saturating_sub(cached.at_us);
+            let is_wrong = if matches!(step, Step::Uses { .. }) { age_us > cached.most_us } else { age_us < cached.most_us };
             if is_wrong {
-                let args = [event.at_us, node.0.into(), age_us, told.most_us];
+                let args = [event.at_us, node.0.into(), age_us, cached.most_us];
                 falls.at(P::CachedForTtl, event, Note::new(kind, args), &[], &[node]);
             }
         }
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {
-        for told in &self.told {
-            to.bool(told.is_some());
-            to.u64(told.map_or(0, |told| told.at_us));
-            to.u64(told.map_or(0, |told| told.most_us));
+        for cached in &self.cached {
+            to.bool(cached.is_some());
+            to.u64(cached.map_or(0, |cached| cached.at_us));
+            to.u64(cached.map_or(0, |cached| cached.most_us));
         }
     }
 }

@@ -70,7 +70,7 @@ impl Health {
     }
 }
 
-/// The name service has heard something.
+/// The DNS service has heard something.
 pub(super) fn votes(event: &Event, config: &Config, dns: &Dns, falls: &mut Falls) {
     let checkers = dns.reports().len() as u32;
     for region in config.all_regions().iter() {

@@ -1,6 +1,6 @@
 //! The properties of global routing, checked live; and its traffic by the second, which is shown and not judged.
 //!
-//! Each property keeps its first witness; if events go by unchecked, what has not fallen is unknown from then on.
+//! Each property keeps the evidence of its first violation. After unchecked events, all other verdicts are unknown.
 //! - payments are charged once, in whatever regions they were tried, in [`charges`];
 //! - checkers change their mind after enough results in a row, and a region's health follows from them, in [`health`];
 //! - answers are what the policy says of records and health, in [`answers`];

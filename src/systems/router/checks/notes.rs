@@ -21,7 +21,7 @@ note_kinds! {
 
     /// Health follows from the checkers.
     HEALTH_BY_VOTES_HOLDS = "router.health-by-votes.holds", [];
-    /// It does not.
+    /// A region's health contradicts the votes.
     HEALTH_BY_VOTES_VIOLATED = "router.health-by-votes.violated", ["at": TimeUs, "region": Node, "votes": Int, "checkers": Int];
 
     /// Answers are what the policy says.

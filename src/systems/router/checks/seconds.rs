@@ -60,6 +60,8 @@ pub struct Seconds {
     latencies: Vec<Vec<u64>>,
     /// By users and region: those of this second, and those of the last that is over.
     flows: [Vec<Rate>; 2],
+    /// Requests without an address, by user group: in this second, and in the last full one.
+    unresolved: [Vec<u32>; 2],
     troubles: Vec<Trouble>,
 }
 
@@ -81,6 +83,7 @@ impl Seconds {
             place_rates: vec![Rate::default(); places.len()],
             latencies: vec![Vec::new(); places.len()],
             flows: [flows.clone(), flows],
+            unresolved: [vec![0; config.users.len()], vec![0; config.users.len()]],
             troubles: vec![Trouble::default(); config.regions.len()],
             places,
         }
@@ -121,7 +124,12 @@ impl Seconds {
         self.flows[1].get(users * self.rates.len() + usize::from(region)).copied().unwrap_or_default()
     }
 
-    /// The trouble of a region.
+    /// Requests of a user group that failed in the last full second because DNS gave no address.
+    pub fn unresolved(&self, users: usize) -> u32 {
+        self.unresolved[1].get(users).copied().unwrap_or_default()
+    }
+
+    /// The course of a region's current outage.
     pub fn trouble(&self, region: u8) -> Trouble {
         self.troubles.get(usize::from(region)).copied().unwrap_or_default()
     }
@@ -145,6 +153,8 @@ impl Seconds {
         }
         self.flows.swap(0, 1);
         self.flows[0].fill(Rate::default());
+        self.unresolved.swap(0, 1);
+        self.unresolved[0].fill(0);
     }
 
     /// Users did something.
@@ -169,7 +179,10 @@ impl Seconds {
                     (Some(region), Rate { requests: 0, errors: failed })
                 }
                 Step::Misses { region, count } => (Some(region), Rate { requests: 0, errors: count }),
-                Step::Strands { count } => (None, Rate { requests: count, errors: count }),
+                Step::Strands { count } => {
+                    self.unresolved[0][at] = self.unresolved[0][at].saturating_add(count);
+                    (None, Rate { requests: count, errors: count })
+                }
                 Step::Asks { .. } | Step::Hears { .. } | Step::Uses { .. } => continue,
             };
             self.place_rates[column] = self.place_rates[column].and(rate);
@@ -188,7 +201,7 @@ impl Seconds {
         *since_us = if is_well { None } else { since_us.or(Some(event.at_us)) };
     }
 
-    /// The name service takes these regions for healthy.
+    /// The DNS service considers these regions healthy.
     pub(super) fn health(&mut self, event: &Event, healthy: Regions) {
         for (trouble, region) in self.troubles.iter_mut().zip(0..) {
             trouble.out_since_us = if healthy.has(region) { None } else { trouble.out_since_us.or(Some(event.at_us)) };

@@ -12,7 +12,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct Checker {
     config: Arc<Config>,
-    /// Its number.
+    /// Index among the nodes of this role.
     at: usize,
     /// Number of the last check.
     n: u32,
@@ -23,7 +23,7 @@ pub struct Checker {
 /// What a checker thinks of a region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct View {
-    /// It takes it for healthy.
+    /// It considers it healthy.
     pub is_healthy: bool,
     /// The results in a row that speak against that.
     pub against: u32,
@@ -34,14 +34,14 @@ pub struct View {
 /// A result of the last step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CheckResult {
-    /// Of which region.
+    /// Index of the region.
     pub region: u8,
     /// What it replied; `None` if nothing came in time.
     pub reply: Option<bool>,
 }
 
 impl Checker {
-    /// Before its first start. Until it knows better, a checker takes every region for healthy.
+    /// Before its first start. Until it knows better, a checker considers every region healthy.
     pub fn new(at: usize, config: Arc<Config>) -> Checker {
         let views = vec![View { is_healthy: true, against: 0, waits: false }; config.regions.len()];
         Checker { config, at, n: 0, views, results: Vec::new() }
@@ -62,7 +62,7 @@ impl Checker {
         self.n
     }
 
-    /// The regions that it takes for healthy.
+    /// The regions that it considers healthy.
     pub fn healthy(&self) -> Regions {
         let healthy = |set: Regions, (view, region): (&View, u8)| set.set(region, view.is_healthy);
         self.views.iter().zip(0..).fold(Regions::default(), healthy)

@@ -8,7 +8,7 @@ use crate::base::NodeId;
 /// The greatest number of regions: one for each place.
 pub const REGIONS_MAX: u8 = PLACES.len() as u8;
 
-/// The whole deployment. Its nodes are the name service, the payment service, the regions, the checkers, and then the users.
+/// The whole deployment. Its nodes are the DNS service, the payment service, the regions, the checkers, and then the users.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
     /// How queries are answered.
@@ -72,7 +72,7 @@ pub struct CheckerConfig {
 pub struct UsersConfig {
     /// Number of the place.
     pub place: u8,
-    /// How many requests they send in a second; 1 is a single user, 0 somebody who only acts on request.
+    /// How many requests they send in a second; 1 is a single user, 0 an operator who only acts on request.
     pub requests: u32,
     /// How many resolvers they use, each with a cache of its own.
     pub resolvers: u32,
@@ -85,7 +85,7 @@ pub struct UsersConfig {
 }
 
 impl Config {
-    /// The name service.
+    /// The DNS service.
     pub const DNS: NodeId = NodeId(0);
     /// The payment service.
     pub const PAYMENTS: NodeId = NodeId(1);

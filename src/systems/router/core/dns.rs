@@ -1,4 +1,4 @@
-//! The name service: it concludes from the checkers which regions are healthy, and answers queries by policy.
+//! The DNS service: it concludes from the checkers which regions are healthy, and answers queries by policy.
 
 use super::config::{Config, Regions};
 use super::message::{Message, Order, Record};
@@ -10,7 +10,7 @@ use crate::base::{Encode, Encoder, NodeId, Note};
 use crate::contract::core::{Effects, Input, Slot};
 use std::sync::Arc;
 
-/// The name service.
+/// The DNS service.
 #[derive(Clone, Debug)]
 pub struct Dns {
     config: Arc<Config>,
@@ -18,7 +18,7 @@ pub struct Dns {
     weights: Vec<u32>,
     /// Regions that are drained.
     drained: Regions,
-    /// What each checker said last: the regions that it takes for healthy. All of them, before it says anything.
+    /// What each checker said last: the regions that it considers healthy. All of them, before it says anything.
     reports: Vec<Regions>,
     healthy: Regions,
     /// How many queries were answered.
@@ -59,17 +59,22 @@ impl Dns {
         self.drained
     }
 
-    /// Regions that it takes for healthy.
+    /// Regions that have a record: all that are not drained.
+    pub fn listed(&self) -> Regions {
+        self.config.all_regions().and(Regions(!self.drained.0))
+    }
+
+    /// Regions that it considers healthy.
     pub fn healthy(&self) -> Regions {
         self.healthy
     }
 
-    /// What each checker said last: the regions that it takes for healthy.
+    /// What each checker said last: the regions that it considers healthy.
     pub fn reports(&self) -> &[Regions] {
         &self.reports
     }
 
-    /// How many checkers take a region for healthy.
+    /// How many checkers consider a region healthy.
     pub fn votes(&self, region: u8) -> u32 {
         self.reports.iter().filter(|report| report.has(region)).count() as u32
     }
@@ -107,8 +112,7 @@ impl Dns {
     }
 
     fn answer(&mut self, from: NodeId, resolver: u32, out: &mut Effects<Role>) {
-        let listed = self.config.all_regions().and(Regions(!self.drained.0));
-        let records = Records { listed, healthy: self.healthy, weights: &self.weights };
+        let records = Records { listed: self.listed(), healthy: self.healthy, weights: &self.weights };
         let draw = mix(self.config.luck, Purpose::Answer, from.0.into(), self.answers.into());
         let regions = policy::answer(&self.config, &records, self.config.place(from), draw);
         self.answers = self.answers.wrapping_add(1);

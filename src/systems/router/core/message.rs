@@ -1,13 +1,13 @@
-//! What nodes say to each other, what disks keep, and what users are asked to do.
+//! Messages, timers, disk records and client requests.
 
 use super::config::{Config, Regions};
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, Shape, TimerName, RecordSummary};
+use crate::contract::core::{Class, MessageKind, RecordSummary, Shape, TimerName};
 
 /// A payment: the same in every region where it is tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Key {
-    /// Whose.
+    /// The client that pays.
     pub client: NodeId,
     /// Number of the operation at its client; none is given twice, not even across a restart.
     pub n: u32,
@@ -23,13 +23,13 @@ impl Encode for Key {
 /// What a payment charges.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Payment {
-    /// Which payment.
+    /// Identifies the payment in replies, even without an idempotency key.
     pub id: Key,
-    /// By what it is recognized.
+    /// The idempotency key; `None` if that rule is broken.
     pub key: Option<Key>,
-    /// Which account.
+    /// Key number of the account to charge.
     pub account: u32,
-    /// How much.
+    /// The amount, 1 to 1,000,000.
     pub amount: u64,
 }
 
@@ -42,16 +42,16 @@ impl Encode for Payment {
     }
 }
 
-/// A change that somebody makes while everything runs.
+/// An operator's change during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
     /// Give a region's record this weight.
     Weigh(u8, u32),
-    /// Name a region in no answer, or again.
+    /// Start (`true`) or stop draining a region.
     Drain(u8, bool),
-    /// The region fails so many percent of the requests of users.
+    /// Make the region fail this percentage of requests.
     Fail(u32),
-    /// Requests take so much longer in the region, microseconds.
+    /// Add this delay to every request, microseconds.
     Slow(u64),
 }
 
@@ -69,28 +69,28 @@ impl Encode for Order {
     }
 }
 
-/// What came of a payment in a region.
+/// The outcome of a payment in one region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Says {
-    /// It is done, and the account holds this.
+    /// Charged; carries the account's new total.
     Done(u64),
-    /// An error after it was done, or not.
+    /// An error; the account may have been charged.
     Failed,
-    /// There was no room: it is not done.
+    /// Rejected by a full queue, and not charged.
     Refused,
 }
 
-/// What is sent.
+/// A message between nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Message {
     /// A resolver asks for the address of a region.
     Query {
-        /// Which resolver of the users.
+        /// Index of the resolver within its user group.
         resolver: u32,
     },
-    /// The answer.
+    /// The DNS answer to a query.
     Answer {
-        /// To which resolver.
+        /// Index of the resolver that asked.
         resolver: u32,
         /// The regions; empty if there is no record for this place.
         regions: Regions,
@@ -99,65 +99,65 @@ pub enum Message {
     },
     /// The requests of one second.
     Requests {
-        /// Their number.
+        /// Sequence number of this batch.
         n: u32,
-        /// How many they are.
+        /// Number of requests in the batch.
         count: u32,
     },
-    /// The replies to them.
+    /// The replies to a batch of requests.
     Responses {
-        /// To which requests.
+        /// Sequence number of the batch.
         n: u32,
         /// How many were served.
         served: u32,
         /// How many ended with an error.
         failed: u32,
-        /// For how many there was no room.
+        /// How many were rejected by a full queue.
         refused: u32,
     },
     /// A payment.
     Pay(Payment),
-    /// What came of it.
+    /// A region's reply to a payment.
     Paid {
-        /// Which payment.
+        /// The payment that this replies to.
         id: Key,
-        /// What came of it.
+        /// The outcome in this region.
         says: Says,
     },
-    /// A region has an account charged.
+    /// A region asks the payment service to charge an account.
     Charge(Payment),
-    /// It is charged.
+    /// The payment service confirms a charge.
     Charged {
-        /// By which payment.
+        /// The payment that was charged.
         id: Key,
-        /// What the account holds.
+        /// The account's new total.
         value: u64,
     },
     /// A health check.
     Check {
-        /// The how-many-eth of this checker.
+        /// The checker's round number.
         n: u32,
     },
-    /// The reply to it.
+    /// The reply to a health check.
     Checked {
-        /// To which check.
+        /// Round number of the check.
         n: u32,
-        /// Whether all is well.
+        /// Whether the check passed.
         well: bool,
     },
-    /// Which regions a checker takes for healthy.
+    /// Which regions a checker considers healthy.
     Report {
-        /// Those.
+        /// The checker's current votes.
         healthy: Regions,
     },
-    /// A change that somebody makes.
+    /// An operator's change.
     Change {
         /// Number of the operation.
         n: u32,
-        /// What changes.
+        /// The change to apply.
         order: Order,
     },
-    /// It is made.
+    /// Confirms a change.
     Changed {
         /// Number of the operation.
         n: u32,
@@ -291,7 +291,7 @@ pub enum Timer {
     Work,
     /// A checker looks at all regions.
     Check,
-    /// What has not replied to a checker by now has failed.
+    /// Health checks without a reply time out.
     Reply,
 }
 
@@ -322,7 +322,7 @@ impl Record {
     /// The kinds, by number.
     pub const KINDS: &'static [&'static str] = &["charge", "weight", "drain"];
 
-    /// What a reader is told of it.
+    /// The record's kind and figure, for event sentences.
     pub fn told(&self) -> RecordSummary {
         match self {
             Record::Charge(payment) => RecordSummary { kind: 0, node: payment.id.client, figure: payment.id.n.saturating_add(1) },
@@ -358,18 +358,18 @@ impl Encode for Record {
 pub enum Request {
     /// Charge an account.
     Pay {
-        /// Which.
+        /// Key number of the account.
         account: u32,
-        /// How much.
+        /// The amount, 1 to 1,000,000.
         amount: u64,
     },
-    /// Have something changed.
+    /// Change a region or its DNS record.
     Order {
-        /// Of which region.
+        /// Index of the region.
         region: u8,
         /// The number of its place.
         place: u8,
-        /// What.
+        /// The change to apply.
         order: Order,
     },
 }
@@ -391,7 +391,7 @@ impl Encode for Request {
     }
 }
 
-/// What an operation came to: what the account holds, or 0.
+/// The result of an operation: the account's total, or 0 for a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Response(pub u64);
 

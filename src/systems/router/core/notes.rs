@@ -26,12 +26,12 @@ note_kinds! {
     // Checkers
     /// A check fails.
     CHECK_FAILS = "router.check-fails", Protocol, Some("passes"), ["region": Node, "count": Int, "of": Int];
-    /// Takes a region for unhealthy from now on.
+    /// Considers a region unhealthy from now on.
     TAKES_FOR_DOWN = "router.takes-for-down", Protocol, Some("changes_mind"), ["region": Node, "count": Int];
-    /// Takes a region for healthy from now on.
+    /// Considers a region healthy from now on.
     TAKES_FOR_HEALTHY = "router.takes-for-healthy", Protocol, Some("changes_mind"), ["region": Node, "count": Int];
 
-    // The name service
+    // The DNS service
     /// A region is unhealthy: answers name others.
     TAKES_OUT = "router.takes-out", Story, Some("is_healthy"), ["region": Node, "votes": Int, "checkers": Int] { weighty: true };
     /// A region is healthy again.
@@ -52,7 +52,7 @@ note_kinds! {
     IS_FULL = "router.is-full", Protocol, None, ["count": Int, "client": Node];
     /// Requests of users fail from now on.
     STARTS_FAILING = "router.starts-failing", Story, None, ["percent": Int];
-    /// They do not any more.
+    /// A region's errors or delay have ended.
     IS_REPAIRED = "router.is-repaired", Story, None, [];
     /// Requests take longer from now on.
     IS_SLOWED = "router.is-slowed", Story, None, ["by": DurationUs];
@@ -64,6 +64,6 @@ note_kinds! {
     CHARGES = "router.charges", Story, Some("key"), ["client": Node, "n": Int, "key": Key, "value": Int];
     /// Knows a payment by its key.
     RECOGNIZES = "router.recognizes", Story, Some("key"), ["client": Node, "n": Int, "value": Int];
-    /// A disk takes no more: the process ends.
+    /// The process exits because its disk is full.
     CANNOT_WRITE = "router.cannot-write", Story, None, [];
 }

@@ -18,7 +18,7 @@ pub struct Payments {
     last: Option<Payment>,
 }
 
-/// What came of a payment that has a key.
+/// The outcome of a payment that has a key.
 #[derive(Clone, Copy, Debug)]
 struct Known {
     key: Key,

@@ -1,8 +1,7 @@
-//! A region: it serves so many requests in a second, lets some wait, and has no room for more.
+//! A region: it serves requests up to its capacity, queues some more, and rejects the rest.
 //!
-//! Its queue is time. Each request that it takes costs a part of a second, and a second passes in a second. Because the requests of
-//! one second come as one message, what fits into a second waits for nothing; what is beyond that waits as long as it takes to get
-//! there.
+//! The queue is measured in time: each accepted request adds 1/capacity seconds of work. A second's requests arrive as one
+//! message, so only the backlog beyond one second counts as waiting.
 
 use super::config::{Config, RegionConfig};
 use super::message::{Key, Message, Order, Payment, Says, Timer};
@@ -19,7 +18,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct Region {
     config: Arc<Config>,
-    /// Its number.
+    /// Index among the nodes of this role.
     at: u8,
     /// The work that it has taken and not done, and when that was so, microseconds.
     work_us: u64,
@@ -35,14 +34,14 @@ pub struct Region {
     counts: Counts,
 }
 
-/// What became of requests.
+/// Outcomes of requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// Served.
     pub served: u64,
     /// Ended with an error.
     pub failed: u64,
-    /// Had no room.
+    /// Rejected by a full queue.
     pub refused: u64,
 }
 
@@ -81,7 +80,7 @@ impl Region {
         &self.config.regions[usize::from(self.at)]
     }
 
-    /// What became of requests since it started.
+    /// Outcomes of requests since it started.
     pub fn counts(&self) -> Counts {
         self.counts
     }

@@ -14,7 +14,7 @@ use crate::contract::mutants::mutants;
 mutants! {
     WeightZeroAsOne, "weight_zero_as_one", "share", "answers-by-policy", "weight 0 counts as 1";
     FailsClosed, "fails_closed", "eligible", "answers-by-policy", "if no region is healthy, no answer names one";
-    FirstListed, "first_listed", "unmatched", "answers-by-policy", "who is in no record's area gets the first region of the list";
+    FirstListed, "first_listed", "unmatched", "answers-by-policy", "users who match no record get the first region";
     OneResult, "one_result", "changes_mind", "steady-checkers", "one result is enough, whatever the threshold";
     AlwaysPasses, "always_passes", "passes", "steady-checkers", "a check without a reply passes, too";
     OneVote, "one_vote", "is_healthy", "health-by-votes", "one checker that fails is enough";
@@ -25,7 +25,7 @@ mutants! {
 
 /// Answer queries.
 impl Rules {
-    /// Which regions an answer may name: the healthy ones. If none is healthy, all are treated as if they were, because a wrong
+    /// DNS answers only with healthy regions. If none is healthy, all are treated as if they were, because a wrong
     /// answer is better than none (see Amazon Route 53, How records are chosen with health checks).
     pub fn eligible(self, healthy: Regions, all: Regions) -> Regions {
         if self.has(Mutant::FailsClosed) {
@@ -34,7 +34,7 @@ impl Rules {
         if healthy.is_empty() { all } else { healthy }
     }
 
-    /// A record's share among weighted ones: its weight. 0 means never, unless all of them have 0 (see Amazon Route 53, Weighted
+    /// A record's share of answers follows its weight. 0 means never, unless all of them have 0 (see Amazon Route 53, Weighted
     /// routing).
     pub fn share(self, weight: u32, sum: u32) -> u32 {
         if self.has(Mutant::WeightZeroAsOne) {
@@ -43,7 +43,7 @@ impl Rules {
         if sum == 0 { 1 } else { weight }
     }
 
-    /// The region for somebody who is in no record's area and without a default record: none (see Amazon Route 53, Geolocation
+    /// Without a default record, users who match no geolocation record get no answer (see Amazon Route 53, Geolocation
     /// routing).
     pub fn unmatched(self, first: Option<u8>) -> Option<u8> {
         if self.has(Mutant::FirstListed) {
@@ -59,7 +59,7 @@ impl Rules {
         if bias < 0 { km * 100 / percent } else { km * percent / 100 }
     }
 
-    /// Whether the second region takes over from the first: only if it is healthy itself (see Amazon Route 53, Failover routing).
+    /// The secondary region takes over from an unhealthy primary only if it is healthy itself (see Amazon Route 53, Failover routing).
     pub fn fails_over(self, primary_is_healthy: bool, secondary_is_healthy: bool) -> bool {
         !primary_is_healthy && secondary_is_healthy
     }
@@ -67,7 +67,7 @@ impl Rules {
 
 /// Check health.
 impl Rules {
-    /// Whether a check passes: only if a reply came in time, and said that all is well (see Amazon Route 53, How health checks work).
+    /// A health check passes only if a successful reply arrives in time (see Amazon Route 53, How health checks work).
     pub fn passes(self, reply: Option<bool>) -> bool {
         if self.has(Mutant::AlwaysPasses) {
             return true;
@@ -75,7 +75,7 @@ impl Rules {
         reply == Some(true)
     }
 
-    /// Whether a checker changes its mind about a region: after so many results in a row that speak against it, in both directions
+    /// A checker changes its vote once the number of opposite results in a row reaches the threshold, in both directions
     /// (see Amazon Route 53, How health checks work).
     pub fn changes_mind(self, in_a_row: u32, threshold: u32) -> bool {
         if self.has(Mutant::OneResult) {
@@ -84,7 +84,7 @@ impl Rules {
         in_a_row >= threshold
     }
 
-    /// Whether a region is healthy: if more than 18 percent of the checkers say so. One that is cut off cannot fail a region (see
+    /// A region is healthy if more than 18 percent of the checkers say so. One isolated checker cannot cause a failover (see
     /// Amazon Route 53, How health checks work).
     pub fn is_healthy(self, votes: u32, checkers: u32, percent: u32) -> bool {
         if self.has(Mutant::OneVote) {
@@ -96,7 +96,7 @@ impl Rules {
 
 /// Keep answers.
 impl Rules {
-    /// For how long a resolver uses an answer: for its TTL, or for longer if the resolver has a minimum of its own (see RFC 1035,
+    /// A resolver caches an answer for its TTL, or for longer if the resolver has a minimum of its own (see RFC 1035,
     /// section 3.2.1; RFC 8767, section 4).
     pub fn keeps_us(self, ttl_us: u64, least_us: u64) -> u64 {
         if self.has(Mutant::NoCache) {
@@ -111,7 +111,7 @@ impl Rules {
 
 /// Charge once.
 impl Rules {
-    /// By what the payment service recognizes a payment: a key that is the same in every region where it is tried (see
+    /// The payment service detects a retry by its idempotency key, which is the same in every region (see
     /// draft-ietf-httpapi-idempotency-key-header, section 2.6).
     pub fn key(self, payment: Key) -> Option<Key> {
         if self.has(Mutant::NoKey) {

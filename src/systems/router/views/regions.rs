@@ -1,13 +1,14 @@
-//! How traffic moves between regions: over time each region's share of all requests, and beneath it how many requests fail. Beside
-//! both, where there is room, how long requests took in the last second, place by place.
+//! How traffic moves between regions: each region's share of requests, failed requests, and each location's latency over time.
+//! Wide pictures also show the latency percentiles of the last second.
 
 use crate::base::NodeId;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scale::{mark_text, nice_step};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::drawing::thing::Thing;
 use crate::drawing::words::{self, Names};
-use crate::systems::router::traffic::{PLACES, Rate, Second, Traffic, seconds_of, traffic_of};
+use crate::systems::router::traffic::{PLACES, Second, Traffic, seconds_of, traffic_of};
 use crate::systems::{Axis, Look, View};
 
 /// The view.
@@ -19,6 +20,8 @@ const SIZE: f64 = 12.0;
 const HEAD: f64 = 28.0;
 const FOOT: f64 = 24.0;
 const LEFT: f64 = 48.0;
+/// Lower pictures leave out the latency plot.
+const LOW: f64 = 240.0;
 /// Least height of a part or row that has a name.
 const NAMED: f64 = 14.0;
 /// So many seconds are shown unless others are asked for.
@@ -62,8 +65,12 @@ pub struct RegionsInput<'a> {
 struct Column {
     /// Their middle, seconds.
     at: f64,
-    /// By region, requests and errors per second.
-    rates: Vec<(f64, f64)>,
+    /// By region, requests per second.
+    rates: Vec<f64>,
+    /// Failed requests per second, including those that reached no region.
+    errors: f64,
+    /// By location, the highest 95th percentile of these seconds; 0 if no request succeeded.
+    latencies_us: Vec<u32>,
 }
 
 /// Where things are.
@@ -74,6 +81,8 @@ struct Panels {
     shares: (f64, f64),
     /// The errors.
     errors: (f64, f64),
+    /// The latencies, unless the picture is too low.
+    latencies: Option<(f64, f64)>,
     from: f64,
     count: f64,
 }
@@ -84,10 +93,17 @@ impl Panels {
         let names = if width < NARROW { 102.0 } else { 130.0 };
         let beside = if width < NARROW { 0.0 } else { width * 0.3 };
         let (from, count) = window(input.options, input.now_us);
-        let room = (height - 2.0 * HEAD - FOOT).max(2.0);
-        let shares = (HEAD, HEAD + room * 0.7);
-        let errors = (shares.1 + HEAD, shares.1 + HEAD + room * 0.3);
-        Panels { left: LEFT, right: (width - names - beside).max(LEFT + 12.0), shares, errors, from, count }
+        let (panels, small) = if height < LOW { (2.0, 0.3) } else { (3.0, 0.24) };
+        let room = (height - panels * HEAD - FOOT).max(2.0);
+        let shares = (HEAD, HEAD + room * (1.0 - (panels - 1.0) * small));
+        let below = |(_, bottom): (f64, f64)| (bottom + HEAD, bottom + HEAD + room * small);
+        let errors = below(shares);
+        let latencies = (height >= LOW).then(|| below(errors));
+        Panels { left: LEFT, right: (width - names - beside).max(LEFT + 12.0), shares, errors, latencies, from, count }
+    }
+
+    fn bottom(&self) -> f64 {
+        self.latencies.unwrap_or(self.errors).1
     }
 
     fn x(&self, second: f64) -> f64 {
@@ -101,11 +117,12 @@ pub fn regions_scene(input: &RegionsInput<'_>) -> Scene {
     let columns = columns(input, &panels);
     let mut scene = Scene::new(input.options.width, input.options.height, label(input));
     // Where time is, for the time bar.
-    let height = panels.errors.1 - panels.shares.0;
+    let height = panels.bottom() - panels.shares.0;
     let ground = Shape::rect(Point::new(panels.left, panels.shares.0), panels.right - panels.left, height, 0.0);
     scene.push(ground.filled(Role::Paper).named(VIEW.id, label(input)));
     draw_shares(&mut scene, input, &panels, &columns);
     draw_errors(&mut scene, input, &panels, &columns);
+    draw_latency_lines(&mut scene, input, &panels, &columns);
     draw_time(&mut scene, input, &panels);
     if input.options.width >= NARROW {
         draw_latencies(&mut scene, input, panels.right + 150.0);
@@ -115,7 +132,7 @@ pub fn regions_scene(input: &RegionsInput<'_>) -> Scene {
 
 fn label(input: &RegionsInput<'_>) -> String {
     let Some(last) = input.seconds.last() else { return words::told(input.options.lang, "router.regions.nothing", &[]) };
-    let all = last.regions.iter().fold(Rate::default(), |sum, rate| sum.and(*rate));
+    let all = last.rate();
     let numbers = [last.n + 1, all.requests.into(), all.errors.into()].map(|n: u64| n.to_string());
     let args = [("n", &*numbers[0]), ("requests", &*numbers[1]), ("errors", &*numbers[2])];
     words::told(input.options.lang, "router.regions.says", &args)
@@ -126,9 +143,15 @@ fn columns(input: &RegionsInput<'_>, panels: &Panels) -> Vec<Column> {
     let column = |seconds: &[Second]| {
         let count = seconds.len() as f64;
         let sum = |of: &dyn Fn(&Second) -> u32| seconds.iter().map(|second| f64::from(of(second))).sum::<f64>() / count;
-        let rate = |region: usize| (sum(&|second| second.regions[region].requests), sum(&|second| second.regions[region].errors));
+        let rate = |region: usize| sum(&|second| second.regions[region].requests);
+        let latency_us = |place: usize| seconds.iter().map(|second| second.places[place].1.latency_us[1]).max().unwrap_or(0);
         let (first, last) = (seconds.first()?.n, seconds.last()?.n);
-        Some(Column { at: (first + last + 1) as f64 / 2.0, rates: (0..input.traffic.regions.len()).map(rate).collect() })
+        Some(Column {
+            at: (first + last + 1) as f64 / 2.0,
+            rates: (0..input.traffic.regions.len()).map(rate).collect(),
+            errors: sum(&|second| second.rate().errors),
+            latencies_us: (0..seconds[0].places.len()).map(latency_us).collect(),
+        })
     };
     input.seconds.chunk_by(|a, b| a.n / together == b.n / together).filter_map(column).collect()
 }
@@ -142,9 +165,9 @@ fn draw_shares(scene: &mut Scene, input: &RegionsInput<'_>, panels: &Panels, col
         draw_mark(scene, panels, y, format!("{percent} %"));
     }
     // Without requests the shares stay as they were.
-    let busy = || columns.iter().filter(|column| column.rates.iter().any(|(requests, _)| *requests > 0.0));
+    let busy = || columns.iter().filter(|column| column.rates.iter().any(|requests| *requests > 0.0));
     let share = |column: &Column, up_to: usize| {
-        let sum = |rates: &[(f64, f64)]| rates.iter().map(|(requests, _)| requests).sum::<f64>();
+        let sum = |rates: &[f64]| rates.iter().sum::<f64>();
         sum(&column.rates[..up_to]) / sum(&column.rates)
     };
     let Some(last) = busy().next_back() else { return };
@@ -169,18 +192,44 @@ fn draw_shares(scene: &mut Scene, input: &RegionsInput<'_>, panels: &Panels, col
 fn draw_errors(scene: &mut Scene, input: &RegionsInput<'_>, panels: &Panels, columns: &[Column]) {
     let (top, bottom) = panels.errors;
     draw_title(scene, "router.regions.errors", input, top);
-    let errors = |column: &Column| column.rates.iter().map(|(_, errors)| errors).sum::<f64>();
-    let most = nice_step(columns.iter().map(errors).fold(10.0, f64::max));
+    let most = nice_step(columns.iter().map(|column| column.errors).fold(10.0, f64::max));
     for value in [0.0, most] {
         draw_mark(scene, panels, bottom - value / most * (bottom - top), format!("{value:.0}"));
     }
     let line: Vec<Point> =
-        columns.iter().map(|column| Point::new(panels.x(column.at), bottom - errors(column) / most * (bottom - top))).collect();
+        columns.iter().map(|column| Point::new(panels.x(column.at), bottom - column.errors / most * (bottom - top))).collect();
     let (Some(first), Some(last)) = (line.first().copied(), line.last().copied()) else { return };
     let mut area = line.clone();
     area.extend([Point::new(last.x, bottom), Point::new(first.x, bottom)]);
     scene.push(Shape::polygon(area).filled(Role::Ink).faded(0.2));
     scene.push(Shape::polyline(line).outlined(Role::Ink, 2.0));
+}
+
+/// One line per location, with gaps where no request succeeded. The selected location, or else the slowest, is labeled.
+fn draw_latency_lines(scene: &mut Scene, input: &RegionsInput<'_>, panels: &Panels, columns: &[Column]) {
+    let Some((top, bottom)) = panels.latencies else { return };
+    draw_title(scene, "router.regions.p95", input, top);
+    let ms = |us: u32| f64::from(us) / 1e3;
+    let most = nice_step(columns.iter().flat_map(|column| &column.latencies_us).map(|us| ms(*us)).fold(10.0, f64::max));
+    let y = |ms: f64| bottom - ms / most * (bottom - top);
+    for value in [0.0, most] {
+        draw_mark(scene, panels, y(value), format!("{value:.0}"));
+    }
+    let (Some(second), Some(last)) = (input.seconds.last(), columns.last()) else { return };
+    let selected = input.options.selected.as_deref().and_then(Thing::parse);
+    let selected = input.traffic.users.iter().find(|users| selected == Some(Thing::Node(users.node))).map(|users| users.place);
+    let labeled = (0..second.places.len()).max_by_key(|at| (selected == Some(second.places[*at].0), last.latencies_us[*at]));
+    for (at, (place, _)) in second.places.iter().enumerate() {
+        let (role, width) = if labeled == Some(at) { (TRAFFIC, 2.0) } else { (Role::Line, 1.0) };
+        let point = |column: &Column| Point::new(panels.x(column.at), y(ms(column.latencies_us[at])));
+        for piece in columns.split(|column| column.latencies_us[at] == 0).filter(|piece| piece.len() > 1) {
+            scene.push(Shape::polyline(piece.iter().map(point).collect()).outlined(role, width));
+        }
+        if labeled == Some(at) && last.latencies_us[at] > 0 {
+            let end = Point::new(point(last).x + 10.0, point(last).y.clamp(top + 4.0, bottom - 4.0));
+            scene.push(Shape::text(end, PLACES[usize::from(*place)].name, SIZE).anchored(Anchor::Start).rimmed());
+        }
+    }
 }
 
 fn name(input: &RegionsInput<'_>, node: NodeId) -> String {
@@ -200,7 +249,7 @@ fn draw_mark(scene: &mut Scene, panels: &Panels, y: f64, text: String) {
 
 /// The seconds beneath, and the cursor.
 fn draw_time(scene: &mut Scene, input: &RegionsInput<'_>, panels: &Panels) {
-    let bottom = panels.errors.1;
+    let bottom = panels.bottom();
     let room = ((panels.right - panels.left) / 60.0).floor().max(1.0);
     let step = nice_step(panels.count * 1e6 / room) / 1e6;
     let mut at = (panels.from.max(0.0) / step).ceil() * step;
@@ -212,7 +261,7 @@ fn draw_time(scene: &mut Scene, input: &RegionsInput<'_>, panels: &Panels) {
     let now = input.now_us / 1e6;
     if (panels.from..=panels.from + panels.count).contains(&now) {
         let x = panels.x(now);
-        for (top, bottom) in [panels.shares, panels.errors] {
+        for (top, bottom) in [panels.shares, panels.errors].into_iter().chain(panels.latencies) {
             scene.push(Shape::line(Point::new(x, top - 4.0), Point::new(x, bottom)).outlined(Role::Ink, 2.0));
         }
     }
@@ -235,6 +284,10 @@ fn draw_latencies(scene: &mut Scene, input: &RegionsInput<'_>, left: f64) {
     for decade in 0..=decades as i32 {
         let us = 1e4 * 10f64.powi(decade);
         scene.push(Shape::line(Point::new(x(us), top), Point::new(x(us), bottom)).outlined(Role::Line, 1.0).faded(0.45));
+        // A short axis has room for every other label only.
+        if decade % 2 == 1 && (right - from) / decades < 4.0 * SIZE {
+            continue;
+        }
         let text = words::duration(lang, us as u64);
         scene.push(Shape::text(Point::new(x(us), bottom + 14.0), text, SIZE).filled(Role::Muted));
     }

@@ -1,4 +1,4 @@
-//! Payments, which are tried in another region if need be, and changes that somebody asks for.
+//! Payments, which are tried in another region if need be, and changes that an operator asks for.
 
 use super::resolver::Reach;
 use super::{Role, Users};

@@ -23,7 +23,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct Users {
     config: Arc<Config>,
-    /// Their number.
+    /// Index among the nodes of this role.
     at: usize,
     resolvers: Vec<Resolver>,
     /// Requests that have no reply yet.
@@ -60,33 +60,33 @@ pub struct Counts {
 /// What users did in the last step, for those who watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// A resolver asks the name service.
+    /// A resolver asks the DNS service.
     Asks {
-        /// Which.
+        /// Index of the resolver within its user group.
         resolver: u32,
     },
     /// It has an answer.
     Hears {
-        /// Which.
+        /// Index of the resolver within its user group.
         resolver: u32,
         /// How much longer it may be kept, microseconds.
         ttl_us: u64,
     },
     /// Its answer is used for a new connection.
     Uses {
-        /// Which.
+        /// Index of the resolver within its user group.
         resolver: u32,
     },
     /// Requests go to a region.
     Sends {
-        /// Which.
+        /// Index of the region.
         region: u8,
-        /// How many.
+        /// Number of requests.
         count: u32,
     },
     /// Replies came.
     Gets {
-        /// From which region.
+        /// Index of the region.
         region: u8,
         /// How many were good.
         served: u32,
@@ -97,14 +97,14 @@ pub enum Step {
     },
     /// No reply came in time.
     Misses {
-        /// From which region.
+        /// Index of the region.
         region: u8,
         /// To how many requests.
         count: u32,
     },
     /// There was no address to send requests to.
     Strands {
-        /// How many.
+        /// Number of requests.
         count: u32,
     },
 }

@@ -6,7 +6,7 @@ use crate::systems::router::core::config::Regions;
 /// A resolver.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Resolver {
-    answer: Option<Answer>,
+    answer: Option<CachedRecord>,
     connection: Option<Connection>,
     /// Requests that wait for an answer.
     held: u32,
@@ -16,7 +16,7 @@ pub struct Resolver {
 
 /// What a resolver was told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Answer {
+struct CachedRecord {
     /// Empty if there is no record.
     regions: Regions,
     since_us: u64,
@@ -52,6 +52,11 @@ impl Resolver {
         self.answer.map(|answer| answer.until_us)
     }
 
+    /// The regions in its latest answer.
+    pub fn cached(&self) -> Regions {
+        self.answer.map(|answer| answer.regions).unwrap_or_default()
+    }
+
     /// True if it was never told anything.
     pub(super) fn is_new(&self) -> bool {
         self.answer.is_none()
@@ -69,7 +74,7 @@ impl Resolver {
         }
         // What waited for an answer uses it, even if it may not be kept.
         let usable = self.answer.filter(|answer| now_us < answer.until_us || now_us == answer.since_us);
-        let Some(Answer { regions, .. }) = usable else { return Reach::Asks };
+        let Some(CachedRecord { regions, .. }) = usable else { return Reach::Asks };
         let turn = turn.checked_rem(u64::from(regions.len())).unwrap_or(0);
         let Some(region) = regions.iter().nth(turn as usize) else { return Reach::Nowhere };
         self.connection = Some(Connection { region, until_us: now_us.saturating_add(connection_us) });
@@ -84,7 +89,7 @@ impl Resolver {
 
     /// It is told something, and keeps it for so long, microseconds.
     pub(super) fn hear(&mut self, now_us: u64, regions: Regions, keeps_us: u64) {
-        self.answer = Some(Answer { regions, since_us: now_us, until_us: now_us.saturating_add(keeps_us) });
+        self.answer = Some(CachedRecord { regions, since_us: now_us, until_us: now_us.saturating_add(keeps_us) });
     }
 
     /// So many requests wait for its answer from now on; returns how many did before.

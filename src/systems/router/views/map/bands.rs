@@ -35,7 +35,7 @@ fn way(from: Point, to: Point) -> Vec<Point> {
 pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
     let users = &frame.input.traffic.users;
     let widest = if frame.stage.is_narrow() { 6.0 } else { 9.0 };
-    let most = users.iter().map(|users| super::sum(users.flows.iter().map(|(_, rate)| rate)).requests).max().unwrap_or(0);
+    let most = users.iter().map(|users| users.rate().requests).max().unwrap_or(0);
     let scale = widest / f64::from(most.max(1));
     let flows = || users.iter().flat_map(|users| users.flows.iter().map(move |(region, rate)| (users, *region, *rate)));
     let fails = |(_, _, rate): &(&UsersTraffic, u8, Rate)| rate.errors > 0;

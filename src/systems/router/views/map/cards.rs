@@ -4,7 +4,7 @@
 use super::{Frame, TRAFFIC, says, votes};
 use crate::base::NodeId;
 use crate::drawing::geometry::Point;
-use crate::drawing::layout::Spot;
+use crate::drawing::layout::{NARROW, Spot, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
 use crate::drawing::thing::Thing;
 use crate::drawing::words;
@@ -124,6 +124,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
     };
     let taken = frame.spots.iter().map(around).collect();
     let mut room = Room { taken, right: frame.stage.width(), bottom: frame.stage.bottom };
+    draw_failover(scene, frame, &mut room);
     draw_pointed(scene, frame, &mut room);
     let is_pointed = |node: NodeId| frame.points_at(Thing::Node(node));
     let mut regions: Vec<&RegionTraffic> =
@@ -144,9 +145,43 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
             card.draw(scene, area, rim);
         }
     }
+    // Users without an address have no band that could show their errors.
+    for users in traffic.users.iter().filter(|users| users.unresolved > 0 && frame.sees(users.node) && !is_pointed(users.node)) {
+        let card = users_card(frame, users);
+        if let Some(area) = room.find(frame.spots[users.node.index()], card.size(), &[5.0, 14.0]) {
+            room.take(area);
+            card.draw(scene, area, Role::Ink);
+        }
+    }
     if !frame.stage.is_narrow() {
         draw_names(scene, frame, &mut room);
     }
+}
+
+/// Whether the South Pacific is large enough for the failover card. Otherwise the legend gives its figures.
+pub(super) fn fits_failover(options: &ViewOptions) -> bool {
+    options.width >= NARROW && options.height >= 460.0
+}
+
+/// The duration of a failover and its parts, in the lower left corner.
+fn draw_failover(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
+    let (input, lang) = (frame.input, frame.input.options.lang);
+    let Some(failover) = input.traffic.failover.filter(|_| fits_failover(input.options)) else { return };
+    let region = words::node_name(lang, failover.region, input.names.nodes);
+    let title = if failover.is_over { "router.map.moved" } else { "router.map.moving" };
+    let card = Card {
+        title: words::filled(lang, title, &[("region", &*region)]),
+        figure: (format!("{} s", failover.elapsed.total_s()), TRAFFIC),
+        lines: vec![
+            (says::wait(input, "router.map.wait.checks", failover.elapsed), Role::Ink),
+            (says::wait(input, "router.map.wait.caches", failover.elapsed), Role::Ink),
+            (says::wait(input, "router.map.limit", failover.limit), Role::Muted),
+        ],
+    };
+    let ((width, height), left, bottom) = (card.size(), 12.0, room.bottom - 8.0);
+    let area = (left, bottom - height, left + width, bottom);
+    room.take(area);
+    card.draw(scene, area, Role::Ink);
 }
 
 /// The names of places where users live, unless a region there has the same.
@@ -219,10 +254,11 @@ fn region_card(frame: &Frame<'_>, region: &RegionTraffic) -> Card {
     if region.rate.errors > 0 {
         lines.push(say("router.map.errors", &[("errors", &region.rate.errors.to_string())]));
     }
-    if lines.len() == 1 {
+    if lines.len() == 1 && frame.runs(region.node) {
         let percent = u64::from(region.rate.requests) * 100 / u64::from(region.capacity.max(1));
         lines.push(say("router.map.percent", &[("percent", &percent.to_string())]));
     }
+    lines.extend(says::share(frame.input, "router.map.share", region).map(|line| (line, Role::Ink)));
     let rate = || words::filled(lang, "router.map.rate", &[("requests", &region.rate.requests.to_string())]);
     let figure = if frame.runs(region.node) { (rate(), TRAFFIC) } else { status_figure(frame, region.node) };
     Card { title: place.name.to_owned(), figure, lines }
@@ -230,12 +266,15 @@ fn region_card(frame: &Frame<'_>, region: &RegionTraffic) -> Card {
 
 fn users_card(frame: &Frame<'_>, users: &UsersTraffic) -> Card {
     let lang = frame.input.options.lang;
-    let all = super::sum(users.flows.iter().map(|(_, rate)| rate));
+    let all = users.rate();
     let mut lines: Vec<(String, Role)> = says::flows(frame.input, users)
         .split(", ")
         .filter(|flow| !flow.is_empty())
         .map(|flow| (flow.to_owned(), Role::Ink))
         .collect();
+    if users.unresolved > 0 {
+        lines.push((words::word(lang, "router.map.unresolved").to_owned(), Role::Ink));
+    }
     if all.errors > 0 {
         lines.push((words::filled(lang, "router.map.errors", &[("errors", &all.errors.to_string())]), Role::Ink));
     }

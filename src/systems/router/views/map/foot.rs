@@ -1,9 +1,9 @@
-//! The foot of the map: the name service with its policy, the payment service, the health checkers, and what the marks stand for.
+//! The foot of the map: the DNS service with its policy, the payment service, the health checkers, and what the marks stand for.
 
 use super::land;
 use super::nodes::{draw_pointed, draw_status};
 use super::stage::Stage;
-use super::{Frame, MapInput, TRAFFIC, bands, says};
+use super::{Frame, MapInput, TRAFFIC, bands, cards, says};
 use crate::base::NodeId;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, Spot, ViewOptions};
@@ -34,7 +34,7 @@ impl Foot {
     pub(super) fn new(input: &MapInput<'_>) -> Foot {
         let (options, traffic) = (input.options, input.traffic);
         let lang = options.lang;
-        let mut foot = Foot { legend: legend(options), rows: 1.0, marks: Vec::new(), texts: Vec::new() };
+        let mut foot = Foot { legend: legend(input), rows: 1.0, marks: Vec::new(), texts: Vec::new() };
         let is_low = options.height < LOW;
         let mut at = Point::new(18.0, ROW / 2.0);
         for node in [traffic.dns, traffic.payments] {
@@ -125,7 +125,8 @@ fn draw_mark(scene: &mut Scene, frame: &Frame<'_>, node: NodeId) {
 }
 
 /// What the marks stand for, and whose figures and coasts these are.
-fn legend(options: &ViewOptions) -> Legend {
+fn legend(input: &MapInput<'_>) -> Legend {
+    let options = input.options;
     let band = vec![Shape::line(Point::new(0.0, 0.0), Point::new(15.0, 0.0)).outlined(TRAFFIC, 6.0).faded(0.6)];
     let bars = Shape::hatch(bands::bars(&[Point::new(0.0, 0.0), Point::new(16.0, 0.0)], 7.0)).outlined(Role::Ink, bands::BAR);
     let load = vec![
@@ -134,6 +135,10 @@ fn legend(options: &ViewOptions) -> Legend {
     ];
     let word = |key| words::word(options.lang, key).to_owned();
     let mut items = Vec::new();
+    if let Some(failover) = input.traffic.failover.filter(|_| !cards::fits_failover(options)) {
+        items.push((Vec::new(), says::wait(input, "router.map.wait", failover.elapsed)));
+        items.push((Vec::new(), says::wait(input, "router.map.limit", failover.limit)));
+    }
     if options.width >= NARROW {
         items.push((band, word("router.map.requests")));
         items.push((vec![bars], word("router.map.failing")));

@@ -1,5 +1,5 @@
 //! The map: regions with their load, where users live, and the traffic between them as bands whose width is the rate. What stands
-//! nowhere in particular is in a row at the foot: the name service, the payment service and the health checkers.
+//! nowhere in particular is in a row at the foot: the DNS service, the payment service and the health checkers.
 //!
 //! Drawn from below: land, bands, broken links, nodes, cards. A card looks for a free place and says less where there is little
 //! room; the card of what is pointed at is always there.
@@ -26,7 +26,7 @@ use stage::Stage;
 /// The view.
 pub(crate) const VIEW: View = View { id: "map", axis: Axis::Stage, draw };
 
-/// The colour of traffic.
+/// The color of traffic.
 const TRAFFIC: Role = Role::Epoch(0);
 
 fn draw(look: &Look<'_>) -> Scene {
@@ -93,7 +93,7 @@ impl Frame<'_> {
         self.stage.sees(self.spots[node.index()].center)
     }
 
-    /// The shape as what shows this thing, with an id and in words as far as somebody wants to know.
+    /// The shape as what shows this thing, with an id and a label if the options ask for them.
     fn named(&self, shape: Shape, thing: Thing, label: impl FnOnce() -> String) -> Shape {
         match self.input.options.naming {
             Naming::Full => shape.named(thing.id(), label()),
@@ -109,8 +109,8 @@ fn votes(region: &RegionTraffic) -> usize {
 }
 
 /// All requests and errors of these.
-fn sum<'a>(rates: impl IntoIterator<Item = &'a Rate>) -> Rate {
-    rates.into_iter().fold(Rate::default(), |sum, rate| sum.and(*rate))
+fn sum(rates: impl IntoIterator<Item = Rate>) -> Rate {
+    rates.into_iter().fold(Rate::default(), Rate::and)
 }
 
 /// Draws the map. Ids: `node:0`; `link:2:30` for traffic and for what is wrong with a link.

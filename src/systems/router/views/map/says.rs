@@ -4,6 +4,7 @@ use super::{MapInput, sum, votes};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::words;
+use crate::systems::router::failover::Wait;
 use crate::systems::router::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic};
 
 /// The sentence with this key, after what has been said.
@@ -36,7 +37,7 @@ fn add_errors(input: &MapInput<'_>, said: &mut String, errors: u32) {
 pub(super) fn map(input: &MapInput<'_>) -> String {
     let regions = &input.traffic.regions;
     let healthy = regions.iter().filter(|region| region.is_healthy).count().to_string();
-    let all = sum(regions.iter().map(|region| &region.rate));
+    let all = sum(input.traffic.users.iter().map(UsersTraffic::rate));
     let (at, requests) = (words::time(input.options.lang, input.now_us as u64), all.requests.to_string());
     let args = [("at", &*at), ("healthy", &*healthy), ("regions", &regions.len().to_string()), ("requests", &*requests)];
     let mut said = words::told(input.options.lang, "router.map.says", &args);
@@ -67,14 +68,35 @@ pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeS
     } else if !region.is_healthy {
         add(input, &mut said, "router.map.says.unhealthy", &[]);
     }
-    said
+    let mut sentences = vec![said];
+    sentences.extend(share(input, "router.map.says.share", region));
+    if let Some(failover) = input.traffic.failover.filter(|failover| failover.region == region.node) {
+        let key = if failover.is_over { "router.map.says.moved" } else { "router.map.says.moving" };
+        sentences.extend([wait(input, key, failover.elapsed), wait(input, "router.map.says.limit", failover.limit)]);
+    }
+    sentences.join(" ")
+}
+
+/// A text about the duration of a failover and its parts.
+pub(super) fn wait(input: &MapInput<'_>, key: &str, wait: Wait) -> String {
+    let [checks, caches, total] = [wait.checks_s, wait.caches_s, wait.total_s()].map(|seconds| format!("{seconds} s"));
+    words::filled(input.options.lang, key, &[("checks", &*checks), ("caches", &*caches), ("total", &*total)])
+}
+
+/// Under weighted routing, a text with a region's actual and expected share of requests.
+pub(super) fn share(input: &MapInput<'_>, key: &str, region: &RegionTraffic) -> Option<String> {
+    let (lang, expected_ppm) = (input.options.lang, region.expected_ppm?);
+    let all = sum(input.traffic.regions.iter().map(|region| region.rate)).requests;
+    let ppm = u64::from(region.rate.requests) * 1_000_000 / u64::from(all.max(1));
+    let [share, expected] = [ppm, expected_ppm].map(|ppm| words::render::per_cent(lang, (ppm + 500) / 1_000 * 1_000));
+    Some(words::filled(lang, key, &[("share", &*share), ("expected", &*expected)]))
 }
 
 /// Users: where their requests go.
 pub(super) fn users(input: &MapInput<'_>, users: &UsersTraffic, status: NodeStatus) -> String {
     let mut said = String::new();
     add_status(input, &mut said, users.node, status);
-    let all = sum(users.flows.iter().map(|(_, rate)| rate));
+    let all = users.rate();
     let args = [("users", &*name(input, users.node)), ("flows", &*flows(input, users)), ("requests", &*all.requests.to_string())];
     add(input, &mut said, if users.flows.is_empty() { "router.map.says.no-users" } else { "router.map.says.users" }, &args);
     add_errors(input, &mut said, all.errors);
@@ -112,7 +134,7 @@ pub(super) fn checker(input: &MapInput<'_>, at: usize, status: NodeStatus) -> St
     said
 }
 
-/// The name service with its policy, or the payment service: `DNS: by weight, TTL 60 s`.
+/// The DNS service with its policy, or the payment service: `DNS: by weight, TTL 60 s`.
 pub(super) fn service_in_short(input: &MapInput<'_>, node: NodeId) -> String {
     let (lang, traffic) = (input.options.lang, input.traffic);
     if node != traffic.dns {
@@ -122,7 +144,7 @@ pub(super) fn service_in_short(input: &MapInput<'_>, node: NodeId) -> String {
     words::filled(lang, "router.map.dns", &[("policy", words::word(lang, traffic.policy)), ("ttl", &*ttl)])
 }
 
-/// The name service or the payment service.
+/// The DNS service or the payment service.
 pub(super) fn service(input: &MapInput<'_>, node: NodeId, status: NodeStatus) -> String {
     let (lang, traffic) = (input.options.lang, input.traffic);
     let mut said = String::new();

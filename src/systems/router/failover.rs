@@ -1,0 +1,76 @@
+//! How long users take to leave a region that is down: first health checks must fail, then cached answers must expire.
+
+use super::core::config::{CheckerConfig, Config, Regions, UsersConfig};
+use super::core::dns::Dns;
+use super::core::policy::{self, Records};
+use super::traffic::RegionTraffic;
+use crate::base::NodeId;
+use crate::base::time::SECOND;
+
+/// A failover, finished or in progress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Failover {
+    /// The region that is down.
+    pub region: NodeId,
+    /// The time taken so far.
+    pub elapsed: Wait,
+    /// The worst case that the settings allow if no rule is broken.
+    pub limit: Wait,
+    /// DNS has noticed, and no resolver in use still has the region in its cache.
+    pub is_over: bool,
+}
+
+/// The two parts of a failover, rounded to seconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Wait {
+    /// From the outage until DNS marks the region unhealthy.
+    pub checks_s: u64,
+    /// From then until the last request to the region.
+    pub caches_s: u64,
+}
+
+impl Wait {
+    fn new(checks_us: u64, total_us: u64) -> Wait {
+        let [checks_s, total_s] = [checks_us, total_us].map(|us| (us + SECOND / 2) / SECOND);
+        Wait { checks_s, caches_s: total_s.saturating_sub(checks_s) }
+    }
+
+    /// Both parts together.
+    pub fn total_s(self) -> u64 {
+        self.checks_s + self.caches_s
+    }
+}
+
+/// The failover from the region that went down last. `None` if that region had no users, or DNS has nowhere else to send them.
+pub(super) fn latest(
+    config: &Config,
+    dns: &Dns,
+    regions: &[RegionTraffic],
+    is_cached: impl Fn(u8) -> bool,
+    now_us: u64,
+) -> Option<Failover> {
+    let numbered = || regions.iter().zip(0u8..);
+    let (region, at) = numbered().filter(|(region, _)| !region.runs).max_by_key(|(region, _)| region.trouble.since_us)?;
+    let (since_us, last_us) = (region.trouble.since_us?, region.trouble.last_request_us?);
+    let healthy = numbered().fold(Regions::default(), |set, (region, at)| set.set(at, region.runs && region.is_healthy));
+    let records = Records { listed: dns.listed(), healthy, weights: dns.weights() };
+    let fails_open = config.users.iter().any(|users| policy::answer(config, &records, users.place, 0).has(at));
+    if healthy.is_empty() || fails_open || last_us + SECOND < since_us {
+        return None;
+    }
+    let noticed_us = region.trouble.out_since_us;
+    Some(Failover {
+        region: region.node,
+        elapsed: Wait::new(noticed_us.unwrap_or(now_us).saturating_sub(since_us), last_us.saturating_sub(since_us)),
+        limit: limit(config),
+        is_over: noticed_us.is_some() && !is_cached(at),
+    })
+}
+
+/// Open connections add nothing here: a connection to a region that is down closes at its first timeout.
+fn limit(config: &Config) -> Wait {
+    let detects_us = |checker: &CheckerConfig| u64::from(checker.threshold) * checker.interval_us + checker.timeout_us;
+    let least_ttl_us = |users: &UsersConfig| if users.late_resolvers > 0 { users.least_ttl_us } else { 0 };
+    let checks_us = config.checkers.iter().map(detects_us).max().unwrap_or(0);
+    Wait::new(checks_us, checks_us + config.users.iter().map(least_ttl_us).fold(config.ttl_us, u64::max))
+}
