@@ -39,8 +39,8 @@ fn it_says_who_believes_what_and_until_when_on_whose_clock() {
     let options = ViewOptions::sized(800.0, 500.0);
     at(&mut lab, 3_500 * MS);
     let scene = lab.scene("leases", &options).expect("there is such a view");
-    assert!(scene.label.contains("Client 1 takes itself for the holder of x until 9."), "{}", scene.label);
-    assert!(scene.label.contains("Client 2 takes itself for the holder of x until 11."), "{}", scene.label);
+    assert!(scene.label.contains("Client 1 believes it holds x until 9."), "{}", scene.label);
+    assert!(scene.label.contains("Client 2 believes it holds x until 11."), "{}", scene.label);
     assert!(
         label(&scene, "node:0").contains("S1 keeps x for client 1, lock value #1.1, until 10."),
         "{}",
@@ -56,7 +56,7 @@ fn it_says_who_believes_what_and_until_when_on_whose_clock() {
     let scene = lab.scene("leases", &options).expect("there is such a view");
     assert_eq!(label(&scene, "node:5"), "S6 has seen fencing token 2: 1 write accepted, 1 rejected.");
     at(&mut lab, 50 * MS);
-    assert_eq!(lab.scene("leases", &options).expect("a view").label, "Nobody takes itself for the holder.");
+    assert_eq!(lab.scene("leases", &options).expect("a view").label, "No client believes it holds the lock.");
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn a_write_that_is_asked_about_is_told_and_drawn_as_that() {
         at(lab, at_ms * MS);
         label(&lab.scene("leases", &options).expect("there is such a view"), "node:5")
     };
-    assert_eq!(told(&mut lab, 12_000), "S6 asks about each write: 0 open, 2 writes accepted, 0 rejected.");
+    assert_eq!(told(&mut lab, 12_000), "S6 verifies each write: 0 pending, 2 writes accepted, 0 rejected.");
     let mut lab = watched("lock/raft-sequencer-cached", Lang::En);
     let asked =
         |lab: &Playback| leases_of(lab.session().run()).expect("locks have leases").writes.iter().any(|w| w.ruled_us.is_none());
@@ -104,8 +104,8 @@ fn a_write_that_is_asked_about_is_told_and_drawn_as_that() {
         asked(&lab)
     });
     let open = open.expect("the resource asks");
-    assert_eq!(told(&mut lab, open), "S6 asks about each write: 1 open, 0 writes accepted, 0 rejected.");
-    assert_eq!(told(&mut lab, 1_600), "S6 asks about each write: 0 open, 1 write accepted, 0 rejected.");
+    assert_eq!(told(&mut lab, open), "S6 verifies each write: 1 pending, 0 writes accepted, 0 rejected.");
+    assert_eq!(told(&mut lab, 1_600), "S6 verifies each write: 0 pending, 1 write accepted, 0 rejected.");
 }
 
 /// A crashed node keeps nothing in memory, and the greatest fence is that of any key, also of one that is free.

@@ -1,12 +1,11 @@
-//! The decisions that locks rest on, one small pure function each, and the wrong versions of them.
+//! The rules of locking, each a small pure function, and their broken versions (mutants).
 //!
-//! A mutant replaces exactly one rule, here and nowhere else. More than half of them are the defects of a widespread lock
-//! manager class: a failed acquire that releases by resource, a timer that nobody cancels, an extension that moves no timer, an
-//! expired entry that stays, a token made of the time. These carry the number of the defect, `LK-1` to `LK-12`.
+//! A mutant replaces exactly one rule, here and nowhere else. Many are common bugs in lock managers: cleanup that releases by
+//! resource name, a timer that is never canceled or reset, an expired key that is never removed, a timestamp as lock value.
 //!
-//! The page shows these functions as they stand, right and wrong lines beside each other; `tests/rules.rs` cuts them out. So
-//! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the right rule. A doc comment
-//! ends its sentence with where the rule is from: `(see Kleppmann 2016)`.
+//! The page shows these functions verbatim, with correct and broken lines side by side, and `tests/rules.rs` checks their shape:
+//! each mutant is a separate `if` that returns, followed by the correct rule. Each doc comment ends with the rule's source:
+//! `(see Kleppmann 2016)`.
 
 use super::config::drift_us;
 use super::message::{Entry, Token};
@@ -17,47 +16,47 @@ use crate::contract::mutants::mutants;
 use crate::systems::replicated::locks::command::Revision;
 
 mutants! {
-    ReleaseByResource, "release_by_resource", "token_to_release", "exclusion-by-belief", "a failed acquire releases whatever is held here under that name (LK-1)";
-    ReleaseIgnoresOwner, "release_ignores_owner", "may_release", "own-release", "anybody releases anything (LK-2)";
-    StaleTimer, "stale_timer", "alarms_left", "exclusion-by-belief", "a lock that ends leaves its timer running (LK-3)";
-    TimerNotMoved, "timer_not_moved", "alarm_after_extension", "covered-belief", "an extension leaves the timer where it was (LK-4)";
-    ExpiredStays, "expired_stays", "may_set", "leases-end", "an expired entry is in the way for ever (LK-5)";
-    NoElapsed, "no_elapsed", "validity_us", "valid-grant", "the time that acquiring took is not taken off (LK-6)";
-    NoNodeTimeout, "no_node_timeout", "wait_us", "bounded-attempt", "an attempt waits for every node without an end (LK-6)";
-    NoReleaseOnFailure, "no_release_on_failure", "token_to_release", "clean-failure", "a failed acquire leaves its keys (LK-7)";
-    TokenFromTime, "token_from_time", "token", "unique-tokens", "a token is its client and the time in milliseconds (LK-8)";
-    AbsoluteExpiry, "absolute_expiry", "left_us", "exclusion-by-belief", "the client's clock says when a key is over (LK-9)";
-    ExtendForever, "extend_forever", "may_extend", "bounded-extension", "a lock is extended without a limit (LK-10)";
-    ExtendAfterExpiry, "extend_after_expiry", "extension_counts", "valid-grant", "an extension counts although the lock was over (LK-10)";
-    Unfenced, "unfenced", "accepts", "exclusion-by-effect", "the resource looks at no fence (LK-11)";
-    NoDelayedRestart, "no_delayed_restart", "stay_away_us", "exclusion-by-belief", "a node without memory is back at once (LK-12)";
-    PlainDelete, "plain_delete", "may_delete", "own-release", "a key is deleted without a look at its token";
-    NoDrift, "no_drift", "validity_us", "exclusion-by-belief", "clocks count as equally fast";
-    SequentialAcquire, "sequential_acquire", "asked_at_once", "bounded-attempt", "nodes are asked one after the other";
+    ReleaseByResource, "release_by_resource", "token_to_release", "exclusion-by-belief", "a failed attempt releases any lock of that name on the client";
+    ReleaseIgnoresOwner, "release_ignores_owner", "may_release", "own-release", "a release does not check ownership";
+    StaleTimer, "stale_timer", "alarms_left", "exclusion-by-belief", "a released lock's timer keeps running";
+    TimerNotMoved, "timer_not_moved", "alarm_after_extension", "covered-belief", "a renewal does not reset the timer";
+    ExpiredStays, "expired_stays", "may_set", "leases-end", "an expired key blocks the lock forever";
+    NoElapsed, "no_elapsed", "validity_us", "valid-grant", "the time spent acquiring is not subtracted";
+    NoNodeTimeout, "no_node_timeout", "wait_us", "bounded-attempt", "an attempt waits for nodes without a timeout";
+    NoReleaseOnFailure, "no_release_on_failure", "token_to_release", "clean-failure", "a failed attempt leaves its keys behind";
+    TokenFromTime, "token_from_time", "token", "unique-tokens", "a lock value is the client and the time in milliseconds";
+    AbsoluteExpiry, "absolute_expiry", "left_us", "exclusion-by-belief", "the client's clock sets the expiry time";
+    ExtendForever, "extend_forever", "may_extend", "bounded-extension", "a lock can be renewed without limit";
+    ExtendAfterExpiry, "extend_after_expiry", "extension_counts", "valid-grant", "a renewal counts even after the lock has expired";
+    Unfenced, "unfenced", "accepts", "exclusion-by-effect", "the resource ignores fencing tokens";
+    NoDelayedRestart, "no_delayed_restart", "stay_away_us", "exclusion-by-belief", "a node that lost its keys votes again immediately";
+    PlainDelete, "plain_delete", "may_delete", "own-release", "a key is deleted without checking its lock value";
+    NoDrift, "no_drift", "validity_us", "exclusion-by-belief", "clock drift is ignored";
+    SequentialAcquire, "sequential_acquire", "asked_at_once", "bounded-attempt", "nodes are asked one at a time";
     HalfQuorum, "half_quorum", "quorum", "exclusion-by-belief", "half of the nodes are enough";
-    WallClockExpiry, "wall_clock_expiry", "left_us", "exclusion-by-belief", "a node measures by its wall clock, as Redis does";
-    ExtendByMinority, "extend_by_minority", "extension_counts", "covered-belief", "one node is enough for an extension (LK-10)";
-    LateAnswers, "late_answers", "is_of_this_round", "valid-grant", "an answer to an extension that failed counts for the next one";
-    FenceAboveOnly, "fence_above_only", "accepts", "holder-served", "an equal fence is rejected";
-    SequencerUnasked, "sequencer_unasked", "asks_about", "valid-sequencer", "the resource believes what it is shown";
-    SequencerCached, "sequencer_cached", "asks_about", "valid-sequencer", "a sequencer that was valid once is not asked about again";
-    FenceForgotten, "fence_forgotten", "fence_after_restart", "exclusion-by-effect", "the resource forgets its fence in a crash";
-    FixedRetryDelay, "fixed_retry_delay", "retry_us", "no-livelock", "everybody tries again after the same time";
-    WriteWithoutRecheck, "write_without_recheck", "may_write", "exclusion-by-belief", "a holder writes without a look at its clock";
-    NoReread, "no_reread", "holds_after_wait", "exclusion-by-belief", "whoever waited holds the lock without a look at its own entry";
-    NoGuid, "no_guid", "entry_number", "one-entry", "each attempt creates an entry of its own";
-    OnePermitMore, "one_permit_more", "permits", "queue-order", "one more holds a lock than there are permits";
-    WatchParent, "watch_parent", "wakes", "one-woken", "everybody watches the whole queue";
-    FenceFromTime, "fence_from_time", "fence", "unique-tokens", "the client's clock is the fence";
-    FollowerExpires, "follower_expires", "decides_expiry", "same-table", "every server ends leases by itself";
-    KeepAliveIgnored, "keep_alive_ignored", "lease_since", "exclusion-by-belief", "signs of life are confirmed and change nothing";
-    KeepAliveAlone, "keep_alive_alone", "keep_alive_needs_log", "exclusion-by-belief", "a leader confirms signs of life without the others";
+    WallClockExpiry, "wall_clock_expiry", "left_us", "exclusion-by-belief", "nodes expire keys by the wall clock, as Redis does";
+    ExtendByMinority, "extend_by_minority", "extension_counts", "covered-belief", "one node is enough for a renewal";
+    LateAnswers, "late_answers", "is_of_this_round", "valid-grant", "a reply to a failed renewal counts toward the next one";
+    FenceAboveOnly, "fence_above_only", "accepts", "holder-served", "an equal fencing token is rejected";
+    SequencerUnasked, "sequencer_unasked", "asks_about", "valid-sequencer", "the resource never verifies a sequencer";
+    SequencerCached, "sequencer_cached", "asks_about", "valid-sequencer", "the resource verifies a sequencer only once";
+    FenceForgotten, "fence_forgotten", "fence_after_restart", "exclusion-by-effect", "the resource loses its fencing token in a crash";
+    FixedRetryDelay, "fixed_retry_delay", "retry_us", "no-livelock", "all clients retry after the same delay";
+    WriteWithoutRecheck, "write_without_recheck", "may_write", "exclusion-by-belief", "a holder writes without checking its clock";
+    NoReread, "no_reread", "holds_after_wait", "exclusion-by-belief", "a client does not check its own entry after waiting";
+    NoGuid, "no_guid", "entry_number", "one-entry", "every retry creates a new entry";
+    OnePermitMore, "one_permit_more", "permits", "queue-order", "the servers hand out one permit too many";
+    WatchParent, "watch_parent", "wakes", "one-woken", "every client watches the whole queue";
+    FenceFromTime, "fence_from_time", "fence", "unique-tokens", "fencing tokens come from the client's clock";
+    FollowerExpires, "follower_expires", "decides_expiry", "same-table", "every server expires leases on its own";
+    KeepAliveIgnored, "keep_alive_ignored", "lease_since", "exclusion-by-belief", "keep-alives are acknowledged but renew nothing";
+    KeepAliveAlone, "keep_alive_alone", "keep_alive_needs_log", "exclusion-by-belief", "a leader acknowledges keep-alives without a majority";
 }
 
 /// Acquire.
 impl Rules {
-    /// What is stored at the nodes: unique over all clients and all requests (see redis.io, Distributed locks with Redis, Correct
-    /// implementation with a single instance).
+    /// The lock value that the nodes store. It must be unique across all clients and requests (see redis.io, Distributed locks
+    /// with Redis, Correct implementation with a single instance).
     pub fn token(self, unique: Token, wall_us: i64) -> Token {
         if self.has(Mutant::TokenFromTime) {
             return Token { client: unique.client, op: (wall_us.unsigned_abs() / MS) as u32, attempt: 0 };
@@ -65,8 +64,8 @@ impl Rules {
         unique
     }
 
-    /// How many nodes are asked at the same time: all of them. The longer it takes, the less validity is left, and the more
-    /// clients split the votes (see redis.io, Distributed locks with Redis, Retry on failure).
+    /// A client asks all nodes in parallel. A slower attempt leaves less time on the lock and makes split votes more likely
+    /// (see redis.io, Distributed locks with Redis, Retry on failure).
     pub fn asked_at_once(self, nodes: u16) -> u16 {
         if self.has(Mutant::SequentialAcquire) {
             return nodes.min(1);
@@ -74,8 +73,8 @@ impl Rules {
         nodes
     }
 
-    /// How long an attempt waits for its nodes: a short time against the time to live, so that one that is down does not eat the
-    /// validity (see redis.io, Distributed locks with Redis, The Redlock algorithm, step 2).
+    /// An attempt's timeout is much shorter than the time to live, so that a node that is down cannot use up the lock's time
+    /// (see redis.io, Distributed locks with Redis, The Redlock algorithm, step 2).
     pub fn wait_us(self, node_timeout_us: u64) -> Option<u64> {
         if self.has(Mutant::NoNodeTimeout) {
             return None;
@@ -83,8 +82,8 @@ impl Rules {
         Some(node_timeout_us)
     }
 
-    /// How many nodes make a lock: more than half, so that no two clients have them (see redis.io, Distributed locks with Redis,
-    /// The Redlock algorithm, step 3).
+    /// A lock needs votes from more than half of the nodes, so that two clients cannot both get enough (see redis.io,
+    /// Distributed locks with Redis, The Redlock algorithm, step 3).
     pub fn quorum(self, nodes: u16) -> u32 {
         if self.has(Mutant::HalfQuorum) {
             return u32::from(nodes / 2).max(1);
@@ -92,8 +91,8 @@ impl Rules {
         u32::from(nodes / 2) + 1
     }
 
-    /// How long a lock is valid: the time to live, less what acquiring took, less what clocks may differ by. Nothing is left if
-    /// it took too long (see redis.io, Distributed locks with Redis, The Redlock algorithm, steps 3 and 4).
+    /// A lock is valid for its time to live, minus the time spent acquiring it and an allowance for clock drift. If acquiring
+    /// took too long, no time is left (see redis.io, Distributed locks with Redis, The Redlock algorithm, steps 3 and 4).
     pub fn validity_us(self, ttl_us: u64, elapsed_us: u64, drift_us: u64) -> u64 {
         if self.has(Mutant::NoElapsed) {
             return ttl_us;
@@ -104,8 +103,8 @@ impl Rules {
         ttl_us.saturating_sub(elapsed_us).saturating_sub(drift_us)
     }
 
-    /// After which time a failed attempt is repeated: a random one, so that clients which split the votes do not split them again
-    /// (see redis.io, Distributed locks with Redis, Retry on failure).
+    /// A client retries after a random delay, so that clients that split the vote do not collide again (see redis.io,
+    /// Distributed locks with Redis, Retry on failure).
     pub fn retry_us(self, retry_us_max: u64) -> (u64, u64) {
         if self.has(Mutant::FixedRetryDelay) {
             return (retry_us_max, retry_us_max);
@@ -114,9 +113,9 @@ impl Rules {
     }
 }
 
-/// Hold and extend.
+/// Hold and renew.
 impl Rules {
-    /// Whether a holder may write: only while its own clock says that the lock is valid (see Gray and Cheriton 1989, section 2).
+    /// A holder may write only while the lock is still valid by its own clock (see Gray and Cheriton 1989, section 2).
     pub fn may_write(self, valid_for_us: u64) -> bool {
         if self.has(Mutant::WriteWithoutRecheck) {
             return true;
@@ -124,8 +123,8 @@ impl Rules {
         valid_for_us > 0
     }
 
-    /// Whether a holder may ask for an extension: while the lock is valid, and only so often; otherwise nobody else ever has it
-    /// (see redis.io, Distributed locks with Redis, Making the algorithm more reliable).
+    /// A holder may renew only while its lock is valid, and only a limited number of times, so that other clients get their
+    /// turn (see redis.io, Distributed locks with Redis, Making the algorithm more reliable).
     pub fn may_extend(self, valid_for_us: u64, done: u32, most: u32) -> bool {
         if self.has(Mutant::ExtendForever) {
             return valid_for_us > 0;
@@ -133,7 +132,7 @@ impl Rules {
         valid_for_us > 0 && done < most
     }
 
-    /// Whether an extension counts: if a majority extended within the validity. Otherwise the holder stops at the old time
+    /// A renewal counts only if a majority acknowledges it before the lock expires. Otherwise the original expiry time applies
     /// (see redis.io, Distributed locks with Redis, Making the algorithm more reliable).
     pub fn extension_counts(self, extended: u32, quorum: u32, valid_for_us: u64) -> bool {
         if self.has(Mutant::ExtendByMinority) {
@@ -145,8 +144,8 @@ impl Rules {
         extended >= quorum && valid_for_us > 0
     }
 
-    /// Whether an answer is one to the question that is open: they are numbered, since an extension that failed may be answered late
-    /// (see redis.io, Distributed locks with Redis, Making the algorithm more reliable).
+    /// A reply counts only toward the request it belongs to. Requests are numbered because replies to a failed renewal may
+    /// arrive late (see redis.io, Distributed locks with Redis, Making the algorithm more reliable).
     pub fn is_of_this_round(self, answered: u32, asked: u32) -> bool {
         if self.has(Mutant::LateAnswers) {
             return true;
@@ -154,8 +153,8 @@ impl Rules {
         answered == asked
     }
 
-    /// When a lock that was extended is over: at the new time (see redis.io, Distributed locks with Redis, Making the algorithm
-    /// more reliable).
+    /// A renewal resets the holder's timer to the new expiry time (see redis.io, Distributed locks with Redis, Making the
+    /// algorithm more reliable).
     pub fn alarm_after_extension(self, old_us: u64, new_us: u64) -> u64 {
         if self.has(Mutant::TimerNotMoved) {
             return old_us;
@@ -163,8 +162,8 @@ impl Rules {
         new_us
     }
 
-    /// Which timers go on when a lock ends: those of other locks. A timer belongs to a token, not to the name of a resource
-    /// (see node-redlock, release).
+    /// When a lock ends, its timer is canceled and all others keep running. A timer belongs to a lock value, not to a resource
+    /// name (see node-redlock, release).
     pub fn alarms_left(self, alarms: &[Alarm], ended: Token) -> Vec<Alarm> {
         if self.has(Mutant::StaleTimer) {
             return alarms.to_vec();
@@ -175,8 +174,8 @@ impl Rules {
 
 /// Release.
 impl Rules {
-    /// What a failed attempt releases at all nodes: its own token, also where it believes to have nothing. What is held here under
-    /// the same name is another lock (see redis.io, Distributed locks with Redis, The Redlock algorithm, step 5).
+    /// A failed attempt deletes its own lock value on every node, even those that never said yes. It leaves the client's other
+    /// locks of the same name alone (see redis.io, Distributed locks with Redis, The Redlock algorithm, step 5).
     pub fn token_to_release(self, own: Token, held_here: Option<Token>) -> Option<Token> {
         if self.has(Mutant::ReleaseByResource) {
             return held_here;
@@ -187,8 +186,8 @@ impl Rules {
         Some(own)
     }
 
-    /// Whether somebody may release a lock: if it is theirs (see redis.io, Distributed locks with Redis, Correct implementation
-    /// with a single instance).
+    /// Only the owner of a lock may release it (see redis.io, Distributed locks with Redis, Correct implementation with a
+    /// single instance).
     pub fn may_release(self, asker: u64, owner: u64) -> bool {
         if self.has(Mutant::ReleaseIgnoresOwner) {
             return true;
@@ -199,8 +198,8 @@ impl Rules {
 
 /// Lock nodes.
 impl Rules {
-    /// How long a key has left. The node measures it by a clock that nobody sets: neither the client's clock nor a wall clock that
-    /// jumps says when it is over (see Kleppmann 2016, Breaking Redlock with bad timings).
+    /// The time until a key expires. The node measures it on its monotonic clock, because the client's clock may be wrong and a
+    /// wall clock may jump (see Kleppmann 2016, Breaking Redlock with bad timings).
     pub fn left_us(self, entry: &Entry, now: LocalTime) -> u64 {
         if self.has(Mutant::AbsoluteExpiry) {
             return u64::try_from(entry.until_wall_us.saturating_sub(now.wall_us)).unwrap_or(0);
@@ -212,8 +211,8 @@ impl Rules {
         entry.ttl_us.saturating_sub(now.monotonic_us.saturating_sub(entry.since.monotonic_us))
     }
 
-    /// Whether a key can be stored: if there is none, or it is over. Looking and storing are one step (see redis.io, SET with NX
-    /// and PX).
+    /// A node stores a key only if none exists or the existing one has expired. It checks and stores in one atomic step
+    /// (see redis.io, SET with NX and PX).
     pub fn may_set(self, left_us: Option<u64>) -> bool {
         if self.has(Mutant::ExpiredStays) {
             return left_us.is_none();
@@ -221,7 +220,7 @@ impl Rules {
         left_us.is_none_or(|left_us| left_us == 0)
     }
 
-    /// Whether a key may be deleted: if the token that is to go is the one that is there (see redis.io, Distributed locks with
+    /// A node deletes a key only if the request carries the same lock value as the key (see redis.io, Distributed locks with
     /// Redis, Correct implementation with a single instance).
     pub fn may_delete(self, stored: Token, asked: Token) -> bool {
         if self.has(Mutant::PlainDelete) {
@@ -230,8 +229,8 @@ impl Rules {
         stored == asked
     }
 
-    /// How long a node stays away that has forgotten its keys: until every one of them is over (see redis.io, Distributed locks
-    /// with Redis, Performance, crash recovery and fsync).
+    /// A node that has lost its keys does not vote until all of them would have expired (see redis.io, Distributed locks with
+    /// Redis, Performance, crash recovery and fsync).
     pub fn stay_away_us(self, forgot: bool, ttl_us: u64, drift_us: u64) -> u64 {
         if self.has(Mutant::NoDelayedRestart) {
             return 0;
@@ -242,8 +241,8 @@ impl Rules {
 
 /// Consensus: clients.
 impl Rules {
-    /// By which number an entry is created: the same in every attempt, so that one whose answer was lost is found again and does not
-    /// stand in its own way (see ZooKeeper Recipes, Locks, Recoverable errors and the GUID).
+    /// Every attempt uses the same id for its queue entry. After a lost reply, the retry finds the existing entry instead of
+    /// queuing behind it (see ZooKeeper Recipes, Locks, Recoverable errors and the GUID).
     pub fn entry_number(self, attempts: u32) -> u32 {
         if self.has(Mutant::NoGuid) {
             return attempts;
@@ -251,8 +250,8 @@ impl Rules {
         0
     }
 
-    /// Whether whoever has looked at its place holds the lock: if its own entry is there, nothing stands before it, and its lease is
-    /// not over by its own clock. A wait may take longer than a lease (see etcd, concurrency.Mutex and issue 11456).
+    /// After waiting, a client holds the lock only if its entry still exists, no entry blocks it, and its lease is valid by its
+    /// own clock. The wait may have outlasted the lease (see etcd, concurrency.Mutex and issue 11456).
     pub fn holds_after_wait(self, exists: bool, is_first: bool, valid_for_us: u64) -> bool {
         if self.has(Mutant::NoReread) {
             return is_first;
@@ -260,8 +259,8 @@ impl Rules {
         exists && is_first && valid_for_us > 0
     }
 
-    /// The fence of a holder: the revision at which its entry was created, which grows whatever clocks do (see Burrows 2006, section
-    /// 2.4).
+    /// A holder's fencing token is the revision at which its entry was created. Revisions increase regardless of clocks
+    /// (see Burrows 2006, section 2.4).
     pub fn fence(self, created: Revision, wall_us: i64) -> u64 {
         if self.has(Mutant::FenceFromTime) {
             return u64::try_from(wall_us).unwrap_or(0) / MS;
@@ -272,7 +271,7 @@ impl Rules {
 
 /// Consensus: servers.
 impl Rules {
-    /// How many may hold a lock at once: so many as there are permits (see Dijkstra 1965, Cooperating sequential processes).
+    /// A lock has at most as many holders as it has permits (see Dijkstra 1965, Cooperating sequential processes).
     pub fn permits(self, permits: u32) -> u32 {
         if self.has(Mutant::OnePermitMore) {
             return permits.saturating_add(1);
@@ -280,8 +279,8 @@ impl Rules {
         permits
     }
 
-    /// Whether somebody who waits is woken: when the entry just before its own is gone. Otherwise one release wakes them all, and all
-    /// but one for nothing (see ZooKeeper Recipes, Locks).
+    /// A waiting client is notified only when the entry directly ahead of it is removed. Otherwise every release would wake all
+    /// clients, although only one can get the lock (see ZooKeeper Recipes, Locks).
     pub fn wakes(self, predecessor_is_gone: bool, queue_has_changed: bool) -> bool {
         if self.has(Mutant::WatchParent) {
             return queue_has_changed;
@@ -289,8 +288,8 @@ impl Rules {
         predecessor_is_gone
     }
 
-    /// Whether a server says when leases are over: the leader, through the log, so that all end them at the same place (see Gray and
-    /// Cheriton 1989, section 2).
+    /// Only the leader expires leases. It does so through the log, so that every server ends a lease at the same log position
+    /// (see Gray and Cheriton 1989, section 2).
     pub fn decides_expiry(self, leads: bool) -> bool {
         if self.has(Mutant::FollowerExpires) {
             return true;
@@ -298,7 +297,7 @@ impl Rules {
         leads
     }
 
-    /// From when on a lease is measured after a sign of life: from now (see Gray and Cheriton 1989, section 2).
+    /// Every keep-alive restarts the lease timer (see Gray and Cheriton 1989, section 2).
     pub fn lease_since(self, before: Option<LocalTime>, now: LocalTime) -> LocalTime {
         if self.has(Mutant::KeepAliveIgnored) {
             return before.unwrap_or(now);
@@ -306,8 +305,8 @@ impl Rules {
         now
     }
 
-    /// Whether a sign of life counts only when it is in the log: a leader may have been replaced without knowing it, and the next one
-    /// counts for itself (see Gray and Cheriton 1989, section 2).
+    /// A keep-alive counts only once it is in the log. A leader may have been replaced without knowing it, and the new leader
+    /// runs its own lease timers (see Gray and Cheriton 1989, section 2).
     pub fn keep_alive_needs_log(self) -> bool {
         if self.has(Mutant::KeepAliveAlone) {
             return false;
@@ -318,8 +317,8 @@ impl Rules {
 
 /// The resource.
 impl Rules {
-    /// Whether a write is accepted: not if its fence is smaller than one that was seen. An equal one is the same holder's
-    /// (see Kleppmann 2016, Making the lock safe with fencing).
+    /// The resource rejects a write whose fencing token is lower than the highest it has seen. An equal token comes from the
+    /// same holder (see Kleppmann 2016, Making the lock safe with fencing).
     pub fn accepts(self, fence: u64, greatest: u64) -> bool {
         if self.has(Mutant::Unfenced) {
             return true;
@@ -330,8 +329,8 @@ impl Rules {
         fence >= greatest
     }
 
-    /// Whether the lock service is asked about a sequencer: for each write anew. It says what it was when it was made, and that it
-    /// was valid a moment ago says nothing of now (see Burrows 2006, section 2.4).
+    /// On every write, the resource asks the lock service to verify the sequencer, the writer's proof of holding the lock. A
+    /// sequencer that was valid a moment ago may be stale now (see Burrows 2006, section 2.4).
     pub fn asks_about(self, was_valid: bool) -> bool {
         if self.has(Mutant::SequencerUnasked) {
             return false;
@@ -342,7 +341,8 @@ impl Rules {
         true
     }
 
-    /// The greatest fence after a crash: what the disk kept (see Kleppmann 2016, Making the lock safe with fencing).
+    /// After a crash, the resource restores the highest fencing token from disk (see Kleppmann 2016, Making the lock safe with
+    /// fencing).
     pub fn fence_after_restart(self, kept: u64) -> u64 {
         if self.has(Mutant::FenceForgotten) {
             return 0;
@@ -351,7 +351,7 @@ impl Rules {
     }
 }
 
-/// What is left of a time to live, as client libraries reckon it: for tables and tests.
+/// Remaining validity in microseconds, with the drift allowance that client libraries use. For tables and tests.
 pub fn validity_of(ttl_us: u64, elapsed_us: u64) -> u64 {
     Rules::RIGHT.validity_us(ttl_us, elapsed_us, drift_us(ttl_us, 10_000, 2_000))
 }
