@@ -37,7 +37,7 @@ fn leads(run: &Live<Raft>) -> bool {
     (0..world.hosts().len() as u16).map(NodeId).any(|node| world.process(node) == Process::Running && leads(node))
 }
 
-/// Milliseconds.
+/// Median time without a leader, in milliseconds.
 fn median(servers: u16, mutants: &[&str]) -> u64 {
     let mut times: Vec<u64> = (0..SEEDS).map(|seed| without_leader_us(servers, seed, mutants)).collect();
     times.sort_unstable();

@@ -1,5 +1,5 @@
-//! The properties of Raft: an unharmed cluster keeps them whatever the world does to it, and a wrong variant of a rule breaks
-//! one, which is caught with a witness. The same run without the mutant holds.
+//! Raft's properties: a correct cluster keeps them under any faults, and a broken rule causes a violation with evidence. The
+//! same run without the broken rule passes.
 
 use netsplit::base::{NodeId, Note, time::SECOND};
 use netsplit::contract::core::TimerName;
@@ -64,7 +64,7 @@ impl Story {
         self.run.advance_to(until_us);
     }
 
-    /// Goes on until something is so, for at most a second.
+    /// Runs until the condition is true, for at most one second.
     fn until(&mut self, what: impl Fn(&Story) -> bool) {
         let end_us = self.run.now_us() + SECOND;
         while !what(self) {
@@ -78,7 +78,7 @@ impl Story {
         self.act(Action::Choose(timer_item(node, Timer::Election.index())));
     }
 
-    /// A server stands for election until it leads; not a moment longer.
+    /// Triggers elections at a server and stops as soon as it becomes leader.
     fn elect(&mut self, node: NodeId) {
         for _ in 0..5 {
             self.time_out(node);
@@ -187,7 +187,7 @@ fn election_safety_even_majority_elects_a_leader_on_both_sides_of_two_and_two() 
 }
 
 #[test]
-fn playing_stops_right_after_the_witness_and_the_count_of_the_fallen_is_that_of_the_verdicts() {
+fn playing_stops_right_after_a_violation_and_the_count_matches_the_verdicts() {
     let mut session = Session::open(two_and_two(&["even_majority"]), Config::default(), open).unwrap();
     session.play_begin(3 * SECOND);
     assert_eq!(session.finish(), Stop::Violation);
@@ -206,7 +206,7 @@ fn playing_stops_right_after_the_witness_and_the_count_of_the_fallen_is_that_of_
     }
 }
 
-/// S3 votes for S1, starts again, and is asked by S2 in the same term.
+/// S3 votes for S1, restarts, and is asked by S2 in the same term.
 fn voter_restarts(mutants: &[&str]) -> Story {
     let mut story = Story::new(3, mutants);
     story.act(Action::Cut(Cut::Links(vec![(S1, S2), (S2, S1)])));
@@ -224,7 +224,7 @@ fn election_safety_a_vote_that_is_not_persisted_is_given_twice() {
     let (note, witness) = broken.fallen("election-safety");
     assert_eq!(note.args[1..4], [0, 1, 1], "S1 and S2 both lead term 1");
     assert_eq!(witness.nodes, [S1, S2]);
-    // The checker sees it earlier: the vote is gone when S3 starts again.
+    // The checker sees it earlier: the vote is gone when S3 restarts.
     let (note, witness) = broken.fallen("monotonic-term");
     assert_eq!((note.kind.key, &note.args[1..4]), ("raft.monotonic-term.violated-vote", &[2, 1, 0][..]));
     assert_eq!(witness.nodes, [S3, S1]);
@@ -253,7 +253,7 @@ fn stale_leader_returns(mutants: &[&str]) -> Story {
 }
 
 #[test]
-fn log_matching_falls_when_the_previous_term_is_not_compared() {
+fn log_matching_is_violated_when_the_previous_term_is_not_compared() {
     let broken = stale_leader_returns(&["no_prev_term_check"]);
     let (note, witness) = broken.fallen("log-matching");
     assert_eq!(note.args[1..], [1, 0, 4, 4], "S2's entry 4 of term 4, after S1's of term 1");
@@ -262,7 +262,7 @@ fn log_matching_falls_when_the_previous_term_is_not_compared() {
 }
 
 #[test]
-fn state_machine_safety_falls_when_a_stale_entry_is_applied() {
+fn state_machine_safety_is_violated_when_a_stale_entry_is_applied() {
     let broken = stale_leader_returns(&["no_prev_term_check"]);
     let (note, witness) = broken.fallen("state-machine-safety");
     assert_eq!(note.kind.key, "raft.state-machine-safety.violated");
@@ -273,7 +273,7 @@ fn state_machine_safety_falls_when_a_stale_entry_is_applied() {
 
 // ---- Leader Completeness
 
-/// S3 misses a committed entry and stands for election.
+/// S3 misses a committed entry and starts an election.
 fn candidate_behind(mutants: &[&str]) -> Story {
     let mut story = Story::new(3, mutants);
     story.elect(S1);
@@ -289,7 +289,7 @@ fn candidate_behind(mutants: &[&str]) -> Story {
 }
 
 #[test]
-fn leader_completeness_falls_when_any_log_will_do() {
+fn leader_completeness_is_violated_when_any_log_will_do() {
     let broken = candidate_behind(&["no_up_to_date_check"]);
     let (note, witness) = broken.fallen("leader-completeness");
     assert_eq!(note.args[1..], [2, 2, 2, 1], "S3 leads term 2 without entry 2, committed in term 1");
@@ -334,7 +334,7 @@ fn figure_8(mutants: &[&str]) -> Story {
 }
 
 #[test]
-fn leader_completeness_falls_in_figure_8_when_old_entries_are_committed_by_counting() {
+fn leader_completeness_is_violated_in_figure_8_when_old_entries_are_committed_by_counting() {
     let broken = figure_8(&["fig8"]);
     let (note, witness) = broken.fallen("leader-completeness");
     assert_eq!(note.args[1..], [4, 4, 2, 3], "S5 leads term 4 without entry 2, committed in term 3");
@@ -399,7 +399,7 @@ fn everything_holds_in_an_unharmed_cluster_under_a_hundred_seeds_of_faults() {
 }
 
 #[test]
-fn monotonic_commit_falls_when_followers_believe_an_older_commit_index() {
+fn monotonic_commit_is_violated_when_followers_believe_an_older_commit_index() {
     let broken = (0..20).map(|seed| (seed, run(&harmed(seed, &["commit_regress"]), 16 * SECOND)));
     let (seed, broken) = broken.into_iter().find(|(_, run)| !fallen(run).is_empty()).expect("one of twenty seeds");
     assert_eq!(fallen(&broken), ["monotonic-commit"]);
@@ -455,7 +455,7 @@ fn verdicts_survive_a_clone_and_are_equal_on_replay() {
 }
 
 #[test]
-fn a_fallen_property_keeps_its_first_witness() {
+fn a_violated_property_keeps_its_first_evidence() {
     let plan = harmed(FORGETFUL_SEED, &["no_up_to_date_check"]);
     let mut run = Live::<Raft>::open(&plan).unwrap();
     let mut first = None;

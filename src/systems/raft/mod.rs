@@ -1,4 +1,4 @@
-//! Raft with its replicated key-value store, as the catalogue offers it.
+//! Raft with its replicated key-value store, as the catalog offers it.
 
 pub mod checks;
 pub mod core;
@@ -30,7 +30,7 @@ use std::sync::{Arc, OnceLock};
 const EXPECTED: Number = Number { key: "raft.ask.expected", usual: Usual::Last };
 const NEW: Number = Number { key: "raft.ask.new", usual: Usual::New };
 
-/// What the lab registers.
+/// Raft's entry in the list of systems.
 pub static ENTRY: Entry = Entry {
     id: "raft",
     info,
@@ -48,9 +48,9 @@ pub static ENTRY: Entry = Entry {
     numbers: &[("put", &[VALUE]), ("append", &[VALUE]), ("cas", &[EXPECTED, NEW])],
 };
 
-/// Version of the behaviour: bumped whenever a pinned fingerprint changes.
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 2;
-/// What earlier versions did otherwise.
+/// How earlier versions behaved differently.
 pub(super) const CORRECTIONS: &[Correction] =
     &[Correction { since: 2, mutant: Some("dead_leader_bars"), settings: &[], concerns: Correction::all }];
 
@@ -102,7 +102,7 @@ impl Deployment for Raft {
             "put" => numbers(1, "one number").map(|()| Op::Put(key, arg(0)))?,
             "append" => numbers(1, "one number").map(|()| Op::Append(key, arg(0)))?,
             "cas" => numbers(2, "two numbers").map(|()| Op::CompareAndSwap { key, expected: arg(0), new: arg(1) })?,
-            other => return Err(format!("\"{other}\" is no operation; known: {}", VERBS.join(", "))),
+            other => return Err(format!("\"{other}\" is not an operation; known: {}", VERBS.join(", "))),
         };
         match operation.target {
             Some(target) if self.cluster.is_client(target) || target.index() >= self.cluster.nodes() => {
@@ -175,7 +175,7 @@ impl System for Raft {
 /// The largest number of servers.
 pub const MAX_SERVERS: u16 = MAX_NODES as u16;
 
-/// What the catalogue says of Raft.
+/// The catalog's description of Raft.
 pub fn info() -> &'static SystemInfo {
     static INFO: OnceLock<SystemInfo> = OnceLock::new();
     INFO.get_or_init(|| SystemInfo {

@@ -155,8 +155,7 @@ fn conflict<'a>(server: &Server, others: impl Iterator<Item = &'a Server>) -> Op
     others.filter_map(|other| first_difference(server.log(), other.log())).min()
 }
 
-/// Running servers whose logs are all the logs of running servers: of equal ones the first. In a cluster that is well, these are
-/// two or three, however large it is.
+/// One running server for each distinct log. A healthy cluster has two or three distinct logs, whatever its size.
 fn unlike_logs(world: &World<Raft>) -> Vec<&Server> {
     let mut unlike: Vec<&Server> = Vec::new();
     for server in running_others(world, NodeId(u16::MAX)) {
@@ -169,7 +168,7 @@ fn unlike_logs(world: &World<Raft>) -> Vec<&Server> {
     unlike
 }
 
-/// The servers that run, but for one.
+/// All running servers except one.
 fn running_others(world: &World<Raft>, but: NodeId) -> impl Iterator<Item = &Server> {
     let runs = |node: NodeId| world.kernel().node(node).is_some_and(|state| state.process == Process::Running);
     let all = (0..world.hosts().len() as u16).map(NodeId).filter(move |node| *node != but && runs(*node));
@@ -225,7 +224,7 @@ pub(super) fn portray_all(world: &World<Raft>, detail: Detail) -> Vec<Portrait> 
     let unlike = unlike_logs(world);
     let portray = |node: &Node| match (node, detail) {
         (Node::Client(client), _) => portray_client(client),
-        // Its own log is no other's, but contradicts nothing either.
+        // The server's own log may be among these, but never conflicts with itself.
         (Node::Server(server), Detail::Whole) => portray_server(server, conflict(server, unlike.iter().copied())),
         (Node::Server(server), Detail::Sketch) => sketch_server(server, conflict(server, unlike.iter().copied())),
     };
@@ -268,7 +267,7 @@ pub(super) fn last_write(world: &World<Raft>, node: NodeId) -> Option<Vec<NodeId
         last -= 1;
     }
     let print = log.prefix_hash(last);
-    // What a server has only in its memory does not outlive it.
+    // Volatile state does not survive a crash.
     let keeps = |server: &Server| server.persisted_index() >= last && server.log().prefix_hash(last) == print;
     let nodes = (0..world.hosts().len() as u16).map(NodeId);
     Some(nodes.filter(|node| server(world.core(*node)).is_some_and(keeps)).collect())

@@ -1,38 +1,37 @@
-//! What an entry of a replicated log asks for.
+//! The command in an entry of a replicated log.
 
 use super::kv;
 use super::locks::command;
 use super::machine::Op;
 use crate::base::{Encode, Encoder, NodeId};
 
-/// What an entry asks of the state machine: a [machine's operation](Op), laid out so that an entry takes no more room for being of
-/// either kind.
+/// An entry's command: a [state machine operation](Op), flattened so that supporting both kinds does not make entries larger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Nothing: a new leader's first entry, with which it commits what it inherited (paper 8).
+    /// A no-op: a new leader's first entry, which lets it commit entries from earlier terms (paper 8).
     Noop,
     /// A client's operation on the key-value store.
     Client {
-        /// Who asked: the session (thesis 6.3).
+        /// The requesting client, which identifies the session (thesis 6.3).
         client: NodeId,
         /// Number of the operation in that session; grows, also across restarts of the client.
         seq: u32,
-        /// The operation.
+        /// The operation to apply to the store.
         op: kv::Op,
     },
-    /// A client's command to the table of locks, or one that a server proposed itself: then `client` is that server.
+    /// A client's command to the lock table, or one that a server proposed itself: then `client` is that server.
     Lock {
-        /// Who asked.
+        /// The client or server that issued the command.
         client: NodeId,
         /// Number of the request at its client.
         seq: u32,
-        /// The command.
+        /// The command to apply to the lock table.
         command: command::Command,
     },
 }
 
 impl Command {
-    /// An operation that somebody asks for.
+    /// The command for a requested operation.
     pub fn of(client: NodeId, seq: u32, op: Op) -> Command {
         match op {
             Op::Kv(op) => Command::Client { client, seq, op },
@@ -40,7 +39,7 @@ impl Command {
         }
     }
 
-    /// Who asked, by which number, for which operation; `None` if nobody did.
+    /// The client, sequence number and operation; `None` for a no-op.
     pub fn asked(&self) -> Option<(NodeId, u32, Op)> {
         match *self {
             Command::Noop => None,
@@ -54,7 +53,7 @@ impl Command {
         if *self == Command::Noop { 1 } else { 28 }
     }
 
-    /// Whether somebody asked for a change.
+    /// Whether the command requests a change.
     pub fn writes(&self) -> bool {
         match self {
             Command::Noop => false,

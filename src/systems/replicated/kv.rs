@@ -22,11 +22,11 @@ pub enum Op {
     Delete(Key),
     /// Replace the value by `new` if it is exactly the one number `expected`.
     CompareAndSwap {
-        /// The key.
+        /// The key to compare and set.
         key: Key,
-        /// What the value must be.
+        /// The value required for the swap.
         expected: u64,
-        /// What it becomes.
+        /// The value to write on a match.
         new: u64,
     },
     /// Add a number to the end of the value.
@@ -34,7 +34,7 @@ pub enum Op {
 }
 
 impl Op {
-    /// The key it is about.
+    /// The key that the operation reads or writes.
     pub fn key(&self) -> Key {
         match *self {
             Op::Get(key) | Op::Put(key, _) | Op::Delete(key) | Op::Append(key, _) | Op::CompareAndSwap { key, .. } => key,
@@ -72,7 +72,7 @@ impl Encode for Op {
 /// A stored value; `None` where the key has none. Shared, because answers and sessions keep copies.
 pub type Value = Option<Arc<Vec<u64>>>;
 
-/// What the store answers.
+/// The result of an operation on the store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KvResult {
     /// A write, delete or append took effect.
@@ -109,7 +109,7 @@ fn encode_value(value: &Value, to: &mut Encoder) {
 /// The state machine: a deterministic function of the operations applied to it, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Store {
-    /// By key.
+    /// Sorted by key.
     values: Arc<Vec<(Key, Arc<Vec<u64>>)>>,
 }
 

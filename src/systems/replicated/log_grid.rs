@@ -13,12 +13,12 @@ use crate::drawing::words::Names;
 use crate::systems::{Axis, Look, View};
 use std::ops::Range;
 
-/// The view.
+/// The log grid's entry in the list of views.
 pub(crate) const VIEW: View = View { id: "log", axis: Axis::Positions, draw };
 
 fn draw(look: &Look<'_>) -> Scene {
     let &Look { run, names, options, .. } = look;
-    // What a leader knows of the others is asked of those that lead.
+    // Only leaders are queried for their followers' progress.
     let whole = |node: NodeView| if node.role.fill == Fill::Solid { run.node(node.id).unwrap_or(node) } else { node };
     let nodes: Vec<NodeView> = run.node_sketches().into_iter().map(whole).collect();
     let (window, rows) = (log_window(&nodes, options.log.first, options), log_rows(&nodes, options));
@@ -48,19 +48,19 @@ pub struct LogGridInput<'a> {
     pub window: Window,
     /// The names of nodes.
     pub names: Names,
-    /// How the viewer wants it.
+    /// The viewer's display options.
     pub options: &'a ViewOptions,
 }
 
 const HEAD: f64 = 30.0;
-/// Least height of a row: five of them stand on a telephone.
+/// Minimum row height; five rows fit on a phone.
 const ROW_MIN: f64 = 31.0;
-/// Lower rows than this have no air around a node's name and role.
+/// Rows shorter than this have no padding around a node's name and role.
 const LOW_ROW: f64 = 38.0;
 
 /// Sizes that follow from the stage.
 struct Metrics {
-    /// Where the ground of a node's name begins and ends, and where its words begin.
+    /// Left and right edge of the background behind a node's name, and where its text begins.
     name: (f64, f64, f64),
     left: f64,
     column: f64,
@@ -74,7 +74,7 @@ impl Metrics {
         let room = options.height - HEAD - legend(options).height();
         let row = (room / rows.max(1) as f64).clamp(ROW_MIN, 76.0);
         let top = HEAD + ((room - row * rows as f64) / 2.0).max(0.0);
-        // On a telephone the longest state, German "angehalten", just ends before the first entry.
+        // On a phone the longest state, German "angehalten", just ends before the first entry.
         let (name, left, column) = if narrow { ((2.0, 73.0, 8.0), 76.0, 55.0) } else { ((4.0, 88.0, 14.0), 96.0, 62.0) };
         Metrics { name, left, column, row, top }
     }
@@ -84,7 +84,7 @@ impl Metrics {
     }
 }
 
-/// The rows that are in view, of so many: all if there is room, else from the row at which one looks.
+/// The visible rows: all if they fit, otherwise starting at the scroll position.
 fn visible(all: usize, options: &ViewOptions) -> Range<usize> {
     let room = (((options.height - HEAD - legend(options).height()) / ROW_MIN).floor() as usize).max(1);
     let first = options.log.row.min(all.saturating_sub(room));
@@ -160,7 +160,7 @@ pub fn log_scene(input: &LogGridInput<'_>) -> Scene {
     scene
 }
 
-/// Where in the logs one looks, if that is not all of them: at the right end of the foot. Returns where that begins.
+/// Draws the visible range at the right of the footer if the logs do not fit. Returns its left edge.
 fn draw_part(scene: &mut Scene, input: &LogGridInput<'_>, rows: Range<usize>, all: usize) -> f64 {
     let (options, newest) = (input.options, newest(input.nodes));
     let whole = input.window.first == 1 && input.window.last >= newest;
@@ -168,7 +168,7 @@ fn draw_part(scene: &mut Scene, input: &LogGridInput<'_>, rows: Range<usize>, al
         return options.width;
     }
     let last = input.window.last.min(newest);
-    // Where there is little room, rows count themselves by their names.
+    // When space is tight, the node names are enough to show which rows are visible.
     let rows = if options.width < NARROW { (1, all, all) } else { (rows.start + 1, rows.end, all) };
     let text = words::log_part(options.lang, (input.window.first, last, newest), rows);
     let at = Point::new(options.width - 10.0, options.height - 13.0);
@@ -232,7 +232,7 @@ fn draw_entry(
     let id = format!("entry:{}:{}", node.id.0, entry.index);
     let hue = Role::epoch(entry.epoch);
     let (width, height) = (metrics.column - 6.0, (metrics.row - 20.0).clamp(15.0, 44.0));
-    // Beneath it is room for its foot and for what the leader knows.
+    // Leave room below for the applied bar and the leader's markers.
     let corner = at.by(3.0, ((metrics.row - height) / 2.0 - 2.0).min(metrics.row - height - 11.5));
     let committed = entry.state >= EntryState::Committed;
     let cell = Shape::rect(corner, width, height, 4.0);
@@ -244,7 +244,7 @@ fn draw_entry(
     let middle = corner.by(width / 2.0, height / 2.0);
     let two_lines = height >= 32.0;
     let shift = if two_lines { 7.5 } else { 0.0 };
-    // Numbers say what hues say.
+    // Show the term as a number too, not only as a color.
     let epoch = entry.epoch.to_string();
     if two_lines {
         scene.push(Shape::text(middle.by(0.0, -shift), shortened(&entry.label, width - 6.0), 12.0).filled(ink).mono());
@@ -258,7 +258,7 @@ fn draw_entry(
         );
     }
     if entry.state == EntryState::Applied {
-        // Applied: a foot of ink beneath the cell.
+        // A bar under the cell marks an applied entry.
         let y = corner.y + height + 3.5;
         scene
             .push(Shape::line(Point::new(corner.x, y), Point::new(corner.x + width, y)).outlined(Role::Ink, 2.0).faded(strength));
@@ -278,7 +278,7 @@ fn draw_entry(
     }
 }
 
-/// Another running node holds something else here: unequal.
+/// Mark an entry that differs from another running node's.
 fn unequal(sign: Point) -> [Shape; 2] {
     let mark = vec![
         (sign.by(-3.5, -1.7), sign.by(3.5, -1.7)),
@@ -315,8 +315,7 @@ fn draw_peer(scene: &mut Scene, input: &LogGridInput<'_>, peer: &PeerView, metri
 
 const DIFFERS: &str = "log.legend.differs";
 
-/// What the marks stand for. Those of a leader have their place also while nobody leads, and that of entries that differ while
-/// none does: rows do not move when there is one.
+/// The legend. It always reserves space for the leader and conflict markers, so that rows do not move when those appear.
 fn legend(options: &ViewOptions) -> Legend {
     let square = || Shape::rect(Point::new(0.0, -6.0), 12.0, 12.0, 2.0);
     let triangle = || Shape::polygon(vec![Point::new(6.0, -4.0), Point::new(10.5, 3.0), Point::new(1.5, 3.0)]);

@@ -1,21 +1,21 @@
-//! The state machines that a replicated log can carry. Whoever replicates them knows only what is here: operations, answers, and
-//! that a machine makes answers of operations, in the order of the log.
+//! The state machines that a replicated log can drive. A replication protocol needs only this interface: a machine turns
+//! operations into results, in log order.
 
 use super::kv;
 use crate::base::{Encode, Encoder};
 use crate::systems::replicated::locks::{command, table};
 
-/// What an entry of the log asks for.
+/// The operation in a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Op {
     /// An operation on the key-value store.
     Kv(kv::Op),
-    /// A command to the table of locks.
+    /// A command to the lock table.
     Lock(command::Command),
 }
 
 impl Op {
-    /// The key that it is about, if it is about one.
+    /// The key that the operation reads or writes, if any.
     pub fn key(&self) -> Option<kv::Key> {
         match self {
             Op::Kv(op) => Some(op.key()),
@@ -23,8 +23,7 @@ impl Op {
         }
     }
 
-    /// Whether a repetition must be recognised by its number in the client's session. What changes nothing when it is applied once
-    /// more needs none.
+    /// Whether duplicates must be detected through the client's session. Idempotent operations need no session.
     pub fn needs_session(&self) -> bool {
         matches!(self, Op::Kv(_))
     }
@@ -73,12 +72,12 @@ impl Encode for Op {
     }
 }
 
-/// What a machine answers.
+/// The result of applying an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ApplyResult {
-    /// The key-value store.
+    /// A result from the key-value store.
     Kv(kv::KvResult),
-    /// The table of locks.
+    /// A result from the lock table.
     Lock(command::CommandResult),
 }
 
@@ -114,7 +113,7 @@ impl Encode for ApplyResult {
 pub enum Machine {
     /// The key-value store.
     Kv(kv::Store),
-    /// The table of locks.
+    /// The lock table.
     Lock(Box<table::Table>),
 }
 
@@ -145,7 +144,7 @@ impl Machine {
         }
     }
 
-    /// The table of locks, if it is one.
+    /// The lock table, if it is one.
     pub fn as_table(&self) -> Option<&table::Table> {
         match self {
             Machine::Kv(_) => None,

@@ -1,5 +1,5 @@
-//! What a replicated log can carry: the state machines that answer its operations, and how such a log is drawn. Whoever replicates
-//! them, Raft today, knows no service by name; services may use whoever replicates.
+//! The state machines that a replicated log can drive, and the view that draws such a log. Services may depend on the
+//! replication protocol (Raft), but the protocol does not depend on any service.
 
 pub mod command;
 pub mod kv;

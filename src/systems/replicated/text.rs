@@ -1,4 +1,4 @@
-//! What a log carries, and what its machines answer, in short.
+//! Short display texts for operations and their results.
 
 use super::kv;
 use super::locks::command;
@@ -48,8 +48,8 @@ pub(crate) fn answer_text(answer: &ApplyResult) -> String {
         ApplyResult::Kv(kv::KvResult::Swapped(true)) => "swapped".to_owned(),
         ApplyResult::Kv(kv::KvResult::Swapped(false)) => "not swapped".to_owned(),
         ApplyResult::Lock(command::CommandResult::Done) => "done".to_owned(),
-        ApplyResult::Lock(command::CommandResult::Lives { lives: true, .. }) => "lives".to_owned(),
-        ApplyResult::Lock(command::CommandResult::Lives { lives: false, .. }) => "is over".to_owned(),
+        ApplyResult::Lock(command::CommandResult::Lives { lives: true, .. }) => "renewed".to_owned(),
+        ApplyResult::Lock(command::CommandResult::Lives { lives: false, .. }) => "expired".to_owned(),
         ApplyResult::Lock(command::CommandResult::Ended(_)) => "ended".to_owned(),
         ApplyResult::Lock(command::CommandResult::Checked { valid: true, .. }) => "valid".to_owned(),
         ApplyResult::Lock(command::CommandResult::Checked { valid: false, .. }) => "not valid".to_owned(),

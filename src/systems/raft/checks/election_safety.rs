@@ -3,8 +3,7 @@
 //! For any two elections a and b: `a.term == b.term => a.node == b.node`. An election is the event in which a server becomes
 //! leader; whether it stays one, and whether the two ever lead at the same moment, does not matter.
 //!
-//! Cost: nothing, but in an event in which a server becomes leader: a search in the elections so far, which are kept in the
-//! order of their terms.
+//! Cost: one search through the past elections, sorted by term, each time a server becomes leader.
 
 use super::notes;
 use super::sight::Sight;
@@ -46,7 +45,7 @@ impl ElectionSafety {
         }
     }
 
-    /// Who has led each term.
+    /// Encodes the leader of each term.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
         self.fall.encode_with(to, |to| {
             to.len(self.leaders.len());

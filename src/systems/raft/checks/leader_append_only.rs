@@ -33,7 +33,7 @@ impl LeaderAppendOnly {
         self.fall.at(sight.event, note, &[], &[sight.node], &[index]);
     }
 
-    /// Nothing but whether it has fallen: what it compares with is the server itself, a moment before.
+    /// Encodes only whether the property is violated; the check needs no history beyond the server's previous state.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
         self.fall.encode_with(to, |_| ());
     }

@@ -1,16 +1,16 @@
 //! Leader Completeness: "if a log entry is committed in a given term, then that entry will be present in the logs of the
 //! leaders for all higher-numbered terms" (paper figure 3, 5.4).
 //!
-//! For each index i that a server takes for committed in term t, with the entry e, and each leader of a term u > t:
-//! `leader.log[i] == e` at its election; afterwards Leader Append-Only keeps it there. An entry counts as committed in the
-//! term of the server that first says so, right or wrong: that is what clients are told.
+//! If a server considers entry e at index i committed in term t, every leader of a term u > t must have `leader.log[i] == e`
+//! when elected; Leader Append-Only keeps it there afterward. An entry counts as committed in the term of the first server to
+//! claim so, rightly or not, because clients rely on that claim.
 //!
-//! Checked from both sides: when a leader is elected, against all that was committed in earlier terms; and when something is
-//! committed although a leader of a later term has been elected, against the log with which it was. Of such elections the
-//! last [`REMEMBERED`] are kept: if one that is forgotten would have to be looked at, the property is unknown from then on.
+//! The check runs in both directions. A new leader is compared with all entries committed in earlier terms. A newly committed
+//! entry is compared with the logs that leaders of later terms had when elected. Only the last [`REMEMBERED`] elections are
+//! kept; if the check needs an older one, the verdict becomes unknown.
 //!
-//! A server that is told to remove what it knows as committed does not do so, but stops: the entry is then no longer safe in
-//! the logs that the next leader comes from, and the property counts as fallen.
+//! A server that is told to delete a committed entry halts instead. This counts as a violation, because the next leader might
+//! lack the entry.
 //!
 //! Cost: for each entry that is committed for the first time, one entry of a table; for each election and each late
 //! commitment, a comparison of prefix hashes for each leader concerned.
@@ -29,14 +29,14 @@ const REMEMBERED: usize = 64;
 /// The checker of Leader Completeness.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeaderCompleteness {
-    /// By index, from 1 on: who first took it for committed.
+    /// The first commit of each entry, starting at index 1.
     committed: Chunked<Committed, 256>,
     elections: Arc<Vec<Election>>,
     /// The highest term with a leader.
     highest_term: Term,
     /// The highest term of an election that is forgotten.
     forgotten_term: Term,
-    /// Something was committed that a leader may have lacked whose election is forgotten.
+    /// Set when a commit could not be checked because the relevant election is no longer remembered.
     pub(super) lost: bool,
     pub(super) fall: Fall,
 }
@@ -44,7 +44,7 @@ pub(super) struct LeaderCompleteness {
 #[derive(Clone, Copy, Debug)]
 struct Committed {
     hash: u64,
-    /// In which term.
+    /// The term in which the entry was committed.
     term: Term,
     event: EventId,
     node: NodeId,
@@ -60,7 +60,7 @@ struct Election {
 }
 
 impl Election {
-    /// What tells elections apart.
+    /// The identity of an election, for comparison.
     fn key(&self) -> (Term, NodeId, Index, Option<u64>) {
         let last_index = self.log.last_index();
         (self.term, self.node, last_index, self.log.prefix_hash(last_index))
@@ -94,7 +94,7 @@ impl LeaderCompleteness {
         self.committed.last().is_none_or(|last| log.prefix_hash(self.committed.len() as Index) == Some(last.hash))
     }
 
-    /// A server stops: it was told to remove, from `from` on, entries that it knows as committed.
+    /// Records that a server halted after being told to delete committed entries from `from` onward.
     pub(super) fn removal(&mut self, event: &Event, node: NodeId, leader: u64, from: Index, commit_index: Index) {
         let args = [event.at_us, node.0 as u64, leader, from, commit_index];
         let note = Note::new(&notes::LEADER_COMPLETENESS_VIOLATED_BY_REMOVAL, args);
@@ -102,8 +102,8 @@ impl LeaderCompleteness {
         self.fall.at(event, note, &earlier, &[node, NodeId(leader as u16)], &[from]);
     }
 
-    /// What was committed, each in its term, and the elections with the logs with which they were won. Their order matters
-    /// only when one of them is about to be forgotten.
+    /// Encodes the commits with their terms and the elections with their logs. The order of elections matters only when one is
+    /// about to be evicted.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
         self.fall.encode_with(to, |to| {
             to.len(self.committed.len());
@@ -151,11 +151,11 @@ impl LeaderCompleteness {
         self.highest_term = self.highest_term.max(term);
     }
 
-    /// What is committed now was there when leaders of later terms were elected.
+    /// Checks that leaders of later terms had the newly committed entries when they were elected.
     fn check_commitment(&mut self, sight: &Sight<'_>) {
         let (term, commit_index) = (sight.after.term, sight.after.commit_index.min(sight.after.last_index));
         if term < self.highest_term {
-            // What was committed in this term or before, leaders of later terms were compared with then.
+            // Earlier commits from this term or before were already checked against leaders of later terms.
             let known = self.committed(commit_index).filter(|known| known.term <= term);
             let is_known = known.is_some_and(|known| sight.log.prefix_hash(commit_index) == Some(known.hash));
             self.lost |= term < self.forgotten_term && !is_known;

@@ -1,10 +1,10 @@
 //! Log Matching: "if two logs contain an entry with the same index and term, then the logs are identical in all entries up
 //! through the given index" (paper figure 3, 5.3).
 //!
-//! For all servers a, b and indexes i: `a.log.term(i) == b.log.term(i) => a.log.prefix_hash(i) == b.log.prefix_hash(i)`.
-//! Checked for all logs that there have ever been, which is more: an index and a term name one entry for all time, since
-//! the leader of a term appends once at an index and nobody leads a term twice. A server that starts with an empty disk may
-//! vote, and lead, twice in one term; what then falls here is real, and outside of what Raft promises.
+//! For all servers a, b and indexes i: `a.log.term(i) == b.log.term(i) => a.log.prefix_hash(i) == b.log.prefix_hash(i)`. The
+//! check is stronger than that and covers past logs too: an index and a term identify one entry forever, since a term has one
+//! leader, which appends once at each index. A server restarted with an empty disk may vote, and lead, twice in one term; the
+//! resulting violation is real, but outside Raft's guarantees.
 //!
 //! Cost: for each entry that is appended (or read from disk, at a start), a look into a table of the hashes first seen.
 
@@ -24,7 +24,7 @@ pub(super) struct LogMatching {
     pub(super) fall: Fall,
 }
 
-/// The first sight of an entry.
+/// The first occurrence of an entry.
 #[derive(Clone, Copy, Debug)]
 struct Seen {
     term: Term,
@@ -54,7 +54,7 @@ impl LogMatching {
         }
     }
 
-    /// The entries seen at each index, by term. Which of them came first says nothing of what may fall.
+    /// Encodes the entries seen at each index, sorted by term. The order in which they appeared cannot affect the verdict.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
         self.fall.encode_with(to, |to| {
             to.len(self.first.len());
@@ -75,7 +75,7 @@ impl LogMatching {
         std::iter::successors(Some(first), |seen| self.others.get((seen.next as usize).checked_sub(1)?))
     }
 
-    /// The first sight of this index and term, if there was one before; otherwise this is it.
+    /// Returns the first occurrence of this index and term, or records this one as the first.
     fn look_up(&mut self, index: Index, seen: Seen) -> Option<Seen> {
         let place = index as usize - 1;
         let Some(mut known) = self.first.get(place).copied() else {

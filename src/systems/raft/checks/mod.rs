@@ -1,18 +1,17 @@
-//! The properties of Raft, checked live: the five of the paper's figure 3, and that what must only grow does.
+//! Live checks of Raft: the five properties of the paper's figure 3, plus monotonic terms and indexes.
 //!
-//! All of them look only at the server at which an event happened, and only if it differs from what they remember of it.
-//! They read terms, roles, logs and indexes; never notes, and no messages. What they keep is tables of shared chunks, so
-//! that a clone costs pointers.
+//! Each checker looks only at the server where an event happened, and only if that server changed. Checkers read terms, roles,
+//! logs and indexes, never notes or messages. Their tables use shared chunks, so a clone copies only pointers.
 //!
 //! - Election Safety in [`election_safety`], Leader Append-Only in [`leader_append_only`], Log Matching in [`log_matching`],
 //!   Leader Completeness in [`leader_completeness`], State Machine Safety in [`state_machine_safety`];
 //! - terms and votes in [`monotonic_term`], commit index and applied index in [`monotonic_index`].
 //!
-//! A property that has fallen keeps its first witness for ever. A server that reports a violation halts, and the property
-//! that it concerns falls with it. If events go by unchecked, what has not fallen is unknown from then on.
+//! A violated property keeps its first evidence forever. A server that reports a violation halts, and the related check fails.
+//! If any events go unchecked, every property that is not already violated becomes unknown.
 //!
-//! Raft's promises presuppose that disks keep what they have synced. A server that starts again with an empty disk has
-//! forgotten its vote and its acknowledgements: whatever falls then has really fallen, but not by a fault of the protocol.
+//! Raft assumes that disks keep synced data. A server restarted with an empty disk has forgotten its vote and its
+//! acknowledgments; any resulting violation is real, but not the protocol's fault.
 
 mod election_safety;
 mod leader_append_only;
@@ -59,9 +58,9 @@ property_table! {
 /// All checkers of Raft.
 #[derive(Clone, Debug)]
 pub struct RaftChecks {
-    /// What each server was after its last event; `None` before it starts, for the first time or again.
+    /// Each server's state after its last event; `None` until it starts or restarts.
     servers: Vec<Option<Digest>>,
-    /// How many events it was told of. Fewer than were executed: some went by unchecked, and what it remembers is stale.
+    /// Number of events checked. If more were executed, the remembered state is stale.
     told: u64,
     /// How many violations the cores have reported.
     reported: usize,
@@ -93,8 +92,8 @@ impl RaftChecks {
         }
     }
 
-    /// Whether a log has every entry that any server has ever taken for committed. `None` if it cannot be told: events went by
-    /// unchecked (`executed`: how many there were), or Leader Completeness is violated.
+    /// Whether a log has every entry that any server has ever considered committed. `None` if some of the `executed` events
+    /// went unchecked, or if Leader Completeness is violated.
     pub fn has_committed(&self, executed: u64, log: &Log) -> Option<bool> {
         let known = self.told == executed && !self.leader_completeness.fall.has_happened();
         known.then(|| self.leader_completeness.is_in(log))
@@ -129,7 +128,7 @@ impl RaftChecks {
         self.monotonic_applied.step(&sight);
     }
 
-    /// A server has reported a violation: the property that it concerns falls.
+    /// Fails the check that corresponds to a violation reported by a server.
     fn hear(&mut self, event: &Event, node: NodeId, note: &Note) {
         let [first, second, third, ..] = note.args;
         if std::ptr::eq(note.kind, &core_notes::TRUNCATES_COMMITTED) {
@@ -142,7 +141,7 @@ impl RaftChecks {
     }
 }
 
-/// A node that may be a server of Raft, alone or with more around it.
+/// A node that may be, or contain, a Raft server.
 pub trait RunsRaft {
     /// The server, if it is one.
     fn raft_server(&self) -> Option<&Server>;
@@ -179,7 +178,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
             self.reported += 1;
             self.hear(event, node, note);
         }
-        // A server that has stopped in this event, or could not even start, is what it was, or nothing.
+        // A server that halted in this event or failed to start has no new state to check.
         if world.process(node) == Process::Running {
             let disk = &world.hosts()[node.index()].disk;
             let disk = DiskState { next_write: disk.next_write(), idle: disk.pending().len() == 0 };
@@ -201,8 +200,8 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         self.falls().iter().filter(|fall| fall.has_happened()).count() as u32
     }
 
-    /// What is remembered of each server from one event to the next is not told: of a server that runs it follows from the
-    /// server, which is part of the state, and of one that is down it is forgotten at its next start.
+    /// The remembered state of each server is not encoded: it can be derived from a running server, and is discarded when a
+    /// crashed server restarts.
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
         let unchecked = world.kernel().executed() != self.told;
         to.bool(unchecked);

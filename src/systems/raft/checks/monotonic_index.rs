@@ -1,7 +1,7 @@
 //! Commit index and applied index never go back: both are "initialized to 0, increases monotonically" (paper figure 2).
 //!
 //! Within an incarnation: `after.commit_index >= before.commit_index`, `after.last_applied >= before.last_applied`. Both are
-//! volatile: a server that starts again starts at 0.
+//! volatile: a server that restarts starts at 0.
 //!
 //! Cost: a comparison.
 
@@ -11,7 +11,7 @@ use crate::base::{Encoder, Note, NoteKind};
 use crate::contract::fall::Fall;
 use crate::systems::raft::core::Index;
 
-/// The checker of one index of all servers.
+/// Checks that one index (commit or applied) never decreases on any server.
 #[derive(Clone, Debug)]
 pub(super) struct MonotonicIndex {
     index: fn(&Digest) -> Index,
@@ -38,7 +38,7 @@ impl MonotonicIndex {
         }
     }
 
-    /// Nothing but whether it has fallen: what it compares with is the server itself, a moment before.
+    /// Encodes only whether the property is violated; the check needs no history beyond the server's previous state.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
         self.fall.encode_with(to, |_| ());
     }

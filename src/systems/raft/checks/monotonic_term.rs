@@ -5,14 +5,12 @@
 //! Within an incarnation: `after.term >= before.term`, and `after.term == before.term && before.voted_for.is_some() =>
 //! after.voted_for == before.voted_for`.
 //!
-//! Across a restart with its disk, the same of what the server had *persisted*, not of what it had in memory: a term that
-//! was raised, or a vote that was given, and not yet on disk is lost in a crash, and that is no fault, since whatever would
-//! tell of it waits for the same write. Term and vote count as persisted when all writes are on disk that were issued up to
-//! the event in which they changed. The checker does not look into the records: a server that forgets to write its vote is
-//! found out when it starts again. And who has led a term has told everybody: it must come back to that term or a later
-//! one, persisted or not.
+//! Across a restart, the same applies to the *persisted* state. Losing an unsaved term or vote in a crash is harmless, because
+//! any message that reveals it waits for the same write. Term and vote count as persisted once all writes issued up to the
+//! event that changed them are on disk. The checker does not read the records, so a server that fails to save its vote is
+//! caught when it restarts. A leader has announced its term, so it must restart in that term or a later one, persisted or not.
 //!
-//! A restart with an empty disk is outside of the claim, and begins anew. What other properties lose by it, they lose.
+//! A restart with an empty disk resets this check for that server. Other checks may still fail as a result.
 //!
 //! Cost: a comparison; an entry of a short queue when term or vote change, and its removal when they are on disk.
 
@@ -27,12 +25,12 @@ use std::collections::VecDeque;
 /// The checker of terms and votes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct MonotonicTerm {
-    /// By server.
+    /// Indexed by server id.
     servers: Vec<Promises>,
     pub(super) fall: Fall,
 }
 
-/// What a server may not take back.
+/// The term and vote that a server must not forget.
 #[derive(Clone, Debug, Default)]
 struct Promises {
     persisted: Option<Promise>,
@@ -40,14 +38,14 @@ struct Promises {
     queue: VecDeque<(u32, Promise)>,
 }
 
-/// Term and vote, and the event in which they became so.
+/// A term and vote, and the event that set them.
 #[derive(Clone, Copy, Debug)]
 struct Promise {
     hard: HardState,
     event: EventId,
 }
 
-/// How far a server's disk is.
+/// Progress of a server's disk writes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct DiskState {
     /// The number of the next write.
@@ -70,7 +68,7 @@ impl MonotonicTerm {
         }
     }
 
-    /// A server starts: what was on the way to its disk is no promise any more, and on an empty disk there is none at all.
+    /// On a start, discards unsaved promises, or all promises if the disk is empty.
     pub(super) fn started(&mut self, node: NodeId, empty: bool) {
         let Some(promises) = self.servers.get_mut(node.index()) else { return };
         promises.queue.clear();
@@ -79,8 +77,8 @@ impl MonotonicTerm {
         }
     }
 
-    /// What each server may not take back, now or when so many more of its writes are on disk. `first_pending`: the number of
-    /// the first write of a server that is not on disk.
+    /// Encodes each server's saved and pending promises. Write numbers are relative to `first_pending`, the server's first
+    /// write that is not yet on disk.
     pub(super) fn encode_state(&self, first_pending: impl Fn(NodeId) -> u32, to: &mut Encoder) {
         self.fall.encode_with(to, |to| {
             for (node, promises) in (0..).map(NodeId).zip(&self.servers) {
@@ -122,7 +120,7 @@ impl MonotonicTerm {
     }
 }
 
-/// `after` takes nothing back of `before`.
+/// Checks that `after` neither lowers the term nor withdraws the vote of `before`.
 fn check(fall: &mut Fall, event: &Event, node: NodeId, before: HardState, after: HardState, earlier: &[EventId]) {
     let (at, who, term): (u64, u64, Term) = (event.at_us, node.0 as u64, before.term);
     if after.term < term {

@@ -1,7 +1,7 @@
-//! The sentences of the verdicts on Raft. Their words are in the catalogue, under these keys.
+//! The verdict notes for Raft. Their sentences are in `words.rs`, under these keys.
 //!
-//! For each property: `raft.<property>.holds`, in everything so far; and `.violated`, or a key that starts so, with the moment first.
-//! That events were not checked is said in the same words of every property.
+//! Each property has `raft.<property>.holds` and one or more `.violated` keys, whose first argument is the time. All properties
+//! share one sentence for unchecked events.
 
 pub use super::unchecked::*;
 use crate::base::note_kinds;
@@ -18,7 +18,7 @@ note_kinds! {
     LEADER_APPEND_ONLY_VIOLATED = "raft.leader-append-only.violated",
         ["at": TimeUs, "leader": Node, "term": Int, "index": Int];
 
-    /// Entries with the same index and term stand on the same logs.
+    /// Logs that share an entry are identical up to that entry.
     LOG_MATCHING_HOLDS = "raft.log-matching.holds", [];
     /// Two logs have an entry of this index and term, and differ there or before; `a` had it first.
     LOG_MATCHING_VIOLATED = "raft.log-matching.violated",
@@ -31,7 +31,7 @@ note_kinds! {
     /// The leader of `term` was elected without the entry at `index`, which is committed in `committed_term`.
     LEADER_COMPLETENESS_VIOLATED = "raft.leader-completeness.violated",
         ["at": TimeUs, "leader": Node, "term": Int, "index": Int, "committed_term": Int];
-    /// A server is told to remove entries from `index` on, which it knows as committed up to `commit_index`, and stops.
+    /// A server is told to remove entries from `index` on, which it knows are committed up to `commit_index`, and halts.
     LEADER_COMPLETENESS_VIOLATED_BY_REMOVAL = "raft.leader-completeness.violated-by-removal",
         ["at": TimeUs, "node": Node, "leader": Node, "index": Int, "commit_index": Int];
 
@@ -40,10 +40,10 @@ note_kinds! {
     /// Two servers apply different entries at an index; `a` was first.
     STATE_MACHINE_SAFETY_VIOLATED = "raft.state-machine-safety.violated",
         ["at": TimeUs, "a": Node, "b": Node, "index": Int];
-    /// A server is told to apply up to `commit_index`, beyond the end of its log, and stops.
+    /// A server is told to apply up to `commit_index`, beyond the end of its log, and halts.
     STATE_MACHINE_SAFETY_VIOLATED_BY_GAP = "raft.state-machine-safety.violated-by-gap",
         ["at": TimeUs, "node": Node, "commit_index": Int, "last_index": Int];
-    /// A server meets what its own code rules out, and stops.
+    /// A server fails an internal assertion and halts.
     STATE_MACHINE_SAFETY_VIOLATED_BY_ASSERTION = "raft.state-machine-safety.violated-by-assertion",
         ["at": TimeUs, "node": Node];
 
@@ -51,7 +51,7 @@ note_kinds! {
     MONOTONIC_TERM_HOLDS = "raft.monotonic-term.holds", [];
     /// A server's term goes back.
     MONOTONIC_TERM_VIOLATED = "raft.monotonic-term.violated", ["at": TimeUs, "node": Node, "before": Int, "after": Int];
-    /// A server no longer stands by the vote that it gave in a term.
+    /// A server forgets or changes its vote within a term.
     MONOTONIC_TERM_VIOLATED_VOTE = "raft.monotonic-term.violated-vote",
         ["at": TimeUs, "node": Node, "term": Int, "voted_for": Node];
 

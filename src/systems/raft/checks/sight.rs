@@ -34,7 +34,7 @@ impl Digest {
         }
     }
 
-    /// Whether nothing has changed since. All but the hash, which cannot change alone.
+    /// Whether the server is unchanged. Skips the hash, which cannot change on its own.
     #[inline]
     pub(super) fn is_of(&self, server: &Server) -> bool {
         let log = server.log();
@@ -79,8 +79,8 @@ impl Sight<'_> {
     }
 }
 
-/// The lowest index up to `last` at which two logs differ that differ at `last`. `agree` is true of a prefix of the indexes,
-/// because prefix hashes are compared; so this is a binary search.
+/// The first index at which two logs differ, given that they differ at `last`. `agree` compares prefix hashes, so a binary
+/// search works.
 pub(super) fn first_difference(last: Index, agree: impl Fn(Index) -> bool) -> Index {
     let (mut low, mut high) = (0, last);
     while high - low > 1 {

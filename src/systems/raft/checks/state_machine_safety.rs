@@ -2,10 +2,10 @@
 //! ever apply a different log entry for the same index" (paper figure 3, 5.4.3).
 //!
 //! For all servers a, b and indexes `i <= min(a.last_applied, b.last_applied)`: `a.log[i] == b.log[i]`, at the moments at
-//! which they apply it. A server that starts again applies its log anew, and is compared anew.
+//! which they apply it. A server that restarts applies its log again, and is compared again.
 //!
-//! A server that is told to apply what it does not have stops: the property counts as fallen. So it does when a server
-//! stops at anything else that its code rules out.
+//! A server halts if it is told to apply an entry it lacks, or if it fails another internal assertion. Both count as
+//! violations.
 //!
 //! Cost: a comparison of prefix hashes when the applied index moves, and an entry of a table for each index that is applied
 //! for the first time.
@@ -20,7 +20,7 @@ use crate::systems::raft::core::Index;
 /// The checker of State Machine Safety.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StateMachineSafety {
-    /// By index, from 1 on: who first applied it.
+    /// The first application of each entry, starting at index 1.
     applied: Chunked<Applied, 256>,
     pub(super) fall: Fall,
 }
@@ -64,14 +64,14 @@ impl StateMachineSafety {
         });
     }
 
-    /// A server stops: it was told to apply up to `commit_index`, beyond its log.
+    /// A server halts: it was told to apply up to `commit_index`, beyond its log.
     pub(super) fn gap(&mut self, event: &Event, node: NodeId, commit_index: Index, last_index: Index) {
         let args = [event.at_us, node.0 as u64, commit_index, last_index];
         let note = Note::new(&notes::STATE_MACHINE_SAFETY_VIOLATED_BY_GAP, args);
         self.fall.at(event, note, &[], &[node], &[commit_index]);
     }
 
-    /// A server stops at something else that its code rules out.
+    /// Records that a server halted on another internal assertion.
     pub(super) fn assertion(&mut self, event: &Event, node: NodeId) {
         let note = Note::new(&notes::STATE_MACHINE_SAFETY_VIOLATED_BY_ASSERTION, [event.at_us, node.0 as u64]);
         self.fall.at(event, note, &[], &[node], &[]);

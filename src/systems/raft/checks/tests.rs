@@ -1,4 +1,4 @@
-//! What no mutant of the core shows, and what must not be taken for a fall: hand-made sights.
+//! Tests on constructed states: violations that no mutant produces, and cases that must not count as violations.
 
 use super::election_safety::ElectionSafety;
 use super::leader_append_only::LeaderAppendOnly;
@@ -64,7 +64,7 @@ fn sight<'a>(event: &'a Event, before: Option<Digest>, after: Digest, log: &'a L
     Sight { event, node: event.node().unwrap(), before, after, log }
 }
 
-/// The verdict with this fall on any property: all that matters here is whether it fell, and the witness.
+/// The verdict for an arbitrary property; only the violation and its evidence matter here.
 fn fallen(fall: &Fall) -> Option<Verdict> {
     let verdict = TABLE[0].verdict(fall, 0);
     (verdict.status == Status::Violated).then_some(verdict)
@@ -106,7 +106,7 @@ fn election_safety_terms_may_come_in_any_order() {
     assert_eq!(elect(S1, 10, 2), None, "the same leader of a term");
     let witness = elect(S2, 11, 7).unwrap().witness.unwrap();
     assert_eq!(witness.events, [event(S1, 4).id, event(S2, 11).id]);
-    assert_eq!(elect(S3, 12, 5).unwrap().witness.unwrap(), witness, "the first witness stays");
+    assert_eq!(elect(S3, 12, 5).unwrap().witness.unwrap(), witness, "the first evidence is kept");
 }
 
 #[test]

@@ -12,12 +12,12 @@ use crate::base::{NodeId, Note, sorted};
 use crate::contract::core::Effects;
 use crate::systems::replicated::machine::Op;
 
-/// As many voters' match indexes have room beside the function that sorts them.
+/// Up to this many match indexes are sorted on the stack.
 const FEW: usize = 64;
 
 /// Commitment.
 impl Server {
-    /// A leader commits what a majority has on disk, itself counted with what is on its own.
+    /// Commits the entries that a majority has on disk. The leader's own copy also counts only once saved.
     pub(super) fn advance_commit(&mut self, out: &mut Effects<Node>) {
         let Role::Leader(leader) = &self.role else { return };
         if self.log.last_index() <= self.commit_index {
@@ -28,7 +28,7 @@ impl Server {
             true => self.disk.persisted_index(),
             false => leader.progress[voter.index()].match_index,
         };
-        // Clusters that are not large do without an allocation.
+        // Small clusters need no allocation.
         let (mut few, mut many) = ([0; FEW], Vec::new());
         let count = self.voters.len();
         let matches = if count <= FEW {
@@ -50,7 +50,7 @@ impl Server {
         self.apply_committed(out);
     }
 
-    /// A follower learns from its leader what is committed. False if it cannot be: it has no such entries.
+    /// Updates a follower's commit index from the leader's. Returns false if the follower lacks those entries.
     pub(super) fn learn_commit(&mut self, leader_commit: Index, last_verified: Index, out: &mut Effects<Node>) -> bool {
         let last_index = self.log.last_index();
         let index = self.config.rules.follower_commit(self.commit_index, leader_commit, last_verified, last_index);
@@ -95,7 +95,7 @@ impl Server {
             None => Note::new(&notes::APPLIES_OTHER, [index, client.0 as u64, seq as u64]),
         });
         let Some(answer) = self.machine.apply(index, op) else { return };
-        // What a server proposed itself nobody waits for.
+        // No client waits for an entry that a server proposed itself.
         if self.is_leader() && !self.voters.contains(client) {
             out.note(Note::new(&notes::ANSWERS, [client.0 as u64, seq as u64, index]));
             out.send(client, Message::ClientAnswer { seq, answer: answer.clone() });
@@ -105,7 +105,7 @@ impl Server {
         }
     }
 
-    /// Applies an operation that stands in no log: nobody else knows of it. Only what is wrong does so.
+    /// Applies an operation locally, bypassing the log. Only broken rules do this.
     pub(crate) fn apply_alone(&mut self, op: &Op) {
         self.machine.apply(self.last_applied, op);
     }
@@ -155,8 +155,8 @@ impl Server {
         self.append_command(Command::of(client, seq, op), out);
     }
 
-    /// Takes an operation of its own into the log, if it leads: one that its state machine asks for. It is answered to nobody, and
-    /// there is no session to find it a second time.
+    /// If this server is the leader, appends an operation on behalf of its state machine. The operation gets no response and
+    /// has no session to detect duplicates.
     pub(crate) fn propose(&mut self, op: Op, out: &mut Effects<Node>) {
         if self.is_leader() {
             self.append_command(Command::of(self.id, 0, op), out);

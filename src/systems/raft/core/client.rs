@@ -1,5 +1,5 @@
-//! A client of the cluster (paper 8, thesis 6.2): finds the leader, one request at a time, and repeats it until it is
-//! answered or its deadline has passed.
+//! A client of the cluster (paper 8, thesis 6.2). It finds the leader, sends one request at a time, and retries until it gets a
+//! response or the deadline passes.
 
 use super::config::Config;
 use super::message::Message;
@@ -29,19 +29,19 @@ pub struct Client {
 /// The request that a client waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outstanding {
-    /// The operation.
+    /// The workload's id for the operation.
     pub op: OpId,
-    /// What was asked.
+    /// The request to send on each attempt.
     pub request: Request,
     /// The server asked last.
     pub server: NodeId,
-    /// How often a timeout made the client ask again.
+    /// Number of retries after a timeout.
     pub retries: u32,
-    /// Redirects followed since it last waited: a circle of servers that name each other ends after one round.
+    /// Redirects followed since the last wait; used to end a redirect loop after one round.
     hops: u32,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Client {
     /// A client of the cluster `servers` before its first start.
     pub fn new(id: NodeId, servers: NodeSet, config: Arc<Config>) -> Client {
@@ -49,7 +49,7 @@ impl Client {
         Client { id, servers, config, leader_guess, outstanding: None, queue: VecDeque::new() }
     }
 
-    /// Its id.
+    /// The client's node id.
     pub fn id(&self) -> NodeId {
         self.id
     }
@@ -59,12 +59,12 @@ impl Client {
         self.outstanding.as_ref()
     }
 
-    /// Number of requests behind that one.
+    /// Number of requests queued behind the outstanding one.
     pub fn queue_len(&self) -> usize {
         self.queue.len()
     }
 
-    /// The server that it takes for the leader.
+    /// The server that it believes is the leader.
     pub fn leader_guess(&self) -> NodeId {
         self.leader_guess
     }
@@ -75,7 +75,7 @@ fn first_guess(id: NodeId, servers: &NodeSet) -> NodeId {
     servers.iter().nth(id.index() % servers.len().max(1)).unwrap_or(id)
 }
 
-/// What happens to it.
+/// Input handling.
 impl Client {
     /// Handles one input.
     pub(super) fn handle(&mut self, input: Input<Node>, out: &mut Effects<Node>) {
@@ -128,8 +128,7 @@ impl Client {
         }
     }
 
-    /// A server that does not lead names the leader: asks there at once. If it knows none, waits for a moment and asks the
-    /// next one.
+    /// Follows a redirect at once. If the server knows no leader, backs off and tries the next server.
     fn redirect(&mut self, from: NodeId, seq: u32, leader: Option<NodeId>, out: &mut Effects<Node>) {
         let Some(outstanding) = self.outstanding.as_mut().filter(|it| it.op.n == seq && it.server == from) else {
             return out.note(Note::new(&notes::CLIENT_IGNORES_STALE, [from.0 as u64, seq as u64]));
@@ -164,7 +163,7 @@ impl Client {
         let Some(outstanding) = &self.outstanding else { return };
         out.note(Note::new(&notes::CLIENT_GIVES_UP, [outstanding.op.n as u64, self.config.client_deadline_us]));
         self.leader_guess = self.servers.after(outstanding.server).unwrap_or(outstanding.server);
-        // Every attempt was sent, and a copy of one may still arrive at a leader: nothing but an answer is certain.
+        // An earlier attempt may still reach a leader, so the outcome is unknown.
         self.finish(Outcome::Unknown, out);
     }
 
@@ -184,7 +183,7 @@ impl Encode for Client {
         to.put(&self.leader_guess);
         to.bool(self.outstanding.is_some());
         if let Some(outstanding) = &self.outstanding {
-            // The number stands in the requests and answers in flight.
+            // Requests and responses in flight carry this number.
             to.u32(outstanding.op.n);
             to.put(&outstanding.request);
             to.put(&outstanding.server);

@@ -8,21 +8,21 @@ use std::fmt;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Config {
-    /// Least election timeout. Recommended: 150,000 (paper 9.3), several heartbeats and far more than a round trip. Smaller:
-    /// elections while the leader is well.
+    /// Minimum election timeout. Recommended: 150,000 (paper 9.3), several heartbeats and far more than a round trip. Smaller
+    /// values cause elections while the leader is healthy.
     pub election_timeout_us_min: u64,
-    /// Greatest election timeout; each wait is drawn between the two (paper 5.2). Recommended: 300,000, twice the least.
-    /// Too close to the least: votes split again and again.
+    /// Maximum election timeout; each timeout is drawn between the two (paper 5.2). Recommended: 300,000, twice the minimum. A
+    /// narrow range causes repeated split votes.
     pub election_timeout_us_max: u64,
-    /// Time between a leader's heartbeats. Recommended: 50,000, at most a third of the least election timeout, so that one
+    /// Time between a leader's heartbeats. Recommended: 50,000, at most a third of the minimum election timeout, so that one
     /// lost message starts no election.
     pub heartbeat_us: u64,
     /// Ask before an election whether it could be won, without raising the term (thesis 9.6). Recommended: on. Off: a server
     /// that was cut off comes back with a high term and deposes a healthy leader.
     pub pre_vote: bool,
     /// A leader that has not heard from a majority for [`Config::election_timeout_us_max`] steps down, and a server that has
-    /// heard from a leader within [`Config::election_timeout_us_min`] ignores other candidates (thesis 6.2, 4.2.3). Recommended: on. Off: a leader whose incoming links are cut
-    /// keeps its followers, answers nobody, and is not replaced.
+    /// heard from a leader within [`Config::election_timeout_us_min`] ignores other candidates (thesis 6.2, 4.2.3).
+    /// Recommended: on. When off, a leader that cannot receive commits nothing and is never replaced.
     pub check_quorum: bool,
     /// Most entries in one AppendEntries. Recommended: 64. One: catching up takes a message for each entry. Thousands: one
     /// message holds up the heartbeats behind it.
@@ -31,19 +31,18 @@ pub struct Config {
     /// [`Config::max_entries_per_append`]. Smaller than what arrives in a round trip: throughput falls. Without a bound: a
     /// slow follower's link fills with entries that are sent again.
     pub max_inflight: u32,
-    /// How long a client waits for an answer before it asks the next server. Recommended: 300,000, more than an operation
-    /// takes and about an election. Smaller: the same request stands in the log several times.
+    /// How long a client waits for a response before it tries the next server. Recommended: 300,000, longer than an operation
+    /// and about as long as an election. Smaller values put duplicate requests in the log.
     pub client_retry_us: u64,
-    /// How long a client waits when a server knows no leader. Recommended: 50,000. Much smaller: it asks in circles during
-    /// an election.
+    /// How long a client waits when a server knows no leader. Recommended: 50,000. Much smaller values flood the servers with
+    /// retries during an election.
     pub client_backoff_us: u64,
-    /// When a client gives up on an operation and reports *unknown*, counted from when it first sends it. Recommended:
-    /// 3,000,000. Shorter than an election: operations are unknown that a repetition would have finished.
+    /// Time from the first attempt until a client gives up and reports *unknown*. Recommended: 3,000,000. If it is shorter than
+    /// an election, clients give up on operations that a retry would have completed.
     pub client_deadline_us: u64,
-    /// Most operations that wait in a client while another one is outstanding; what comes beyond fails at once, unsent.
-    /// Recommended: 1,000.
+    /// Maximum number of operations queued behind the outstanding one; further ones fail at once, unsent. Recommended: 1,000.
     pub client_queue_max: u32,
-    /// Which wrong versions of rules are in force: none, in real Raft.
+    /// The broken rules that are enabled; none in correct Raft.
     pub rules: Rules,
 }
 
@@ -71,9 +70,9 @@ impl Default for Config {
 pub enum ConfigError {
     /// This setting must be greater than zero.
     Zero(&'static str),
-    /// The least election timeout is above the greatest.
+    /// The minimum election timeout is above the maximum.
     EmptyElectionRange,
-    /// A leader's heartbeats come later than the least election timeout: no leader lasts.
+    /// A leader's heartbeats come later than the minimum election timeout: no leader lasts.
     HeartbeatTooSlow,
     /// The window of entries in flight has no room for one full message.
     WindowTooSmall,
@@ -98,7 +97,7 @@ impl fmt::Display for ConfigError {
 impl std::error::Error for ConfigError {}
 
 impl Config {
-    /// Checks that the settings can work at all, not that they are wise.
+    /// Rejects settings that cannot work at all; poor but workable ones pass.
     pub fn validate(&self) -> Result<(), ConfigError> {
         let positive = [
             ("election_timeout_us_min", self.election_timeout_us_min),

@@ -1,4 +1,4 @@
-//! Leader election (paper 5.2, 5.4.1), PreVote (thesis 9.6) and CheckQuorum (thesis 6.2), and the ways into each role.
+//! Leader election (paper 5.2, 5.4.1), PreVote (thesis 9.6) and CheckQuorum (thesis 6.2), and role transitions.
 
 use super::entry::{Command, Entries, Entry, Term};
 use super::message::Message;
@@ -10,9 +10,10 @@ use super::server::Server;
 use crate::base::{NodeId, Note};
 use crate::contract::core::Effects;
 
-/// Into a role.
+/// Role transitions.
 impl Server {
-    /// Follows, in `term`, which is not below the present one. The election timer runs on; a leader has none and gets one.
+    /// Becomes a follower in `term`, which is at least the current term. The election timer keeps running; a former leader
+    /// starts one.
     pub(super) fn become_follower(&mut self, term: Term, leader: Option<NodeId>, out: &mut Effects<Node>) {
         let rules = self.config.rules;
         let led = self.is_leader();
@@ -36,8 +37,8 @@ impl Server {
         self.settle_election(out);
     }
 
-    /// Enters the next term and asks for votes. Its own vote counts when it is on disk, and nobody hears of the candidacy
-    /// before.
+    /// Enters the next term and requests votes. The candidate counts its own vote and sends its requests only once that vote is
+    /// on disk.
     fn become_candidate(&mut self, out: &mut Effects<Node>) {
         self.hard.term += 1;
         self.hard.voted_for = self.config.rules.vote_of_a_candidate(self.id);
@@ -46,7 +47,7 @@ impl Server {
         self.ask_for_votes(false, self.hard.term, out);
     }
 
-    /// Leads its term: takes an entry of its own into its log, with which it will commit what it inherited (paper 8).
+    /// Becomes leader and appends a no-op entry, which lets it commit entries from earlier terms (paper 8).
     fn become_leader(&mut self, out: &mut Effects<Node>) {
         let mut leader = Leader::new(self.id, &self.voters, self.log.last_index());
         for entry in self.log.iter_from(self.commit_index + 1) {
@@ -64,7 +65,8 @@ impl Server {
 
 /// Timers.
 impl Server {
-    /// Waits anew for a leader: after its AppendEntries, after a granted vote, and with an election (paper 5.2).
+    /// Resets the election timer: after the leader's AppendEntries, after granting a vote, and on starting an election (paper
+    /// 5.2).
     pub(super) fn reset_election_timer(&mut self, out: &mut Effects<Node>) {
         self.waiting_since_us = self.now_us;
         let (least, greatest) = (self.config.election_timeout_us_min, self.config.election_timeout_us_max);
@@ -208,7 +210,7 @@ impl Server {
     }
 
     pub(super) fn vote_response(&mut self, from: NodeId, pre: bool, term: Term, granted: bool, out: &mut Effects<Node>) {
-        // A granted pre-vote carries the term that was asked for, which is nobody's yet.
+        // A granted pre-vote carries the proposed term, which has not started yet.
         if !(pre && granted) && self.yields_to_term(from, term, out) {
             return;
         }
@@ -273,7 +275,7 @@ impl Server {
 
 /// Terms.
 impl Server {
-    /// A response of a later term: true if there is nothing more to do with it.
+    /// Handles a higher term in a response. Returns true if the response needs no further processing.
     pub(super) fn yields_to_term(&mut self, from: NodeId, term: Term, out: &mut Effects<Node>) -> bool {
         if term <= self.hard.term {
             return false;

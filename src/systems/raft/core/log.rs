@@ -52,7 +52,7 @@ impl Log {
         }
     }
 
-    /// The hash of all entries up to and with `index`; 0 at index 0, `None` beyond the end.
+    /// The hash of all entries up to and including `index`; 0 at index 0, `None` beyond the end.
     #[inline]
     pub fn prefix_hash(&self, index: Index) -> Option<u64> {
         match index {
@@ -98,7 +98,7 @@ impl Log {
         self.first_changed
     }
 
-    /// Forgets what changed: an input is about to be handled.
+    /// Resets change tracking before the next input.
     pub(super) fn begin_event(&mut self) {
         self.first_changed = None;
     }
@@ -154,7 +154,7 @@ impl PartialEq for Log {
 }
 
 impl Encode for Log {
-    /// Length and prefix hash: what tells logs apart.
+    /// Length and prefix hash identify a log.
     fn encode(&self, to: &mut Encoder) {
         to.u64(self.last_index());
         to.u64(self.slots.last().map_or(0, |slot| slot.prefix_hash));

@@ -1,7 +1,7 @@
-//! What servers and clients say to each other (paper, figure 2).
+//! The messages between servers and clients (paper, figure 2).
 //!
-//! A response carries its sender's term, so that it can be told apart from one of another term, and names the position it
-//! speaks of, so that a late one cannot be mistaken for the answer to a later request.
+//! A response carries its sender's term and the log position it refers to, so a delayed response cannot be mistaken for the
+//! response to a later request.
 
 use super::entry::{Entries, Index, Term};
 use crate::base::{Encode, Encoder, NodeId};
@@ -22,9 +22,9 @@ pub enum Message {
         /// Term of the candidate's last entry.
         last_term: Term,
     },
-    /// The answer to it.
+    /// The response to a vote or pre-vote request.
     RequestVoteResponse {
-        /// Of which of the two questions.
+        /// True if this responds to a pre-vote.
         pre: bool,
         /// The voter's term; of a granted pre-vote, the term that was asked for.
         term: Term,
@@ -48,7 +48,7 @@ pub enum Message {
     AppendEntriesAccepted {
         /// The follower's term.
         term: Term,
-        /// Up to here its log is the leader's: the end of the entries that it answers.
+        /// The last index of the acknowledged request; the logs match up to here.
         match_index: Index,
     },
     /// The follower has no such previous entry, or is in a later term.
@@ -67,19 +67,19 @@ pub enum Message {
     ClientRequest {
         /// Its number in the client's session.
         seq: u32,
-        /// The operation.
+        /// The operation to apply to the state machine.
         op: machine::Op,
     },
     /// The operation took effect.
     ClientAnswer {
-        /// Which operation.
+        /// Sequence number of the completed request.
         seq: u32,
-        /// What the state machine answers.
+        /// The state machine's result.
         answer: machine::ApplyResult,
     },
-    /// The server is no leader.
+    /// The server is not the leader.
     ClientRedirect {
-        /// Which operation was refused.
+        /// Sequence number of the rejected request.
         seq: u32,
         /// The leader, if the server knows one.
         leader: Option<NodeId>,

@@ -10,12 +10,12 @@
 //!   window of entries in flight (thesis 10.2.1) in [`progress`];
 //! - commitment (paper 5.4.2) and the state machine in [`apply`], with client sessions (thesis 6.3) in [`sessions`]; reads
 //!   go through the log;
-//! - what stands on disk (paper figure 2, "persistent state") in [`record`]. The disk is asynchronous: a message that
+//! - what is stored on disk (paper figure 2, "persistent state") in [`record`]. The disk is asynchronous: a message that
 //!   promises something names the write it waits for, a candidate counts its own vote and a leader its own entries only when
 //!   they are on disk;
 //! - the client that finds the leader and repeats its request (paper 8, thesis 6.2) in [`client`].
 //!
-//! Each decision that the papers name is one function in [`rules`], and each wrong version of it, one [`rules::Mutant`].
+//! Each decision named in the papers is one function in [`rules`], and each broken version of it is a [`rules::Mutant`].
 //!
 //! Left out, for later: snapshots and compaction, membership changes, learners, leadership transfer, reads by ReadIndex or
 //! lease.

@@ -20,15 +20,15 @@ pub enum Node {
 /// What a workload asks of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// The operation.
+    /// The operation to apply to the state machine.
     pub op: machine::Op,
-    /// The server that the client asks first, instead of the one it takes for the leader. Later attempts go where redirects
+    /// The server that the client asks first, instead of the one it believes is the leader. Later attempts go where redirects
     /// and timeouts lead.
     pub target: Option<NodeId>,
 }
 
 impl Request {
-    /// A request to whichever server the client takes for the leader.
+    /// A request to whichever server the client believes is the leader.
     pub fn new(op: kv::Op) -> Request {
         Request { op: op.into(), target: None }
     }
@@ -51,9 +51,9 @@ pub enum Timer {
     Heartbeat = 1,
     /// Leader: time to see whether a majority still answers.
     CheckQuorum = 2,
-    /// Client: no answer to the latest attempt.
+    /// Client: the latest attempt timed out.
     Retry = 3,
-    /// Client: no answer at all.
+    /// Client: the operation's deadline has passed.
     Deadline = 4,
 }
 
@@ -94,7 +94,7 @@ impl Core for Node {
     type Request = Request;
     type Response = machine::ApplyResult;
 
-    /// Whether a leader bars elections depends on when the election timer was set.
+    /// Whether a leader blocks elections depends on when the election timer was set.
     const COMPARES_LOCAL_TIME: bool = true;
 
     fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {

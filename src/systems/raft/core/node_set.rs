@@ -21,7 +21,7 @@ impl NodeSet {
     /// Ids in a set are smaller than this.
     pub const MAX_NODES: u16 = NodeId::MAX_NODES as u16;
 
-    /// No node.
+    /// The empty set.
     pub const fn new() -> NodeSet {
         NodeSet { low: 0, high: None }
     }
@@ -122,7 +122,7 @@ impl NodeSet {
         self.iter().find(|member| *member > node).or_else(|| self.iter().next())
     }
 
-    /// As a note carries it, of a cluster whose servers are `all`.
+    /// Packs the set into a note argument; `all` is the set of all servers in the cluster.
     pub fn for_note(&self, all: &NodeSet) -> u64 {
         if all.is_wide() { NodesArg::summary(self.iter(), self.len()) } else { self.low }
     }
@@ -132,7 +132,7 @@ impl NodeSet {
     }
 }
 
-/// Where a node beyond the first word stands: in which of the others, and as which bit.
+/// The word index and bit of a node beyond the first word.
 fn high_place(node: NodeId) -> (usize, u64) {
     ((node.0 / WORD) as usize - 1, 1 << (node.0 % WORD))
 }
@@ -154,7 +154,7 @@ impl fmt::Debug for NodeSet {
 }
 
 impl Encode for NodeSet {
-    /// The first word, and the others if there are any: whoever encodes a set says before it whether it is wide.
+    /// Encodes the first word and any others. The caller must first encode whether the set is wide.
     fn encode(&self, to: &mut Encoder) {
         to.u64(self.low);
         if let Some(words) = &self.high {
@@ -175,7 +175,7 @@ mod tests {
 
     #[test]
     fn a_set_of_any_width_does_what_an_ordered_set_does() {
-        // Nodes on both sides of every border between words, put in and taken out in a crooked order.
+        // Inserts and removes nodes on both sides of every word boundary, in scrambled order.
         let nodes: Vec<u16> = (0..400u16).map(|i| i * 37 % 1_000).chain([0, 63, 64, 127, 128, 999, 16_383]).collect();
         let (mut set, mut model) = (NodeSet::new(), BTreeSet::new());
         for &node in &nodes {

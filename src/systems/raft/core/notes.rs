@@ -1,4 +1,4 @@
-//! What servers and clients remark, for the reader of a run. Their sentences are in the catalogue, under these keys.
+//! Notes that servers and clients emit to explain a run. Their sentences are in `words.rs`, under these keys.
 
 use crate::base::{Fill, Milestone, note_kinds};
 
@@ -10,15 +10,15 @@ note_kinds! {
     // Start and disk
     /// Starts for the first time, with an empty disk.
     STARTS = "raft.starts", Everything, None, [];
-    /// Starts again: term, vote and log come from its disk; what is committed it learns anew.
+    /// Restarts with term, vote and log from disk; the commit index must be relearned.
     RESTARTS = "raft.restarts", Story, None, ["term": Int, "last_index": Int, "last_term": Int];
-    /// Passes over torn records, which it never acknowledged.
+    /// Skips torn records, which it never acknowledged.
     PASSES_OVER_TORN = "raft.passes-over-torn", Protocol, None, ["records": Int];
     /// Refuses to start: a record is corrupt, and may hold a vote or entries that it acknowledged.
     DISK_CORRUPT = "raft.disk-corrupt", Story, None, ["record": Int];
     /// Refuses to start: a record does not follow from those before it.
     DISK_CONTRADICTS = "raft.disk-contradicts", Story, None, ["record": Int];
-    /// Stops: its disk is full, and it cannot promise anything.
+    /// Halts because its disk is full.
     DISK_FULL = "raft.disk-full", Story, None, ["term": Int];
 
     // Elections
@@ -32,7 +32,7 @@ note_kinds! {
     /// The same with PreVote: asks again whether it would get the votes.
     ASKS_AGAIN_PRE = "raft.asks-again-pre", Protocol, Some("election_timeout"),
         ["waited": DurationUs, "term": Int, "votes": Nodes, "count": Int, "needed": Int];
-    /// Would win: asks for votes now.
+    /// Wins the pre-vote and starts the election.
     WINS_PRE_VOTE = "raft.wins-pre-vote", Protocol, Some("majority"), ["term": Int, "votes": Nodes, "count": Int, "voters": Int] { role: CANDIDATE, elects: true };
     /// Grants its vote.
     GRANTS_VOTE = "raft.grants-vote", Protocol, Some("grant_vote"), ["candidate": Node, "term": Int] { elects: true };
@@ -72,15 +72,15 @@ note_kinds! {
     YIELDS = "raft.yields", Protocol, None, ["leader": Node, "term": Int] { role: FOLLOWER, elects: true };
     /// A follower hears from the leader of its term for the first time.
     FOLLOWS = "raft.follows", Protocol, None, ["leader": Node, "term": Int] { role: FOLLOWER };
-    /// Hears of a second leader in one term: Election Safety has fallen.
+    /// Sees a second leader in one term, which violates Election Safety.
     SECOND_LEADER = "raft.second-leader", Story, None, ["other": Node, "known": Node, "term": Int] { elects: true };
 
     // Replication
-    /// A leader takes a client's operation into its log.
+    /// A leader appends a client's operation to its log.
     PROPOSES = "raft.proposes", Protocol, None, ["index": Int, "client": Node, "seq": Int, "key": Key];
-    /// A leader takes a client's operation into its log that is about no key.
+    /// A leader appends a client's operation that has no key.
     PROPOSES_OTHER = "raft.proposes-other", Protocol, None, ["index": Int, "client": Node, "seq": Int];
-    /// Takes entries into its log.
+    /// A follower appends the leader's entries to its log.
     ACCEPTS = "raft.accepts", Protocol, Some("logs_agree_at"), ["leader": Node, "first": Int, "last": Int];
     /// Refuses entries: they are of an older leader.
     REFUSES_OLD_LEADER = "raft.refuses-old-leader", Protocol, None, ["leader": Node, "its_term": Int, "term": Int] { elects: true };
@@ -93,7 +93,7 @@ note_kinds! {
     TRUNCATES = "raft.truncates", Story, Some("truncates_from"), ["leader": Node, "from": Int, "last": Int];
     /// A leader goes back in a follower's log to find where they agree.
     BACKTRACKS = "raft.backtracks", Protocol, None, ["follower": Node, "refused": Int, "next": Int];
-    /// A leader takes entries in flight for lost, and probes again.
+    /// A leader assumes that the entries in flight are lost and probes again.
     PROBES_AGAIN = "raft.probes-again", Everything, None, ["follower": Node, "next": Int];
     /// A follower no longer has entries that it acknowledged.
     LOST_ACKNOWLEDGED = "raft.lost-acknowledged", Story, None, ["follower": Node, "match_index": Int];
@@ -105,7 +105,7 @@ note_kinds! {
     // State machine and clients
     /// Applies a client's operation.
     APPLIES = "raft.applies", Everything, None, ["index": Int, "client": Node, "seq": Int, "key": Key];
-    /// Applies an operation that is about no key.
+    /// Applies an operation that has no key.
     APPLIES_OTHER = "raft.applies-other", Everything, None, ["index": Int, "client": Node, "seq": Int];
     /// Does not apply an operation again.
     SKIPS_DUPLICATE = "raft.skips-duplicate", Protocol, Some("is_duplicate"), ["index": Int, "client": Node, "seq": Int];
@@ -113,18 +113,18 @@ note_kinds! {
     ANSWERS = "raft.answers", Protocol, None, ["client": Node, "seq": Int, "index": Int];
     /// Answers a repeated request from the client's session.
     ANSWERS_AGAIN = "raft.answers-again", Protocol, Some("is_duplicate"), ["client": Node, "seq": Int];
-    /// Ignores a repeated request: it stands in the log and will be answered.
+    /// Ignores a repeated request: it is in the log and will be answered.
     ALREADY_IN_LOG = "raft.already-in-log", Protocol, Some("is_duplicate"), ["client": Node, "seq": Int];
-    /// Ignores a request that its client has left behind.
+    /// Ignores a request that is older than the client's latest.
     IGNORES_OLD_REQUEST = "raft.ignores-old-request", Protocol, Some("is_duplicate"), ["client": Node, "seq": Int];
     /// Answers a read from its own store, without the log.
     READS_LOCALLY = "raft.reads-locally", Protocol, Some("needs_log"), ["client": Node, "seq": Int, "key": Key];
     /// Sends a client to the leader.
     REDIRECTS = "raft.redirects", Protocol, None, ["client": Node, "leader": Node];
-    /// Sends a client away: it knows no leader.
+    /// Rejects a client's request because it knows no leader.
     KNOWS_NO_LEADER = "raft.knows-no-leader", Protocol, None, ["client": Node] { elects: true };
 
-    // What is ignored
+    // Ignored messages
     /// Ignores a message that no server of the cluster sends.
     IGNORES_FOREIGN = "raft.ignores-foreign", Protocol, None, ["from": Node];
     /// Ignores a vote of an earlier term.
@@ -137,15 +137,15 @@ note_kinds! {
         ["follower": Node, "its_term": Int, "term": Int];
     /// Ignores a refusal that later answers have overtaken.
     IGNORES_STALE_REJECTION = "raft.ignores-stale-rejection", Protocol, None, ["follower": Node, "prev_index": Int];
-    /// Ignores the word of a later term.
+    /// Ignores a higher term in a response.
     IGNORES_HIGHER_TERM = "raft.ignores-higher-term", Protocol, Some("steps_down_for_response"),
         ["from": Node, "its_term": Int, "term": Int] { elects: true };
 
-    // What must not be
-    /// Stops: it is told to remove entries that it knows as committed.
+    // Failed assertions
+    /// Halts: it is told to remove entries that it knows are committed.
     TRUNCATES_COMMITTED = "raft.truncates-committed", Story, Some("truncates_from"),
         ["leader": Node, "from": Int, "commit_index": Int];
-    /// Stops: it is told that entries are committed which it does not have.
+    /// Halts: it is told that entries are committed which it does not have.
     COMMIT_BEYOND_LOG = "raft.commit-beyond-log", Story, Some("follower_commit"), ["commit_index": Int, "last_index": Int];
 
     // The client

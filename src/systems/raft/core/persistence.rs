@@ -1,4 +1,4 @@
-//! Writes on their way to disk, and who waits for them (paper figure 2: "updated on stable storage before responding").
+//! Pending disk writes and the messages that wait for them (paper figure 2: "updated on stable storage before responding").
 
 use super::entry::{Entries, Index, Term};
 use super::node::Node;
@@ -40,7 +40,7 @@ impl PendingWrites {
         self.queue.len()
     }
 
-    /// The last write that matters for somebody who relies on the log up to `index`, and on term and vote.
+    /// The last write needed to make the term, the vote and the log up to `index` durable.
     fn last_concerning(&self, index: Index) -> Option<WriteId> {
         let concerns = |pending: &Pending| match *pending {
             Pending::HardState { .. } => true,
@@ -81,7 +81,7 @@ impl Server {
         for entry in entries.iter() {
             self.log.push(*entry);
         }
-        // Term and vote come first: no entry stands on disk under a term that does not.
+        // Write term and vote first, so that no entry on disk is from a term that is not yet saved.
         self.write_hard_state(out);
         let write = out.persist(Record::Append { from, entries });
         self.disk.queue.push_back((write, Pending::Append { from, last: self.log.last_index() }));

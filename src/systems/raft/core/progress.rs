@@ -18,14 +18,14 @@ pub enum ProgressState {
     },
 }
 
-/// What a refusal meant.
+/// How the leader interprets a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Rejected {
-    /// Nothing: later answers have overtaken it.
+    /// The rejection is outdated; newer responses have arrived.
     Stale,
     /// The logs differ at that place: the next probe is an earlier one.
     Backtracked,
-    /// The follower refused what it had acknowledged: its disk was emptied. All knowledge of it is given up.
+    /// The follower rejected entries it had acknowledged, so its disk was wiped. The leader resets its progress.
     Lost,
 }
 
@@ -38,12 +38,12 @@ pub struct Progress {
     pub match_index: Index,
     /// The next entry to send.
     pub next_index: Index,
-    /// How to send it.
+    /// Whether the leader is probing or pipelining.
     pub state: ProgressState,
 }
 
 impl Progress {
-    /// As a new leader begins: nothing known, the end of its own log as a guess (paper 5.3).
+    /// A new leader's initial state: nothing matched, and the end of its own log as a guess (paper 5.3).
     pub fn new(last_index: Index) -> Progress {
         Progress { match_index: 0, next_index: last_index + 1, state: ProgressState::Probe { waiting: false } }
     }
@@ -61,7 +61,7 @@ impl Progress {
         let news = index > self.match_index;
         self.match_index = self.match_index.max(index);
         match self.state {
-            // What is below the probed position is the answer to an older message: it says nothing about this one.
+            // An index below the probed position acknowledges an older message, not this probe.
             ProgressState::Probe { .. } if index + 1 >= self.next_index => self.become_replicate(),
             ProgressState::Probe { .. } => self.next_index = self.next_index.max(self.match_index + 1),
             ProgressState::Replicate { stalled } => {
@@ -105,7 +105,7 @@ impl Progress {
         }
     }
 
-    /// So many entries were sent, from `next_index` on.
+    /// Records that entries were sent, starting at `next_index`.
     pub(super) fn sent(&mut self, entries: u64) {
         match &mut self.state {
             ProgressState::Probe { waiting } => *waiting = true,
@@ -113,8 +113,8 @@ impl Progress {
         }
     }
 
-    /// A heartbeat goes out: returns the position it should check. Entries that a whole heartbeat interval brought no answer
-    /// for count as lost, and are probed for again.
+    /// Returns the position that the next heartbeat should check. Entries unacknowledged for a whole heartbeat interval count
+    /// as lost and are probed again.
     pub(super) fn heartbeat(&mut self) -> Index {
         match self.state {
             ProgressState::Probe { .. } => self.next_index - 1,

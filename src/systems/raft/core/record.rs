@@ -1,4 +1,4 @@
-//! What a server keeps on disk, and how it finds its state there again (paper figure 2, "persistent state on all servers").
+//! A server's disk records, and recovery from them (paper figure 2, "persistent state on all servers").
 
 use super::entry::{Entries, Index, Term};
 use super::log::Log;
@@ -24,7 +24,7 @@ impl Encode for HardState {
 /// One record of a server's disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Record {
-    /// Term and vote are now these.
+    /// Replaces the saved term and vote.
     HardState(HardState),
     /// The log ends before `from`, and these entries follow. One record, so that entries are never removed without those
     /// that replace them.
@@ -53,10 +53,10 @@ impl Encode for Record {
 }
 
 impl Record {
-    /// The kinds, by number: the catalogue has a sentence for each.
+    /// The kinds, by number: the catalog has a sentence for each.
     pub const KINDS: &'static [&'static str] = &["vote", "term", "entries"];
 
-    /// What a reader is told of it.
+    /// A summary of the record for display.
     pub(crate) fn told(&self) -> RecordSummary {
         match self {
             Record::HardState(HardState { term, voted_for: Some(node) }) => RecordSummary { kind: 0, node: *node, figure: *term as u32 },
@@ -66,14 +66,14 @@ impl Record {
     }
 }
 
-/// What a disk holds.
+/// The state recovered from a disk.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Recovered {
     /// Term and vote.
     pub hard: HardState,
-    /// The log.
+    /// The log rebuilt from the append records.
     pub log: Log,
-    /// Number of torn records that were passed over.
+    /// Number of torn records that were skipped.
     pub torn: usize,
 }
 
@@ -89,8 +89,8 @@ pub enum ReplayError {
 
 /// Reads a disk from its first record to its last.
 ///
-/// A torn record was never acknowledged: it is passed over. It can only have been the last one when the server next
-/// started, so whatever follows it was written by a process that had passed over it as well.
+/// A torn record was never acknowledged: it is skipped. It can only have been the last one when the server next
+/// started, so whatever follows it was written by a process that had skipped it as well.
 pub fn replay(disk: &[Slot<Record>]) -> Result<Recovered, ReplayError> {
     let mut state = Recovered::default();
     for (at, slot) in disk.iter().enumerate() {

@@ -19,16 +19,16 @@ pub(super) struct Append {
     pub(super) entries: Entries,
 }
 
-/// Why and where one was refused.
+/// Why and where a follower rejected an AppendEntries.
 pub(super) struct Rejection {
     pub(super) prev_index: Index,
     pub(super) hint_index: Index,
     pub(super) hint_term: Term,
 }
 
-/// The leader's side: out.
+/// The leader's side: sending entries.
 impl Server {
-    /// Takes entries into its own log and sends them to everybody, while they are on their way to its disk (thesis 10.2.1).
+    /// Appends entries to the leader's log and sends them to all followers in parallel with the disk write (thesis 10.2.1).
     pub(super) fn append_own(&mut self, entries: Entries, out: &mut Effects<Node>) {
         let from = self.log.last_index() + 1;
         self.write_log(from, entries.clone(), out);
@@ -38,8 +38,8 @@ impl Server {
         }
     }
 
-    /// Sends what may be sent to a follower now. `shared` holds the latest run of entries that was cut out of the log, and
-    /// where it starts: followers that need the same get the same.
+    /// Sends a follower as many entries as its progress allows. `shared` caches the latest batch and its first index, for
+    /// followers that need the same entries.
     fn replicate_to(&mut self, to: NodeId, shared: &mut Option<(Index, Entries)>, out: &mut Effects<Node>) {
         let Role::Leader(leader) = &mut self.role else { return };
         let progress = &mut leader.progress[to.index()];
@@ -75,7 +75,7 @@ impl Server {
     }
 }
 
-/// The leader's side: what comes back.
+/// The leader's side: handling responses.
 impl Server {
     pub(super) fn append_accepted(&mut self, from: NodeId, term: Term, match_index: Index, out: &mut Effects<Node>) {
         if !self.is_answer_to_this_leader(from, term, out) {
@@ -156,7 +156,7 @@ impl Server {
         out.send_after(from, Message::AppendEntriesAccepted { term: self.hard.term, match_index }, after);
     }
 
-    /// Follows the leader of its term, and waits anew for its next message. False if it cannot follow: it leads that term
+    /// Follows the leader of its term, and waits again for its next message. False if it cannot follow: it leads that term
     /// itself, which the proof of Election Safety (paper 5.4.3) excludes and a mutant does not.
     fn hear_from_leader(&mut self, from: NodeId, out: &mut Effects<Node>) -> bool {
         let (leader, term) = (from.0 as u64, self.hard.term);
@@ -180,7 +180,7 @@ impl Server {
         true
     }
 
-    /// Takes over what is new among the entries. False if that would remove what is committed.
+    /// Appends the entries that are new. Returns false if that would delete committed entries.
     fn take_entries(&mut self, from: NodeId, append: &Append, out: &mut Effects<Node>) -> bool {
         let (prev_index, last_index) = (append.prev_index, self.log.last_index());
         let differs = |(index, term): &(Index, Term)| self.log.term(*index).is_some_and(|own| own != *term);
@@ -211,7 +211,7 @@ impl Server {
         true
     }
 
-    /// Refuses entries, and hints where the logs may agree: with one hint from each side, a round trip passes over all
+    /// Refuses entries, and hints where the logs may agree: with one hint from each side, a round trip skips all
     /// entries of a term at once (paper 5.3).
     fn refuse_append(&mut self, from: NodeId, append: &Append, out: &mut Effects<Node>) {
         let hint_index = self.log.last_index_of_term_at_most(append.prev_index, append.prev_term);

@@ -5,7 +5,7 @@ use super::node_set::NodeSet;
 use super::progress::Progress;
 use crate::base::{Encode, Encoder, NodeId};
 
-/// What a server is at the moment.
+/// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Role {
     /// Answers others, and waits.
@@ -15,12 +15,12 @@ pub enum Role {
     },
     /// Asks whether it could win an election in the next term (thesis 9.6).
     PreCandidate {
-        /// Who said yes, itself included.
+        /// The pre-votes granted, including its own.
         votes: Votes,
     },
     /// Asks for votes in its term.
     Candidate {
-        /// Whose votes it has; its own from when that is on disk.
+        /// The votes granted; its own counts once it is on disk.
         votes: Votes,
     },
     /// Replicates its log.
@@ -42,9 +42,9 @@ impl Role {
 /// The votes of one election.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Votes {
-    /// Whose votes they are.
+    /// The servers that granted their vote.
     pub granted: NodeSet,
-    /// How many the candidate reckons with: the size of the set, unless a mutant counts otherwise.
+    /// The candidate's tally: the size of the set, unless a mutant counts differently.
     pub counted: u32,
 }
 
@@ -65,12 +65,12 @@ impl Leader {
         Leader { progress: vec![Progress::new(last_index); nodes], heard: NodeSet::from_iter([id]), proposed: Vec::new() }
     }
 
-    /// The greatest request number of `client` that stands in the log, if any does.
+    /// The greatest request number of `client` that is in the log, if any does.
     pub(super) fn proposed(&self, client: NodeId) -> Option<u32> {
         self.proposed.binary_search_by_key(&client, |(node, _)| *node).ok().map(|at| self.proposed[at].1)
     }
 
-    /// A request of `client` stands in the log.
+    /// A request of `client` is in the log.
     pub(super) fn note_proposed(&mut self, client: NodeId, seq: u32) {
         match self.proposed.binary_search_by_key(&client, |(node, _)| *node) {
             Ok(at) => self.proposed[at].1 = self.proposed[at].1.max(seq),
@@ -108,7 +108,7 @@ impl Encode for Role {
                 to.u8(tag(3, &leader.heard));
                 to.list(leader.progress.iter());
                 to.put(&leader.heard);
-                // `proposed` is left out: of what is not yet applied it follows from the log, of the rest the sessions know.
+                // `proposed` is omitted: it can be derived from the unapplied log entries and the sessions.
             }
         }
     }

@@ -1,4 +1,4 @@
-//! A server: its state, and which part of it an input concerns.
+//! A server's state, and the dispatch of its inputs.
 
 use super::config::Config;
 use super::entry::{Index, Term};
@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 /// A server of the cluster (paper figure 2).
 ///
-/// Term, vote and log survive a crash. `commit_index` and `last_applied` do not: a server that starts again rebuilds its
+/// Term, vote and log survive a crash. `commit_index` and `last_applied` do not: a server that restarts rebuilds its
 /// state machine from its log, as far as it learns from a leader, or as a leader finds out, what is committed.
 ///
 /// Invariants, whatever arrives and whichever mutants are on: `commit_index`, `last_applied` and `persisted_index` are at most
@@ -46,14 +46,14 @@ pub struct Server {
     pub(super) now_us: u64,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Server {
     /// A server of the cluster `voters` before its first start.
     pub fn new(id: NodeId, voters: NodeSet, config: Arc<Config>) -> Server {
         Server::with_machine(id, voters, config, Machine::default())
     }
 
-    /// The same with a state machine of its own; whatever happened to that, it begins empty.
+    /// A server with the given kind of state machine, which is reset to empty.
     pub fn with_machine(id: NodeId, voters: NodeSet, config: Arc<Config>, machine: Machine) -> Server {
         Server {
             id,
@@ -72,7 +72,7 @@ impl Server {
         }
     }
 
-    /// Its id.
+    /// The server's node id.
     pub fn id(&self) -> NodeId {
         self.id
     }
@@ -82,7 +82,7 @@ impl Server {
         &self.voters
     }
 
-    /// The settings.
+    /// The settings, shared by the whole cluster.
     pub fn config(&self) -> &Config {
         &self.config
     }
@@ -107,7 +107,7 @@ impl Server {
         self.hard.voted_for
     }
 
-    /// The leader as it knows: itself, or the one it hears from.
+    /// The leader this server knows of, which may be itself.
     pub fn leader(&self) -> Option<NodeId> {
         match &self.role {
             Role::Follower { leader } => *leader,
@@ -116,22 +116,22 @@ impl Server {
         }
     }
 
-    /// Up to here it knows the log as committed.
+    /// The highest index known to be committed.
     pub fn commit_index(&self) -> Index {
         self.commit_index
     }
 
-    /// Up to here its state machine has applied the log.
+    /// The highest index applied to the state machine.
     pub fn last_applied(&self) -> Index {
         self.last_applied
     }
 
-    /// Its log.
+    /// The log in memory, including entries not yet on disk.
     pub fn log(&self) -> &Log {
         &self.log
     }
 
-    /// Up to here its log is on disk.
+    /// The highest log index on disk.
     pub fn persisted_index(&self) -> Index {
         self.disk.persisted_index()
     }
@@ -149,7 +149,7 @@ impl Server {
         }
     }
 
-    /// The votes of the election that it stands in; none if it does not.
+    /// The votes received in the current election; empty unless the server is campaigning.
     pub fn votes(&self) -> NodeSet {
         match &self.role {
             Role::PreCandidate { votes } | Role::Candidate { votes } => votes.granted.clone(),
@@ -170,7 +170,7 @@ impl Server {
         self.config.rules.majority(self.voters.len())
     }
 
-    /// Its state machine.
+    /// The state machine, with all entries up to `last_applied` applied.
     pub fn machine(&self) -> &Machine {
         &self.machine
     }
@@ -186,7 +186,7 @@ impl Server {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Server {
     /// Handles one input.
     pub(crate) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {

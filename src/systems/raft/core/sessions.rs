@@ -1,4 +1,4 @@
-//! Client sessions: what makes a repeated request take effect once (thesis 6.3).
+//! Client sessions, which make a retried request take effect only once (thesis 6.3).
 
 use crate::base::{Encode, Encoder, NodeId};
 use crate::systems::replicated::machine::ApplyResult;

@@ -1,17 +1,17 @@
-//! What the log asks of the table of locks, and what that answers.
+//! The lock table's commands and their results.
 //!
-//! Every command changes nothing when it is applied a second time, but that signs of life count again; so none needs a session.
-//! What a client sends again, what comes late, or what a leader proposes that its predecessor had proposed, does no harm.
+//! Every command is idempotent, except that a repeated keep-alive renews the lease again, so none needs a session. Retries,
+//! delayed messages and proposals repeated by a new leader are harmless.
 
 use crate::base::{Encode, Encoder, NodeId};
 
-/// Index of the log entry that made something: it grows, and nothing has it twice.
+/// The log index of a change; unique and increasing.
 pub type Revision = u64;
 
-/// A lease: whose, and from which of its operations. No client counts an operation twice, not even across a restart.
+/// A lease id: the client and its operation number. Clients never reuse a number, even after a restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Lease {
-    /// Whose.
+    /// The client that owns the lease.
     pub client: NodeId,
     /// Number of the operation at its client.
     pub op: u32,
@@ -26,89 +26,88 @@ impl Lease {
 /// Whether others may hold the lock at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
-    /// Nobody else: a writer.
+    /// A write lock, which excludes other holders.
     Exclusive,
-    /// Other readers.
+    /// A read lock, which other readers may share.
     Shared,
 }
 
-/// What a holder shows to servers: name, mode and generation of a lock.
+/// A holder's proof that it has a lock: the lock's name, mode and generation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sequencer {
-    /// Which lock.
+    /// The lock's numeric name.
     pub name: u32,
-    /// Held in which mode.
+    /// The mode in which the lock is held.
     pub mode: Mode,
     /// The revision of the holder's entry.
     pub generation: Revision,
 }
 
-/// What the log asks of the table.
+/// A command to the lock table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// A sign of life with which a lease begins; one that has begun lives on, and one that has ended stays so.
+    /// Grants a lease, or renews it if it exists. A lease that has ended is never granted again.
     Grant {
-        /// Which.
+        /// The lease to grant.
         lease: Lease,
-        /// So many of the client's operations before this one may still ask for a lease: what is remembered of older ones can be
-        /// forgotten.
+        /// How many of the client's preceding operations may still request a lease. The table can forget older ones.
         older: u16,
-        /// The how-many-eth sign of life it is.
+        /// Sequence number of this keep-alive within the lease.
         nth: u32,
-        /// When the lease ends by the client's wall clock, microseconds: nobody should read it.
+        /// When the lease ends by the client's wall clock, in microseconds. Correct rules never read it.
         until_wall_us: i64,
     },
-    /// A sign of life: a lease lives on, if it is not over.
+    /// A keep-alive: renews a lease unless it has ended.
     KeepAlive {
-        /// Which.
+        /// The lease to renew.
         lease: Lease,
-        /// The how-many-eth sign of life it is.
+        /// Sequence number of this keep-alive within the lease.
         nth: u32,
-        /// When the lease ends by the client's wall clock, microseconds: nobody should read it.
+        /// When the lease ends by the client's wall clock, in microseconds. Correct rules never read it.
         until_wall_us: i64,
     },
-    /// A lease is given back, with all its entries.
+    /// Revokes a lease and removes all its entries.
     End(Lease),
-    /// A lease has run out, with all its entries, unless it has lived on since that revision.
+    /// Expires a lease and removes all its entries, unless it was renewed after the given revision.
     Expire {
-        /// Which.
+        /// The lease to expire.
         lease: Lease,
-        /// The revision of its last sign of life that whoever says so knew of.
+        /// Revision of the last renewal known to the proposing leader.
         renewed: Revision,
     },
-    /// Somebody queues for a lock; asked again with the same lease and number, it is the same entry.
+    /// Queues for a lock. A retry with the same lease and number finds the same entry.
     Enqueue {
-        /// Which lock.
+        /// The lock's numeric name.
         name: u32,
-        /// With which lease.
+        /// The lease that the entry is attached to.
         lease: Lease,
-        /// By which number.
+        /// Identifies the entry within its lease.
         number: u32,
         /// Exclusive or shared.
         mode: Mode,
     },
-    /// Somebody looks at its place in the queue.
+    /// Reads an entry's position in the queue.
     Look {
-        /// Which lock.
+        /// The lock's numeric name.
         name: u32,
-        /// The revision of the own entry.
+        /// The revision at which the entry was created.
         created: Revision,
         /// Exclusive or shared.
         mode: Mode,
     },
-    /// The delay of a lock that began with this revision is over.
+    /// Ends the lock-delay that began at the given revision.
     Undelay {
-        /// Which lock.
+        /// The lock's numeric name.
         name: u32,
-        /// The revision.
+        /// The revision at which the delay began.
         since: Revision,
     },
-    /// Somebody was shown this, and asks whether it is still that of a holder.
+    /// Checks whether a sequencer still belongs to a holder.
     Check(Sequencer),
 }
 
 impl Command {
-    /// The lock that it is about, if it is about one.
+    /// The lock that the command refers to, if any.
     pub fn name(&self) -> Option<u32> {
         match *self {
             Command::Enqueue { name, .. } | Command::Look { name, .. } | Command::Undelay { name, .. } => Some(name),
@@ -117,7 +116,7 @@ impl Command {
         }
     }
 
-    /// The command's name as the field has it.
+    /// The command's conventional name.
     pub fn verb(&self) -> &'static str {
         match self {
             Command::Grant { .. } => "grant",
@@ -164,29 +163,29 @@ impl Encode for Command {
     }
 }
 
-/// What the table answers.
+/// The result of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandResult {
-    /// Nothing that anybody waits for.
+    /// The command has no result to report.
     Done,
-    /// A lease lives on, or is gone.
+    /// The result of a grant or keep-alive.
     Lives {
-        /// Which.
+        /// The lease named in the request.
         lease: Lease,
-        /// The how-many-eth sign of life is answered.
+        /// Sequence number of the keep-alive being acknowledged.
         nth: u32,
-        /// It lives on.
+        /// True if the lease was granted or renewed, false if it has ended.
         lives: bool,
     },
     /// A lease is gone.
     Ended(Lease),
-    /// Somebody's place in a queue.
+    /// An entry's position in a queue.
     Place(Place),
-    /// What was shown is that of a holder, or is not.
+    /// The result of checking a sequencer.
     Checked {
-        /// What was shown.
+        /// The sequencer that was checked.
         shown: Sequencer,
-        /// It is.
+        /// True if the sequencer belongs to a current holder.
         valid: bool,
     },
 }
@@ -196,14 +195,14 @@ pub enum CommandResult {
 pub struct Place {
     /// The revision of the entry, as it was asked for or is found; 0 if the lease for it is gone.
     pub created: Revision,
-    /// The entry is there. If it is gone, its lease ended while it waited: then it holds nothing, whoever is before it (etcd
-    /// issue 11456).
+    /// Whether the entry exists. If its lease ended while it waited, it does not hold the lock, even with no entry ahead of it
+    /// (etcd issue 11456).
     pub exists: bool,
-    /// What stands in the way: the revision of the nearest entry that must go first, or [`DELAY`]. `None`: nothing.
+    /// Revision of the nearest blocking entry, or [`DELAY`]; `None` if nothing blocks this entry.
     pub before: Option<Revision>,
 }
 
-/// What stands in the way of everybody while a lock is delayed. No entry has this revision.
+/// The blocker reported to all waiters during a lock-delay. No entry has this revision.
 pub const DELAY: Revision = 0;
 
 impl Encode for CommandResult {

@@ -1,4 +1,4 @@
-//! The table of locks as a replicated state machine: its commands, and what they do.
+//! The lock table as a replicated state machine: its commands, and what they do.
 
 pub mod command;
 pub mod table;

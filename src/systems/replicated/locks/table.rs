@@ -1,22 +1,23 @@
-//! Locks as a replicated log keeps them: a state machine whose commands are applied in the order of the log, each with its index as
-//! revision. Nothing here reads a clock: that a lease is over is a command like any other, proposed by whoever leads.
+//! The lock table: a state machine that applies commands in log order and uses the log index as the revision. It never reads a
+//! clock; lease expiry is an ordinary command proposed by the leader.
 //!
-//! It follows etcd's `concurrency.Mutex` and ZooKeeper's recipes: who wants a lock creates an entry that lives as long as its lease;
-//! entries queue by the revision of their creation; the first holds the lock, and the revision is the fence. Whoever waits watches
-//! the entry before its own and looks again when that is gone. From Chubby come the lock-delay and sequencers (Burrows 2006, 2.4).
+//! It follows etcd's `concurrency.Mutex` and ZooKeeper's recipes. A client that wants a lock creates an entry attached to its
+//! lease. Entries queue by creation revision; the first holds the lock, and its revision is the fencing token. Each waiter
+//! watches the previous entry and checks again when it is removed. Lock-delay and sequencers come from Chubby (Burrows 2006,
+//! 2.4).
 
 use super::command::{CommandResult, Command, DELAY, Lease, Mode, Place, Revision, Sequencer};
 use crate::base::{Encode, Encoder, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Somebody in the queue of a lock.
+/// An entry in a lock's queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Waiter {
-    /// The lease with which the entry goes.
+    /// The entry is removed when this lease ends.
     pub lease: Lease,
-    /// With the lease, what the entry is called: finds it again when the answer to its creation is lost.
+    /// Identifies the entry within its lease, so that a retry finds it after a lost response.
     pub number: u32,
-    /// When it was created: the place in the queue, and the fence.
+    /// Creation revision, which orders the queue and serves as the fencing token.
     pub created: Revision,
     /// Exclusive or shared.
     pub mode: Mode,
@@ -31,29 +32,29 @@ impl Encode for Waiter {
     }
 }
 
-/// The life of a lease.
+/// The renewal state of an active lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Life {
-    /// The revision of its last sign of life.
+    /// Revision of the last grant or renewal.
     pub renewed: Revision,
-    /// When it ends by the client's wall clock, microseconds: nobody should read it.
+    /// When it ends by the client's wall clock, in microseconds. Correct rules never read it.
     pub until_wall_us: i64,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Lock {
-    /// By revision.
+    /// Sorted by creation revision.
     queue: Vec<Waiter>,
-    /// Free and yet not to be had: its holder's lease ran out, at this revision.
+    /// During a lock-delay, the revision at which the holder's lease expired.
     delayed: Option<Revision>,
 }
 
-/// What is remembered of a client's leases that are over: a sign of life that comes late makes none of them anew.
+/// A client's ended leases, remembered so that a delayed keep-alive cannot revive one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Ended {
-    /// The client's operations before this one ask for no lease any more.
+    /// Operations with lower numbers no longer request leases.
     oldest: u32,
-    /// Of the others, those whose lease is over.
+    /// The remaining operations whose leases have ended.
     ops: BTreeSet<u32>,
 }
 
@@ -78,11 +79,11 @@ pub struct Table {
     leases: BTreeMap<Lease, Life>,
     ended: BTreeMap<NodeId, Ended>,
     locks: BTreeMap<u32, Lock>,
-    /// How many entries have gone, and delays have ended. It follows from the log, as everything here.
+    /// Number of entries removed plus delays ended. Like all state here, it is determined by the log.
     freed: u64,
 }
 
-/// What can be read.
+/// Accessors.
 impl Table {
     /// A table without locks. `permits` is at least 1.
     pub fn new(permits: usize, lock_delay: bool) -> Table {
@@ -95,22 +96,22 @@ impl Table {
         Table::new(self.permits, self.lock_delay)
     }
 
-    /// The leases.
+    /// All active leases.
     pub fn leases(&self) -> impl Iterator<Item = (Lease, Life)> + '_ {
         self.leases.iter().map(|(lease, life)| (*lease, *life))
     }
 
-    /// The life of a lease; `None` if it is over.
+    /// The renewal state of a lease; `None` if it has ended.
     pub fn life(&self, lease: Lease) -> Option<Life> {
         self.leases.get(&lease).copied()
     }
 
-    /// How many entries have gone and delays have ended since it was made: each is a reason to wake one that waits.
+    /// Number of entries removed plus delays ended so far. Each may wake a waiter.
     pub fn freed(&self) -> u64 {
         self.freed
     }
 
-    /// Locks that somebody queues for, or that are delayed.
+    /// Locks that have a queue or are in a lock-delay.
     pub fn names(&self) -> impl Iterator<Item = u32> + '_ {
         self.locks.iter().filter(|(_, lock)| !lock.queue.is_empty() || lock.delayed.is_some()).map(|(name, _)| *name)
     }
@@ -125,12 +126,12 @@ impl Table {
         self.locks.get(&name).map_or(0, |lock| if lock.delayed.is_some() { 0 } else { front(&lock.queue, self.permits) })
     }
 
-    /// Since which revision a lock is free and not to be had, if it is.
+    /// The revision at which the current lock-delay began, if there is one.
     pub fn delayed(&self, name: u32) -> Option<Revision> {
         self.locks.get(&name)?.delayed
     }
 
-    /// The place of whoever created an entry with this revision, whether or not the entry is there.
+    /// The queue position for the entry created at this revision, whether or not it still exists.
     pub fn place(&self, name: u32, created: Revision, mode: Mode) -> Place {
         let queue = self.queue(name);
         let at = queue.iter().take_while(|waiter| waiter.created < created).count();
@@ -140,8 +141,8 @@ impl Table {
         Place { created, exists, before }
     }
 
-    /// Whose leaving lets somebody hold the lock before whom these stand: of a reader the last writer, of a writer the entry just
-    /// before it. Of a semaphore no single one is: it is enough if so many as are too many leave.
+    /// The entry that blocks a waiter, given those ahead of it: the last writer for a reader, the previous entry for a writer.
+    /// A semaphore has no single blocker; any entries may leave to free a permit.
     fn in_the_way<'a>(&self, before: &'a [Waiter], mode: Mode) -> Option<&'a Waiter> {
         match mode {
             Mode::Shared => before.iter().rfind(|waiter| waiter.mode == Mode::Exclusive),
@@ -150,7 +151,7 @@ impl Table {
         }
     }
 
-    /// Whether somebody who watches `watched` is woken now: that is gone, and in a semaphore there is a permit.
+    /// Whether to wake a waiter: `watched` is gone or, for a semaphore, a permit is available.
     pub fn wakes(&self, name: u32, watched: Revision, created: Revision, mode: Mode) -> bool {
         if self.permits > 1 {
             return self.place(name, created, mode).before.is_none();
@@ -161,19 +162,19 @@ impl Table {
         }
     }
 
-    /// What a holder shows to servers.
+    /// The sequencer that a holder presents to servers.
     pub fn sequencer(&self, name: u32, created: Revision) -> Option<Sequencer> {
         let holder = self.queue(name).iter().take(self.holders(name)).find(|waiter| waiter.created == created)?;
         Some(Sequencer { name, mode: holder.mode, generation: holder.created })
     }
 
-    /// Whether a sequencer is still that of a holder: what a server asks before it acts.
+    /// Whether a sequencer still belongs to a holder. Servers check this before they act.
     pub fn is_valid(&self, shown: Sequencer) -> bool {
         self.sequencer(shown.name, shown.generation) == Some(shown)
     }
 }
 
-/// How many at the front of a queue hold the lock: so many writers, or the readers before the first writer.
+/// Number of holders at the front of a queue: writers up to the permit count, or the readers before the first writer.
 fn front(queue: &[Waiter], permits: usize) -> usize {
     match queue.first().map(|first| first.mode) {
         None => 0,
@@ -182,9 +183,9 @@ fn front(queue: &[Waiter], permits: usize) -> usize {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Table {
-    /// Applies the command at an index of the log. What makes no sense changes nothing.
+    /// Applies the command at a log index. An invalid command changes nothing.
     pub fn apply(&mut self, revision: Revision, command: Command) -> CommandResult {
         match command {
             Command::Grant { lease, older, nth, until_wall_us } => {
@@ -220,7 +221,7 @@ impl Table {
         }
     }
 
-    /// There was a sign of life of a lease that lives, or begins to, or does not.
+    /// Handles a grant or keep-alive and reports whether the lease is active.
     fn live(&mut self, revision: Revision, (lease, nth): (Lease, u32), until_wall_us: i64, lives: bool) -> CommandResult {
         if lives {
             self.leases.insert(lease, Life { renewed: revision, until_wall_us });
@@ -241,7 +242,7 @@ impl Table {
         self.place(name, entry.created, entry.mode)
     }
 
-    /// A lease is over; `expired`: at which revision it ran out, if it was not given back.
+    /// Ends a lease. `expired` is the revision of its expiry, or `None` if it was revoked.
     fn end(&mut self, lease: Lease, expired: Option<Revision>) {
         self.leases.remove(&lease);
         let ended = self.ended.entry(lease.client).or_default();
@@ -322,7 +323,7 @@ mod tests {
         (place.exists, place.before)
     }
 
-    /// Who renewed last: what an expiry must know.
+    /// The last renewal, which an expiry must name.
     fn expire(table: &mut Table, revision: Revision, op: u32) {
         let renewed = table.life(lease(op)).map_or(0, |life| life.renewed);
         table.apply(revision, Command::Expire { lease: lease(op), renewed });
@@ -342,7 +343,7 @@ mod tests {
         let sign = Command::KeepAlive { lease: lease(1), nth: 1, until_wall_us: 0 };
         assert_eq!(table.apply(2, sign), CommandResult::Lives { lease: lease(1), nth: 1, lives: true });
         table.apply(3, Command::Expire { lease: lease(1), renewed: 1 });
-        assert_eq!(place(&table, 1), (true, None), "the leader that said so did not know of the last sign of life");
+        assert_eq!(place(&table, 1), (true, None), "the leader that said so did not know of the last keep-alive");
         table.apply(4, Command::Expire { lease: lease(1), renewed: 2 });
         assert_eq!(table.apply(5, sign), CommandResult::Lives { lease: lease(1), nth: 1, lives: false });
     }
@@ -357,13 +358,13 @@ mod tests {
             } else {
                 _ = table.apply(3, Command::End(lease(1)))
             };
-            assert_eq!(table.apply(4, grant(1)), refused(1), "its first sign of life was under way for long");
+            assert_eq!(table.apply(4, grant(1)), refused(1), "its first keep-alive was delayed");
             assert_eq!(enqueue(&mut table, 5, 1, Mode::Exclusive), Place { created: 0, exists: false, before: None });
             assert_eq!(table.queue(NAME).len(), 1, "and nobody waits behind it");
         }
     }
 
-    /// So what is remembered stays small: a client says what it will not ask for any more.
+    /// The record of ended leases stays small, because clients report which ones they will no longer request.
     #[test]
     fn what_a_client_will_not_ask_for_needs_no_memory() {
         let mut table = queue_of(3);
@@ -440,7 +441,7 @@ mod tests {
         assert!(!table.is_valid(shown) && next.generation > shown.generation);
     }
 
-    /// Of a lock, each watches the entry before its own; of a semaphore, whoever has a permit now is woken; readers wait for writers.
+    /// Lock waiters watch the previous entry, semaphore waiters wake when they get a permit, and readers wait for writers.
     #[test]
     fn who_stands_in_the_way() {
         let table = queue_of(3);
@@ -479,9 +480,9 @@ mod tests {
     }
 
     proptest! {
-        /// At most so many writers or only readers; holders come in the order of their revisions and go by themselves; whoever
-        /// becomes one without having just queued is woken by what it watched; one writer is woken by one lease that ends, as long
-        /// as no readers wait and nobody queues twice.
+        /// The holders are either writers, up to the permit count, or only readers. They acquire in revision order and are
+        /// never displaced. A waiter that becomes a holder is woken by its watch. One ended lease wakes one writer, as long as
+        /// no readers wait and no client queues twice.
         #[test]
         fn grants_follow_the_order_of_creation(commands in commands(), permits in 1usize..3, lock_delay: bool) {
             // A semaphore is not delayed: with the delay all its permits would become free at once.
@@ -489,7 +490,7 @@ mod tests {
             let mut latest = [0; 2];
             for (n, command) in commands.into_iter().enumerate() {
                 let revision = n as u64 + 1;
-                // An expiry and the end of a delay that mean something.
+                // Give expiries and delay ends revisions that make them take effect.
                 let command = match command {
                     Command::Expire { lease, renewed } if renewed % 2 == 0 => {
                         Command::Expire { lease, renewed: table.life(lease).map_or(0, |life| life.renewed) }
@@ -524,8 +525,7 @@ mod tests {
             }
         }
 
-        /// The same commands make the same table, and a second time they change nothing: that is all a log asks of a state machine
-        /// whose clients have no sessions.
+        /// Commands are deterministic and idempotent, which is all a log requires of a state machine without client sessions.
         #[test]
         fn the_same_log_makes_the_same_table(commands in commands()) {
             let (mut once, mut twice) = (Table::new(1, true), Table::new(1, true));

@@ -18,7 +18,7 @@ struct Seen {
     commits: Vec<Index>,
 }
 
-/// Runs one schedule. The name of the first property that falls, or the number of committed entries.
+/// Runs one schedule. Returns the first violated property, or the number of committed entries.
 fn run(seed: u64, servers: u16, config: Config) -> Result<u64, &'static str> {
     let mut draw = Sequence::new(seed, Purpose::Nemesis, 0);
     let mut cluster = Cluster::new(servers, config);
@@ -171,7 +171,7 @@ fn the_properties_hold_in_random_schedules() {
     assert!(committed > 5 * SEEDS, "only {committed} entries were committed: the schedules are too hard");
 }
 
-/// That the schedules are hard enough: what is easy to find falls.
+/// The schedules are harsh enough to catch the mutants that are easy to find.
 #[test]
 fn random_schedules_bring_mutants_down() {
     for mutant in [Mutant::EvenMajority, Mutant::NoUpToDateCheck, Mutant::AeAlwaysTruncates, Mutant::BriefCommitIndex] {

@@ -59,7 +59,7 @@ fn torn_records_are_passed_over() {
     let disk = [hard(1, Some(S1)), append_record(1, &[1, 1]), Slot::Torn];
     let state = replay(&disk).unwrap();
     assert_eq!((state.hard.term, terms(&state.log), state.torn), (1, vec![1, 1], 1));
-    // The process that passed over it went on writing behind it.
+    // The process that skipped it went on writing behind it.
     let disk = [hard(1, Some(S1)), Slot::Torn, append_record(1, &[1]), Slot::Torn, hard(2, None), append_record(2, &[2])];
     let state = replay(&disk).unwrap();
     assert_eq!((state.hard.term, terms(&state.log), state.torn), (2, vec![1, 2], 2));

@@ -77,7 +77,7 @@ fn an_election_is_won_with_a_majority_of_votes_and_not_before() {
         cluster.fire(S0, Timer::Election);
         for voter in 1..=granted {
             cluster.hand(NodeId(voter), S0, vote(1, true));
-            // Twice is once.
+            // A duplicate vote counts once.
             cluster.hand(NodeId(voter), S0, vote(1, true));
         }
         for voter in granted + 1..voters {
@@ -200,7 +200,7 @@ fn a_leader_beats_and_steps_down_for_a_later_term_in_a_response() {
     assert!(!cluster.fire(S0, Timer::Heartbeat) && cluster.fire(S0, Timer::Election));
 }
 
-/// Only what the paper names sets the timer anew: an AppendEntries of the current leader, a granted vote, an election.
+/// Only what the paper names sets the timer again: an AppendEntries of the current leader, a granted vote, an election.
 #[test]
 fn a_refused_vote_and_an_old_leader_do_not_reset_the_election_timer() {
     let mut cluster = Cluster::with_disks(paper(), vec![disk_with(5, &[5]), vec![], vec![]]);

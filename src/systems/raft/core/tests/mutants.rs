@@ -1,4 +1,4 @@
-//! The shortest stories in which mutants fall, and in which the right rule holds.
+//! The shortest runs in which each mutant violates a property and the correct rule does not.
 
 use super::super::testing::*;
 use super::super::*;
@@ -128,7 +128,7 @@ fn even_majority() {
     });
 }
 
-/// A committed entry on S0 and S1; S2, without it, stands for election. True if the entry survives.
+/// A committed entry on S0 and S1; S2, without it, starts an election. True if the entry survives.
 fn survives_election_of(config: Config, disks: [&[Term]; 3]) -> bool {
     let mut cluster = Cluster::with_disks(config, disks.iter().map(|log| disk_with(3, log)).collect());
     cluster.crash(S0);
@@ -284,7 +284,7 @@ fn stale_ack_other_leadership() {
         for follower in [S0, S1] {
             cluster.hand(S2, follower, append(2, (1, 1), &[entry(2, 9)], 0));
         }
-        // S0 leads term 3 and has an entry of its own at index 2 of nobody else.
+        // S0 leads term 3 and has an entry at index 2 that no other server has.
         cluster.heal();
         cluster.sent();
         cluster.fire(S0, Timer::Election);
@@ -347,7 +347,7 @@ fn dead_leader_bars() {
         let mut cluster = Cluster::new(3, Config { rules, ..Config::default() });
         cluster.elect(S0);
         cluster.crash(S0);
-        // More than the least election timeout later S1's timer runs out; S2's runs on.
+        // More than the minimum election timeout later S1's timer runs out; S2's runs on.
         cluster.fire(S1, Timer::Election);
         cluster.settle();
         cluster.server(S1).is_leader()

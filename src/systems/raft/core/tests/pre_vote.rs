@@ -64,7 +64,7 @@ fn a_leader_bars_elections_for_the_least_election_timeout_after_it_was_heard() {
     assert_eq!(cluster.sent_to(S2), [vote(1, false)]);
     assert_eq!((cluster.server(S1).term(), cluster.noted(S1, &notes::VOTE_REFUSED_LEADER)), (1, 1));
     cluster.now_us += 1;
-    // The leader itself bars them as long as it leads.
+    // The leader itself blocks them as long as it leads.
     cluster.hand(S2, S0, request_vote(2, (1, 9)));
     assert!(cluster.server(S0).is_leader());
     assert_eq!(cluster.sent_to(S2), [vote(1, false)]);
@@ -121,7 +121,7 @@ fn a_leader_that_is_answered_keeps_leading() {
     assert!(cluster.server(S0).is_leader());
 }
 
-/// The better log in the lower term, the worse log in the higher term: each would refuse the other for ever if a refusal
+/// The better log in the lower term, the worse log in the higher term: each would refuse the other forever if a refusal
 /// did not carry the refuser's term.
 #[test]
 fn a_better_log_in_a_lower_term_learns_the_term_and_wins() {

@@ -127,7 +127,7 @@ fn the_logs_of_figure_7_become_the_leaders() {
     assert!(cluster.server_ids().all(|id| cluster.server(id).last_applied() == 11));
 }
 
-/// With hints from both sides a probe passes over a term at a time: a hundred entries of one wrong term take two probes.
+/// With hints from both sides a probe skips a term at a time: a hundred entries of one wrong term take two probes.
 #[test]
 fn backtracking_takes_a_round_trip_for_each_term_at_most() {
     let common = [1; 5];

@@ -1,4 +1,4 @@
-//! Each rule next to its wrong versions.
+//! Each rule next to its broken versions.
 
 use super::super::rules::{LogEnd, Refusal};
 use super::super::testing::*;
