@@ -1,4 +1,4 @@
-//! The view of leases: what it says and draws is what the run holds, at every size, and the same for the same moment.
+//! The Leases view matches the run at every size and is deterministic.
 
 use crate::common::{Planned, quiet};
 use netsplit::base::NodeId;
@@ -108,7 +108,7 @@ fn a_write_that_is_asked_about_is_told_and_drawn_as_that() {
     assert_eq!(told(&mut lab, 1_600), "S6 verifies each write: 0 pending, 1 write accepted, 0 rejected.");
 }
 
-/// A crashed node keeps nothing in memory, and the greatest fence is that of any key, also of one that is free.
+/// A crashed node keeps nothing in memory, and the highest fencing token is that of any key, also of one that is free.
 #[test]
 fn a_node_is_told_as_it_is() {
     let client = NodeId(6);
@@ -165,7 +165,7 @@ fn a_key_that_a_crash_took_leaves_a_mark_unless_it_was_on_disk() {
     }
 }
 
-/// Its lock was over at the tenth second, and an extension that came late brought it back: two times, not one.
+/// Its lock had expired at the tenth second, and a renewal that came late brought it back: two times, not one.
 #[test]
 fn a_belief_that_was_over_and_comes_back_is_drawn_as_two() {
     let mut lab = watched("lock/extend-after-expiry", Lang::En);
@@ -176,7 +176,7 @@ fn a_belief_that_was_over_and_comes_back_is_drawn_as_two() {
     assert!(matches!(times[..], [(1, 99..=100), (102, 195..)]), "{times:?}");
 }
 
-/// A narrow picture tells every mark, too, in lines below each other.
+/// A narrow legend wraps and still explains every mark.
 #[test]
 fn the_legend_tells_every_mark_at_every_width() {
     let mut lab = watched("lock/raft-beyond-the-delay", Lang::De);
@@ -190,7 +190,7 @@ fn the_legend_tells_every_mark_at_every_width() {
     }
 }
 
-/// Somebody looks at the time from 3 s to 5 s: the cursor is in the middle, and only there.
+/// The view shows 3 s to 5 s, with the cursor only in the middle.
 #[test]
 fn a_window_of_time_is_what_is_shown() {
     let mut lab = watched("lock/clock-jump", Lang::En);
@@ -207,7 +207,7 @@ fn a_window_of_time_is_what_is_shown() {
     assert_eq!(cursor(None).len(), 1);
 }
 
-/// Three hold what two may: each of them is hatched, also where only one has a row.
+/// Three clients hold two permits. Each is hatched, even if only one has a visible row.
 #[test]
 fn what_is_too_much_is_hatched_although_the_others_have_no_room() {
     let mut lab = watched("lock/raft-one-permit-more", Lang::En);

@@ -1,4 +1,4 @@
-//! Every mutant of locks falls where it should, and nothing falls without one, whatever goes wrong around it.
+//! Every lock mutant violates its property, and the correct rules violate none, even under faults.
 
 use crate::common::{
     Planned, assert_falls, assert_unknown_after_a_gap, at, drifting, field, others, rough, run, trouble, workload,
@@ -27,7 +27,7 @@ fn cut(nodes: &[u16]) -> Action {
     Action::Cut(Cut::Links(nodes.iter().flat_map(|node| [(C1, NodeId(*node)), (NodeId(*node), C1)]).collect()))
 }
 
-/// A busy run: four clients compete for two locks, messages are lost, late and doubled, clocks run up to 1 % apart.
+/// A busy run: four clients compete for two locks, messages are lost, delayed and duplicated, clocks run up to 1 % apart.
 fn busy(settings: &[(&str, i64)], seed: u64) -> Plan {
     let mut plan = quiet(settings, &[]);
     plan.seed = seed;
@@ -56,8 +56,7 @@ fn without_a_mutant_nothing_falls() {
     }
 }
 
-/// Crashes, pauses, cuts, late messages, jumps of wall clocks: by belief and by effect nothing falls, as long as clocks do not run
-/// further apart than the drift that was taken off.
+/// Crashes, pauses, partitions, delays and wall clock jumps violate no property while drift stays within the allowance.
 #[test]
 fn crashes_pauses_cuts_and_jumps_make_nothing_fall() {
     for settings in RUNS {
@@ -128,7 +127,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
             (quiet(&[("extensions", 1)], &operations), 3_000)
         }
         "extend_after_expiry" => {
-            // The answers are under way when the lock is over, and are waited for.
+            // The answers are in flight when the lock has expired, and are waited for.
             let mut plan = quiet(&[("node_timeout_us", 500_000)], &[(100, C1, "acquire", &[]), (9_900, C1, "extend", &[])]);
             let select = Selector { kind: Some(7), ..Selector::default() };
             let set = ChannelPatch { delay_us: Some((300 * MS, 300 * MS)), ..ChannelPatch::default() };
@@ -225,7 +224,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
 
 #[test]
 fn every_mutant_makes_its_property_fall_and_shows_where() {
-    // Those of the consensus variant fall in their scenarios: tests/scenarios.rs looks.
+    // Mutants of the consensus variant are caught by their scenarios, in tests/scenarios.rs.
     let elsewhere = |id: &str| library::of_mutant("lock", id).is_some_and(|scenario| scenario.id.starts_with("lock/raft-"));
     for mutant in MUTANTS.iter().filter(|mutant| !elsewhere(mutant.id)) {
         assert_falls(mutant, run_of(mutant.id), &[]);
@@ -237,8 +236,7 @@ fn events_that_go_by_unchecked_leave_it_unknown() {
     assert_unknown_after_a_gap(&busy(RUNS[0], 1));
 }
 
-/// What the Redis page reckons, measured by the client in the world: 9,848 ms of 10 s after 50 ms; with a second round for the
-/// fence it is what that round takes less.
+/// The figure from the Redis docs: 9,848 ms of 10 s remain after 50 ms. The fencing round subtracts its own duration.
 #[test]
 fn validity_is_measured_in_the_world() {
     let valid_for = |fencing: i64| {
@@ -320,7 +318,7 @@ fn a_node_that_may_have_forgotten_gives_nothing_away() {
             ("the one before it damaged", damaged(1), MS),
         ] {
             let mut plan = quiet(settings, &operations);
-            // Whoever has S3 beside its own two nodes has a majority.
+            // The client that wins S3 as well as its own two nodes has a majority.
             let links = [(C1, 3), (C1, 4), (C2, 0), (C2, 1)].map(|(client, node)| (client, NodeId(node)));
             plan.faults = vec![at(0, Action::Cut(Cut::Links(links.to_vec())))];
             plan.faults.extend(faults);

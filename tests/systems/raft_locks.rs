@@ -1,4 +1,4 @@
-//! Locks on a replicated log: nothing falls without a mutant, whatever goes wrong around it, and whoever asks gets the lock in turn.
+//! Locks on a replicated log: the correct rules violate no property under faults, and clients get the lock in turn.
 
 use crate::common::{Planned, at, drifting, field, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
@@ -18,7 +18,7 @@ fn quiet(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {
     crate::common::quiet("lock", Cluster { servers: 6, clients: 4 }, settings, operations)
 }
 
-/// A busy run: four clients compete for two locks, messages are lost, late and doubled, clocks run up to 1 % apart.
+/// A busy run: four clients compete for two locks, messages are lost, delayed and duplicated, clocks run up to 1 % apart.
 fn busy(settings: &[(&str, i64)], seed: u64) -> Plan {
     let mut plan = quiet(settings, &[]);
     plan.seed = seed;
@@ -53,8 +53,7 @@ fn without_a_mutant_nothing_falls() {
     }
 }
 
-/// Crashes, pauses, cuts, late messages, jumps of wall clocks: nothing falls, as long as clocks do not run further apart than the
-/// drift that was taken off.
+/// Crashes, pauses, partitions, delays and wall clock jumps violate no property while drift stays within the allowance.
 #[test]
 fn crashes_pauses_cuts_and_jumps_make_nothing_fall() {
     for settings in RUNS {
@@ -72,7 +71,7 @@ fn holds(run: &dyn Run, client: NodeId) -> bool {
     field(run, client, "believes") == Some(FieldValue::Bool(true))
 }
 
-/// Who asks first holds first; the next one has the lock as soon as it is given back.
+/// Clients get the lock in request order, each as soon as the previous one releases it.
 #[test]
 fn locks_are_granted_in_turn() {
     for settings in [&[("raft", 1)][..], &[("raft", 1), ("zookeeper", 1)]] {
@@ -91,7 +90,7 @@ fn locks_are_granted_in_turn() {
     }
 }
 
-/// A holder that is gone is in the way until its lease is over, and with a lock-delay so much longer.
+/// A crashed holder blocks the lock until its lease expires, plus any lock delay.
 #[test]
 fn a_lock_is_obtainable_again_when_the_lease_is_over_and_the_delay() {
     for (delay_us, free_ms) in [(0, 11_100), (5_000_000, 16_100)] {
@@ -107,11 +106,11 @@ fn a_lock_is_obtainable_again_when_the_lease_is_over_and_the_delay() {
 fn leader(plan: &Plan) -> NodeId {
     let run = run(plan, SECOND);
     let leads = |node: &NodeId| run.node(*node).is_some_and(|node| node.role.key == "raft.role.leader");
-    (0..5).map(NodeId).find(leads).expect("somebody leads")
+    (0..5).map(NodeId).find(leads).expect("there is a leader")
 }
 
-/// Whoever finds itself first when its own clock says that the lease may be over gives the lease back: it is in nobody's way. Here
-/// C1 hears of its entry only after a pause, and a new leader has given its lease the whole time again meanwhile.
+/// A client that reaches the front after its lease may have expired revokes the lease, so that it blocks no one. Here C1 learns
+/// of its entry only after a pause, during which a new leader restarted its lease.
 #[test]
 fn who_comes_first_too_late_is_in_nobodys_way() {
     let mut plan = quiet(&[("raft", 1)], &[(1_000, C1, "acquire", &[]), (13_000, C2, "acquire", &[])]);
@@ -122,8 +121,8 @@ fn who_comes_first_too_late_is_in_nobodys_way() {
     assert!(holds(&*run(&plan, 13_500 * MS), C2));
 }
 
-/// A release that comes twice wakes no second one: what frees nothing is no reason. The others do not hear of the two until the
-/// leader has both, so that both count in one step.
+/// A duplicated release frees nothing and wakes no second client. Followers receive both copies together, so both apply in one
+/// step.
 #[test]
 fn a_release_that_comes_twice_wakes_one() {
     let operations: [Planned<'_>; 4] =
@@ -142,7 +141,7 @@ fn a_release_that_comes_twice_wakes_one() {
     assert!(fallen.iter().any(|fallen| fallen.starts_with("one-woken")), "{fallen:?}");
 }
 
-/// The third of a semaphore with two permits has none, and what says so is the order of the queue.
+/// The queue order check catches a third holder of a semaphore with two permits.
 #[test]
 fn one_permit_more_breaks_the_order_of_the_queue() {
     let operations: [Planned<'_>; 3] = [(1_000, C1, "acquire", &[]), (1_100, C2, "acquire", &[]), (1_200, C3, "acquire", &[])];
@@ -154,7 +153,7 @@ fn one_permit_more_breaks_the_order_of_the_queue() {
     assert!(fallen.iter().any(|fallen| fallen.starts_with("queue-order")), "{fallen:?}");
 }
 
-/// Whoever cannot ask the lock service takes nothing; and whoever asked a leader that is gone asks the next one.
+/// The resource accepts nothing while the lock service is unreachable, and tries the next server if the leader is gone.
 #[test]
 fn a_write_waits_for_the_lock_service_and_no_longer_than_it_may() {
     let mut plan = quiet(&[("raft", 1), ("sequencers", 1)], &[(1_000, C1, "acquire", &[]), (2_000, C1, "write", &[33])]);

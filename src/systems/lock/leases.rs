@@ -1,4 +1,4 @@
-//! What the view of leases shows of Redlock: beliefs of clients, keys of nodes, writes at the resource, all by true time.
+//! What the Leases view shows of Redlock: beliefs of clients, keys of nodes, writes at the resource, all by true time.
 
 use crate::base::NodeId;
 use crate::contract::live::Live;
@@ -14,7 +14,7 @@ use crate::systems::lock::core::resource::Resource;
 use crate::systems::lock::core::role::Role;
 use crate::systems::replicated::locks::command::Mode;
 
-/// What the view of leases shows: who believes to hold what, what nodes keep, what came to the resource. All times are true ones.
+/// The data for the Leases view: clients' locks, nodes' keys and the resource's writes, all in true time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeasesView {
     /// How long a lease lives, microseconds.
@@ -25,27 +25,27 @@ pub struct LeasesView {
     pub sequencers: bool,
     /// Clients, then lock nodes, then the resource.
     pub rows: Vec<LeaseRow>,
-    /// What came to the resource, oldest first.
+    /// What reached the resource, oldest first.
     pub writes: Vec<LeaseWrite>,
 }
 
-/// A row of it.
+/// One node's row in the Leases view.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeaseRow {
-    /// Whose.
+    /// The node that the row shows.
     pub node: NodeId,
-    /// What it is.
+    /// The role of the row's node.
     pub kind: LeaseKind,
-    /// Of a client: what it believed and believes to hold; of a node: what it keeps.
+    /// For a client, the locks it has believed it held; for a node, its keys.
     pub leases: Vec<Lease>,
-    /// The greatest fence that it knows, if it keeps one.
+    /// The highest fencing token that it knows, if it keeps one.
     pub fence: Option<u64>,
 }
 
-/// Who has a row.
+/// The role of the row's node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaseKind {
-    /// Believes.
+    /// A client, with the locks it believes it holds.
     Client,
     /// Keeps keys.
     Node,
@@ -56,38 +56,38 @@ pub enum LeaseKind {
 /// A lock from one moment to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lease {
-    /// Who has it.
+    /// The client that holds the lock.
     pub holder: NodeId,
-    /// Which key.
+    /// The key that names the lock.
     pub key: u32,
-    /// With which fence; 0 if that is not known here.
+    /// The fencing token; 0 if unknown here.
     pub fence: u64,
-    /// Of a key that a node keeps: the how-many-eth operation of its client the token is of, from 1, and which attempt.
+    /// For a node's key, the lock value: the client's operation number (from 1) and the attempt.
     pub token: Option<(u64, u32)>,
-    /// Since when, microseconds.
+    /// Start of the interval, in microseconds of true time.
     pub from_us: u64,
-    /// Until when by the clock of the row's node, microseconds.
+    /// When the lease ends according to the row's node, in microseconds of true time.
     pub until_us: u64,
-    /// With others that share it.
+    /// Whether this is a shared (read) lock.
     pub shared: bool,
     /// Its node lost it when it crashed, at `until_us`.
     pub lost: bool,
 }
 
-/// A write that came to the resource.
+/// A write that reached the resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeaseWrite {
     /// When it came, microseconds.
     pub came_us: u64,
     /// When the resource accepted or rejected it, microseconds; `None` while it asks the lock service.
     pub ruled_us: Option<u64>,
-    /// Whose.
+    /// The client that sent the write.
     pub client: NodeId,
-    /// With which fence, or the generation of which sequencer.
+    /// The fencing token, or the sequencer's generation.
     pub fence: u64,
-    /// What.
+    /// The value to write.
     pub value: u64,
-    /// It was accepted.
+    /// Whether the resource accepted the write.
     pub accepted: bool,
 }
 
@@ -96,7 +96,7 @@ pub fn leases_of(run: &dyn Run) -> Option<LeasesView> {
     Live::<Locks>::of(run).map(|live| leases(live.world(), live.checks()))
 }
 
-/// Who believes what, who keeps what, what came.
+/// Collects the data for the Leases view.
 fn leases(world: &World<Locks>, checks: &LockChecks) -> LeasesView {
     let cluster = world.plan().cluster;
     let clients = cluster.servers..cluster.nodes() as u16;
@@ -169,7 +169,7 @@ fn keeps(world: &World<Locks>, known: &Leases, lock: &LockNode, node: NodeId) ->
     let now = clock.read(now_us);
     let lease = |(key, entry): (u32, &crate::systems::lock::core::message::Entry)| {
         let (age_us, left_us) = (now.monotonic_us.saturating_sub(entry.since.monotonic_us), lock.left_us(entry, now));
-        // A key that is over is drawn no further than its time to live.
+        // A key that has expired is drawn no further than its time to live.
         let from_us = now_us.saturating_sub(clock.true_delay(age_us));
         let until_us = match left_us {
             0 => now_us.min(from_us.saturating_add(clock.true_delay(entry.ttl_us))),
@@ -213,7 +213,7 @@ fn measures(world: &World<Locks>, replica: &Replica, node: NodeId) -> LeaseRow {
             until_us,
         })
     });
-    // Whoever waits has no fence yet, and a semaphore has none.
+    // Waiting clients and semaphore holders have no fencing token.
     let holding = table.into_iter().flat_map(|table| {
         table.names().flat_map(|name| table.queue(name).iter().take(table.holders(name)).map(|waiter| waiter.created))
     });

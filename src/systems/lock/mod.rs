@@ -1,4 +1,4 @@
-//! Locks as the catalogue offers them: lock nodes, or servers of a replicated log, a resource (the last server), and the clients
+//! Locks as the catalog offers them: lock nodes, or servers of a replicated log, a resource (the last server), and the clients
 //! that compete for it. The setting `raft` chooses the variant.
 
 pub mod checks;
@@ -54,9 +54,9 @@ pub static ENTRY: Entry = Entry {
     numbers: &[("write", &[VALUE]), ("use", &[WORK_MS, VALUE]), ("read", &[WORK_MS])],
 };
 
-/// Version of the behaviour: bumped whenever a pinned fingerprint changes.
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 3;
-/// What earlier versions did otherwise.
+/// Changes in behavior since earlier versions.
 pub(super) const CORRECTIONS: &[Correction] = &[Correction {
     since: 3,
     mutant: None,
@@ -106,14 +106,14 @@ impl Deployment for Locks {
         let (verb, args) = (operation.verb.as_str(), &operation.args);
         let key = keys::number(&operation.key, "key")?;
         let (own, what) = match verb {
-            "acquire" | "share" | "release" | "extend" => (0, "at most one number, the owner"),
-            "write" => (1, "a value, and at most one more number, the owner"),
-            "use" => (2, "the milliseconds that the work takes, a value, and at most one more number, the owner"),
-            "read" => (1, "the milliseconds that the work takes, and at most one more number, the owner"),
-            _ => return Err(format!("\"{verb}\" means nothing to locks; they know {}", VERBS.join(", "))),
+            "acquire" | "share" | "release" | "extend" => (0, "an optional owner number"),
+            "write" => (1, "a value and an optional owner number"),
+            "use" => (2, "the work time in milliseconds, a value and an optional owner number"),
+            "read" => (1, "the work time in milliseconds and an optional owner number"),
+            _ => return Err(format!("\"{verb}\" is not a lock operation; use one of: {}", VERBS.join(", "))),
         };
         if !verbs(&self.config).contains(&verb) {
-            return Err(format!("\"{verb}\" means nothing to this variant; it knows {}", verbs(&self.config).join(", ")));
+            return Err(format!("\"{verb}\" is not available with these settings; use one of: {}", verbs(&self.config).join(", ")));
         }
         if args.len() < own || args.len() > own + 1 {
             return Err(format!("{verb} takes {what}, found {}", args.len()));
@@ -138,7 +138,7 @@ impl Deployment for Locks {
 
 const VERBS: &[&str] = &["acquire", "release", "extend", "write", "use", "share", "read"];
 
-/// What a variant knows: Redlock shares nothing, leases of the other live on by themselves, and a semaphore has no readers.
+/// The operations a variant supports. Redlock and semaphores have no shared mode, and Raft leases renew automatically.
 fn verbs(config: &Config) -> &'static [&'static str] {
     match config.variant {
         Variant::Redlock => &["acquire", "release", "extend", "write", "use"],
@@ -205,7 +205,7 @@ impl System for Locks {
     }
 }
 
-/// What the catalogue says of locks.
+/// What the catalog says of locks.
 pub fn info() -> &'static SystemInfo {
     static INFO: OnceLock<SystemInfo> = OnceLock::new();
     INFO.get_or_init(|| SystemInfo {
@@ -228,7 +228,7 @@ pub fn info() -> &'static SystemInfo {
                 ("exclusion-by-effect", Premise::Default("fencing")),
                 ("no-livelock", Premise::Defaults),
             ],
-            // Nodes without memory stay away for as long as a lease lives.
+            // Nodes without memory wait for as long as a lease lives.
             recovery: Some(Recovery { verb: "acquire", args: &[], after_us: 12_000_000 }),
         },
         notes: Vec::leak([notes::ALL, crate::systems::raft::core::notes::ALL].concat()),
@@ -267,15 +267,15 @@ pub const MAX_SERVERS: u16 = 64;
 fn refuse(error: ConfigError) -> OpenError {
     let (place, hint) = match error {
         ConfigError::TooFewServers => ("cluster.servers", "at least 2: the last server is the resource"),
-        ConfigError::DriftEatsTtl(_) => ("settings.ttl_us", "a greater time to live, or a smaller drift"),
-        ConfigError::FasterThanHeartbeats(_) => ("settings.ttl_us", "150,000 us at least, three heartbeats"),
+        ConfigError::DriftEatsTtl(_) => ("settings.ttl_us", "a longer time to live, or a smaller drift allowance"),
+        ConfigError::FasterThanHeartbeats(_) => ("settings.ttl_us", "at least 150,000 us (three heartbeats)"),
         ConfigError::FencedSemaphore => ("settings.permits", "1, or fencing = 0"),
         ConfigError::DelayedSemaphore => ("settings.lock_delay_us", "0, or permits = 1"),
-        ConfigError::ConsensusOnly("zookeeper") => ("settings.zookeeper", "raft = 1 beside it"),
-        ConfigError::ConsensusOnly("sequencers") => ("settings.sequencers", "raft = 1 beside it"),
-        ConfigError::ConsensusOnly("permits") => ("settings.permits", "raft = 1 beside it"),
-        ConfigError::ConsensusOnly(_) => ("settings.lock_delay_us", "raft = 1 beside it"),
-        ConfigError::TimeoutEatsTtl => ("settings.node_timeout_us", "small against ttl_us"),
+        ConfigError::ConsensusOnly("zookeeper") => ("settings.zookeeper", "raft = 1 as well"),
+        ConfigError::ConsensusOnly("sequencers") => ("settings.sequencers", "raft = 1 as well"),
+        ConfigError::ConsensusOnly("permits") => ("settings.permits", "raft = 1 as well"),
+        ConfigError::ConsensusOnly(_) => ("settings.lock_delay_us", "raft = 1 as well"),
+        ConfigError::TimeoutEatsTtl => ("settings.node_timeout_us", "much shorter than ttl_us"),
     };
     OpenError::new(place, "bad-value", error.to_string(), hint)
 }
@@ -308,7 +308,7 @@ mod tests {
 
     #[test]
     fn bad_settings_are_told_with_their_place_and_a_hint() {
-        let refused = |settings: &[(&str, i64)]| super::super::open(&plan(settings)).err().expect("it cannot work");
+        let refused = |settings: &[(&str, i64)]| super::super::open(&plan(settings)).err().expect("these settings cannot work together");
         for (settings, place) in [
             (&[("ttl_us", 0)][..], "settings.ttl_us"),
             (&[("ttl_us", i64::MAX)], "settings.ttl_us"),

@@ -163,7 +163,7 @@ fn portray_replica(replica: &Replica, now: LocalTime, cluster: NodeNames) -> Por
         fields.push(field("lock.field.held", FieldValue::Data(format!("{}: {}", keys::name(name), list(&queue[..held])))));
         if held < queue.len() {
             let waiting = &queue[held..];
-            // A long queue is told by its first few.
+            // Show only the first entries of a long queue.
             let (few, more) = waiting.split_at(waiting.len().min(5));
             let more = if more.is_empty() { String::new() } else { format!(", +{}", more.len()) };
             fields.push(field("lock.field.queue", FieldValue::Data(format!("{}{more}", list(few)))));

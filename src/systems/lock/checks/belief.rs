@@ -1,7 +1,7 @@
-//! Exclusion by belief: at each moment at most one client holds a lock and takes it to be valid by its own clock. Whoever writes
-//! to the resource as holder believes to be one, whatever its clock says.
+//! Mutual exclusion as clients see it: at most one client at a time considers its lock valid by its own clock. A client that
+//! writes to the resource counts as a holder, whatever its clock says.
 //!
-//! Beliefs begin when a lock is granted or extended, and in a write; so it is enough to look then.
+//! A client only starts to believe it holds a lock on a grant, a renewal or a write, so the check runs only then.
 
 use super::notes;
 use super::{Falls, P};
@@ -18,14 +18,14 @@ fn room(config: &Config) -> usize {
     (config.consensus.permits as usize).saturating_sub(1)
 }
 
-/// When each lock that may still be believed in was granted.
+/// The grant of each lock that a client may still rely on.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Beliefs {
     granted: BTreeMap<Token, EventId>,
 }
 
 impl Beliefs {
-    /// A client did something. `all`: the clients that are up.
+    /// Checks a client's last step. `all` yields the clients that are up.
     pub(super) fn client<'a, I: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>>(
         &mut self,
         event: &Event,
@@ -57,7 +57,7 @@ impl Beliefs {
                     believed.map(move |session| (other, session.token, session.is_shared()))
                 })
                 .collect();
-            // Readers bear each other, and a semaphore so many as it has permits.
+            // Readers may overlap, and a semaphore allows one holder per permit.
             others.retain(|(_, _, theirs)| !(shared && *theirs));
             let room = if others.iter().any(|(_, _, theirs)| *theirs != shared) { 0 } else { room(client.config) };
             if let Some((other, theirs, _)) = others.into_iter().nth(room) {

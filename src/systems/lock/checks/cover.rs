@@ -1,5 +1,5 @@
-//! Covered belief: while a client takes its lock to be valid, fewer than a majority of nodes would give the key to somebody else.
-//! Exclusion by belief rests on it: it falls before a second holder comes.
+//! Majority backing: while a client considers its lock valid, no majority of nodes would grant it to another. Mutual exclusion
+//! depends on this, so this check fails before a second holder appears.
 
 use super::notes;
 use super::{Falls, P};
@@ -9,7 +9,7 @@ use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::role::Holder;
 
-/// Something happened, somewhere.
+/// Runs the check after any event.
 pub(super) fn step<'a, C, N>(event: &Event, config: &Config, clients: impl Fn() -> C, nodes: impl Fn() -> N, falls: &mut Falls)
 where
     C: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>,

@@ -1,8 +1,8 @@
-//! Exclusion by effect: the resource accepts no write of an older holder after one of a newer holder. Who is older is the order
-//! in which locks were granted; it has nothing to do with when they are over.
+//! Mutual exclusion as the resource sees it: no older holder's write is accepted after a newer holder's. Holders are ordered by
+//! when their locks were granted, not by when they expire.
 //!
-//! A write counts when it is on the resource's disk: one that a crash takes with it has had no effect, and nobody was told that it
-//! had. What is not claimed: that the newer write is still there after the disk itself has lost it.
+//! A write counts once it is on the resource's disk. One lost in a crash before that had no effect and was never acknowledged.
+//! The check does not cover data that the disk itself loses.
 
 use super::notes;
 use super::{Falls, P};
@@ -14,25 +14,25 @@ use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 use std::collections::BTreeMap;
 
-/// More grants are not told apart: of two that are forgotten it is not known which is the older one.
+/// How many grants are remembered. The order of two forgotten grants is unknown.
 const GRANTS_MAX: usize = 4_096;
 
-/// What is remembered of grants and accepted writes.
+/// The checker's record of grants and accepted writes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Effects {
     grants: u64,
-    /// By token: the how-many-eth grant it was.
+    /// The sequence number of each token's grant.
     nth: BTreeMap<Token, u64>,
-    /// So many of the first grants are forgotten.
+    /// How many of the earliest grants have been forgotten.
     forgotten: u64,
     /// By key: the newest grant of which a write was accepted, its token, and that write.
     newest: BTreeMap<u32, (u64, Token, EventId)>,
-    /// Writes came under two locks of which it is not known which is the older one.
+    /// Set when writes arrived under two locks whose order is unknown.
     pub(super) lost: bool,
 }
 
 impl Effects {
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client(&mut self, _: &Event, client: Holder<'_>) {
         for observation in client.deeds {
             if let SessionEvent::Granted { token, .. } = observation {
@@ -50,12 +50,12 @@ impl Effects {
         }
     }
 
-    /// The how-many-eth grant this lock was, unless that is forgotten; 0 if it was granted to nobody.
+    /// The sequence number of this lock's grant: 0 if it was never granted, `None` if forgotten.
     fn nth(&self, token: Token) -> Option<u64> {
         self.nth.get(&token).copied().or((self.forgotten == 0).then_some(0))
     }
 
-    /// The resource did something.
+    /// Checks the resource's last step.
     pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, falls: &mut Falls) {
         if resource.config().consensus.permits > 1 {
             // Holders of a semaphore write side by side.
@@ -69,7 +69,7 @@ impl Effects {
         }
     }
 
-    /// The resource has started: what its disk holds is what has had an effect, confirmed or not.
+    /// After the resource starts, exactly the writes on its disk have taken effect, acknowledged or not.
     fn found(&mut self, event: &Event, resource: &Resource) {
         let before = std::mem::take(&mut self.newest);
         for write in resource.last() {
@@ -83,7 +83,7 @@ impl Effects {
     fn accepted(&mut self, event: &Event, node: NodeId, write: Accepted, falls: &mut Falls) {
         let nth = self.nth(write.token);
         if let Some((newest, token, accepted)) = self.newest.get(&write.key).filter(|(_, token, _)| *token != write.token) {
-            // What is forgotten is older than what is not.
+            // A forgotten grant is older than any remembered one.
             if nth.map_or(*newest > self.forgotten, |nth| nth < *newest) {
                 let (client, by) = (write.token.client, token.client);
                 let note = Note::new(&notes::EFFECT_VIOLATED, [event.at_us, client.0.into(), by.0.into(), write.key.into()]);
@@ -94,7 +94,7 @@ impl Effects {
         self.newest.insert(write.key, (nth.unwrap_or(0), write.token, event.id));
     }
 
-    /// How grants stand to each other, and to the newest write.
+    /// Encodes the order of grants relative to each other and to the newest write.
     pub(super) fn encode(&self, to: &mut Encoder) {
         to.len(self.nth.len());
         for (token, nth) in &self.nth {

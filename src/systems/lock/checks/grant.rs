@@ -1,9 +1,7 @@
-//! Valid grants: whoever holds a lock had a majority of votes at that moment, and takes it to be valid no longer than the time to
-//! live less the time it took and the drift. The same of extensions, which moreover come before the old time is over and only so
-//! often.
+//! Valid grant: a holder had a majority of votes, and relies on its lock for at most the time to live minus elapsed time and
+//! drift. The same applies to renewals, which must also precede expiry and stay within their limit.
 //!
-//! A vote is what a node has done since the round of questions began, not what the client says that it was told: an answer to an
-//! earlier question is none.
+//! Votes are counted from what the nodes did in this round, not from what the client reports, so a stale reply is not a vote.
 
 use super::notes;
 use super::{Falls, P};
@@ -16,19 +14,19 @@ use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Which nodes have stored each token, or let it live on, since its last round of questions began.
+/// The nodes that stored or renewed each token since its latest round began.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Votes {
     of: BTreeMap<Token, BTreeSet<NodeId>>,
-    /// From how many tokens on it is looked which of them still have a session.
+    /// The size at which tokens without a session are pruned.
     many: usize,
 }
 
-/// So many tokens are kept without a look.
+/// Nothing is pruned below this size.
 const FEW: usize = 64;
 
 impl Votes {
-    /// A lock node did something.
+    /// Checks a lock node's last step.
     pub(super) fn node(&mut self, node: NodeId, lock: &LockNode) {
         if let Some(NodeEvent::Stored(token)) = lock.observation()
             && let Some(votes) = self.of.get_mut(token)
@@ -37,7 +35,7 @@ impl Votes {
         }
     }
 
-    /// A client did something: rounds begin, before it is looked at what came of others. `all`: the clients that are up.
+    /// Records the rounds a client began in its last step, before any results are checked. `all` yields the clients that are up.
     pub(super) fn client<'a, I: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>>(
         &mut self,
         client: Holder<'_>,
@@ -45,7 +43,7 @@ impl Votes {
     ) {
         for observation in client.deeds {
             match observation {
-                // The round that raises the fence carries the token of the one before, whose votes count on.
+                // The round that raises the fencing token reuses the previous round's lock value, so those votes still count.
                 SessionEvent::Began(token, _) => drop(self.of.entry(*token).or_default()),
                 SessionEvent::Extends(token) => self.of.entry(*token).or_default().clear(),
                 _ => continue,
@@ -72,7 +70,7 @@ impl Votes {
     }
 }
 
-/// A client did something.
+/// Checks a client's last step.
 pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, cast: &Votes, now: LocalTime, falls: &mut Falls) {
     let config = client.config;
     let redlock = config.variant == Variant::Redlock;

@@ -1,5 +1,5 @@
-//! Not a property: which locks were believed in, from when to when by true time, and which writes came. A picture of leases is
-//! drawn from it; like verdicts it is part of every checkpoint.
+//! The history behind the Leases view: when clients believed they held locks, in true time, and which writes arrived. It is not
+//! a property, but is saved in every checkpoint like the verdicts.
 
 use super::clock;
 use crate::base::NodeId;
@@ -13,65 +13,65 @@ use crate::systems::lock::core::session::{SessionEvent, Phase};
 use crate::systems::replicated::locks::command::Revision;
 use std::collections::VecDeque;
 
-/// So many of each are remembered.
+/// The maximum length of each history.
 const MOST: usize = 96;
 
-/// A time in which a client took itself for the holder.
+/// An interval in which a client believed it held a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Belief {
-    /// Whose.
+    /// The client that holds the lock.
     pub client: NodeId,
-    /// Of which lock.
+    /// The key that names the lock.
     pub key: u32,
-    /// With which token.
+    /// The lock value, which identifies the acquiring attempt.
     pub token: Token,
-    /// With which fence.
+    /// The holder's fencing token; 0 without fencing.
     pub fence: u64,
-    /// With others that share it.
+    /// Whether this is a shared (read) lock.
     pub shared: bool,
-    /// Since when, microseconds of true time.
+    /// Start of the interval, in microseconds of true time.
     pub from_us: u64,
-    /// Until when; of one that is open, as its clock runs now.
+    /// End of the interval in microseconds; while it is open, projected from the client's current clock rate.
     pub until_us: u64,
-    /// It has not ended otherwise.
+    /// Whether the interval has not been closed yet.
     pub open: bool,
     /// The end of the moment in which its client wrote as the holder last, microseconds of true time; 0 if it did not.
     wrote_us: u64,
 }
 
-/// A write that came to the resource.
+/// A write that reached the resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Write {
-    /// The how-many-eth it was that came since the resource started.
+    /// The write's position in arrival order since the resource started.
     nth: u64,
     /// When it came, microseconds of true time.
     pub came_us: u64,
     /// When the resource accepted or rejected it, microseconds of true time; `None` while the lock service is being asked.
     pub ruled_us: Option<u64>,
-    /// What.
+    /// The write's key, tokens and value.
     pub write: Accepted,
     /// The generation of the sequencer that was shown with it.
     pub shown: Option<Revision>,
-    /// It was accepted.
+    /// Whether the resource accepted the write.
     pub accepted: bool,
 }
 
 /// A key that a node kept when it crashed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lost {
-    /// Which node.
+    /// The node that crashed.
     pub node: NodeId,
-    /// Which key.
+    /// The key that names the lock.
     pub key: u32,
-    /// With which token.
+    /// The lock value, which identifies the acquiring attempt.
     pub token: Token,
-    /// Since when, microseconds of true time.
+    /// Start of the interval, in microseconds of true time.
     pub from_us: u64,
     /// When the node crashed, microseconds.
     pub at_us: u64,
 }
 
-/// The newest beliefs and writes, and what crashes took.
+/// Recent beliefs, writes, and keys lost in crashes.
 #[derive(Clone, Debug, Default)]
 pub struct Leases {
     beliefs: VecDeque<Belief>,
@@ -109,7 +109,7 @@ impl Leases {
         }
     }
 
-    /// Something happened at a client; `up`: whether it is, if only standing still.
+    /// Records an event at a client. `up` is true for a paused client too.
     pub(super) fn client<D: Deployment<Node = Role>>(
         &mut self,
         event: &Event,
@@ -129,13 +129,13 @@ impl Leases {
             let session = client.sessions.iter().find(|s| s.token == belief.token && s.phase == Phase::Held);
             let writes = client.deeds.iter().any(|observation| matches!(observation, SessionEvent::Wrote(_, token) if *token == belief.token));
             if up && writes {
-                // Who writes as the holder has believed to be one up to this moment, whatever its clock says.
+                // A client that writes believed it held the lock until now, whatever its clock says.
                 belief.wrote_us = event.at_us.saturating_add(1);
                 belief.until_us = belief.until_us.max(belief.wrote_us);
             }
             let ends_us = event.at_us.max(belief.wrote_us);
             match session.filter(|_| up) {
-                // It was over, and is believed in once more.
+                // The lock had expired, and the client relies on it again.
                 Some(session) if session.believes(now.monotonic_us) && belief.until_us < event.at_us => {
                     belief.open = false;
                     let until_us = true_until(session.valid_until_us);
@@ -172,7 +172,7 @@ impl Leases {
         }
     }
 
-    /// The resource did something.
+    /// Records the resource's last step.
     pub(super) fn resource(&mut self, event: &Event, resource: &Resource) {
         for observation in resource.observations() {
             let came = self.writes.iter().position(|write| write.ruled_us.is_none() && write.nth == observation.nth);
@@ -181,7 +181,7 @@ impl Leases {
             let (nth, write, accepted) = (observation.nth, observation.write, observation.ruling == Ruling::Accepted);
             self.writes.push_back(Write { nth, came_us, ruled_us: Some(event.at_us), write, shown, accepted });
         }
-        // What it asked about before a crash it has forgotten.
+        // A crash discards pending sequencer checks.
         self.writes.retain(|write| write.ruled_us.is_some() || resource.checks().iter().any(|check| check.nth == write.nth));
         for check in resource.checks() {
             if !self.writes.iter().any(|write| write.ruled_us.is_none() && write.nth == check.nth) {

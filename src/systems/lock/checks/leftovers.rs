@@ -1,5 +1,5 @@
-//! Clean failure: an attempt that has failed leaves no key that is in the way. Its client asks every node to delete its token, also
-//! those that seem not to have it, since an answer may have been lost.
+//! Cleanup after failure: a failed attempt leaves no key that blocks the lock. The client asks every node to delete its key,
+//! even those that never said yes, since a reply may have been lost.
 //!
 //! It is the key that counts, not the request to delete it:
 //! - a node keeps a key that nobody has asked it to delete: violated;
@@ -18,7 +18,7 @@ use crate::systems::lock::core::role::{Holder, Role};
 use crate::systems::lock::core::session::SessionEvent;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// So many failed attempts are kept without a look whether anything is left of them.
+/// Nothing is pruned below this size.
 const FEW: usize = 64;
 
 /// An attempt that has failed, and the nodes that were asked to delete its token.
@@ -32,12 +32,12 @@ struct Failed {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Leftovers {
     failed: BTreeMap<Token, Failed>,
-    /// From how many attempts on it is looked what is left of them.
+    /// The size at which attempts without leftovers are pruned.
     many: usize,
 }
 
 impl Leftovers {
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client<D: Deployment<Node = Role>>(
         &mut self,
         event: &Event,
@@ -67,7 +67,7 @@ impl Leftovers {
         }
     }
 
-    /// A lock node did something: it may have stored a key late, or found it on its disk.
+    /// Checks a lock node's last step: it may have stored a key late, or found it on its disk.
     pub(super) fn node(&self, event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, falls: &mut Falls) {
         if self.failed.is_empty() || !matches!(event.kind, EventKind::Started | EventKind::Delivered) {
             return;
@@ -79,7 +79,7 @@ impl Leftovers {
         }
     }
 
-    /// A key that is left of a failed attempt, although no request to delete it is under way any more.
+    /// A key that is left of a failed attempt, although no request to delete it is in flight any more.
     pub(super) fn open<D: Deployment<Node = Role>>(&self, world: &World<D>) -> Option<Note> {
         if self.failed.is_empty() {
             return None;
@@ -115,7 +115,7 @@ fn check(event: &Event, node: NodeId, entry: &Entry, failed: &Failed, falls: &mu
     }
 }
 
-/// The lock nodes that are up, if only paused, each with what its clock shows.
+/// The lock nodes that are up, including paused ones, each with what its clock shows.
 fn nodes<D: Deployment<Node = Role>>(world: &World<D>) -> impl Iterator<Item = (NodeId, &LockNode, LocalTime)> {
     let up = |node: &NodeId| matches!(world.process(*node), Process::Running | Process::Paused);
     (0..world.plan().cluster.servers).map(NodeId).filter(up).filter_map(|node| match world.core(node) {
@@ -124,7 +124,7 @@ fn nodes<D: Deployment<Node = Role>>(world: &World<D>) -> impl Iterator<Item = (
     })
 }
 
-/// The nodes that were asked in an event to delete a token. Its messages are still under way.
+/// The nodes that were asked in an event to delete a token. Its messages are still in flight.
 fn asked<D: Deployment<Node = Role>>(world: &World<D>, event: EventId, key: u32, token: Token) -> Vec<NodeId> {
     let flights = world.kernel().flights().filter(|(_, flight)| flight.cause == event);
     let deletes = flights.filter(|(slot, _)| world.payload(*slot) == Some(&Message::Delete { key, token }));

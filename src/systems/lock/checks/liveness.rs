@@ -1,7 +1,7 @@
 //! What keeps locks obtainable, in forms that a run can contradict:
-//! - no node refuses a key because of an entry that is over by the node's own monotonic clock (leases end);
+//! - no node refuses a key because of an entry that has expired by the node's own monotonic clock (lease expiry);
 //! - an attempt asks all nodes at once, and is not open any more when its waiting time is over (bounded attempt);
-//! - the resource rejects no write with the greatest fence (holder served);
+//! - the resource rejects no write with the highest fencing token (holder access);
 //! - attempts that split the votes do not go on splitting them while nobody holds the lock (no livelock).
 
 use super::notes;
@@ -16,10 +16,10 @@ use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::{SessionEvent, Phase};
 use std::collections::BTreeMap;
 
-/// So many attempts in a row may split the votes.
+/// The maximum number of split votes in a row.
 const SPLITS_MAX: u32 = 12;
 
-/// What is remembered of attempts.
+/// The checker's record of attempts.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Liveness {
     /// By key: attempts in a row that split the votes.
@@ -28,8 +28,7 @@ pub(super) struct Liveness {
 }
 
 impl Liveness {
-    /// A client did something; `is_leased`: whether somebody has or had the lock, so that an
-    /// attempt must fail.
+    /// Checks a client's last step. `is_leased` says whether the lock is or was held, so that an attempt had to fail.
     pub(super) fn client(
         &mut self,
         event: &Event,
@@ -72,7 +71,7 @@ impl Liveness {
         }
     }
 
-    /// Something happened, somewhere: no attempt that should have ended is open.
+    /// Checks after any event that no attempt has outlasted its timeout.
     pub(super) fn attempts<'a, I: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>>(
         &mut self,
         event: &Event,
@@ -108,7 +107,7 @@ impl Liveness {
     }
 }
 
-/// A lock node did something.
+/// Checks a lock node's last step.
 pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, falls: &mut Falls) {
     if let Some(NodeEvent::Refused(entry)) = lock.observation() {
         let age_us = now.monotonic_us.saturating_sub(entry.since.monotonic_us);
@@ -119,7 +118,7 @@ pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime,
     }
 }
 
-/// The resource did something.
+/// Checks the resource's last step.
 pub(super) fn resource(event: &Event, node: NodeId, resource: &Resource, falls: &mut Falls) {
     for observation in resource.observations() {
         let (client, fence) = (observation.write.token.client, observation.write.fence);

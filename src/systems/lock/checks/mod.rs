@@ -1,11 +1,11 @@
-//! The properties of locks, checked live. Exclusion is two of them: *by belief*, which rests on clocks, and *by effect*, which a
-//! fence gives without any clock.
+//! The properties of locks, checked live. Mutual exclusion is checked twice: as clients see it, which depends on clocks, and as
+//! the resource sees it, which fencing tokens guarantee without clocks.
 //!
-//! Each keeps its first witness for ever; if events go by unchecked, what has not fallen is unknown from then on. They rest on
-//! what clients, nodes and the resource did in their last step, and on the clocks of the world, which no node sees.
+//! Each check keeps the evidence of its first violation. Once events go unchecked, properties not yet violated become unknown.
+//! The checks read each node's last step and the simulator's true time, which no node can see.
 //!
 //! - exclusion in [`belief`] and [`effect`], and what both rest on in [`cover`];
-//! - what makes a grant in [`grant`], tokens and fences in [`tokens`], releases in [`release`];
+//! - what makes a grant in [`grant`], tokens and fencing tokens in [`tokens`], releases in [`release`];
 //! - what keeps locks obtainable in [`liveness`], what failed attempts leave in [`leftovers`];
 //! - in the consensus variant the queue in [`queue`], what sequencers promise in [`shown`], and what Raft promises beneath it.
 
@@ -60,7 +60,7 @@ properties! {
     SameTable, "same-table", SAME_TABLE_HOLDS, SAME_TABLE_UNKNOWN;
 }
 
-/// Whether a property says something of locks with these settings.
+/// Whether a property applies with these settings.
 fn concerns(property: &str, config: &Config) -> bool {
     let variant = config.variant;
     match property {
@@ -75,7 +75,7 @@ fn concerns(property: &str, config: &Config) -> bool {
 #[derive(Clone, Debug)]
 pub struct LockChecks {
     config: Arc<Config>,
-    /// How many events it was told of. Fewer than were executed: some went by unchecked, and what it remembers is stale.
+    /// The number of events checked. If more were executed, the checkers' state is stale.
     told: u64,
     falls: Falls,
     belief: belief::Beliefs,
@@ -87,7 +87,7 @@ pub struct LockChecks {
     leases: leases::Leases,
     queues: queue::Queues,
     shown: shown::Shown,
-    /// What is beneath the consensus variant.
+    /// The Raft checks, in the consensus variant.
     raft: Option<Box<RaftChecks>>,
 }
 
@@ -118,7 +118,7 @@ impl LockChecks {
         self.raft.as_deref()
     }
 
-    /// Which locks were believed in, and which writes came.
+    /// The history for the Leases view.
     pub fn leases(&self) -> &leases::Leases {
         &self.leases
     }
@@ -129,7 +129,7 @@ fn clock<D: Deployment>(world: &World<D>, node: NodeId) -> LocalTime {
     world.kernel().node(node).map_or(LocalTime::default(), |state| state.clock.read(world.kernel().now_us()))
 }
 
-/// The clients that are up, if only standing still, each with what its clock shows.
+/// The clients that are up, including paused ones, each with what its clock shows.
 fn clients<D: Deployment<Node = Role>>(world: &World<D>) -> impl Iterator<Item = (NodeId, Holder<'_>, LocalTime)> {
     let first = world.plan().cluster.servers;
     let up = |id: NodeId| matches!(world.process(id), Process::Running | Process::Paused);

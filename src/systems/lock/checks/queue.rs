@@ -1,7 +1,7 @@
 //! What the queue of the consensus variant promises:
-//! - locks are granted in the order in which their entries were created, and not before so many of the earlier ones have gone that
-//!   there is room (queue order); of a semaphore only that is true, since its holders hear of it in any order;
-//! - whoever ends wakes at most one of those that want a lock for themselves alone (one woken);
+//! - locks are granted in the order in which their entries were created, and not before so many of the earlier ones have gone
+//!   that there is room (queue order); of a semaphore only that is true, since its holders hear of it in any order;
+//! - a release wakes at most one of those that want a lock for themselves alone (no thundering herd);
 //! - no lease has two entries in one queue: the one that its client does not know of would be in everybody's way (one entry);
 //! - servers that have applied the same part of the log have the same locks (same table).
 
@@ -17,7 +17,7 @@ use crate::systems::replicated::locks::command::{Command, Mode, Revision};
 use crate::systems::replicated::locks::table::{Table, Waiter};
 use std::collections::BTreeMap;
 
-/// By place of the log, as far as something is known there. A clone shares it.
+/// Optional values by log index. Clones share the storage.
 type ByPlace<T> = Chunked<Option<T>>;
 
 /// The newest grant of a lock: the revision of its entry, when, to whom.
@@ -26,17 +26,17 @@ type Newest = (Revision, EventId, NodeId);
 /// Queues, by lock.
 type Standing = BTreeMap<u32, Vec<Waiter>>;
 
-/// How much of the log somebody has applied, and the queues that were there then.
+/// A server's applied index and its queues at that index.
 type Applied = (u64, Standing);
 
-/// What is remembered of grants and tables.
+/// The checker's record of grants and tables.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queues {
     /// By key: the newest grant, and the newest that is not shared.
     granted: BTreeMap<u32, [Option<Newest>; 2]>,
-    /// By how much of the log was applied: the table that somebody had then.
+    /// The lock table seen at each applied index.
     tables: ByPlace<(u128, EventId, NodeId)>,
-    /// The queues of whoever had applied most of the log.
+    /// The queues of the server with the highest applied index.
     newest: Applied,
     /// Entries that have gone from the newest queues: since when, microseconds, and in which event.
     gone: ByPlace<(u64, EventId)>,
@@ -45,7 +45,7 @@ pub(super) struct Queues {
 }
 
 impl Queues {
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
         for observation in client.deeds {
             let SessionEvent::Granted { key, token, .. } = observation else { continue };
@@ -74,8 +74,8 @@ impl Queues {
         }
     }
 
-    /// Who holds the lock or stands before this entry so that it cannot be granted. What goes from a queue does not come back: if
-    /// the newest queue has somebody there, the one by which the lock was granted had, too.
+    /// Finds an earlier entry that blocks this one. Removed entries never return, so a blocker in the newest queue was also
+    /// there when the lock was granted.
     fn in_the_way(&self, client: Holder<'_>, key: u32, created: Revision, shared: bool) -> Option<Waiter> {
         let queue = self.newest.1.get(&key)?;
         let mut before = queue.iter().filter(|waiter| waiter.created < created);
@@ -90,7 +90,7 @@ impl Queues {
         self.gone.get(usize::try_from(created).ok()?).copied().flatten()
     }
 
-    /// A server did something.
+    /// Checks a server's last step.
     pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, falls: &mut Falls) {
         let observation = replica.observation();
         if observation.woken as u64 > observation.freed {
@@ -161,7 +161,7 @@ fn all<T: Clone>(list: &ByPlace<T>) -> impl Iterator<Item = (u64, &T)> {
 fn passed(applied: impl Iterator<Item = (Revision, entry::Command)>, queues: &Standing) -> impl Iterator<Item = Revision> {
     applied.filter_map(|(revision, command)| {
         let entry::Command::Lock { command: Command::Enqueue { name, lease, number, .. }, .. } = command else { return None };
-        // What asks again for an entry that is there finds that one, under its own revision.
+        // A retry finds the existing entry, which keeps its revision.
         let stands = |queue: &Vec<Waiter>| queue.iter().any(|waiter| (waiter.lease, waiter.number) == (lease, number));
         (!queues.get(&name).is_some_and(stands)).then_some(revision)
     })

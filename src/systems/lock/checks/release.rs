@@ -1,4 +1,4 @@
-//! Own release: nobody gives back, and no node deletes, what is another's.
+//! Owner-only release: no owner releases, and no node deletes, a lock on behalf of anyone but its holder.
 
 use super::notes;
 use super::{Falls, P};
@@ -8,7 +8,7 @@ use crate::systems::lock::core::node::{NodeEvent, LockNode};
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 
-/// A client did something.
+/// Checks a client's last step.
 pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
     for observation in client.deeds {
         if let SessionEvent::Released(asker, owner) = observation
@@ -20,7 +20,7 @@ pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, falls: &mu
     }
 }
 
-/// A lock node did something.
+/// Checks a lock node's last step.
 pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, falls: &mut Falls) {
     if let Some(NodeEvent::Removed { stored, asked }) = lock.observation()
         && stored != asked

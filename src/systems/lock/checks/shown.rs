@@ -1,5 +1,5 @@
-//! Valid sequencers: where the resource asks about sequencers, it accepts no write whose lock was over before it came, although
-//! nobody may have written under the lock since. A fence does not promise that.
+//! Valid sequencer: a resource that verifies sequencers accepts no write that arrives after its lock ended, even if no newer
+//! holder has written yet. Fencing tokens do not guarantee this.
 
 use super::notes;
 use super::queue::Queues;
@@ -9,17 +9,17 @@ use crate::sim::trace::Event;
 use crate::systems::lock::core::resource::{Resource, Ruling};
 use std::collections::BTreeMap;
 
-/// What is remembered of writes that the resource asks about.
+/// The checker's record of writes that the resource asks about.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Shown {
     /// How many writes have come since the resource started.
     came: u64,
-    /// By number: those whose lock was over when they came, since when, microseconds, and the event in which that was.
+    /// Writes that arrived after their lock ended, by number, with the time (microseconds) and event at which it ended.
     late: BTreeMap<u64, (u64, EventId)>,
 }
 
 impl Shown {
-    /// The resource did something.
+    /// Checks the resource's last step.
     pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, queues: &Queues, falls: &mut Falls) {
         if !resource.config().consensus.sequencers {
             return;

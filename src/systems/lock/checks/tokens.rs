@@ -1,4 +1,4 @@
-//! Unique tokens: no client uses a token twice; and each grant of a key has a greater fence than all before it.
+//! Unique tokens: no client uses a token twice; and each grant of a key has a higher fencing token than all before it.
 
 use super::notes;
 use super::{Falls, P};
@@ -9,25 +9,25 @@ use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 use std::collections::{BTreeMap, VecDeque};
 
-/// So many tokens of a client are remembered. They grow, so a greater one than all that are forgotten is new.
+/// How many tokens are remembered per client. Tokens increase, so one above all forgotten tokens is new.
 const TOKENS_MAX: usize = 64;
 
 /// The last tokens of a client, and the greatest that is forgotten.
 type Used = (VecDeque<(Token, EventId)>, Option<Token>);
 
-/// What is remembered of tokens and fences.
+/// The checker's record of tokens and fencing tokens.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tokens {
-    /// By client.
+    /// The tokens each client has used.
     used: BTreeMap<NodeId, Used>,
     /// A token may have been used before, and it is forgotten whether it was.
     pub(super) lost: bool,
-    /// By key: the greatest fence that was granted, and when.
+    /// By key: the highest fencing token that was granted, and when.
     fences: BTreeMap<u32, (u64, EventId, NodeId)>,
 }
 
 impl Tokens {
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
         let mut raising = None;
         for observation in client.deeds {

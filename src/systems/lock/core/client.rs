@@ -1,7 +1,7 @@
-//! The client automaton: Idle, Asking, Raising, Held, Releasing, Backoff. Each entry into Held arms one timer that belongs to the
-//! token; every way out cancels it.
+//! The Redlock client's state machine: Idle, Asking, Raising, Held, Releasing, Backoff. Entering Held arms a timer for that
+//! token, and leaving Held cancels it.
 //!
-//! One client serves several owners, as one lock manager of a program does: that is where some of the mistakes live.
+//! One client serves several owners, like a lock manager shared by a program's threads. Some mutants only show in that case.
 
 mod acquire;
 mod hold;
@@ -17,7 +17,7 @@ use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
 use crate::contract::core::{Effects, Input, Outcome};
 use std::sync::Arc;
 
-/// At most so many locks at one client.
+/// The maximum number of locks per client.
 const SESSIONS_MAX: usize = 100;
 
 /// A client. After a crash it has forgotten its locks; the nodes forget them in time.
@@ -35,7 +35,7 @@ pub struct Client {
     observations: Vec<SessionEvent>,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Client {
     /// A client before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Client {
@@ -72,7 +72,7 @@ impl Client {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Client {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
@@ -149,7 +149,7 @@ impl Client {
         self.nodes().for_each(|node| out.send(node, Message::Delete { key, token }));
     }
 
-    /// A lock that is over here, however that came about.
+    /// Ends a session, whatever the reason.
     fn end(&mut self, at: usize, out: &mut Effects<Role>) {
         let session = self.sessions.remove(at);
         self.alarms = self.config.rules.alarms_left(&self.alarms, session.token);
@@ -160,7 +160,7 @@ impl Client {
 
 /// Deadlines.
 impl Client {
-    /// Who has not answered by now does not count.
+    /// Treats nodes that have not replied as timed out.
     fn stop_waiting(&mut self, now: LocalTime, out: &mut Effects<Role>) {
         self.armed[1] = None;
         let due = |round: &Round| round.until_us.is_some_and(|until_us| until_us <= now.monotonic_us);

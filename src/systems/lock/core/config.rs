@@ -1,4 +1,4 @@
-//! Figures of locks.
+//! Lock settings and their validation.
 
 use super::message::Token;
 use super::rules::Rules;
@@ -9,7 +9,7 @@ use crate::systems::raft::core as raft;
 use std::fmt;
 use std::sync::Arc;
 
-/// What the locks rest on.
+/// The algorithm behind the locks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Variant {
     /// Independent nodes, of which a majority decides.
@@ -21,16 +21,16 @@ pub enum Variant {
 /// Settings of the consensus variant alone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Consensus {
-    /// ZooKeeper's recipe: whoever has created an entry looks at its place in a second step. Otherwise etcd's: one transaction creates
-    /// the entry and tells the place.
+    /// Use ZooKeeper's recipe, in which a client creates its entry and then reads its position. In etcd's, one transaction does
+    /// both.
     pub zookeeper: bool,
     /// How many may hold a lock at once: 1 is a lock, more a semaphore.
     pub permits: u32,
-    /// How long a lock is not to be had after its holder's lease has run out, microseconds; 0: at once.
+    /// How long a lock stays unavailable after its lease expires, in microseconds; 0 turns the delay off.
     pub lock_delay_us: u64,
     /// Whether holders show their sequencer with each write, and the resource asks the log about it.
     pub sequencers: bool,
-    /// Those of the log.
+    /// Settings of the Raft log.
     pub raft: Arc<raft::Config>,
 }
 
@@ -53,24 +53,24 @@ pub struct Config {
     pub attempts: u32,
     /// Greatest delay between two attempts, microseconds.
     pub retry_us_max: u64,
-    /// How often a lock can be extended.
+    /// How often a lock can be renewed.
     pub extensions: u32,
-    /// What clocks may differ by, parts of a million of the time to live.
+    /// Allowance for clock drift, in parts per million of the time to live.
     pub drift_ppm: u64,
-    /// What clocks may differ by beside that, microseconds: Redis' resolution, and one millisecond at least.
+    /// Additional fixed allowance in microseconds: Redis's expiry resolution plus a minimum drift of one millisecond.
     pub drift_us: u64,
-    /// Whether each grant comes with a fence.
+    /// Whether each grant comes with a fencing token.
     pub fencing: bool,
     /// Whether nodes keep their keys on disk, and answer only when they are there.
     pub persist: bool,
     /// When a client gives up waiting for the resource, microseconds.
     pub deadline_us: u64,
-    /// What the locks rest on.
+    /// The algorithm behind the locks.
     pub variant: Variant,
     /// Settings of the consensus variant.
     pub consensus: Consensus,
-    /// What delays between attempts are drawn with: a delay is a pure function of this and of the attempt. Clients that shared a
-    /// draw would split the votes again.
+    /// Seed for retry delays. A delay depends only on this and the attempt; clients with equal delays would split the vote
+    /// again.
     pub luck: u64,
     /// The rules in force.
     pub rules: Rules,
@@ -103,17 +103,17 @@ impl Default for Config {
 pub enum ConfigError {
     /// There is no lock node, or no resource.
     TooFewServers,
-    /// Nothing is left of the time to live once the drift is taken off; it is so many microseconds.
+    /// The drift allowance, given in microseconds, uses up the whole time to live.
     DriftEatsTtl(u64),
-    /// An attempt may wait as long as a key lives.
+    /// The node timeout is not shorter than the time to live.
     TimeoutEatsTtl,
-    /// Leases are shorter than so many microseconds: their signs of life would come more often than heartbeats.
+    /// The lease is shorter than this minimum in microseconds, so keep-alives would be more frequent than heartbeats.
     FasterThanHeartbeats(u64),
-    /// A semaphore has no newest holder whom a fence could prefer.
+    /// A semaphore has no newest holder whom a fencing token could prefer.
     FencedSemaphore,
     /// A semaphore has several holders: that one of them is gone says nothing of the others' work.
     DelayedSemaphore,
-    /// Something was set that Redlock does not know.
+    /// The named setting does not apply to Redlock.
     ConsensusOnly(&'static str),
 }
 
@@ -121,14 +121,14 @@ impl fmt::Display for ConfigError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ConfigError::TooFewServers => write!(f, "locks need a lock node and a resource"),
-            ConfigError::DriftEatsTtl(us) => write!(f, "the drift of {us} us leaves nothing of the time to live"),
-            ConfigError::FencedSemaphore => write!(f, "holders of a semaphore have no order that a fence could keep"),
-            ConfigError::DelayedSemaphore => write!(f, "a semaphore cannot be delayed"),
+            ConfigError::DriftEatsTtl(us) => write!(f, "the drift allowance of {us} us uses up the time to live"),
+            ConfigError::FencedSemaphore => write!(f, "fencing tokens cannot order the holders of a semaphore"),
+            ConfigError::DelayedSemaphore => write!(f, "a semaphore cannot have a lock delay"),
             ConfigError::ConsensusOnly(setting) => write!(f, "Redlock has no {setting}"),
             ConfigError::FasterThanHeartbeats(us) => {
-                write!(f, "signs of life for leases below {us} us would come more often than the log's heartbeats")
+                write!(f, "keep-alives for leases below {us} us would come more often than the log's heartbeats")
             }
-            ConfigError::TimeoutEatsTtl => write!(f, "an attempt waits as long as a key lives"),
+            ConfigError::TimeoutEatsTtl => write!(f, "the node timeout must be shorter than the time to live"),
         }
     }
 }
@@ -163,7 +163,8 @@ impl Config {
         set.iter().find(|(_, set)| *set).map_or(Ok(()), |(name, _)| Err(ConfigError::ConsensusOnly(name)))
     }
 
-    /// The shortest time to live of a lease, microseconds: three signs of life come in it, and each of them is an entry of the log.
+    /// The shortest time to live of a lease, microseconds: three keep-alives come in it, and each of them is an entry of the
+    /// log.
     fn shortest_lease_us(&self) -> u64 {
         self.consensus.raft.heartbeat_us.saturating_mul(3)
     }
@@ -185,7 +186,8 @@ impl Config {
         in_range(mix(self.luck, Purpose::Backoff, u64::from(token.client.0), attempt), least, most)
     }
 
-    /// What clocks may differ by over a time to live, microseconds: whole milliseconds of the part, as libraries round it down.
+    /// The drift allowance for one time to live, in microseconds. The proportional part is rounded down to milliseconds, as in
+    /// client libraries.
     pub fn drift(&self) -> u64 {
         drift_us(self.ttl_us, self.drift_ppm, self.drift_us)
     }

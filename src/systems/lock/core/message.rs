@@ -1,4 +1,4 @@
-//! What lock nodes, clients and the resource say to each other, what disks keep, and what clients are asked for.
+//! The lock system's messages, disk records, timers and client requests.
 
 use super::consensus::watches::Watch;
 use crate::base::{Encode, Encoder, NodeId};
@@ -6,15 +6,15 @@ use crate::contract::core::{Class, Message as _, MessageKind, Shape, TimerName, 
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
 
-/// What a client stores at nodes: unique over all clients and all attempts. Real clients draw 20 random bytes, and need no disk
-/// for them; here it is who asks, in which operation (no number is given twice, not even across a restart), and which attempt.
+/// A lock value, unique across all clients and attempts. Real clients draw 20 random bytes. Here it consists of the client, the
+/// operation number (never reused, even after a restart) and the attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Token {
-    /// Whose.
+    /// The client that made the attempt.
     pub client: NodeId,
     /// Number of the operation at its client.
     pub op: u32,
-    /// The how-many-eth attempt of it.
+    /// The attempt's number within the operation.
     pub attempt: u32,
 }
 
@@ -26,120 +26,120 @@ impl Encode for Token {
     }
 }
 
-/// What is sent.
+/// A message between clients, servers and the resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Message {
     /// `SET key token NX PX ttl`: if the key is free.
     Set {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// What to store.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
         /// Time to live, microseconds.
         ttl_us: u64,
-        /// When that ends by the client's wall clock, microseconds: nobody should read it.
+        /// Expiry time by the client's wall clock, in microseconds. Only a broken rule reads it.
         until_wall_us: i64,
-        /// The how-many-eth attempt of its client it is: a question that the network has doubled is known by it.
+        /// The client's attempt counter, used to recognize duplicated requests.
         nth: u32,
     },
-    /// Whether it was, and the greatest fence that the node knows of the key.
+    /// The reply to `Set`.
     SetReply {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// Which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
-        /// It is stored.
+        /// Whether the node stored the key.
         ok: bool,
-        /// The greatest fence.
+        /// The highest fencing token known for the key.
         fence: u64,
     },
-    /// Remember this fence, if it is greater than all before.
+    /// Remember this fencing token, if it is greater than all before.
     Raise {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// For which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
-        /// The fence.
+        /// The proposed fencing token.
         fence: u64,
     },
-    /// Whether it is, and on disk.
+    /// The reply to `Raise`. A yes is sent only once the fencing token is on disk.
     RaiseReply {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// For which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
-        /// It is.
+        /// Whether the node recorded the fencing token.
         ok: bool,
     },
     /// Compare and delete: remove the key if this token is stored there.
     Delete {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// Which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
     },
     /// The key does not hold this token (any more).
     DeleteReply {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// Which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
     },
-    /// Compare and extend: let the key live this long from now on if this token is stored there.
+    /// Compare and renew: reset the key's time to live if it holds this token.
     Extend {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// Which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
         /// Time to live from now on, microseconds.
         ttl_us: u64,
-        /// When that ends by the client's wall clock, microseconds: nobody should read it.
+        /// Expiry time by the client's wall clock, in microseconds. Only a broken rule reads it.
         until_wall_us: i64,
-        /// The how-many-eth time it is that an extension of this token is asked for.
+        /// The number of this renewal request for the token.
         nth: u32,
     },
-    /// Whether it was.
+    /// The reply to `Extend`.
     ExtendReply {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// Which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
-        /// Which time.
+        /// The number of the renewal request being answered.
         nth: u32,
-        /// It lives on.
+        /// Whether the node renewed the key.
         ok: bool,
     },
     /// A holder writes to the resource.
     Write {
         /// Number of the operation at its client.
         seq: u32,
-        /// Under which lock.
+        /// The key that names the lock.
         key: u32,
-        /// With which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
-        /// With which fence; 0 without fencing.
+        /// The holder's fencing token; 0 without fencing.
         fence: u64,
-        /// What.
+        /// The value to write.
         value: u64,
-        /// The lock that it is written under, if the resource asks for that.
+        /// The sequencer sent with the write as proof of holding the lock.
         shown: Option<Sequencer>,
     },
-    /// Whether it was accepted.
+    /// The reply to `Write`.
     WriteReply {
-        /// Which write.
+        /// The `seq` of the write being answered.
         seq: u32,
-        /// It is on disk.
+        /// Whether the write was accepted and saved.
         ok: bool,
     },
     /// Consensus: what Raft's servers, and clients with them, say to each other.
     Raft(raft::Message),
-    /// Consensus: tell me when what stands before me is gone.
+    /// Consensus: asks to be notified when the entry ahead is removed.
     Watch(Watch),
-    /// Consensus: it is.
+    /// Consensus: notifies a waiting client.
     Gone {
-        /// The lease of whoever waits.
+        /// The lease that the queue entry belongs to.
         lease: Lease,
-        /// What it waited for.
+        /// The revision that the client was watching.
         watched: Revision,
     },
 }
@@ -294,9 +294,9 @@ impl Encode for Message {
 /// A key as a node keeps it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Whose it is.
+    /// The lock value, which identifies the acquiring attempt.
     pub token: Token,
-    /// What the node's clocks showed when it was stored, or extended.
+    /// What the node's clocks showed when it was stored, or renewed.
     pub since: crate::base::LocalTime,
     /// How long it lives from then on, microseconds.
     pub ttl_us: u64,
@@ -314,21 +314,21 @@ impl Encode for Entry {
     }
 }
 
-/// What disks keep.
+/// A record on disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Record {
     /// The process has started once more.
     Start,
-    /// Node: the greatest fence of a key; resource: that of a write which it accepted.
+    /// Node: the highest fencing token of a key; resource: that of a write which it accepted.
     Fence {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// The fence.
+        /// The highest fencing token known for the key.
         fence: u64,
     },
     /// Node, if it keeps its keys: a key is now this; `None` if it is gone.
     Key {
-        /// Which.
+        /// The key that names the lock.
         key: u32,
         /// What is stored.
         entry: Option<Entry>,
@@ -366,10 +366,10 @@ impl Encode for Record {
 }
 
 impl Record {
-    /// The kinds, by number: the catalogue has a sentence for each.
+    /// The kinds, by number: the catalog has a sentence for each.
     pub const KINDS: &'static [&'static str] = &["start", "fence", "key", "accepted", "vote", "term", "entries"];
 
-    /// What a reader is told of it.
+    /// A summary of the record for event sentences.
     pub(crate) fn told(&self) -> RecordSummary {
         match self {
             Record::Start => RecordSummary::plain(0, 0),
@@ -387,13 +387,13 @@ impl Record {
 /// A write that the resource accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Accepted {
-    /// Under which lock.
+    /// The key that names the lock.
     pub key: u32,
-    /// With which token.
+    /// The lock value, which identifies the acquiring attempt.
     pub token: Token,
-    /// With which fence.
+    /// The holder's fencing token; 0 without fencing.
     pub fence: u64,
-    /// What.
+    /// The value to write.
     pub value: u64,
 }
 
@@ -410,15 +410,15 @@ impl Encode for Accepted {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Timer {
-    /// Client: a lock is over by its own clock.
+    /// Client: a lock has expired by its own clock.
     Validity = 0,
-    /// Client: no answer. The resource, of the lock service: the same.
+    /// Client or resource: a request has timed out.
     Reply = 1,
     /// Client: time for the next attempt.
     Retry = 2,
     /// Client: the work under a lock is done, its result is to be written.
     Work = 3,
-    /// Node: every key that it may have forgotten is over.
+    /// Node: every key that it may have forgotten has expired.
     Away = 4,
     /// Consensus: no leader has been heard from.
     Election = 5,
@@ -428,7 +428,7 @@ pub enum Timer {
     CheckQuorum = 7,
     /// Consensus, leader: a lease or a delay is over.
     Lease = 8,
-    /// Consensus, client: the next sign of life is due.
+    /// Consensus, client: the next keep-alive is due.
     KeepAlive = 9,
 }
 
@@ -465,17 +465,17 @@ impl TimerName for Timer {
 pub enum Ask {
     /// Take the lock.
     Acquire,
-    /// Give it back.
+    /// Release the lock.
     Release,
-    /// Let it live on.
+    /// Renew the lock.
     Extend,
     /// Write a value to the resource, as holder.
     Write(u64),
-    /// Take the lock, work for so many microseconds, write a value, give the lock back.
+    /// Take the lock, work for the given microseconds, write a value, release the lock.
     Use {
-        /// How long the work takes.
+        /// Duration of the work, in microseconds.
         work_us: u64,
-        /// What is written.
+        /// The value to write.
         value: u64,
     },
 }
@@ -483,13 +483,13 @@ pub enum Ask {
 /// A request. One client serves several owners, as one object of a program does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// What is asked.
+    /// The operation to perform.
     pub ask: Ask,
-    /// Of which lock.
+    /// The key that names the lock.
     pub key: u32,
-    /// For whom: a number that has a meaning at this client only.
+    /// The owner's id, meaningful only within this client.
     pub owner: u64,
-    /// For itself alone, or shared with others that share it; Redlock knows no sharing.
+    /// Exclusive or shared. Redlock supports only exclusive locks.
     pub mode: Mode,
 }
 
@@ -517,19 +517,19 @@ impl Encode for Request {
     }
 }
 
-/// What a client is told.
+/// The result of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LockResponse {
-    /// The lock is held, with this fence, for so many microseconds.
+    /// The lock was acquired.
     Acquired {
-        /// The fence; 0 without fencing.
+        /// The holder's fencing token; 0 without fencing.
         fence: u64,
         /// Validity, microseconds.
         for_us: u64,
     },
-    /// It is given back.
+    /// The lock was released.
     Released,
-    /// It is held for so many microseconds from now on.
+    /// The lock was renewed and is valid for this many microseconds.
     Extended(u64),
     /// The resource has accepted the value.
     Written,

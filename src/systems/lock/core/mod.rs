@@ -1,23 +1,22 @@
-//! Locks of several nodes: who holds one, until when on whose clock, and what a resource makes of it.
+//! Distributed locks: lock servers, clients, and the resource that a lock protects.
 //!
 //! This is Redlock as its authors describe it (redis.io, *Distributed locks with Redis*; Sanfilippo 2016), and what its critics
 //! ask for beside it (Kleppmann 2016):
 //! - [`node`] keeps keys with a time to live that it measures itself, as one Redis instance does;
 //! - [`client`] is the automaton that acquires, holds, extends and releases: one [`session`] for each lock;
-//! - [`resource`] is what the lock is for: it takes writes, and looks at their fence;
-//! - [`role`] puts them behind one type. Every decision is in [`rules`], with its wrong variants;
-//! - [`consensus`] is the other way: locks as the state machine of a replicated log: its
-//!   [`command`]s, and the [`table`] that they make.
+//! - [`resource`] is what the lock is for: it takes writes, and looks at their fencing token;
+//! - [`role`] puts them behind one type. Every decision is in [`rules`], with its broken versions;
+//! - [`consensus`] is the other way: locks as the state machine of a replicated log: its [`command`]s, and the [`table`] that
+//!   they make.
 //!
-//! Redlock's tokens are unique and have no order, so they cannot be fences. Here each node keeps a number beside its keys, on
-//! disk: who has a majority of tokens raises the greatest of these numbers by one at a majority, and only then holds the lock.
-//! Two majorities share a node, so each grant has a greater fence than all before it. `fencing = 0` leaves that round out.
+//! Redlock's lock values are unique but unordered, so they cannot serve as fencing tokens. Here each node also keeps a counter
+//! on disk. A client with a majority stores the highest counter plus one on a majority, and only then holds the lock. Majorities
+//! overlap, so each grant gets a higher fencing token than all earlier ones. `fencing = 0` skips that round.
 //!
-//! What the right rules claim. Exclusion by belief, as long as clocks run no further apart than the drift, and as long as a node
-//! whose memory or disk is gone finds that out when it starts: then it stays away. Exclusion by effect with fences, whatever
-//! clocks do. For that a node whose disk is emptied or damaged gives no vote any more, and of five such nodes two may be lost.
-//! What they do not claim: anything of a disk that shows an older state as if it were the newest one, or of the resource's writes
-//! once its own disk has lost them.
+//! The correct rules guarantee mutual exclusion as clients see it, provided drift stays within the allowance and a node that
+//! lost its memory or disk notices at startup and waits. With fencing tokens they guarantee it as the resource sees it, whatever
+//! clocks do. For that, a node with a wiped or damaged disk stops voting; two of five may be lost this way. Not covered: a disk
+//! that silently reverts to an older state, and writes lost by the resource's own disk.
 
 pub mod client;
 pub mod config;

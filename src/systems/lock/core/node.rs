@@ -1,12 +1,11 @@
-//! A lock node, as one Redis instance is: keys with a time to live that the node itself measures. An expired key goes when
-//! somebody asks for it; each request is one step, so nothing comes between looking and storing.
+//! A lock node, modeled on one Redis instance. It stores keys and measures their time to live itself. Expired keys are removed
+//! on access, and each request is atomic.
 //!
-//! A node that does not keep its keys on disk has forgotten them after a crash, and one whose disk is empty or damaged may have.
-//! It stays away until all of them would be over. Its fences are never over: a node that may have forgotten one of these gives no
-//! vote any more, since nobody can tell it how far they were.
+//! A node loses its keys in a crash unless they are on an intact disk. It then waits until all of them would have expired.
+//! Fencing tokens never expire and cannot be recovered, so a node that may have lost one stops voting for good.
 //!
-//! So that a crash is noticed, a node answers nothing before its first start is on disk. An empty disk says that it is the first
-//! one only while the clock which nobody sets still stands at its beginning.
+//! To detect crashes, a node replies to nothing until its first start is on disk. An empty disk counts as a first start only
+//! while the monotonic clock is still at its initial value.
 
 use super::config::Config;
 use super::message::{Entry, Message, Record, Timer, Token};
@@ -17,19 +16,19 @@ use crate::contract::core::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What a node did in its last step, for those who watch.
+/// What a node did in its last step, for the checkers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeEvent {
-    /// It removed a key that held `stored` because somebody asked for `asked` to go.
+    /// It deleted a key holding `stored` on a request to delete `asked`.
     Removed {
-        /// What was there.
+        /// The lock value that the key held.
         stored: Token,
-        /// What was to go.
+        /// The lock value in the delete request.
         asked: Token,
     },
     /// It refused to store a key because of this entry.
     Refused(Entry),
-    /// It stored this token, or lets it live on.
+    /// It stored or renewed this token.
     Stored(Token),
 }
 
@@ -38,19 +37,19 @@ pub enum NodeEvent {
 pub struct LockNode {
     config: Arc<Config>,
     keys: BTreeMap<u32, Entry>,
-    /// The greatest fence of each key; on disk before anybody hears of it.
+    /// The highest fencing token of each key; on disk before anybody hears of it.
     fences: BTreeMap<u32, u64>,
-    /// By key: the question that stored what is there, and the token that raised the fence. Both may be asked once more.
+    /// By key: the question that stored what is there, and the token that raised the fencing token. Both may be asked once more.
     stored: BTreeMap<u32, (Token, u32)>,
     raised: BTreeMap<u32, Token>,
     away: bool,
-    /// That it has started, on its way to the disk; and its newest write.
+    /// The pending write of the startup record, and the newest write.
     start: Option<WriteId>,
     newest: Option<WriteId>,
     observation: Option<NodeEvent>,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl LockNode {
     /// A node before its first start.
     pub fn new(config: Arc<Config>) -> LockNode {
@@ -67,12 +66,12 @@ impl LockNode {
         }
     }
 
-    /// Its keys, those included that are over and that nobody has asked for since.
+    /// All keys, including expired ones not yet removed.
     pub fn keys(&self) -> impl Iterator<Item = (u32, &Entry)> {
         self.keys.iter().map(|(key, entry)| (*key, entry))
     }
 
-    /// What is stored under a key and not over by the node's own measure.
+    /// What is stored under a key and not expired by the node's own measure.
     pub fn entry(&self, key: u32, now: LocalTime) -> Option<&Entry> {
         self.keys.get(&key).filter(|entry| self.left_us(entry, now) > 0)
     }
@@ -82,24 +81,24 @@ impl LockNode {
         self.config.rules.left_us(entry, now)
     }
 
-    /// Whether somebody else could have the key now.
+    /// Whether the node would grant the key to another client now.
     pub fn would_grant(&self, key: u32, now: LocalTime, token: Token) -> bool {
         let stored = self.keys.get(&key);
         let left = stored.map(|entry| self.left_us(entry, now));
         !self.away && (stored.is_some_and(|entry| entry.token != token) || self.config.rules.may_set(left))
     }
 
-    /// The greatest fence of a key that it knows.
+    /// The highest fencing token of a key that it knows.
     pub fn fence(&self, key: u32) -> u64 {
         self.fences.get(&key).copied().unwrap_or(0)
     }
 
-    /// The greatest fence that it knows of any key.
+    /// The highest fencing token that it knows of any key.
     pub fn greatest_fence(&self) -> u64 {
         self.fences.values().copied().max().unwrap_or(0)
     }
 
-    /// Whether it stays away.
+    /// Whether the node is refusing to vote after a restart.
     pub fn is_away(&self) -> bool {
         self.away
     }
@@ -110,7 +109,7 @@ impl LockNode {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl LockNode {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
@@ -124,7 +123,7 @@ impl LockNode {
             }
             Input::Message { from, .. } if self.away => out.note(Note::new(&notes::STAYS_SILENT, [u64::from(from.0)])),
             Input::Message { from, message } => self.receive(from, message, now, out),
-            // What is in memory is not what is on disk: the next incarnation begins with that.
+            // Memory and disk now disagree, so exit and recover from disk.
             Input::WriteFailed(_) => out.exit(Note::new(&notes::CANNOT_WRITE, [])),
             Input::Timer(_) | Input::Request { .. } | Input::Persisted(_) => {}
         }
@@ -143,7 +142,7 @@ impl LockNode {
                 Slot::Intact(Record::Key { key, entry: Some(entry) }) => drop(self.keys.insert(*key, *entry)),
                 Slot::Intact(Record::Key { key, entry: None }) => drop(self.keys.remove(key)),
                 Slot::Corrupt => damaged = true,
-                // What was cut short was never confirmed to anybody.
+                // A torn write was never acknowledged.
                 Slot::Intact(Record::Accepted(_) | Record::Raft(_)) | Slot::Torn => {}
             }
         }
@@ -164,7 +163,7 @@ impl LockNode {
         out.note(Note::new(&notes::STAYS_AWAY, [away_us]));
     }
 
-    /// It gives votes from now on. While it stays away it does not write that it has started: if it crashes meanwhile, the next
+    /// It gives votes from now on. While it waits it does not write that it has started: if it crashes meanwhile, the next
     /// incarnation must find its disk as it is.
     fn begin(&mut self, out: &mut Effects<Role>) {
         self.start = Some(self.persist(Record::Start, out));
@@ -190,7 +189,7 @@ impl LockNode {
         let ok = copy || self.config.rules.may_set(left);
         let mut after = None;
         if copy {
-            // The network has doubled the question: the answer is what it was, and waits for what it waited for.
+            // A duplicated request gets the same reply, which must also wait for the disk.
             after = self.newest;
         } else if ok {
             after = self.store(key, Some(entry), out);

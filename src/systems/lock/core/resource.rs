@@ -1,9 +1,8 @@
-//! What the lock is for: a resource that takes writes. It remembers the greatest fence of each key on disk, and takes no write
-//! with a smaller one (Kleppmann 2016, *How to do distributed locking*).
+//! The resource that the lock protects. It saves the highest fencing token of each key to disk and rejects writes with a lower
+//! one (Kleppmann 2016, *How to do distributed locking*).
 //!
-//! With sequencers it moreover asks the lock service whether what a writer shows is still that of a holder, and takes the write only
-//! then (Burrows 2006, section 2.4). So it refuses what a fence cannot tell from right: a late write that comes before the next
-//! holder's first.
+//! With sequencers, it also asks the lock service whether the writer still holds the lock (Burrows 2006, section 2.4). This
+//! catches a case that fencing tokens miss: a late write that arrives before the next holder's first.
 
 use super::config::Config;
 use super::consensus::finder::Finder;
@@ -19,42 +18,42 @@ use crate::systems::replicated::machine;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-/// What became of a write, for those who watch.
+/// The outcome of a write, for the checkers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WriteEvent {
-    /// The how-many-eth write it was that came since the resource started.
+    /// The write's position in arrival order since the resource started.
     pub nth: u64,
-    /// Which.
+    /// The write's key, tokens and value.
     pub write: Accepted,
-    /// What was shown with it.
+    /// The sequencer sent with the write as proof of holding the lock.
     pub shown: Option<Sequencer>,
-    /// What the resource made of it.
+    /// The resource's decision on the write.
     pub ruling: Ruling,
 }
 
-/// What the resource makes of a write.
+/// The resource's decision on the write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ruling {
-    /// It takes it.
+    /// The write is accepted.
     Accepted,
-    /// It does not: it has seen this greater fence.
+    /// Rejected: the resource has seen this higher fencing token.
     Overtaken(u64),
-    /// It does not: what was shown is not that of a holder, or nobody has said so.
+    /// Rejected: the sequencer is stale or was not verified in time.
     Unproved,
 }
 
-/// A write of which the lock service is being asked.
+/// A write whose sequencer is being verified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Check {
-    /// The how-many-eth write it is that came since the resource started.
+    /// The write's position in arrival order since the resource started.
     pub nth: u64,
-    /// Which.
+    /// The write's key, tokens and value.
     pub write: Accepted,
-    /// What was shown with it.
+    /// The sequencer sent with the write as proof of holding the lock.
     pub shown: Sequencer,
     from: NodeId,
     seq: u32,
-    /// When it is refused, microseconds.
+    /// The deadline for verification, in microseconds.
     until_us: u64,
     /// When the next server is asked, microseconds.
     again_us: u64,
@@ -85,7 +84,7 @@ pub struct Resource {
     kept: Vec<Accepted>,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Resource {
     /// A resource before its first start.
     pub fn new(config: Arc<Config>) -> Resource {
@@ -112,7 +111,7 @@ impl Resource {
         &self.config
     }
 
-    /// The greatest fence of a key.
+    /// The highest fencing token of a key.
     pub fn fence(&self, key: u32) -> u64 {
         self.fences.get(&key).copied().unwrap_or(0)
     }
@@ -137,7 +136,7 @@ impl Resource {
         self.came
     }
 
-    /// Writes of which the lock service is being asked, in the order in which they came.
+    /// Writes awaiting verification, in arrival order.
     pub fn checks(&self) -> &[Check] {
         &self.checks
     }
@@ -153,7 +152,7 @@ impl Resource {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Resource {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
@@ -182,7 +181,7 @@ impl Resource {
                     self.kept.push(accepted);
                 }
             }
-            // What is in memory is not what is on disk: the next incarnation begins with that.
+            // Memory and disk now disagree, so exit and recover from disk.
             Input::WriteFailed(_) => out.exit(Note::new(&notes::CANNOT_WRITE, [])),
             Input::Timer(_) | Input::Request { .. } => {}
         }
@@ -222,7 +221,7 @@ impl Resource {
         self.ask(self.checks.len() - 1, now, out);
     }
 
-    /// Looks at the fence of a write, now that nothing else speaks against it.
+    /// Checks the fencing token of a write that has passed all other checks.
     fn judge(
         &mut self,
         (nth, from, seq): (u64, NodeId, u32),
@@ -278,7 +277,7 @@ impl Resource {
         let asked = |check: &Check| (number(self.started_us, check.nth), check.shown) == (seq, shown);
         let Some(at) = self.checks.iter().position(asked) else { return };
         let Check { nth, write, from, seq, .. } = self.checks.remove(at);
-        // An answer may have been overtaken by that about a newer holder; of a semaphore nobody is.
+        // A reply about a newer holder may have overtaken this one. A semaphore has no newest holder.
         let newest = self.valid.get(&write.key).filter(|_| self.config.consensus.permits == 1);
         if valid && newest.is_none_or(|newest| newest.generation <= shown.generation) {
             self.valid.insert(write.key, shown);
@@ -313,7 +312,7 @@ impl Resource {
     }
 }
 
-/// What a question is known by: no two of them have the same within an hour, also if a crash lies between them.
+/// A request id that is unique within an hour, even across a crash.
 fn number(started_us: u64, nth: u64) -> u32 {
     started_us.wrapping_add(nth) as u32
 }

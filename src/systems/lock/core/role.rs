@@ -12,7 +12,7 @@ use crate::base::{Encode, Encoder, LocalTime, NodeId};
 use crate::contract::core::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
-/// What a client tells of itself, of either variant.
+/// A read-only view of a client of either variant.
 #[derive(Clone, Copy, Debug)]
 pub struct Holder<'a> {
     /// Its locks, in the order in which they were asked for.
@@ -58,7 +58,7 @@ impl Role {
         }
     }
 
-    /// What it tells as a client, if it is one.
+    /// The node's client state, if it is a client.
     pub fn holder(&self) -> Option<Holder<'_>> {
         match self {
             Role::Client(client) => Some(Holder {

@@ -9,7 +9,7 @@ use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
 use crate::contract::core::{Effects, Outcome};
 use crate::systems::replicated::locks::command::Mode;
 
-/// One round of questions to all nodes.
+/// One round of requests to all nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Round {
     /// When the attempt began by the client's monotonic clock, microseconds: elapsed time counts from here.
@@ -34,7 +34,7 @@ impl Round {
         Round { since_us, began_us, until_us: None, asked: 0, yes: Vec::new(), no: Vec::new(), silent: 0 }
     }
 
-    /// Takes an answer down; false if that node has answered before.
+    /// Records a reply; false if that node has already replied.
     pub(super) fn hear(&mut self, from: NodeId, ok: bool) -> bool {
         let new = !self.yes.contains(&from) && !self.no.contains(&from);
         if new {
@@ -44,31 +44,31 @@ impl Round {
     }
 }
 
-/// Where a lock is.
+/// The session's stage between request and release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Phase {
     /// Storing its token at the nodes.
     Asking(Round),
-    /// It has a majority, and raises the fence.
+    /// It has a majority, and raises the fencing token.
     Raising(Round),
     /// An attempt failed; the next one comes.
     Backoff,
     /// Held, as long as the client's clock says so.
     Held,
-    /// It is being given back.
+    /// It is being released.
     Releasing(Round),
-    /// Consensus: an entry in the queue, or a look at it, is under way.
+    /// Consensus: an entry in the queue, or a look at it, is in flight.
     Queueing,
-    /// Consensus: something stands before it.
+    /// Consensus: waiting behind another entry.
     Waiting,
-    /// Consensus: its lease is being given back.
+    /// Consensus: its lease is being released.
     Leaving,
 }
 
 /// An operation that waits for a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Job {
-    /// Which.
+    /// The id of the waiting operation.
     pub op: OpId,
     /// For a `use`: how long the work takes, microseconds, and what is written then.
     pub work: Option<(u64, u64)>,
@@ -77,25 +77,25 @@ pub struct Job {
 /// One lock at one client.
 #[derive(Clone, Debug)]
 pub struct Session {
-    /// Which key.
+    /// The key that names the lock.
     pub key: u32,
-    /// For whom.
+    /// The owner's id, meaningful only within this client.
     pub owner: u64,
     /// Its token; a new one for each attempt.
     pub token: Token,
-    /// Where it is.
+    /// The session's stage between request and release.
     pub phase: Phase,
     /// Attempts that are left, this one included.
     pub attempts: u32,
-    /// Its fence.
+    /// The holder's fencing token; 0 without fencing.
     pub fence: u64,
-    /// Until when it is valid by the client's monotonic clock, microseconds.
+    /// Expiry time on the client's monotonic clock, in microseconds.
     pub valid_until_us: u64,
-    /// How often it was extended.
+    /// How often it was renewed.
     pub extensions: u32,
-    /// How often an extension was asked for: an answer to an earlier question is none to this one.
+    /// The number of renewal requests sent, used to recognize stale replies.
     pub rounds: u32,
-    /// An extension that is under way, and the operation that waits for it.
+    /// A renewal that is in flight, and the operation that waits for it.
     pub extending: Option<(Round, OpId)>,
     /// In the backoff: when the next attempt begins, microseconds.
     pub retry_at_us: Option<u64>,
@@ -109,7 +109,7 @@ pub struct Session {
 
 /// What both kinds of clients do with it.
 impl Session {
-    /// A lock that somebody asks for: one attempt, and no place in a queue.
+    /// A new session with one attempt and no queue entry.
     pub(super) fn new(request: Request, token: Token, phase: Phase, job: Job) -> Session {
         Session {
             key: request.key,
@@ -129,7 +129,7 @@ impl Session {
         }
     }
 
-    /// The lock is held: whoever waits for that is told, or the work under it begins.
+    /// Once the lock is held, replies to the waiting operation or starts its work.
     pub(super) fn begin(&mut self, for_us: u64, now: LocalTime, out: &mut Effects<Role>) {
         let Some(job) = self.job else { return };
         match job.work {
@@ -149,13 +149,13 @@ impl Session {
     }
 }
 
-/// The lock that is held here for whoever asks.
+/// Finds the lock held by the requesting owner.
 pub(super) fn held_by(sessions: &[Session], request: Request) -> Option<usize> {
     let held = |s: &Session| s.key == request.key && s.owner == request.owner && s.phase == Phase::Held;
     sessions.iter().position(held)
 }
 
-/// Nothing is held here for whoever asks.
+/// Rejects a request from an owner that holds no lock.
 pub(super) fn refuse(op: OpId, key: u32, out: &mut Effects<Role>) {
     out.note(Note::new(&notes::HOLDS_NOTHING, [u64::from(key)]));
     out.reply(op, Outcome::Fail);
@@ -167,7 +167,7 @@ impl Session {
         self.place.as_ref().is_some_and(|place| place.mode == Mode::Shared)
     }
 
-    /// Whether its owner believes to hold it at this moment of the client's monotonic clock.
+    /// Whether its owner believes it holds it at this moment of the client's monotonic clock.
     pub fn believes(&self, now_us: u64) -> bool {
         self.phase == Phase::Held && now_us < self.valid_until_us
     }
@@ -189,46 +189,46 @@ pub struct Alarm {
     pub token: Token,
 }
 
-/// What a client did in its last step, for those who watch.
+/// What a client did in its last step, for the checkers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SessionEvent {
-    /// A round of questions began: with which token, how many nodes were asked at once.
+    /// A round of requests began: with which token, how many nodes were asked at once.
     Began(Token, u16),
-    /// A round of questions began that is to extend the lock with this token.
+    /// A round of requests began that is to extend the lock with this token.
     Extends(Token),
     /// An attempt failed: key, token, how many nodes had said yes, and whether all others that count said no, rather than nothing.
     Failed(u32, Token, usize, bool),
     /// A lock is held from now on.
     Granted {
-        /// Which key.
+        /// The key that names the lock.
         key: u32,
-        /// With which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
-        /// With which fence.
+        /// The holder's fencing token; 0 without fencing.
         fence: u64,
         /// When the attempt began, microseconds.
         since_us: u64,
-        /// Until when it is valid, microseconds.
+        /// Expiry time on the client's monotonic clock, in microseconds.
         valid_until_us: u64,
         /// How many nodes stored the token; a log counts no votes, but grants in the order of its queue.
         votes: Option<usize>,
     },
     /// A lock is valid for longer.
     Extended {
-        /// Which token.
+        /// The lock value, which identifies the acquiring attempt.
         token: Token,
-        /// The how-many-eth extension it is.
+        /// The number of renewals, including this one.
         nth: u32,
-        /// When the extension began, microseconds.
+        /// When the renewal began, microseconds.
         since_us: u64,
-        /// Until when it was valid before, microseconds.
+        /// The previous expiry time, in microseconds.
         before_us: u64,
-        /// Until when it is valid now, microseconds.
+        /// Expiry time on the client's monotonic clock, in microseconds.
         valid_until_us: u64,
-        /// How many nodes extended, if nodes were asked.
+        /// How many nodes renewed, if nodes were asked.
         votes: Option<usize>,
     },
-    /// Somebody gave back a lock: who asked, whose it was.
+    /// A lock was released: the requesting owner, then the real owner.
     Released(u64, u64),
     /// A holder wrote to the resource.
     Wrote(u32, Token),

@@ -1,4 +1,4 @@
-//! Timers that stand at the next moment at which they are needed.
+//! Keeps each timer set to its next deadline.
 
 use super::message::Timer;
 use super::role::Role;

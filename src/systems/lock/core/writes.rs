@@ -1,4 +1,4 @@
-//! Writes of a client to the resource, from the moment at which it looks at its clock to the answer.
+//! A client's writes to the resource, from the expiry check to the reply.
 
 use super::config::Config;
 use super::message::{Message, Token};
@@ -14,7 +14,7 @@ use crate::systems::replicated::locks::command::Sequencer;
 pub(super) struct Write {
     pub(super) op: OpId,
     pub(super) value: u64,
-    /// The lock goes back when the answer is there.
+    /// Whether to release the lock when the reply arrives.
     pub(super) then_release: bool,
 }
 
@@ -24,11 +24,11 @@ pub(super) struct Open {
     pub(super) op: OpId,
     pub(super) token: Token,
     until_us: u64,
-    /// The lock goes back when the answer is there.
+    /// Whether to release the lock when the reply arrives.
     pub(super) then_release: bool,
 }
 
-/// In the order in which they were sent.
+/// Pending writes, in the order they were sent.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Writes(Vec<Open>);
 
@@ -70,14 +70,14 @@ impl Writes {
         Some(self.0.remove(at))
     }
 
-    /// Those whose answers come too late, if they come.
+    /// Removes and returns the writes past their deadline.
     pub(super) fn take_late(&mut self, now_us: u64) -> Vec<Open> {
         let (late, waiting) = self.0.iter().copied().partition(|write| write.until_us <= now_us);
         self.0 = waiting;
         late
     }
 
-    /// When the next one is late.
+    /// The earliest deadline, in microseconds.
     pub(super) fn next_us(&self) -> Option<u64> {
         self.0.iter().map(|write| write.until_us).min()
     }

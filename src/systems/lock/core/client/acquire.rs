@@ -43,7 +43,7 @@ impl Client {
         }
     }
 
-    /// Asks so many more nodes for the key.
+    /// Sends the lock request to further nodes.
     fn ask_nodes(&mut self, at: usize, count: u16, now: LocalTime, out: &mut Effects<Role>) {
         let (config, session, nth) = (&self.config, &mut self.sessions[at], self.begun);
         let Phase::Asking(round) = &mut session.phase else { return };
@@ -57,7 +57,7 @@ impl Client {
         round.until_us = config.rules.wait_us(config.node_timeout_us).map(|wait_us| now.monotonic_us.saturating_add(wait_us));
     }
 
-    /// A node has answered, or has not in time.
+    /// Counts the votes after a reply or a timeout.
     pub(super) fn count(&mut self, at: usize, from: NodeId, ok: bool, now: LocalTime, out: &mut Effects<Role>) {
         let nodes = u32::from(self.config.nodes());
         let quorum = self.config.rules.quorum(self.config.nodes());
@@ -94,7 +94,7 @@ impl Client {
         self.grant(at, (since_us, votes), validity_us, now, out);
     }
 
-    /// One above the greatest fence that a majority knows, at a majority.
+    /// Asks the nodes to store a fencing token one above the highest that the majority reported.
     fn raise(&mut self, at: usize, since_us: u64, now: LocalTime, out: &mut Effects<Role>) {
         let session = &mut self.sessions[at];
         session.fence = session.fence.saturating_add(1);
@@ -123,7 +123,7 @@ impl Client {
         session.begin(validity_us, now, out);
     }
 
-    /// An attempt has failed: everything that it stored goes, also where it believes to have stored nothing.
+    /// Cleans up after a failed attempt on every node, even those that never said yes.
     fn has_no_majority(&mut self, at: usize, now: LocalTime, out: &mut Effects<Role>) {
         let (key, token) = (self.sessions[at].key, self.sessions[at].token);
         let (yes, refused) = match &self.sessions[at].phase {

@@ -72,7 +72,7 @@ impl Client {
         out.reply(op, Outcome::Ok(LockResponse::Extended(validity_us)));
     }
 
-    /// The old time counts.
+    /// Handles a failed renewal: the original expiry time still applies.
     pub(super) fn not_extended(&mut self, at: usize, now: LocalTime, out: &mut Effects<Role>) {
         let session = &mut self.sessions[at];
         let Some((round, op)) = session.extending.take() else { return };
@@ -84,7 +84,7 @@ impl Client {
         }
     }
 
-    /// Timers of locks run out.
+    /// Handles the expiry timers that are due.
     pub(super) fn ring(&mut self, now: LocalTime, out: &mut Effects<Role>) {
         self.armed[0] = None;
         let due = |alarm: &Alarm| alarm.at_us <= now.monotonic_us;
@@ -99,7 +99,7 @@ impl Client {
             let (over, extending) = (!session.believes(now.monotonic_us), session.extending.is_some());
             out.note(Note::new(&notes::IS_OVER, [u64::from(key)]));
             self.delete_everywhere(key, token, out);
-            // Its owner believes on if the timer was another one's, or is wrong.
+            // If the timer was stale or belonged to another lock, the owner still relies on its lock.
             if over && !extending {
                 self.end(at, out);
             }
@@ -158,7 +158,7 @@ impl Client {
             session.work_until_us = None;
             self.alarms = rules.alarms_left(&self.alarms, token);
         } else {
-            // Whoever holds it is not told.
+            // The real owner is not notified.
             out.reply(op, Outcome::Ok(LockResponse::Released));
         }
         self.delete_everywhere(key, token, out);

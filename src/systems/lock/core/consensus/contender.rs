@@ -1,8 +1,8 @@
-//! The client of the consensus variant. Each lock that it asks for has a lease of its own, as a session of etcd has: it queues with
-//! it, waits for what stands before it, looks at its place again, holds the lock, and gives the lease back.
+//! The client of the consensus variant. Each lock has its own lease, like an etcd session. The client queues, waits for the
+//! entries ahead of it, rechecks its position, holds the lock, and revokes the lease.
 //!
-//! It holds a lock until its own clock says that the lease may be over, counted from when it *sent* the last sign of life that was
-//! confirmed: the leader counts from later, so the client stops first, as far as clocks run equally fast.
+//! The client measures its lease from when it *sent* the last acknowledged keep-alive. The leader starts measuring later, so the
+//! client stops first as long as their clocks run at the same rate.
 
 use super::finder::Finder;
 use super::queueing::{Queueing, Step};
@@ -22,7 +22,7 @@ use crate::systems::replicated::locks::command::{Command, DELAY, Lease, Place};
 use crate::systems::replicated::machine;
 use std::sync::Arc;
 
-/// At most so many locks at one client.
+/// The maximum number of locks per client.
 const SESSIONS_MAX: usize = 100;
 
 /// A client. After a crash it has forgotten its locks; their leases run out.
@@ -33,12 +33,12 @@ pub struct Contender {
     sessions: Vec<Session>,
     writes: Writes,
     finder: Finder,
-    /// What the timers are set to: validity, reply, work, sign of life.
+    /// What the timers are set to: validity, reply, work, keep-alive.
     armed: [Option<u64>; 4],
     observations: Vec<SessionEvent>,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Contender {
     /// A client before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Contender {
@@ -61,7 +61,7 @@ impl Contender {
         &self.config
     }
 
-    /// The server that it takes for the leader.
+    /// The server that it believes is the leader.
     pub fn leader(&self) -> NodeId {
         self.finder.leader()
     }
@@ -72,7 +72,7 @@ impl Contender {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Contender {
     /// Handles one input.
     pub(in crate::systems::lock::core) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
@@ -94,7 +94,7 @@ impl Contender {
         match request.ask {
             Ask::Acquire => self.acquire(op, request, None, now, out),
             Ask::Use { work_us, value } => self.acquire(op, request, Some((work_us, value)), now, out),
-            // Who shares a lock only reads.
+            // A shared lock allows only reading.
             Ask::Write(value) => match held_by(&self.sessions, request).filter(|at| !self.sessions[*at].is_shared()) {
                 Some(at) => self.write(at, Write { op, value, then_release: false }, now, out),
                 None => refuse(op, request.key, out),
@@ -103,7 +103,7 @@ impl Contender {
                 Some(at) => self.release(at, Some(op), now, out),
                 None => refuse(op, request.key, out),
             },
-            // Its leases live on by themselves.
+            // Leases are renewed automatically.
             Ask::Extend => refuse(op, request.key, out),
         }
     }
@@ -146,7 +146,7 @@ impl Contender {
                 self.lost(at, out);
             }
             (command::CommandResult::Lives { lease, nth, lives: false }, step) if lease == place.lease && step != Step::End => {
-                // Who waits does not hear of it, as in etcd: the look after the wait finds it.
+                // As in etcd, a waiting client is not told; it finds out when it rechecks its entry.
                 place.confirmed(nth);
                 place.sign_us = Some(now.monotonic_us.saturating_add(self.config.ttl_us / 3).saturating_add(1));
             }
@@ -211,7 +211,7 @@ impl Contender {
         self.send(at, now, out);
     }
 
-    /// Asks for what its step waits for.
+    /// Sends the request for the session's current step.
     fn send(&mut self, at: usize, now: LocalTime, out: &mut Effects<Role>) {
         let (name, op, until_wall_us) = (self.sessions[at].key, self.sessions[at].token.op, self.until_wall_us(now));
         let older = self.sessions.iter().map(|session| op.saturating_sub(session.token.op)).max();
@@ -281,13 +281,13 @@ impl Contender {
         self.proceed(at, Step::Hold, now, out);
     }
 
-    /// Its lease is over: whatever it waited for, or held, it has not.
+    /// The lease has expired, so the client loses the lock or its place in the queue.
     fn lost(&mut self, at: usize, out: &mut Effects<Role>) {
         out.note(Note::new(&notes::LEASE_LOST, [self.sessions[at].key.into()]));
         self.end(at, out);
     }
 
-    /// By its own clock its lease may be over. If it is not, it is in everybody's way.
+    /// Gives up a lease that may have expired by the client's clock. If it has not, it would block other clients.
     fn leave(&mut self, at: usize, out: &mut Effects<Role>) {
         let session = &self.sessions[at];
         out.note(Note::new(&notes::LEASE_OVER, [session.key.into()]));
@@ -303,7 +303,7 @@ impl Contender {
     }
 }
 
-/// Signs of life.
+/// Keep-alives.
 impl Contender {
     fn give_signs(&mut self, now: LocalTime, out: &mut Effects<Role>) {
         self.armed[3] = None;
@@ -323,7 +323,7 @@ impl Contender {
         }
     }
 
-    /// Gives a sign of life, and the next one at `again_us` unless this one is confirmed before.
+    /// Sends a keep-alive, and retries at `again_us` unless it is acknowledged first.
     fn give_sign(&mut self, at: usize, again_us: u64, now: LocalTime, out: &mut Effects<Role>) {
         let (op, until_wall_us) = (self.sessions[at].token.op, self.until_wall_us(now));
         let Some(place) = &mut self.sessions[at].place else { return };
@@ -333,7 +333,7 @@ impl Contender {
         self.tell(op, Command::KeepAlive { lease, nth, until_wall_us }, out);
     }
 
-    /// A sign of life is confirmed.
+    /// A keep-alive is acknowledged.
     fn lives_on(&mut self, at: usize, nth: u32, now: LocalTime, out: &mut Effects<Role>) {
         let (config, session) = (&self.config, &mut self.sessions[at]);
         let Some(place) = &mut session.place else { return };
@@ -359,7 +359,7 @@ impl Contender {
         }
     }
 
-    /// By its own clock its lease may be over.
+    /// By its own clock its lease may have expired.
     fn ring(&mut self, now: LocalTime, out: &mut Effects<Role>) {
         self.armed[0] = None;
         for at in (0..self.sessions.len()).rev() {
@@ -417,7 +417,7 @@ impl Contender {
 
 /// Deadlines.
 impl Contender {
-    /// Who has not answered by now is asked no more; the next server is.
+    /// Retries timed-out requests on the next server.
     fn ask_again(&mut self, now: LocalTime, out: &mut Effects<Role>) {
         self.armed[1] = None;
         for write in self.writes.take_late(now.monotonic_us) {

@@ -1,8 +1,8 @@
-//! Whom a client of the log asks: the server that it takes for the leader, until that one names another or says nothing.
+//! Leader discovery: a client keeps using one server until that server redirects it or times out.
 
 use crate::base::{Encode, Encoder, NodeId};
 
-/// What it knows of the leader.
+/// A client's current guess at the leader.
 #[derive(Clone, Debug)]
 pub struct Finder {
     nodes: u16,
@@ -17,7 +17,7 @@ impl Finder {
         Finder { nodes, leader: NodeId(client.0 % nodes.max(1)), hops: 0 }
     }
 
-    /// The server that it takes for the leader.
+    /// The server that it believes is the leader.
     pub fn leader(&self) -> NodeId {
         self.leader
     }
@@ -27,7 +27,7 @@ impl Finder {
         (self.leader, self.hops) = (from, 0);
     }
 
-    /// A server does not lead, and names another one if it knows who does. Whether everything that is open is to be asked there now.
+    /// Handles a redirect. Returns whether pending requests should be resent now.
     pub fn redirected(&mut self, from: NodeId, leader: Option<NodeId>) -> bool {
         if from != self.leader || self.hops >= self.nodes {
             return false;

@@ -1,5 +1,5 @@
-//! How a leader measures leases and delays: from the moment at which it applied the last sign of life, or began to lead, by its own
-//! clock. Followers measure nothing.
+//! How a leader measures leases and delays: from the moment at which it applied the last keep-alive, or began to lead, by its
+//! own clock. Followers measure nothing.
 
 use crate::base::{Encode, Encoder, LocalTime};
 use crate::systems::lock::core::config::Config;
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug)]
 struct Measured {
     since: LocalTime,
-    /// That it is over was proposed.
+    /// Whether its expiry has been proposed.
     proposed: bool,
 }
 
@@ -24,7 +24,7 @@ pub struct Lessor {
 }
 
 impl Lessor {
-    /// Every lease and delay of the table has its whole time from now on.
+    /// Restarts every lease and lock delay at its full length.
     pub(super) fn restart(&mut self, table: &Table, now: LocalTime) {
         let whole = Measured { since: now, proposed: false };
         self.leases = table.leases().map(|(lease, _)| (lease, whole)).collect();
@@ -35,13 +35,13 @@ impl Lessor {
         *self = Lessor::default();
     }
 
-    /// There was a sign of life.
+    /// Records a keep-alive.
     pub(super) fn renew(&mut self, lease: Lease, config: &Config, now: LocalTime) {
         let before = self.leases.get(&lease).map(|measured| measured.since);
         self.leases.insert(lease, Measured { since: config.rules.lease_since(before, now), proposed: false });
     }
 
-    /// Leases that are over are not measured any more; delays that have begun are.
+    /// Leases that have expired are not measured any more; delays that have begun are.
     pub(super) fn follow(&mut self, table: &Table, now: LocalTime) {
         self.leases.retain(|lease, _| table.life(*lease).is_some());
         self.delays.retain(|name, (since, _)| table.delayed(*name) == Some(*since));
@@ -63,7 +63,7 @@ impl Lessor {
         self.leases.get(&lease).map(|measured| measured.since.monotonic_us)
     }
 
-    /// Leases whose time is over and of which that was not proposed yet, each with its last sign of life.
+    /// Expired leases whose expiry has not been proposed yet, each with its last keep-alive.
     pub(super) fn take_expired(&mut self, table: &Table, config: &Config, now: LocalTime) -> Vec<(Lease, Revision)> {
         let over = |(lease, life): (Lease, Life)| {
             let open = self.leases.get(&lease).is_some_and(|measured| !measured.proposed);
@@ -76,7 +76,7 @@ impl Lessor {
         expired
     }
 
-    /// Delays that are over and of which that was not proposed yet.
+    /// Elapsed lock delays whose end has not been proposed yet.
     pub(super) fn take_undelayed(&mut self, lock_delay_us: u64, now_us: u64) -> Vec<(u32, Revision)> {
         let over = |measured: &Measured| !measured.proposed && now_us >= end_us(measured, lock_delay_us);
         let due = self.delays.iter_mut().filter(|(_, (_, measured))| over(measured));
@@ -87,7 +87,7 @@ impl Lessor {
         .collect()
     }
 
-    /// How long it is until something is over, microseconds.
+    /// Microseconds until the next lease or lock delay ends.
     pub(super) fn next_us(&self, table: &Table, config: &Config, lock_delay_us: u64, now: LocalTime) -> Option<u64> {
         let open = |lease: &Lease| self.leases.get(lease).is_some_and(|measured| !measured.proposed);
         let leases = table.leases().filter(|(lease, _)| open(lease));

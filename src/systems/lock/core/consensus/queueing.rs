@@ -1,34 +1,34 @@
-//! What a client of the consensus variant knows of its place in a queue, and of the lease with which it has it.
+//! A client's view of its queue entry and its lease, in the consensus variant.
 
 use crate::base::{Encode, Encoder};
 use crate::systems::replicated::locks::command::{DELAY, Lease, Mode, Revision};
 use std::collections::VecDeque;
 
-/// So many signs of life are remembered.
+/// How many keep-alives are remembered.
 const SIGNS_MAX: usize = 16;
 
 /// What a client waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Step {
-    /// For its lease.
+    /// Waiting for the lease to be granted.
     Grant,
-    /// For its entry in the queue.
+    /// Waiting for the queue entry to be created.
     Enqueue,
-    /// For what it finds when it looks at its place.
+    /// Waiting to learn its position in the queue.
     Look,
-    /// For what stands before it to go.
+    /// Waiting for the entry ahead to be removed.
     Wait,
-    /// For nothing: it holds the lock.
+    /// Holding the lock.
     Hold,
-    /// For the end of its lease, which it gives back.
+    /// Waiting for the lease to be revoked.
     End,
 }
 
 /// A place in a queue, as its client knows it.
 #[derive(Clone, Debug)]
 pub struct Queueing {
-    /// The lease.
+    /// The lease that the queue entry belongs to.
     pub lease: Lease,
     /// Exclusive or shared.
     pub mode: Mode,
@@ -36,16 +36,16 @@ pub struct Queueing {
     pub step: Step,
     /// The revision of its entry; 0 before it has one.
     pub created: Revision,
-    /// What stands before it.
+    /// The revision of the entry ahead of it.
     pub before: Option<Revision>,
     /// How often it asked for an entry.
     pub(super) attempts: u32,
     /// When it asks again, microseconds.
     pub(super) again_us: Option<u64>,
-    /// Signs of life by number, each with when it was sent, microseconds.
+    /// Keep-alives by number, each with when it was sent, microseconds.
     signs: VecDeque<(u32, u64)>,
     signs_sent: u32,
-    /// When the next sign of life is due, microseconds.
+    /// When the next keep-alive is due, microseconds.
     pub(super) sign_us: Option<u64>,
 }
 
@@ -70,12 +70,12 @@ impl Queueing {
         self.step == Step::Wait && self.before == Some(DELAY)
     }
 
-    /// Whether a sign of life was sent that is not confirmed.
+    /// Whether a keep-alive was sent that is not acknowledged.
     pub(super) fn has_open_signs(&self) -> bool {
         !self.signs.is_empty()
     }
 
-    /// A sign of life is sent: its number.
+    /// Records a sent keep-alive and returns its number.
     pub(super) fn sign(&mut self, now_us: u64) -> u32 {
         self.signs_sent = self.signs_sent.saturating_add(1);
         self.signs.push_back((self.signs_sent, now_us));
@@ -85,7 +85,7 @@ impl Queueing {
         self.signs_sent
     }
 
-    /// When a sign of life was sent that has been confirmed, microseconds; earlier ones are not waited for any more.
+    /// When a keep-alive was sent that has been acknowledged, microseconds; earlier ones are not waited for any more.
     pub(super) fn confirmed(&mut self, nth: u32) -> Option<u64> {
         let (_, sent_us) = self.signs.iter().find(|(number, _)| *number == nth).copied()?;
         self.signs.retain(|(number, _)| *number > nth);

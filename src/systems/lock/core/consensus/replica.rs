@@ -17,12 +17,12 @@ use crate::systems::replicated::machine;
 use crate::systems::replicated::machine::{Machine, Op};
 use std::sync::Arc;
 
-/// What a leader did in its last step, for those who watch.
+/// What a leader did in its last step, for the checkers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LeaderEvent {
     /// How many entries went, and delays ended.
     pub freed: u64,
-    /// How many of those were woken that want a lock for themselves alone, and still have an entry.
+    /// How many exclusive waiters that still have an entry were woken.
     pub woken: usize,
 }
 
@@ -40,7 +40,7 @@ pub struct Replica {
     observation: LeaderEvent,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Replica {
     /// A server before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Replica {
@@ -89,7 +89,7 @@ impl Replica {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Replica {
     /// Handles one input.
     pub(in crate::systems::lock::core) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
@@ -118,7 +118,7 @@ impl Replica {
         self.arm(now, out);
     }
 
-    /// What the log has brought since that index, when so much had been freed.
+    /// Reacts to the log entries applied since the given index.
     fn follow(&mut self, (before, freed): (u64, u64), now: LocalTime, out: &mut Effects<Role>) {
         let Some(table) = self.raft.machine().as_table() else { return };
         let rules = self.config.rules;
@@ -162,7 +162,7 @@ impl Replica {
         }
     }
 
-    /// Somebody waits; what it waits for may have gone already.
+    /// Registers a watch. The watched entry may already be gone.
     fn watch(&mut self, client: NodeId, watch: Watch, out: &mut Effects<Role>) {
         let Some(table) = self.raft.machine().as_table().filter(|_| self.raft.is_leader()) else {
             let (seq, leader) = (watch.lease.op, self.raft.leader());
@@ -174,7 +174,7 @@ impl Replica {
         self.watches.add(client, watch);
     }
 
-    /// Whether a sign of life is confirmed without the log.
+    /// Whether a keep-alive is acknowledged without the log.
     fn answers_alone(&mut self, client: NodeId, message: &Message, now: LocalTime, out: &mut Effects<Role>) -> bool {
         let Message::Raft(raft::Message::ClientRequest { seq, op: Op::Lock(Command::KeepAlive { lease, nth, .. }) }) = message
         else {
@@ -192,7 +192,7 @@ impl Replica {
         true
     }
 
-    /// Proposes that leases and delays are over whose time is.
+    /// Proposes to end the leases and lock delays that are due.
     fn expire(&mut self, now: LocalTime, inner: &mut Effects<raft::Node>, out: &mut Effects<Role>) {
         let Some(table) = self.raft.machine().as_table() else { return };
         let expired = self.lessor.take_expired(table, &self.config, now);
@@ -207,7 +207,7 @@ impl Replica {
         }
     }
 
-    /// Through the log, if it leads. Who does not and decides nevertheless has it for itself alone.
+    /// A leader proposes the command through the log. A follower (with a broken rule) applies it only to its own table.
     fn conclude(&mut self, command: Command, inner: &mut Effects<raft::Node>) {
         match self.raft.is_leader() {
             true => self.raft.propose(command.into(), inner),

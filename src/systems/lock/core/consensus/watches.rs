@@ -1,20 +1,20 @@
-//! Who waits for what to go: known to the leader alone, and told again to the next one by those who wait.
+//! Watches on queue entries. Only the leader keeps them, so clients register again with a new leader.
 
 use crate::base::{Encode, Encoder, NodeId};
 use crate::systems::lock::core::rules::Rules;
 use crate::systems::replicated::locks::command::{Lease, Mode, Revision};
 use crate::systems::replicated::locks::table::Table;
 
-/// Somebody who waits.
+/// A client's request to be notified when an entry is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Watch {
-    /// For which lock.
+    /// The key that names the lock.
     pub name: u32,
-    /// With which lease.
+    /// The lease that the queue entry belongs to.
     pub lease: Lease,
     /// For which entry to go; [`crate::systems::replicated::locks::command::DELAY`] for the delay.
     pub watched: Revision,
-    /// Which entry waits.
+    /// The revision of the waiting client's own entry.
     pub created: Revision,
     /// Exclusive or shared.
     pub mode: Mode,
@@ -30,7 +30,7 @@ impl Encode for Watch {
     }
 }
 
-/// Those who wait, each with the client to be told.
+/// All watches, each with the client to notify.
 #[derive(Clone, Debug, Default)]
 pub struct Watches(Vec<(NodeId, Watch)>);
 
@@ -49,7 +49,7 @@ impl Watches {
         self.0.clear();
     }
 
-    /// Somebody waits from now on; what it waited for before it does not any more.
+    /// Adds a watch, replacing the waiter's previous one.
     pub(super) fn add(&mut self, client: NodeId, watch: Watch) {
         self.0.retain(|(_, other)| (other.lease, other.name) != (watch.lease, watch.name));
         self.0.push((client, watch));

@@ -1,4 +1,4 @@
-//! The bars of a row: where each lease is, and which of them lie beneath each other because they are held at the same time.
+//! Lays out a row's leases as bars, stacking those that overlap in time.
 
 use super::Metrics;
 use crate::base::sorted;
@@ -11,26 +11,26 @@ const GAP: f64 = 4.0;
 
 /// A lease in view.
 pub(super) struct Bar<'a> {
-    /// Which.
+    /// The lease that the bar shows.
     pub(super) lease: &'a Lease,
-    /// Its beginning.
+    /// The x coordinate of the lease's start.
     pub(super) left: f64,
-    /// Now, or its end if that is over.
+    /// The x coordinate of now, or of the lease's end if that is earlier.
     pub(super) split: f64,
-    /// Its end.
+    /// The x coordinate of the lease's end.
     pub(super) right: f64,
     /// Its upper edge.
     pub(super) y: f64,
-    /// How high it is.
+    /// The bar's height in pixels.
     pub(super) height: f64,
 }
 
-/// The bars of a row from its upper edge. What is held at the same time lies beneath each other: none covers another.
+/// Lays out a row's bars from its top edge, stacked so that none covers another.
 pub(super) fn of_row<'a>(now_us: f64, row: &'a LeaseRow, top: f64, metrics: &Metrics) -> Vec<Bar<'a>> {
     let in_view: Vec<&Lease> = row.leases.iter().filter(|lease| is_in_view(lease, metrics)).collect();
     let lanes = lanes(&in_view);
     let count = lanes.iter().max().map_or(1, |last| last + 1) as f64;
-    // A key that a node keeps is slighter than a belief.
+    // A node's bar is thinner than a client's.
     let most = if row.kind == LeaseKind::Client { 24.0 } else { 18.0 };
     let height = ((metrics.row - 5.0 - GAP * (count - 1.0)) / count).clamp(1.0, most);
     let first = top + (metrics.row - height * count - GAP * (count - 1.0)) / 2.0;
@@ -47,8 +47,8 @@ fn is_in_view(lease: &Lease, metrics: &Metrics) -> bool {
     until > metrics.from_us && from < metrics.from_us + metrics.span_us && until > from
 }
 
-/// For each lease the lane in which it lies, from 0: the first in which nothing else is held meanwhile. Whoever has the lower
-/// number lies higher, whoever came first. One who holds a key anew, before the old lease is over, has one bar.
+/// Assigns each lease the first free lane, from 0. Lower numbers go on top, regardless of arrival order. A holder that
+/// reacquires a key before its old lease ends keeps one bar.
 fn lanes(leases: &[&Lease]) -> Vec<usize> {
     let mut order: Vec<usize> = (0..leases.len()).collect();
     let key = |n: usize| (leases[n].holder, leases[n].from_us, n);
@@ -107,7 +107,7 @@ pub(super) fn hatch((left, right): (f64, f64), (y, height): (f64, f64)) -> Shape
     Shape::hatch(lines).outlined(Role::OnEpoch, 1.0)
 }
 
-/// When a lease is one too many, microseconds: so many others that bear no second one are believed in as there are permits.
+/// The intervals, in microseconds, in which conflicting leases already take up every permit.
 pub(super) fn crowded<'a>(lease: &Lease, others: impl Iterator<Item = &'a Lease>, permits: usize) -> Vec<(u64, u64)> {
     let mut times: Vec<(u64, bool)> = others
         .filter(|other| other.key == lease.key && !(other.shared && lease.shared))
@@ -154,8 +154,8 @@ mod tests {
         assert_eq!(crowded(&own, others.iter(), 2), [(15, 20)]);
         assert_eq!(crowded(&own, others.iter(), 3), []);
         let reads = [lease(0, 20, true)];
-        assert_eq!(crowded(&own, reads.iter(), 1), [(10, 20)], "a reader bears no writer");
-        assert_eq!(crowded(&lease(10, 50, true), reads.iter(), 1), [], "but other readers");
+        assert_eq!(crowded(&own, reads.iter(), 1), [(10, 20)], "a reader conflicts with a writer");
+        assert_eq!(crowded(&lease(10, 50, true), reads.iter(), 1), [], "readers do not conflict");
     }
 
     #[test]

@@ -1,6 +1,5 @@
-//! The view of leases: a row for each client with the times in which it took itself for the holder, a row for each lock node with
-//! the key that it keeps, and one for the resource with the writes that came. Time runs to the right; what lies to the right of
-//! *now* is what the row's own clock will say if nothing happens.
+//! The Leases view. Each client's row shows when it believed it held the lock, each node's row its keys, and the resource's row
+//! its writes. Time runs to the right; beyond *now*, bars are projected from the row's own clock.
 
 mod bars;
 
@@ -37,17 +36,17 @@ pub struct LeasesInput<'a> {
     pub names: Names,
     /// The cursor, microseconds.
     pub now_us: f64,
-    /// How the viewer wants it.
+    /// The viewer's display options.
     pub options: &'a ViewOptions,
 }
 
 const HEAD: f64 = 26.0;
 /// Least height of a row.
 const ROW_MIN: f64 = 19.0;
-/// Of a bar with a text on it.
+/// Minimum height of a bar with a label.
 const TEXT_MIN: f64 = 13.0;
 
-/// Where things are.
+/// The layout of the view.
 struct Metrics {
     left: f64,
     right: f64,
@@ -162,7 +161,7 @@ fn whole_label(input: &LeasesInput<'_>) -> String {
     sentences.join(" ")
 }
 
-/// Who takes itself for the holder now.
+/// The clients that believe they hold a lock now.
 fn believing<'a>(input: &LeasesInput<'a>) -> Vec<(NodeId, &'a Lease)> {
     let now = |lease: &&Lease| lease.from_us as f64 <= input.now_us && input.now_us < lease.until_us as f64;
     let clients = input.leases.rows.iter().filter(|row| row.kind == LeaseKind::Client);
@@ -193,7 +192,7 @@ fn belief_text(input: &LeasesInput<'_>, lease: &Lease) -> String {
     words::told(lang, if ends_now { "leases.believes-now" } else { "leases.believes" }, &args)
 }
 
-/// What a row says, for those who do not see it.
+/// A row's description for screen readers.
 fn row_label(input: &LeasesInput<'_>, row: &LeaseRow) -> String {
     let lang = input.options.lang;
     let own = name(input, row.node);
@@ -263,7 +262,7 @@ fn client_hue(input: &LeasesInput<'_>, client: NodeId) -> Role {
     Role::epoch(u64::from(client.0.saturating_sub(input.names.cluster.servers)) + 1)
 }
 
-/// What a bar is, on it: nothing is hatched beneath.
+/// Draws a bar's label, with no hatching behind it.
 fn draw_bar_text(scene: &mut Scene, input: &LeasesInput<'_>, row: &LeaseRow, bar: &Bar<'_>, hatched: bool) {
     let Bar { lease, left, split, right, y, height } = *bar;
     if height < TEXT_MIN {
@@ -302,7 +301,7 @@ fn draw_lost_text(scene: &mut Scene, input: &LeasesInput<'_>, bar: &Bar<'_>, oth
     }
 }
 
-/// Where on a client's bar more believe at the same time than may: its left and right ends, also if the others have no room in view.
+/// The left and right ends of the parts of a bar with too many holders, counting holders whose rows are hidden.
 fn overlaps(input: &LeasesInput<'_>, row: &LeaseRow, bar: &Bar<'_>, metrics: &Metrics) -> Vec<(f64, f64)> {
     if row.kind != LeaseKind::Client {
         return Vec::new();
@@ -317,7 +316,7 @@ fn overlaps(input: &LeasesInput<'_>, row: &LeaseRow, bar: &Bar<'_>, metrics: &Me
         .collect()
 }
 
-/// What came to the resource: a disc that was accepted, a struck circle that was rejected, each with its fence.
+/// What reached the resource: a disc that was accepted, a struck circle that was rejected, each with its fencing token.
 fn draw_writes(scene: &mut Scene, input: &LeasesInput<'_>, top: f64, metrics: &Metrics) {
     let middle = top + metrics.row / 2.0;
     // A write that is being asked about moves with the time.
@@ -333,7 +332,7 @@ fn draw_writes(scene: &mut Scene, input: &LeasesInput<'_>, top: f64, metrics: &M
         }
         let end = writes.peek().map_or(metrics.right, |next| place(at_us(next)) - 8.0);
         draw_write(scene, input, write, Point::new(x, middle));
-        // With its fence where there is room, else without, else a mark alone.
+        // With its fencing token where there is room, else without, else a mark alone.
         let texts = [write_text(write), format!("= {}", write.value)];
         if let Some(text) = texts.into_iter().find(|text| x + 9.0 + Text::width_of(text, 12.0) <= end) {
             scene.push(Shape::text(Point::new(x + 9.0, middle), text, 12.0).anchored(Anchor::Start));
@@ -341,7 +340,7 @@ fn draw_writes(scene: &mut Scene, input: &LeasesInput<'_>, top: f64, metrics: &M
     }
 }
 
-/// `= 33`, and the fence in brackets.
+/// `= 33`, and the fencing token in brackets.
 fn write_text(write: &LeaseWrite) -> String {
     if write.fence == 0 { format!("= {}", write.value) } else { format!("= {} ({})", write.value, write.fence) }
 }
@@ -403,7 +402,7 @@ fn legend(input: &LeasesInput<'_>) -> Legend {
         items.push((vec![disc().stroked(Role::Muted, 1.5, Dash::Dashed)], "leases.legend.asked"));
     }
     let accepted = match input.leases.permits {
-        // Nobody is the newest of several holders: a semaphore has no fence.
+        // Nobody is the newest of several holders: a semaphore has no fencing token.
         2.. => "leases.legend.accepted-unfenced",
         _ if asks => "leases.legend.accepted-shown",
         _ => "leases.legend.accepted",
