@@ -1,6 +1,6 @@
-//! What jitter is worth, as figures: n clients contend for one row under optimistic concurrency, and who loses backs off (Brooker
-//! 2015, and the simulator published with it: network N(10, 2) ms, base 5 ms, cap 2 s, first retry at twice the base). Once as bare
-//! formulas, and once as runs of the laboratory, with clients and a server that know nothing of the figures.
+//! Measures the benefit of jitter: n clients contend for one row under optimistic concurrency and back off after a conflict
+//! (Brooker 2015 and its simulator: network N(10, 2) ms, base 5 ms, cap 2 s, first retry at twice the base). The experiment runs
+//! once on the bare formulas and once on the lab's clients and server.
 
 use netsplit::base::NodeId;
 use netsplit::base::draw::{Purpose, Sequence};
@@ -89,7 +89,7 @@ fn means(run: impl Fn(u64) -> (f64, f64)) -> [(f64, f64); 2] {
     [spread(runs.iter().map(|run| run.0)), spread(runs.iter().map(|run| run.1))]
 }
 
-/// The cells that do not meet the table, each with what it is.
+/// The cells that deviate from the table, with their measured values.
 fn misses(run: impl Fn(usize, Backoff, u64) -> (f64, f64)) -> Vec<String> {
     let mut misses = Vec::new();
     for (clients, row) in TABLE {

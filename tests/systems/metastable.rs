@@ -1,6 +1,6 @@
-//! Metastable failure, as figures: one server of a mean service of 10 ms, callers with a timeout of 500 ms, and three seconds in
-//! which work takes eight times as long. With at most k attempts the system is vulnerable if load x k is above the capacity; delays
-//! and jitter do not help, a budget, dropping what nobody waits for, or serving the newest first do.
+//! Measures metastable failure with a mean service time of 10 ms, a 500 ms timeout, and three seconds in which work takes eight
+//! times as long. With at most k attempts, the system is vulnerable if load x k exceeds capacity. Backoff and jitter do not help;
+//! a retry budget, dropping expired requests or serving the newest first does.
 
 use netsplit::base::time::SECOND;
 use netsplit::contract::live::Live;
@@ -20,10 +20,10 @@ struct Figures {
 }
 
 const NO_BUDGET: (&str, i64) = ("budget_capacity_mtok", 0);
-/// Nothing at the server or in the clients sees to it that nobody works for nothing.
+/// Broken rules that let the server work on expired requests.
 const CARELESS: &[&str] = &["ignores_deadline", "no_cancel"];
 
-/// What comes of a run with this seed.
+/// Measures one run with this seed.
 fn once(rps: u64, settings: &[(&str, i64)], mutants: &[&str], seed: u64) -> Figures {
     let mut plan = Plan::new("rpc", 1, seed);
     plan.cluster = Cluster { servers: 1, clients: 1 };
@@ -63,7 +63,7 @@ fn once(rps: u64, settings: &[(&str, i64)], mutants: &[&str], seed: u64) -> Figu
     }
 }
 
-/// The same as the mean of several runs.
+/// The mean of several runs.
 fn figures(rps: u64, settings: &[(&str, i64)], mutants: &[&str]) -> Figures {
     const RUNS: u64 = 4;
     let runs: Vec<Figures> = (1..=RUNS).map(|seed| once(rps, settings, mutants, seed)).collect();
@@ -81,7 +81,7 @@ fn assert_near(name: &str, is: Figures, [before, soon, long, offered]: [f64; 4])
     assert!(long > 0.0 || is.long < 0.5, "{name}: {is:?}");
 }
 
-/// The load x attempts is 320, of a capacity of 100: whatever the delays, nothing gets done any more.
+/// The load x attempts is 320, of a capacity of 100: whatever the delays, nothing gets done anymore.
 #[test]
 fn retries_keep_an_overloaded_server_down_whatever_their_delays() {
     assert_near("no retry", figures(80, &[NO_BUDGET, ("attempts", 1)], CARELESS), [80.0, 68.0, 80.0, 80.0]);
@@ -122,7 +122,7 @@ fn budgets_dropping_and_the_newest_first_are_ways_out() {
     assert_near("newest first", figures(80, &[NO_BUDGET, ("queue", 1)], CARELESS), [80.0, 80.0, 80.0, 81.0]);
 }
 
-/// Cancelling alone, and a short queue alone, are ways out too.
+/// Canceling alone, and a short queue alone, are ways out too.
 #[test]
 fn whoever_does_no_work_for_nobody_is_not_vulnerable() {
     for (settings, mutants) in

@@ -1,4 +1,4 @@
-//! The views of requests and of goodput: what they say and draw is what the run holds, at every size.
+//! The requests view and the goodput plot match the run at every size.
 
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
@@ -37,13 +37,13 @@ fn requests_say_what_is_open_and_how_often_it_was_done() {
     let mut lab = watched("rpc/reply-lost", Lang::En);
     at(&mut lab, SECOND);
     let scene = drawn(&lab, "requests");
-    assert_eq!(scene.label, "1 call open; 0 requests wait, 0 of them for nobody.");
+    assert_eq!(scene.label, "1 call open; 0 requests queued, 0 of them expired.");
     let client = labels(&scene, "node:1").join(" ");
-    assert!(client.contains("Client 1 has 1 open call. The oldest is call 1, at attempt 1, with 9.1 s"), "{client}");
+    assert!(client.contains("Client 1 has 1 open call. The oldest is call 1, on attempt 1, with 9.1 s"), "{client}");
     at(&mut lab, 2 * SECOND);
     let scene = drawn(&lab, "requests");
     let server = labels(&scene, "node:0").join(" ");
-    assert!(server.contains("0 in progress and 0 done; 1 happened more than once"), "{server}");
+    assert!(server.contains("0 in progress and 0 done; 1 took effect more than once"), "{server}");
     let text = |text: &str| scene.shapes.iter().any(|shape| matches!(&shape.form, Form::Text(is) if is.content == text));
     assert!(text("Client 1, call 1: done 2 times, reply ok"), "the cell of the call says so too");
 }
@@ -82,20 +82,20 @@ fn what_waits_for_nobody_is_told() {
     let requests = requests_of(lab.session().run()).expect("there are requests");
     let (waiting, late) = requests.server.as_ref().expect("a server").waiting;
     assert!(waiting > 500 && late > waiting / 2, "{waiting} {late}");
-    assert!(drawn(&lab, "requests").label.contains(&format!("{waiting} requests wait, {late} of them for nobody.")));
+    assert!(drawn(&lab, "requests").label.contains(&format!("{waiting} requests queued, {late} of them expired.")));
 }
 
 #[test]
 fn the_plot_says_the_last_whole_second() {
     let mut lab = watched("rpc/metastable", Lang::En);
-    assert_eq!(drawn(&lab, "plot").label, "No second is over.");
+    assert_eq!(drawn(&lab, "plot").label, "No data yet.");
     at(&mut lab, 20 * SECOND + 500 * MS);
     let load = load_of(lab.session().run());
     assert_eq!(load.len(), 21);
     let last = load[19];
     assert!(last.offered > 250 && last.goodput == 0 && !last.trouble, "{last:?}");
     assert!(load[11].trouble, "the trigger is on");
-    let said = format!("In second 20: 0 of {} calls done, {} attempts came to the server.", last.demand, last.offered);
+    let said = format!("In second 20, 0 of {} calls succeeded and {} attempts reached the server.", last.demand, last.offered);
     assert_eq!(labels(&drawn(&lab, "plot"), "plot"), [said]);
 }
 

@@ -1,4 +1,4 @@
-//! Every mutant of requests and replies falls where it should, and nothing falls without one, whatever goes wrong around it.
+//! Every RPC mutant violates its property, and the correct rules pass all checks under faults.
 
 use crate::common::{Planned, assert_falls, assert_unknown_after_a_gap, at, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
@@ -44,9 +44,8 @@ fn busy(settings: &[(&str, i64)], seed: u64) -> Plan {
     plan
 }
 
-/// Patient, with a bug that is mended; impatient with a full server; with controlled delay; with gRPC's throttle and the newest
-/// first; with copies and joined calls; with a breaker and a limit on the rate; with delays by kind of failure, and a server that asks
-/// for some.
+/// Settings: long timeouts and a bug fix; short timeouts and a full server; controlled delay; gRPC's throttle with newest first;
+/// hedging and collapsing; a breaker and a rate limit; backoff by error type with Retry-After.
 const RUNS: [&[(&str, i64)]; 7] = [
     &[("timeout_us", 300_000), ("work", 2), ("mended_at_us", 20_000_000), ("max_receives", 3)],
     &[("timeout_us", 60_000), ("work", 2), ("work_us", 30_000), ("queue_capacity", 3), ("attempts", 5), ("backoff", 4)],
@@ -101,7 +100,7 @@ const RUNS: [&[(&str, i64)]; 7] = [
     ],
 ];
 
-/// What does not hold at the end; of recovery it may be too early to tell.
+/// Checks that do not pass at the end, except recovery if it is too early to tell.
 fn not_holding(run: &dyn Run) -> Vec<String> {
     others(run, Status::Holds).into_iter().filter(|told| !told.starts_with("recovers: Unknown rpc.recovers.not-yet ")).collect()
 }
@@ -151,7 +150,7 @@ fn crashes_pauses_cuts_and_late_messages_make_nothing_fall() {
     }
 }
 
-/// A copy of an attempt that found no room comes when there is some: its caller was told that nothing was done.
+/// A duplicate of a rejected attempt arrives once the queue has room, after the call was reported as failed.
 #[test]
 fn a_late_copy_of_what_was_turned_away_is_not_done_after_all() {
     let mut turned_away = 0;
@@ -175,7 +174,7 @@ fn a_late_copy_of_what_was_turned_away_is_not_done_after_all() {
     assert!(turned_away > 400, "{turned_away}");
 }
 
-/// While S1 is full, a charge of client 2 comes doubled, each copy at a moment of its own.
+/// Client 2's charge is duplicated while S1 is full, and the copies arrive at different times.
 fn doubled(seed: u64) -> Plan {
     let calls: [Planned<'_>; 3] = [(100, C1, "read", &[450]), (110, C1, "read", &[450]), (150, C2, "charge", &[5])];
     let mut plan = quiet(&[("attempts", 1), ("queue_capacity", 1)], &calls);
@@ -187,7 +186,7 @@ fn doubled(seed: u64) -> Plan {
     plan
 }
 
-/// One in which the charge is turned away, and its copy comes when there is room.
+/// A seed with which the charge is rejected and its duplicate finds room.
 fn seed_with_a_late_copy() -> u64 {
     let is_late = |seed: &u64| {
         let mut plan = doubled(*seed);
@@ -198,8 +197,7 @@ fn seed_with_a_late_copy() -> u64 {
     (0..100).find(is_late).expect("a late copy")
 }
 
-/// Whom a server has turned away it keeps in memory: a copy that outlives a crash is done, and no rule says that it is not. Then
-/// nobody can say that what has failed was not done.
+/// Rejections live in memory, so a duplicate that outlives a crash is executed. That breaks no rule, and the verdict is unknown.
 #[test]
 fn a_copy_that_outlives_a_crash_leaves_it_unknown_whether_fail_means_none() {
     let mut done_after_all = 0;
@@ -218,7 +216,7 @@ fn a_copy_that_outlives_a_crash_leaves_it_unknown_whether_fail_means_none() {
     assert!(done_after_all > 2, "{done_after_all}");
 }
 
-/// A trigger is told by the server's clock: seconds in which it is on there are no bad ones, however wrong that clock goes.
+/// The slowdown follows the server's clock. Its seconds never count as bad, however skewed that clock is.
 #[test]
 fn seconds_of_the_trigger_are_those_of_the_servers_clock() {
     let settings = [("trigger_at_us", 10_000_000), ("trigger_for_us", 2_000_000), ("trigger_factor", 8)];
@@ -230,7 +228,7 @@ fn seconds_of_the_trigger_are_those_of_the_servers_clock() {
     assert_eq!(troubled, (20..24).collect::<Vec<_>>());
 }
 
-/// A second in which nobody asks says nothing: bad seconds around it are still in a row.
+/// A second without calls does not interrupt a streak of bad seconds.
 #[test]
 fn seconds_without_demand_do_not_make_a_dead_server_well() {
     let calls: Vec<(u64, NodeId, &str, &[u64])> = (0..12).map(|n| (100 + 2_000 * n, C1, "read", &[][..])).collect();
@@ -241,8 +239,8 @@ fn seconds_without_demand_do_not_make_a_dead_server_well() {
     assert_eq!(recovers.map(|verdict| verdict.status), Some(Status::Violated));
 }
 
-/// A request at which the worker fails keeps others waiting no longer than it may be delivered; it is kept across a crash, done
-/// when it is given to the worker again after its bug is mended, and then once.
+/// A failing request blocks others only up to the delivery limit. It survives a crash and runs exactly once when redriven after
+/// the bug fix.
 #[test]
 fn what_is_set_aside_lets_others_pass_and_may_be_done_later() {
     let calls: [Planned<'_>; 5] = [
@@ -263,11 +261,11 @@ fn what_is_set_aside_lets_others_pass_and_may_be_done_later() {
     plan.faults = vec![at(1_500, Action::Crash(S1)), at(1_600, Action::Restart { node: S1, empty: false })];
     let late = run(&plan, 4 * SECOND);
     assert_eq!(others(&*late, Status::Holds), Vec::<String>::new());
-    assert_eq!(crate::common::field(&*late, S1, "value"), Some(FieldValue::Int(6)), "charged once after it was mended");
+    assert_eq!(crate::common::field(&*late, S1, "value"), Some(FieldValue::Int(6)), "charged once after the bug fix");
     assert_eq!(crate::common::field(&*late, S1, "set-aside"), None);
 }
 
-/// What was given to the worker again and has to give way is not lost: it is set aside as before.
+/// A redriven request that is pushed out of the queue returns to the dead-letter queue.
 #[test]
 fn what_was_redriven_is_not_lost_when_there_is_no_room() {
     let calls: [Planned<'_>; 5] = [
@@ -293,7 +291,7 @@ fn what_was_redriven_is_not_lost_when_there_is_no_room() {
     assert_eq!(crate::common::field(&*late, S1, "value"), Some(FieldValue::Int(5)));
 }
 
-/// A chain of tiers of which the last one is full when a client charges, without a budget of retries.
+/// A chain of tiers of which the last one is full when a client charges, without a retry budget.
 fn crowded_tiers(tiers: i64, settings: &[(&str, i64)]) -> Plan {
     let own = [("tiers", tiers), ("backoff", 0), ("queue_capacity", 1), ("timeout_us", 10_000_000)];
     let no_budget: &[(&str, i64)] =
@@ -339,7 +337,7 @@ fn a_charge_behind_tiers_is_done_once() {
     }
 }
 
-/// However many calls there were since, a late attempt of the first is still seen for what it is.
+/// A late duplicate effect is detected no matter how many calls came in between.
 #[test]
 fn an_effect_too_many_is_seen_however_many_calls_came_between() {
     let mut plan = quiet(&[("work_us", 10), ("timeout_us", 100_000), ("attempts", 2), ("backoff", 0)], &[]);
@@ -355,7 +353,7 @@ fn an_effect_too_many_is_seen_however_many_calls_came_between() {
     let once = run.verdicts().into_iter().find(|verdict| verdict.property == "effect-once").expect("it is checked");
     assert!(once.status == Status::Violated && once.witness.is_some_and(|witness| witness.at_us > 3 * SECOND), "{:?}", once.note);
 }
-/// A breaker that opens after two failures, and rests for 300 ms.
+/// A breaker that opens after two failures, and stays open for 300 ms.
 const BREAKER: [(&str, i64); 6] = [
     ("timeout_us", 40_000),
     ("attempts", 1),

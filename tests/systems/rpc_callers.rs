@@ -1,5 +1,5 @@
-//! What callers do beside retrying, as figures: copies bring the tail down, a breaker leaves a server alone that has too much to do, a
-//! limit on the rate finds what the server can do; and what their checkers see that nobody tells them.
+//! Measures hedging against tail latency, circuit breakers against overload, and how the adaptive rate limit finds the server's
+//! capacity. Also tests that the checkers detect violations independently.
 
 use crate::common::{Planned, at, field, others, run, workload};
 use netsplit::base::NodeId;
@@ -66,7 +66,7 @@ fn a_call_that_nothing_ends_is_overdue_all_the_same_and_a_pause_forgives_only_it
     assert_eq!(status(&*run(&plan, 1_500 * MS), "within-deadline"), Status::Holds);
     let open = run(&plan, 2_200 * MS);
     assert_eq!((number(&*open, C1, "open"), status(&*open, "within-deadline")), (1, Status::Violated));
-    // Whoever stands still when the deadline comes is late and not to blame.
+    // A client that is paused at its deadline is late through no fault of its own.
     plan.mutants.clear();
     plan.faults[1..].clone_from_slice(&[at(1_000, Action::Pause(C1)), at(3_000, Action::Resume(C1))]);
     assert_eq!(status(&*run(&plan, 5_000 * MS), "within-deadline"), Status::Holds);
@@ -91,7 +91,7 @@ fn an_attempt_that_the_deadline_cuts_off_has_failed() {
     assert_eq!(number(&*run(&plan, SECOND), C1, "tokens"), 8);
 }
 
-/// Twice what the server can do, by clients that are turned away at once.
+/// Clients send twice the server's capacity, and the excess is rejected immediately.
 fn throttled(adaptive: i64) -> Box<dyn Run> {
     let mut plan = quiet(&[("adaptive", adaptive), ("queue_capacity", 2), ("work_us", 20_000), ("deadline_us", 2_000_000)], &[]);
     plan.workload.generator = Some(workload(5 * MS, 15 * MS, &[("read", 1)]));
@@ -126,7 +126,7 @@ fn retries_in_us(settings: &[(&str, i64)], crashes: bool, at_ms: u64) -> u64 {
     number(&*run, C1, "retries-in")
 }
 
-/// AWS SDKs since November 2026: soon after silence, late after throttling, and as late as the server asks for, within bounds.
+/// AWS SDKs since November 2026: short backoff after a timeout, long after throttling, and a bounded Retry-After.
 #[test]
 fn delays_go_by_the_kind_of_failure_and_by_what_the_server_asks_for() {
     assert_eq!(retries_in_us(&[], true, 1_100), 50 * MS);
@@ -146,7 +146,7 @@ fn a_retry_costs_more_after_a_timeout_than_after_throttling() {
     assert_eq!(left(&[("budget_timeout_mtok", 10_000), ("budget_retry_all", 1)]), [490, 495]);
 }
 
-/// gRFC A6: INVALID_ARGUMENT is no failure to gRPC's throttle, so that requests that make no sense stop nobody's retries.
+/// gRFC A6: INVALID_ARGUMENT does not count as a failure, so invalid requests do not throttle retries.
 #[test]
 fn a_request_that_makes_no_sense_drains_no_throttle() {
     let nonsense = (0..8).map(|n| (100 + 50 * n, C1, "poison", &[][..]));
@@ -178,13 +178,13 @@ fn an_id_stands_for_one_request() {
             assert_eq!(others(&*run, Status::Holds), Vec::<String>::new());
         }
     }
-    // While the first is worked on, the second hears that it is too early, and asks again.
+    // While the first is worked on, the second hears that it is too early, and retries.
     let early = run(&quiet(&[], &[(100, C1, "charge", &[5, 50]), (110, C1, "reuse", &[5, 1, 50])]), 5 * SECOND);
     assert_eq!((early.operations_with("ok"), number(&*early, S1, "value")), (2, 5));
     assert_eq!(others(&*early, Status::Holds), Vec::<String>::new());
 }
 
-/// Clients that look, and write if nobody has written since: each is done once, whatever is lost, late, doubled or down.
+/// Each optimistic update takes effect once, despite loss, delay, duplicates and crashes.
 #[test]
 fn updates_that_look_before_they_write_are_done_once_each() {
     let settings = [("timeout_us", 300_000), ("deadline_us", 60_000_000), ("attempts", 1_000), ("backoff", 3), ("work_us", 0)];

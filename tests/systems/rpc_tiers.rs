@@ -1,5 +1,4 @@
-//! Tiers between: what they pass on of times, ids and refusals, so that a call behind them is what it is before one server; and copies
-//! of which one is refused.
+//! Middle tiers forward deadlines, ids and rejections so that a chain behaves like one server. Also covers rejected hedges.
 
 use crate::common::{Planned, at, field, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
@@ -33,13 +32,13 @@ fn number(run: &dyn Run, node: NodeId, name: &str) -> u64 {
     }
 }
 
-/// Everything holds; that recovery is not due yet, as long as something is wrong, is no fault.
+/// All checks pass, except that recovery may not be due while a fault is active.
 fn assert_holds(run: &dyn Run) {
     let told = others(run, Status::Holds).into_iter().filter(|told| told != "recovers: Unknown rpc.recovers.not-due");
     assert_eq!(told.collect::<Vec<_>>(), Vec::<String>::new());
 }
 
-/// The last tier remembers a result while the caller may ask again, and not only while the tier before it may.
+/// The last tier remembers a result while the caller may retry, and not only while the tier before it may.
 #[test]
 fn what_was_done_behind_a_tier_is_known_while_its_caller_may_ask() {
     let settings = [("timeout_us", 500_000), ("backoff", 1), ("backoff_base_us", 2_000_000), ("dedup_window_us", 0)];
@@ -53,7 +52,7 @@ fn what_was_done_behind_a_tier_is_known_while_its_caller_may_ask() {
     }
 }
 
-/// However slowly the tiers' own clocks go, they stop when they hear that nobody waits.
+/// A cancellation stops every tier, however slow its clock is.
 #[test]
 fn whoever_gives_up_is_heard_at_every_tier() {
     let settings = [("timeout_us", 500_000), ("deadline_us", 500_000), ("attempts", 1)];
@@ -69,7 +68,7 @@ fn whoever_gives_up_is_heard_at_every_tier() {
     assert_holds(&*end);
 }
 
-/// The answer that nobody answers comes before the caller's own patience ends, and counts for its breaker.
+/// A tier reports an unreachable next tier before the caller times out, and the caller's breaker counts it.
 #[test]
 fn a_tier_says_in_time_that_nobody_answers_it() {
     let settings =
@@ -84,7 +83,7 @@ fn a_tier_says_in_time_that_nobody_answers_it() {
     assert_holds(&*run);
 }
 
-/// A read that nobody answers further on is not one for which there was no room.
+/// A read that times out downstream is not reported as overload.
 #[test]
 fn silence_behind_a_tier_is_no_throttling() {
     let mut plan = quiet(2, &[("timeout_us", 500_000), ("adaptive", 1), ("attempts", 2)], &[(100, 1, "read", &[])]);
@@ -93,7 +92,7 @@ fn silence_behind_a_tier_is_no_throttling() {
     assert_eq!((field(&*run, client_of(2, 1), "rate"), run.operations_with("fail")), (None, 1));
 }
 
-/// After how long the last tier wants to be asked again comes to whoever asks again.
+/// The last tier's Retry-After reaches the client.
 #[test]
 fn what_the_last_tier_asks_for_is_passed_on() {
     let settings = [("retry_after_us", 2_000_000), ("queue_capacity", 1), ("backoff", 1), ("attempts", 2)];
@@ -102,7 +101,7 @@ fn what_the_last_tier_asks_for_is_passed_on() {
     assert_eq!(field(&*run, client_of(2, 1), "retries-in"), Some(FieldValue::DurationUs(2 * SECOND)));
 }
 
-/// A tier that has forgotten over a crash that it asked asks again, and its call is joined to what is being worked on.
+/// A restarted tier forwards the retry, which joins the request in progress.
 #[test]
 fn a_retry_through_a_tier_that_crashed_joins_the_work() {
     let mut plan = quiet(2, &[("backoff", 0)], &[(100, 1, "charge", &[5, 1_500])]);
@@ -112,8 +111,7 @@ fn a_retry_through_a_tier_that_crashed_joins_the_work() {
     assert_holds(&*run);
 }
 
-/// A late reply to a call of an earlier start ends no call of this one, whatever became of the disk meanwhile: a torn record, which is
-/// gone when the disk is read again, or an empty one.
+/// A late reply from before a restart completes no new call, even after a torn record or an empty disk.
 #[test]
 fn a_tier_uses_no_id_twice() {
     let (c1, c2) = (client_of(2, 1), client_of(2, 2));
@@ -141,7 +139,7 @@ fn a_tier_uses_no_id_twice() {
     }
 }
 
-/// A tier that says that nobody answers it tells of a transient error, and not of throttling (AWS SDKs since November 2026).
+/// An unreachable tier counts as a transient error rather than throttling (AWS SDKs since November 2026).
 #[test]
 fn silence_behind_a_tier_costs_what_silence_does() {
     let tokens = |settings: &[(&str, i64)]| {
@@ -155,7 +153,7 @@ fn silence_behind_a_tier_costs_what_silence_does() {
     assert_eq!(tokens(&[("budget_retry_all", 1)]), 495);
 }
 
-/// A copy of what a tier has turned away is not passed on when there is room further on.
+/// A tier does not forward a duplicate of an attempt it rejected, even once the next tier has room.
 #[test]
 fn what_was_turned_away_further_on_is_not_done_after_all() {
     let mut turned_away = 0;
@@ -171,8 +169,8 @@ fn what_was_turned_away_further_on_is_not_done_after_all() {
     assert!(turned_away > 400, "{turned_away}");
 }
 
-/// Copies go through all tiers, each by itself if it changes nothing; breakers, limits, crashes and copies by the network make nothing
-/// fall.
+/// Hedges pass through all tiers, separately if they have no side effects. All checks pass with breakers, rate limits, crashes
+/// and network duplicates.
 #[test]
 fn callers_of_every_kind_are_served_through_tiers() {
     let copies = quiet(2, &[("hedge_us", 50_000)], &[(100, 1, "read", &[200])]);
@@ -198,7 +196,7 @@ fn callers_of_every_kind_are_served_through_tiers() {
     }
 }
 
-/// A copy for which there is no room says nothing of the first attempt: that is being worked on.
+/// A rejected hedge says nothing about the first attempt, which is still running.
 #[test]
 fn a_copy_that_is_refused_ends_nothing_while_the_first_is_under_way() {
     for attempts in [2, 3] {

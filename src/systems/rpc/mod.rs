@@ -1,5 +1,4 @@
-//! Requests and replies as the catalogue offers them: one server, or several tiers of which the last one works, and the clients that
-//! ask.
+//! The RPC system: clients that call one server, or a chain of tiers whose last server does the work.
 
 pub mod checks;
 pub mod core;
@@ -60,11 +59,11 @@ pub static ENTRY: Entry = Entry {
     numbers: &[("charge", &[AMOUNT]), ("faulty", &[AMOUNT]), ("reuse", &[AMOUNT, CALL])],
 };
 
-/// Version of the behaviour: bumped whenever a pinned fingerprint changes.
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 4;
-/// What earlier versions did otherwise.
+/// Differences from earlier versions.
 pub(super) const CORRECTIONS: &[Correction] = &[
-    // Only tiers between pass calls on under ids of their own.
+    // Only middle tiers pass calls on under ids of their own.
     Correction { since: 4, mutant: Some("starts_counted"), settings: &[], concerns: |plan| plan.cluster.servers > 1 },
     Correction { since: 4, mutant: None, settings: &[("budget_failure_all", 1)], concerns: Correction::all },
     // The AWS SDKs' figures before November 2026.
@@ -125,26 +124,26 @@ impl Deployment for Calls {
         let (verb, args) = (operation.verb.as_str(), &operation.args);
         let account = keys::number(&operation.key, "account")?;
         let (own, what) = match verb {
-            "charge" | "faulty" => (1, "an amount, and at most one more number, the milliseconds that the work takes"),
+            "charge" | "faulty" => (1, "an amount and an optional work time in milliseconds"),
             "redrive" if !args.is_empty() => return Err(format!("redrive takes no number, found {}", args.len())),
             "redrive" => (0, ""),
             "reuse" => {
-                (2, "an amount, the number of the call whose id is used, and at most the milliseconds that the work takes")
+                (2, "an amount, the number of the call whose id is reused, and an optional work time in milliseconds")
             }
             "update" if self.config.tiers > 1 => {
-                return Err("update looks and writes at one server; with tiers between use charge".to_owned());
+                return Err("update needs a single server; with several tiers, use charge".to_owned());
             }
-            "read" | "poison" | "update" => (0, "at most one number, the milliseconds that the work takes"),
+            "read" | "poison" | "update" => (0, "at most one number, the work time in milliseconds"),
             _ => return Err(format!("\"{verb}\" means nothing to this server; it knows {}", VERBS.join(", "))),
         };
         if args.len() < own || args.len() > own + 1 {
             return Err(format!("{verb} takes {what}, found {}", args.len()));
         }
         let ask = match (verb, args.first()) {
-            ("faulty", Some(0)) => return Err("a charge of 0 is refused before the worker can fail at it".to_owned()),
+            ("faulty", Some(0)) => return Err("a charge of 0 is rejected before it reaches the worker".to_owned()),
             ("faulty", Some(amount)) => Ask::Faulty { account, amount: *amount },
             ("redrive", _) => Ask::Redrive { account },
-            ("charge" | "reuse", Some(0)) => return Err("a charge of 0 is refused; write poison to ask for one".to_owned()),
+            ("charge" | "reuse", Some(0)) => return Err("a charge of 0 is invalid; use poison to send an invalid request".to_owned()),
             ("charge" | "reuse", Some(amount)) => Ask::Charge { account, amount: *amount },
             ("update", _) => Ask::Update { account, seen: 0 },
             ("poison", _) => Ask::Charge { account, amount: 0 },
@@ -172,7 +171,7 @@ impl Deployment for Calls {
 }
 
 const VERBS: &[&str] = &["charge", "read", "poison", "faulty", "redrive", "reuse", "update"];
-/// What tiers between pass on: each message for itself, and an update has two.
+/// Verbs that middle tiers support. They forward messages one by one, and an update needs two.
 const BEHIND_TIERS: &[&str] = &["charge", "read", "poison", "faulty", "redrive", "reuse"];
 
 impl System for Calls {
@@ -214,7 +213,7 @@ impl System for Calls {
     }
 }
 
-/// What the catalogue says of requests and replies.
+/// What the catalog says of requests and replies.
 pub fn info() -> &'static SystemInfo {
     static INFO: OnceLock<SystemInfo> = OnceLock::new();
     INFO.get_or_init(|| SystemInfo {
@@ -235,7 +234,7 @@ pub fn info() -> &'static SystemInfo {
         views: &["cluster", "requests", "plot", "space-time"],
         promises: Promises {
             survives_damaged_disks: false,
-            // A server that forgets what it has done while messages are under way does it again.
+            // A server that forgets what it has done while messages are in flight does it again.
             premises: &[("recovers", Premise::Defaults), ("effect-once", Premise::Default("dedup_window_us"))],
             // Goodput is back within `recovery_us`.
             recovery: Some(Recovery { verb: "charge", args: &[5], after_us: 12_000_000 }),
@@ -307,7 +306,7 @@ const SETTINGS: &[SettingOf<Config>] = &[
 
 fn refuse(error: ConfigError) -> OpenError {
     let (place, hint) = match error {
-        ConfigError::NoAttempt => ("settings.attempts", "at least 1: the first attempt is one"),
+        ConfigError::NoAttempt => ("settings.attempts", "at least 1: the first attempt counts"),
         ConfigError::NoQueue => ("settings.queue_capacity", "at least 1"),
         ConfigError::TimeoutEatsDeadline => ("settings.timeout_us", "no more than deadline_us"),
         ConfigError::BaseAboveCap => ("settings.backoff_base_us", "no more than backoff_cap_us"),
@@ -315,9 +314,9 @@ fn refuse(error: ConfigError) -> OpenError {
         ConfigError::RetryAboveBudget => ("settings.budget_capacity_mtok", "at least what a retry costs; 0 for no budget"),
         ConfigError::FloorAboveBudget => ("settings.budget_floor_mtok", "below budget_capacity_mtok"),
         ConfigError::NoDelivery => ("settings.max_receives", "at least 1"),
-        ConfigError::HedgeAfterTimeout => ("settings.hedge_us", "below timeout_us; 0 for no copies"),
-        ConfigError::HedgeWithoutAttempt => ("settings.attempts", "at least 2: a copy is one"),
-        ConfigError::NotOneServer => ("cluster.servers", "as many as settings.tiers: 1 unless said otherwise"),
+        ConfigError::HedgeAfterTimeout => ("settings.hedge_us", "below timeout_us; 0 for no hedging"),
+        ConfigError::HedgeWithoutAttempt => ("settings.attempts", "at least 2: a hedge counts as an attempt"),
+        ConfigError::NotOneServer => ("cluster.servers", "as many as settings.tiers, which defaults to 1"),
     };
     OpenError::new(place, "bad-value", error.to_string(), hint)
 }
@@ -328,11 +327,11 @@ fn config(plan: &Plan) -> Result<Config, OpenError> {
         rules: Rules::named(&plan.mutants),
         ..settings::config(SETTINGS, plan)
     };
-    // A server without room is given no less time than others, and nobody waits for longer than the cap.
+    // Keep the base delay after throttling between the normal base delay and the cap.
     if plan.setting("backoff_throttled_us").is_none() {
         config.throttled_base_us = config.throttled_base_us.max(config.base_us).min(config.cap_us);
     }
-    // Nor does a retry cost more than there is, unless the plan says so.
+    // Keep the retry cost within the budget's capacity, unless the plan sets it.
     if plan.setting("budget_timeout_mtok").is_none() && config.budget.capacity > 0 {
         config.budget.timeout = config.budget.timeout.min(config.budget.capacity);
     }

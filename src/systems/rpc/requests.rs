@@ -1,5 +1,5 @@
-//! What the views of requests show: calls and their attempts, what waits at the server, what became of calls, and demand, load and
-//! goodput by the second. All times are those that are left, or have passed, by the clock of the node.
+//! Data for the request views: calls and attempts, the server's queue, outcomes, and demand, load and goodput per second. All
+//! times are remaining or elapsed durations by the node's own clock.
 
 use crate::base::NodeId;
 use crate::contract::live::Live;
@@ -15,7 +15,7 @@ use crate::systems::rpc::core::queue::Job;
 use crate::systems::rpc::core::role::Role;
 use crate::systems::rpc::core::server::Server;
 
-/// Everything that they show.
+/// A snapshot of clients, server and effects.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RequestsView {
     /// Clients, by number.
@@ -26,93 +26,93 @@ pub struct RequestsView {
     pub effects: Vec<EffectView>,
 }
 
-/// A client.
+/// A client's calls, budget and breaker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientView {
-    /// Which.
+    /// The calling node: a client or a middle tier.
     pub node: NodeId,
     /// Its open calls, oldest first; no more than can be shown.
     pub calls: Vec<CallView>,
-    /// How many it has.
+    /// Number of open calls, including those not listed.
     pub open: usize,
     /// How many calls were done, and how many of them with another call's response.
     pub done: (u64, u64),
-    /// Whole tokens in its budget of retries, if it has one.
+    /// Whole tokens in its retry budget, if it has one.
     pub tokens: Option<u64>,
-    /// Key of what its circuit breaker does, if that keeps anything back.
+    /// Text key of the circuit breaker's state, unless it is closed.
     pub breaker: Option<&'static str>,
 }
 
-/// A call that is not over.
+/// An open call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CallView {
     /// Its number at its client, from 1.
     pub n: u64,
     /// How many attempts were made.
     pub attempt: u32,
-    /// It waits before it asks again, not for a reply.
+    /// Whether the call is backing off rather than awaiting a reply.
     pub backs_off: bool,
-    /// The call that it waits with, by its number: it asks nobody itself.
+    /// Number of the call whose reply this one shares.
     pub joined: Option<u64>,
-    /// How long it waits for that, microseconds.
+    /// Time until the timeout or the retry, microseconds.
     pub waits_us: u64,
-    /// How long until its deadline, microseconds.
+    /// Time until the call's deadline, microseconds.
     pub left_us: u64,
 }
 
-/// The server.
+/// The server's worker, queue and tables.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerView {
-    /// Which.
+    /// The node of the last tier.
     pub node: NodeId,
-    /// What it works on.
+    /// The request being processed, if any.
     pub working: Option<JobView>,
-    /// What waits, oldest first; no more than can be shown.
+    /// Queued requests, oldest first; no more than can be shown.
     pub queue: Vec<JobView>,
-    /// How many wait, and how many of them nobody waits for.
+    /// Number of queued requests, and how many of them have expired.
     pub waiting: (usize, usize),
-    /// How many have room.
+    /// Maximum number of queued requests.
     pub capacity: usize,
-    /// Requests that it would recognise: in progress, and done.
+    /// Requests that it would recognize: in progress, and done.
     pub known: (usize, usize),
-    /// Requests at which the worker has failed too often, and how many there are; no more than can be shown.
+    /// As many dead letters as can be shown, and their total number.
     pub set_aside: (Vec<SetAsideView>, usize),
 }
 
-/// A request that was set aside.
+/// A request in the dead-letter queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SetAsideView {
-    /// Whose.
+    /// The client that made the call.
     pub client: NodeId,
     /// Number of the call at its client, from 1.
     pub n: u64,
-    /// How often it was given to the worker.
+    /// Number of deliveries to the worker.
     pub deliveries: u32,
 }
 
 /// A request at the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct JobView {
-    /// Whose.
+    /// The client that made the call.
     pub client: NodeId,
     /// Number of the call at its client, from 1.
     pub n: u64,
-    /// Which attempt.
+    /// Attempt number, from 1.
     pub attempt: u32,
     /// How long it has waited, microseconds.
     pub age_us: u64,
-    /// How much longer it is waited for, microseconds: 0 if nobody does.
+    /// Time until the attempt times out, microseconds; 0 if it has expired.
     pub left_us: u64,
 }
 
 /// A call that has, or should have, an effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EffectView {
-    /// Whose.
+    /// The client that made the call.
     pub client: NodeId,
     /// Its number at its client, from 1.
     pub n: u64,
-    /// How often it was done.
+    /// Number of times the call took effect.
     pub times: u32,
     /// What its caller was told: `ok`, `fail`, `unknown`, or `pending`.
     pub told: &'static str,
@@ -121,24 +121,24 @@ pub struct EffectView {
 /// A second of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LoadSecond {
-    /// Its number, from 0.
+    /// Seconds since the start of the run.
     pub n: u64,
     /// Calls that began in it.
     pub demand: u32,
-    /// Attempts that came to the server.
+    /// Attempts that reached the server.
     pub offered: u32,
-    /// Calls that were done, as far as their callers know.
+    /// Calls that succeeded, as seen by their callers.
     pub goodput: u32,
-    /// Something was wrong that somebody did.
+    /// Whether an injected fault was active.
     pub trouble: bool,
-    /// Within how long half of the calls that were done, 95 and 99 of 100 were done, microseconds; none if none was done.
+    /// The p50, p95 and p99 latency, microseconds; none if no call succeeded.
     pub latency_us: Option<[u64; 3]>,
     /// How many calls took how long, by class: see [`LoadSecond::class_us`].
     pub spread: [u16; CLASSES],
 }
 
 impl LoadSecond {
-    /// From when to when a class of times goes, microseconds; each is longer than the one before by the root of two.
+    /// Bounds of a latency class, microseconds; they grow by the square root of two per class.
     pub fn class_us(class: usize) -> (u64, u64) {
         class_us(class)
     }
@@ -154,7 +154,7 @@ pub fn load_of(run: &dyn Run) -> Vec<LoadSecond> {
     Live::<Calls>::of(run).map_or_else(Vec::new, |live| load(live.checks()))
 }
 
-/// More of anything is not shown.
+/// Maximum length of each list in a view.
 const MOST: usize = 64;
 
 /// Calls, the server, effects.
@@ -168,7 +168,7 @@ fn requests(world: &World<Calls>, checks: &RpcChecks) -> RequestsView {
             Role::Server(server) => view.server = Some(server_view(node, server, now_us)),
         }
     }
-    // Whoever called first comes first, then tier by tier.
+    // Clients first, then tier by tier.
     let cluster = world.plan().cluster;
     view.clients.sort_by_key(|client| !cluster.is_client(client.node));
     let effect =

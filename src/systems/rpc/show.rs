@@ -72,7 +72,7 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
     ("rpc.field.waits-with", FieldKind::Int),
     ("rpc.field.deadline-in", FieldKind::Duration),
 ];
-/// What a circuit breaker can be.
+/// Text keys of the circuit breaker's states.
 const BREAKER: &[&str] = &["rpc.breaker.closed", "rpc.breaker.open", "rpc.breaker.half-open"];
 
 /// How a node is shown.
@@ -193,7 +193,7 @@ fn portray_client(client: &Client, now: LocalTime) -> Portrait {
     Portrait::plain(role, fields, timer)
 }
 
-/// What only clients have that send copies, rest, join or hold back.
+/// Extra fields for clients with hedging, a breaker, request collapsing or a rate limit.
 fn extras(client: &Client, now: LocalTime) -> Vec<Field> {
     let (config, counts) = (client.config(), client.counts());
     let mut fields = Vec::new();

@@ -1,6 +1,6 @@
-//! What a client's breaker keeps back, reckoned here once more from its settings and from what came of attempts:
-//! - while it is open no attempt leaves, and while it tries again only as many as it may (breaker holds);
-//! - when its rest is over the next call is tried, and not kept back (breaker tries again).
+//! Checks each client's circuit breaker against a model built from its settings and the outcomes of its attempts:
+//! - an open breaker allows no attempts, and a half-open one only its trials (`breaker-holds`);
+//! - once the open time is over, the next call is sent as a trial (`breaker-tries-again`).
 
 use super::notes;
 use super::{Falls, P, whose};
@@ -13,14 +13,14 @@ use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::rules::Refusal;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A breaker as it must be.
+/// The expected state of one breaker.
 #[derive(Clone, Debug, Default)]
 struct Watch {
     /// Attempts that succeeded, and those that failed, by slice of the window.
     results: BTreeMap<u64, (u64, u64)>,
-    /// Until when it is to rest, microseconds of its client's monotonic clock; none while it is closed.
+    /// End of the open time, microseconds of the client's monotonic clock; none while closed.
     rests_until_us: Option<u64>,
-    /// Since its rest: calls whose trials are under way, and how many have succeeded.
+    /// Trial calls in flight since the breaker became half-open, and how many have succeeded.
     trials: BTreeSet<CallId>,
     succeeded: u32,
 }
@@ -30,12 +30,12 @@ struct Watch {
 pub(super) struct Breakers(BTreeMap<NodeId, Watch>);
 
 impl Breakers {
-    /// A node starts: its breaker is in memory.
+    /// Resets the breaker of a node that starts, since it lives in memory.
     pub(super) fn starts(&mut self, node: NodeId) {
         self.0.remove(&node);
     }
 
-    /// A client did something; `now_us` is its monotonic clock.
+    /// Checks a client's last step; `now_us` is its monotonic clock.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Falls) {
         let settings = &client.config().breaker;
         if settings.percent == 0 {

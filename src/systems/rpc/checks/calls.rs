@@ -1,8 +1,8 @@
-//! What a call may do from beginning to end:
-//! - it is over when its deadline is (within deadline), whether or not anything happens to it;
-//! - it has only so many attempts (bounded attempts), and none after a refusal for good (final refusals);
-//! - a result that comes while it is not over ends it (replies count), and it is its own, or that of the call that it has joined
-//!   (right reply).
+//! Checks the life cycle of a call:
+//! - it ends by its deadline, even if no event touches it (`within-deadline`);
+//! - it stays within the attempt limit (`bounded-attempts`) and stops after a permanent error (`final-refusals`);
+//! - a result that arrives while it is open completes it (`replies-count`);
+//! - that result is its own, or that of the call it joined (`right-reply`).
 
 use super::notes;
 use super::{Falls, P, clock, whose};
@@ -18,10 +18,10 @@ use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
 use crate::systems::rpc::core::rules::Refusal;
 use std::collections::BTreeMap;
 
-/// What is remembered of a call that is not over.
+/// The state of an open call.
 #[derive(Clone, Copy, Debug, Default)]
 struct Open {
-    /// When it is to be over by its client's monotonic clock, microseconds.
+    /// The deadline, microseconds of the client's monotonic clock.
     ends_us: u64,
     attempts: u32,
     refused: bool,
@@ -29,20 +29,20 @@ struct Open {
     leader: Option<CallId>,
 }
 
-/// Calls that are not over.
+/// Open calls.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Calls {
     open: BTreeMap<CallId, Open>,
     pauses: Pauses,
-    /// In which tenth of a second open calls were looked at last.
+    /// The tenth of a second in which open calls were last scanned.
     looked: u64,
 }
 
-/// How often open calls are looked at, microseconds.
+/// Interval between scans of open calls, microseconds.
 const LOOK_US: u64 = 100_000;
 
 impl Calls {
-    /// Something happened, somewhere.
+    /// Handles every event, at any node.
     pub(super) fn event<D: Deployment>(&mut self, event: &Event, world: &World<D>, config: &Config, falls: &mut Falls) {
         if event.at_us / LOOK_US != self.looked {
             self.looked = event.at_us / LOOK_US;
@@ -56,7 +56,7 @@ impl Calls {
         }
     }
 
-    /// Calls that nothing ends are overdue all the same.
+    /// Finds overdue calls that no event ends.
     fn look<D: Deployment>(&self, event: &Event, world: &World<D>, config: &Config, falls: &mut Falls) {
         if falls.has(P::WithinDeadline) {
             return;
@@ -74,7 +74,7 @@ impl Calls {
         }
     }
 
-    /// A client did something; `now_us` is its monotonic clock.
+    /// Checks a client's last step; `now_us` is its monotonic clock.
     pub(super) fn client(&mut self, event: &Event, client: &Client, now_us: u64, falls: &mut Falls) {
         let config = client.config();
         for observation in client.observations() {
@@ -139,7 +139,7 @@ impl Calls {
     }
 }
 
-/// A call has taken so much more than it may.
+/// Reports a call that has exceeded its deadline.
 fn takes_long(event: &Event, id: CallId, more_us: u64, config: &Config, falls: &mut Falls) {
     let [at, node, n] = whose(event, id);
     let took_us = config.deadline_us.saturating_add(more_us);

@@ -1,7 +1,7 @@
-//! No server works for a caller that has stopped waiting without telling it so (clean end).
+//! Checks that no server works for a caller that gave up without canceling (`clean-end`).
 //!
-//! It is the work that counts: a caller that tells nobody does no harm while its server is down. A cancellation that is lost on its
-//! way is no fault of the caller.
+//! Only actual work violates this: a missing cancellation does no harm while the server is down. A cancellation that the network
+//! loses is not the caller's fault.
 
 use super::notes;
 use super::{Falls, P, whose};
@@ -13,7 +13,7 @@ use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::server::Server;
 use std::collections::BTreeMap;
 
-/// Calls that nobody waits for and that nobody has cancelled.
+/// Calls that were abandoned without a cancellation.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CleanEnd {
     /// By call: the event in which its caller stopped waiting. Empty while all callers cancel.
@@ -23,7 +23,7 @@ pub(super) struct CleanEnd {
 }
 
 impl CleanEnd {
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client(&mut self, event: &Event, client: &Client, has_cancelled: impl Fn(CallId) -> bool, falls: &Falls) {
         for observation in client.observations() {
             if let CallEvent::Ended { id, unanswered, .. } = *observation
@@ -41,7 +41,7 @@ impl CleanEnd {
         self.working = None;
     }
 
-    /// A server did something: it has worked on until now, or begins to.
+    /// Checks the work that the server continued or started in its last step.
     pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Falls) {
         let working = server.working().map(|job| job.attempt.origin);
         let until_now = std::mem::replace(&mut self.working, working);

@@ -1,8 +1,8 @@
-//! How often a call had an effect, against what its caller was told:
-//! - no call has more than one (effect once);
-//! - a caller that was told *ok* has exactly one, and knows its result (ok means done);
-//! - a caller that was told *fail* has none, then and later (fail means none). Whom it has turned away a server keeps in memory:
-//!   if it does after a crash what an attempt from before that asks for, no rule is broken, and the property is unknown.
+//! Compares the number of effects of each call with the outcome reported to its caller:
+//! - no call has more than one (`effect-once`);
+//! - a call reported as *ok* has exactly one and returns its result (`ok-means-done`);
+//! - a call reported as *fail* never has one (`fail-means-none`). Servers keep rejections in memory, so executing a rejected
+//!   attempt after a crash breaks no rule; the verdict is then unknown.
 
 use super::notes;
 use super::{Falls, P, whose};
@@ -15,10 +15,10 @@ use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
 use crate::systems::rpc::core::server::{ServerEvent, Server};
 use std::collections::BTreeMap;
 
-/// What is known of a call that charges.
+/// The effects and reported outcome of one charge.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Known {
-    /// How often it was done.
+    /// Number of times the call took effect.
     pub times: u32,
     /// The first result.
     pub result: u64,
@@ -26,7 +26,7 @@ pub struct Known {
     pub told: Option<CallOutcome>,
     first: Option<EventId>,
     ask: Option<Ask>,
-    /// How often the server had started when it was first asked.
+    /// Number of server starts before the call's first attempt.
     since: u32,
 }
 
@@ -37,7 +37,7 @@ pub struct Effects {
     known: BTreeMap<NodeId, Chunked<Option<Known>>>,
     /// The same calls, oldest first.
     order: Chunked<CallId>,
-    /// Calls that ask what another one has asked, under its id: they are that one, and its effect is theirs.
+    /// Calls that repeat another call's id and payload, and so share its effect.
     same: BTreeMap<CallId, CallId>,
     /// How often the server has started.
     starts: u32,
@@ -46,7 +46,7 @@ pub struct Effects {
 }
 
 impl Effects {
-    /// What is known of a call.
+    /// The record of a charge, if there is one.
     pub fn of(&self, id: CallId) -> Option<&Known> {
         self.known.get(&id.client)?.get(id.seq as usize)?.as_ref()
     }
@@ -66,7 +66,7 @@ impl Effects {
         self.of(id).is_some()
     }
 
-    /// Changes what is known of a call; numbers count up at each client, so that hardly a place stays empty.
+    /// Updates a call's record. Each client numbers its calls consecutively, so the table is dense.
     fn change<T>(&mut self, id: CallId, change: impl FnOnce(&mut Known) -> T) -> Option<T> {
         if !self.is_known(id) {
             self.order.push(id);
@@ -78,7 +78,7 @@ impl Effects {
         calls.get_mut(at).map(|known| change(known.get_or_insert_default()))
     }
 
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Falls) {
         for observation in client.observations() {
             match observation {
@@ -111,7 +111,7 @@ impl Effects {
     fn ended(&mut self, event: &Event, node: NodeId, id: CallId, told: CallOutcome, falls: &mut Falls) {
         let owner = self.owner(id);
         if !self.is_known(owner) || (owner != id && told == CallOutcome::Fail) {
-            // That a call under another one's id fails says nothing of that.
+            // The failure of a call that reuses an id says nothing about the original.
             return;
         }
         let tell = |known: &mut Known| {
@@ -147,9 +147,9 @@ impl Effects {
         self.starts += 1;
     }
 
-    /// A server did something.
+    /// Checks the server's last step.
     pub(super) fn server(&mut self, event: &Event, node: NodeId, server: &Server, falls: &mut Falls) {
-        // A crash may come between a write and the news of it: what is on disk counts.
+        // A crash may fall between a write and its confirmation, so count what is on disk.
         let mut found: BTreeMap<CallId, u32> = BTreeMap::new();
         for observation in server.observations() {
             match *observation {
@@ -167,7 +167,7 @@ impl Effects {
         }
     }
 
-    /// An effect is on disk, of a server that had started so often.
+    /// Counts an effect that reached the disk, given the number of server starts at that time.
     fn charged(&mut self, event: &Event, node: NodeId, (id, starts): (CallId, u32), result: u64, falls: &mut Falls) {
         let owner = self.owner(id);
         let once_more = |known: &mut Known| {

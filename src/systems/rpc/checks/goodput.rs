@@ -1,10 +1,10 @@
-//! Demand, load and goodput by the second of true time, and a detector of metastable failure: goodput is back within some time
-//! after the last trouble has ended (recovers).
+//! Counts demand, load and goodput per second of true time, and detects metastable failure: goodput must return within a time
+//! limit after the last fault ends (`recovers`).
 //!
-//! A second is bad if fewer than a tenth of the calls that began in it were answered in it, and nothing is wrong that somebody
-//! did: no node is down, stands still or is slow, no link is other than it was, no trigger is on by the server's clock (Bronson and
-//! others 2021, *Metastable failures in distributed systems*). A second in which nobody asked is neither good nor bad: the time that
-//! bad seconds add up to is not the time that has passed.
+//! A second is bad if its successes are fewer than a tenth of its new calls although no fault is active: no node is down, paused
+//! or slow, no link is altered, and no slowdown is on by the server's clock (Bronson and others 2021, *Metastable failures in
+//! distributed systems*). A second without calls is neither good nor bad, so the total of bad seconds can be less than the
+//! elapsed time.
 
 use super::latency::{CLASSES, class_of, percentiles};
 use super::notes;
@@ -19,7 +19,7 @@ use crate::systems::rpc::core::server::{ServerEvent, Server};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// So many seconds are remembered.
+/// Number of seconds of history kept.
 const MOST: usize = 600;
 
 /// What happened in a second.
@@ -27,16 +27,15 @@ const MOST: usize = 600;
 pub struct Second {
     /// Calls that began.
     pub demand: u32,
-    /// Attempts that came to the server.
+    /// Attempts that reached the server.
     pub offered: u32,
-    /// Calls that were done, as far as their callers know.
+    /// Calls that succeeded, as seen by their callers.
     pub goodput: u32,
-    /// Something was wrong that somebody did.
+    /// Whether an injected fault was active.
     pub trouble: bool,
-    /// Within how long half of the calls that were done, 95 and 99 of 100 were done by their callers' clocks, microseconds; none if
-    /// none was done, or the second is not over.
+    /// The p50, p95 and p99 latency by the callers' clocks, microseconds; none if no call succeeded or the second is incomplete.
     pub latency_us: Option<[u64; 3]>,
-    /// How many calls took how long, by class.
+    /// Latency histogram: calls per class.
     pub spread: [u16; CLASSES],
 }
 
@@ -46,9 +45,9 @@ pub struct Goodput {
     /// Number of the first second in `seconds`.
     first: u64,
     seconds: VecDeque<Arc<Second>>,
-    /// Bad seconds in a row, up to the last that is over.
+    /// Consecutive bad seconds, up to the last complete one.
     bad: u64,
-    /// How long the calls took that were done in the last second, microseconds.
+    /// Latencies of the calls that succeeded in the latest second, microseconds.
     times_us: Vec<u64>,
 }
 
@@ -90,7 +89,7 @@ impl Goodput {
             let begin_us = |n: u64| server_us(n.saturating_mul(SECOND));
             let is_on = |n: u64| config.trigger.is_on_within(begin_us(n), begin_us(n + 1));
             if now - last > MOST as u64 {
-                // A long silence: nothing was asked in it, and only its end is kept.
+                // A long gap without calls: keep only its end.
                 self.ends(event, config, trouble || is_on(last), falls);
                 self.seconds = std::iter::once(Arc::new(Second { trouble, ..Second::default() })).collect();
                 last = now - MOST as u64;
@@ -132,7 +131,7 @@ impl Goodput {
         }
     }
 
-    /// The time that bad seconds in a row add up to, up to the last that is over, microseconds.
+    /// Total of the consecutive bad seconds up to the last complete one, microseconds.
     pub(super) fn bad_us(&self) -> u64 {
         self.bad.saturating_mul(SECOND)
     }
@@ -141,7 +140,7 @@ impl Goodput {
         self.seconds.back_mut().map(Arc::make_mut)
     }
 
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client(&mut self, client: &Client) {
         let Some(second) = self.seconds.back_mut().map(Arc::make_mut) else { return };
         for observation in client.observations() {
@@ -158,7 +157,7 @@ impl Goodput {
         }
     }
 
-    /// A server did something.
+    /// Checks the server's last step.
     pub(super) fn server(&mut self, server: &Server) {
         let Some(second) = self.now() else { return };
         second.offered += server.observations().iter().filter(|observation| matches!(observation, ServerEvent::Arrived(_))).count() as u32;

@@ -1,9 +1,9 @@
-//! How long calls took: percentiles of a second, and how its calls are spread over classes of times.
+//! Latency percentiles and histograms for one second of calls.
 
 /// Number of classes: from less than a millisecond to more than a minute.
 pub const CLASSES: usize = 32;
 
-/// From when to when a class goes, microseconds; each is longer than the one before by the root of two.
+/// Bounds of a latency class, microseconds; they grow by the square root of two per class.
 pub fn class_us(class: usize) -> (u64, u64) {
     let begin_us = |class: usize| (1_000_000u128 << class.min(64)).isqrt() as u64;
     (if class == 0 { 0 } else { begin_us(class) }, begin_us(class + 1))
@@ -15,7 +15,7 @@ pub(super) fn class_of(us: u64) -> usize {
     square.checked_ilog2().map_or(0, |class| (class as usize).min(CLASSES - 1))
 }
 
-/// Within how long half of these, 95 and 99 of 100 were done: the least of them that is so long (nearest rank).
+/// The p50, p95 and p99 of these latencies, by the nearest-rank method.
 pub(super) fn percentiles(times_us: &mut [u64]) -> Option<[u64; 3]> {
     times_us.sort_unstable();
     let rank = |of_100: usize| (times_us.len() * of_100).div_ceil(100).saturating_sub(1);

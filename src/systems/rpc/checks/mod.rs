@@ -1,15 +1,16 @@
 //! The properties of requests and replies, checked live.
 //!
-//! Each keeps its first witness for ever; if events go by unchecked, what has not fallen is unknown from then on. They rest on
-//! what clients and the server did in their last step.
+//! The checks read what clients and the server did in their last step. Each keeps the evidence of its first violation. Once
+//! events go unchecked, every property not yet violated is unknown.
 //!
-//! - how often a call had an effect, against what its caller was told, in [`effects`];
-//! - attempts, deadlines and replies in [`calls`], work for callers that have given up in [`clean_end`], delays and budgets in [`retries`], what breakers keep back in [`breakers`], what a
-//!   limit on the rate holds back in [`rates`];
-//! - what a client reads of its own charges in [`reads`];
-//! - work that nobody waits for, and that fails again and again, in [`work`];
-//! - how many attempts come to the last tier for one call in [`tiers`];
-//! - demand, load and goodput by the second, and whether goodput recovers, in [`goodput`]; how long calls took, in [`latency`].
+//! - [`effects`]: the effects of a call against its reported outcome;
+//! - [`calls`]: attempts, deadlines and replies;
+//! - [`clean_end`]: work for callers that gave up without canceling;
+//! - [`retries`], [`breakers`], [`rates`]: backoff and budgets, circuit breakers, rate limits;
+//! - [`reads`]: read your writes;
+//! - [`work`]: expired and repeatedly failing requests;
+//! - [`tiers`]: attempts per call at the last tier;
+//! - [`goodput`], [`latency`]: load, recovery and latency per second.
 
 mod breakers;
 mod calls;
@@ -63,7 +64,7 @@ properties! {
 #[derive(Clone, Debug)]
 pub struct RpcChecks {
     config: Arc<Config>,
-    /// How many events it was told of. Fewer than were executed: some went by unchecked, and what it remembers is stale.
+    /// Number of events seen. If more were executed, some went unchecked and the state is stale.
     told: u64,
     falls: Falls,
     effects: effects::Effects,
@@ -110,7 +111,7 @@ impl RpcChecks {
 }
 
 impl RpcChecks {
-    /// Why nothing can be said of recovery yet: something is still wrong, or too little time has passed since.
+    /// Why recovery cannot be judged yet: a fault is still active, or ended too recently.
     fn recovery_not_due<D: Deployment<Node = Role>>(&self, world: &World<D>) -> Option<Note> {
         let now = clock_at(world, self.config.worker(), world.kernel().now_us());
         if has_trouble(world) || self.config.trigger.is_on_within(now, now.saturating_add(1)) {
@@ -134,7 +135,7 @@ fn clock_at<D: Deployment>(world: &World<D>, node: NodeId, at_us: u64) -> u64 {
     state.clock.read(now_us).monotonic_us.saturating_sub(ago_us)
 }
 
-/// What most notes on a call begin with: when, whose it is, and the how-many-eth of that client.
+/// The first arguments of most notes on a call: time, client and call number.
 fn whose(event: &Event, id: CallId) -> [u64; 3] {
     [event.at_us, id.client.0.into(), u64::from(id.seq) + 1]
 }
@@ -247,15 +248,14 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
     }
 }
 
-/// Whether a client has told the server in an event that nobody waits for a call. Messages of that event are still under way.
+/// Whether a client canceled a call in this event, whose messages are still in flight.
 fn has_cancelled<D: Deployment<Node = Role>>(world: &World<D>, event: EventId, from: NodeId, id: CallId) -> bool {
     let kernel = world.kernel();
     let mut flights = kernel.flights().filter(|(_, flight)| flight.cause == event && flight.envelope.from == from);
     flights.any(|(slot, _)| world.payload(slot).is_some_and(|message| *message == Message::Cancel { id }))
 }
 
-/// Whether anything is wrong that somebody did: a node that is down, stands still or is slow, a link that does not do what it did
-/// at first.
+/// Whether an injected fault is active: a node is down, paused or slow, or a link is altered.
 fn has_trouble<D: Deployment>(world: &World<D>) -> bool {
     let kernel = world.kernel();
     let nodes = 0..world.hosts().len() as u16;

@@ -1,7 +1,7 @@
-//! The sentences of the verdicts on requests and replies. Their words are in the catalogue, under these keys.
+//! The sentences of the verdicts on requests and replies. Their words are in the catalog, under these keys.
 //!
-//! For each property: `rpc.<property>.holds`, in everything so far; and `.violated`, or a key that starts so, with the moment first.
-//! That events were not checked is said in the same words of every property.
+//! Each property has `rpc.<property>.holds` for a passing check, and keys starting with `.violated` whose first argument is the
+//! time. All properties share one sentence for unchecked events.
 
 pub use super::unchecked::*;
 use crate::base::note_kinds;
@@ -12,16 +12,16 @@ note_kinds! {
     /// A call has an effect once more.
     EFFECT_ONCE_VIOLATED = "rpc.effect-once.violated", ["at": TimeUs, "node": Node, "n": Int, "client": Node, "times": Int];
 
-    /// Who is told ok has an effect, and its result.
+    /// Every acknowledged call took effect and returned its result.
     OK_MEANS_DONE_HOLDS = "rpc.ok-means-done.holds", [];
     /// A caller is told ok, and nothing was done.
     OK_MEANS_DONE_VIOLATED = "rpc.ok-means-done.violated", ["at": TimeUs, "node": Node, "n": Int];
     /// A caller is told another result.
     OK_MEANS_DONE_VIOLATED_OTHER = "rpc.ok-means-done.violated-other", ["at": TimeUs, "node": Node, "n": Int, "value": Int, "result": Int];
 
-    /// Who is told fail has no effect.
+    /// No call reported as failed took effect.
     FAIL_MEANS_NONE_HOLDS = "rpc.fail-means-none.holds", [];
-    /// Not known: a crash made the server forget whom it had turned away, and it did what that caller took for failed.
+    /// Unknown: after a crash, the server executed a call that it had rejected.
     FAIL_MEANS_NONE_UNKNOWN_CRASH = "rpc.fail-means-none.unknown-crash", [];
     /// A caller is told fail, and it was done.
     FAIL_MEANS_NONE_VIOLATED = "rpc.fail-means-none.violated", ["at": TimeUs, "node": Node, "n": Int];
@@ -31,28 +31,28 @@ note_kinds! {
     /// A call took too long.
     WITHIN_DEADLINE_VIOLATED = "rpc.within-deadline.violated", ["at": TimeUs, "node": Node, "n": Int, "took": DurationUs, "most": DurationUs];
 
-    /// Calls have only so many attempts.
+    /// Calls stay within the attempt limit.
     BOUNDED_ATTEMPTS_HOLDS = "rpc.bounded-attempts.holds", [];
-    /// A call has one more.
+    /// A call exceeds the attempt limit.
     BOUNDED_ATTEMPTS_VIOLATED = "rpc.bounded-attempts.violated", ["at": TimeUs, "node": Node, "n": Int, "attempts": Int, "most": Int];
 
     /// Retries stay within the budget.
     RETRY_BUDGET_HOLDS = "rpc.retry-budget.holds", [];
-    /// A retry costs more than there is.
+    /// A retry costs more tokens than are left.
     RETRY_BUDGET_VIOLATED = "rpc.retry-budget.violated", ["at": TimeUs, "node": Node, "n": Int, "tokens": Int, "cost": Int];
 
-    /// No work begins that nobody waits for.
+    /// No server starts on an expired request.
     NO_LATE_WORK_HOLDS = "rpc.no-late-work.holds", [];
     /// Work begins too late.
     NO_LATE_WORK_VIOLATED = "rpc.no-late-work.violated", ["at": TimeUs, "node": Node, "n": Int, "client": Node, "late": DurationUs];
 
-    /// Goodput is back in time after trouble.
+    /// Goodput recovered in time after every fault.
     RECOVERS_HOLDS = "rpc.recovers.holds", [];
-    /// Something is still wrong: it need not be back.
+    /// A fault is still active, so recovery is not due.
     RECOVERS_NOT_DUE = "rpc.recovers.not-due", [];
-    /// It is not back, and need not be yet.
+    /// Goodput has not recovered, but there is still time.
     RECOVERS_NOT_YET = "rpc.recovers.not-yet", ["for": DurationUs, "most": DurationUs];
-    /// It is not.
+    /// Goodput did not recover in time.
     RECOVERS_VIOLATED = "rpc.recovers.violated", ["at": TimeUs, "for": DurationUs, "goodput": Int, "demand": Int, "offered": Int];
 
     /// A call is ended by its own reply.
@@ -67,43 +67,43 @@ note_kinds! {
 
     /// Delays are drawn from the right range.
     BACKOFF_BOUNDS_HOLDS = "rpc.backoff-bounds.holds", [];
-    /// One is not.
+    /// A backoff delay is out of range.
     BACKOFF_BOUNDS_VIOLATED = "rpc.backoff-bounds.violated", ["at": TimeUs, "node": Node, "delay": DurationUs, "least": DurationUs, "most": DurationUs];
 
     /// An attempt leaves before its delay is over.
     BACKOFF_BOUNDS_VIOLATED_EARLY = "rpc.backoff-bounds.violated-early", ["at": TimeUs, "node": Node, "waited": DurationUs, "delay": DurationUs];
 
-    /// What is refused for good is not asked again.
+    /// No permanent error is retried.
     FINAL_REFUSALS_HOLDS = "rpc.final-refusals.holds", [];
-    /// It is.
+    /// A client retries after a permanent error.
     FINAL_REFUSALS_VIOLATED = "rpc.final-refusals.violated", ["at": TimeUs, "node": Node, "n": Int];
 
     /// No server works for a caller that has given up without telling it.
     CLEAN_END_HOLDS = "rpc.clean-end.holds", [];
-    /// One does.
+    /// A server works on a call that was abandoned without a cancellation.
     CLEAN_END_VIOLATED = "rpc.clean-end.violated", ["at": TimeUs, "node": Node, "n": Int];
 
     /// No more attempts come to the last tier than a caller may make.
     BOUNDED_WORK_HOLDS = "rpc.bounded-work.holds", [];
-    /// Not known: an attempt came for a call that was over so long ago that what came before is forgotten.
+    /// Unknown: an attempt arrived after its call's count had been discarded.
     BOUNDED_WORK_UNKNOWN_FAR = "rpc.bounded-work.unknown-far", [];
-    /// More do.
+    /// Too many attempts of one call reach the last tier.
     BOUNDED_WORK_VIOLATED = "rpc.bounded-work.violated", ["at": TimeUs, "node": Node, "n": Int, "attempts": Int, "most": Int];
 
     /// No request is given to the worker more often than it may be.
     BOUNDED_DELIVERIES_HOLDS = "rpc.bounded-deliveries.holds", [];
-    /// One is.
+    /// A request exceeds the delivery limit.
     BOUNDED_DELIVERIES_VIOLATED = "rpc.bounded-deliveries.violated", ["at": TimeUs, "node": Node, "n": Int, "client": Node, "times": Int];
     /// A breaker that is open lets nothing through.
     BREAKER_HOLDS_HOLDS = "rpc.breaker-holds.holds", [];
-    /// An attempt leaves although it is open.
+    /// A client sends an attempt while its breaker is open.
     BREAKER_HOLDS_VIOLATED = "rpc.breaker-holds.violated", ["at": TimeUs, "node": Node, "n": Int];
-    /// More trials than there may be.
+    /// A half-open breaker allows too many trials.
     BREAKER_HOLDS_VIOLATED_FLOOD = "rpc.breaker-holds.violated-flood", ["at": TimeUs, "node": Node, "n": Int, "through": Int, "most": Int];
 
-    /// A breaker that has rested tries again.
+    /// Breakers allow a trial after their open time.
     BREAKER_TRIES_AGAIN_HOLDS = "rpc.breaker-tries-again.holds", [];
-    /// It does not.
+    /// A breaker still blocks calls after its open time.
     BREAKER_TRIES_AGAIN_VIOLATED = "rpc.breaker-tries-again.violated", ["at": TimeUs, "node": Node, "n": Int];
 
     /// Clients read their own charges.

@@ -1,8 +1,8 @@
-//! How fast a client sends whose retry mode is adaptive, reckoned here once more from what it sends and from what it hears: no attempt
-//! leaves for which the tokens of its rate have not come in (within rate).
+//! Checks an adaptive client against a model of its rate limit, built from its attempts and their outcomes: every attempt needs a
+//! token (`within-rate`).
 //!
-//! The rate is that of the AWS SDKs: none before the first throttling answer; after one 0.7 of what was measured; otherwise
-//! `0.4 (t - K)^3 + peak` (CUBIC), at most twice what is measured, and at least one attempt in two seconds.
+//! The rate is that of the AWS SDKs: none before the first throttling reply; after one 0.7 of what was measured; otherwise `0.4
+//! (t - K)^3 + peak` (CUBIC), at most twice what is measured, and at least one attempt in two seconds.
 
 use super::notes;
 use super::{Falls, P, whose};
@@ -17,9 +17,9 @@ use std::collections::BTreeMap;
 const MILLION: u64 = 1_000_000;
 /// Answers are counted by halves of a second.
 const HALF_US: u64 = 500_000;
-/// A token, as a rate in millionths a second times microseconds brings it in.
+/// One token, in millionths per second times microseconds.
 const TOKEN: i128 = 1_000_000_000_000;
-/// What rounding may add up to.
+/// Tolerance for accumulated rounding error.
 const ROUNDING: i128 = TOKEN / 10;
 
 /// The peak from which a rate climbs, millionths a second; when that was, and how long until it is met again, microseconds.
@@ -30,16 +30,16 @@ struct Peak {
     back_us: u64,
 }
 
-/// One client as it must be.
+/// The expected state of one client.
 #[derive(Clone, Debug, Default)]
 struct Watch {
-    /// Answers a second, millionths; those since, and in which half of a second they began.
+    /// Measured replies per second, millionths; replies since that measurement, and the half second in which it was taken.
     measured: u64,
     heard: u64,
     half: u64,
-    /// Whether there was a throttling answer: before that nothing limits it, though tokens come in.
+    /// Whether the client has been throttled. Until then tokens accrue but are not required.
     limits: bool,
-    /// Its rate from the last answer on, millionths a second, and what had come in by then.
+    /// The rate since the last reply, millionths per second, and the tokens accrued by then.
     peak: Peak,
     rate: u64,
     tokens: i128,
@@ -63,7 +63,7 @@ impl Rates {
         self.0.insert(node, watch);
     }
 
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Falls) {
         let Some(watch) = self.0.get_mut(&node).filter(|_| client.config().adaptive) else { return };
         for observation in client.observations() {
@@ -106,7 +106,7 @@ impl Watch {
         }
     }
 
-    /// Tokens come in, and no more are kept than a second brings, or one.
+    /// Refills tokens up to one second's worth, or one token if that is more.
     fn come_in(&mut self, now_us: u64) {
         let came = i128::from(self.rate) * i128::from(now_us.saturating_sub(self.at_us));
         self.at_us = now_us;

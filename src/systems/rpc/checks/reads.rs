@@ -1,5 +1,5 @@
-//! A client that was told of a charge reads it from then on (reads own writes; Terry and others 1994): a read that begins later and
-//! joins an older one may be told what was so before.
+//! Checks that a client reads its own acknowledged charges (`reads-own-writes`; Terry and others 1994). A read that joins an
+//! older one can violate this.
 
 use super::notes;
 use super::{Falls, P, whose};
@@ -11,28 +11,28 @@ use crate::systems::rpc::core::message::{Ask, CallId};
 use crate::systems::rpc::core::server::Server;
 use std::collections::BTreeMap;
 
-/// What a client knows of an account: so much, since that event.
+/// The lowest balance a client may read, and the event in which it learned it.
 #[derive(Clone, Copy, Debug)]
 struct Least {
     value: u64,
     since: EventId,
 }
 
-/// What reads must find.
+/// Lower bounds for the results of reads.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reads {
     written: BTreeMap<(NodeId, u32), Least>,
-    /// Calls that are not over: what they ask, and what a read must find.
+    /// Open calls with their requests and, for reads, the lower bound.
     open: BTreeMap<CallId, (Ask, Option<Least>)>,
 }
 
 impl Reads {
-    /// A client starts: nobody waits for its calls any more.
+    /// Discards the open calls of a client that restarts.
     pub(super) fn starts(&mut self, node: NodeId) {
         self.open.retain(|id, _| id.client != node);
     }
 
-    /// A server starts with what its disk has kept: no more can be read.
+    /// Lowers the bounds to what the server's disk kept across a restart.
     pub(super) fn server_starts(&mut self, server: &Server) {
         self.written.retain(|(_, account), least| least.value <= server.balance(*account));
         for (ask, least) in self.open.values_mut() {
@@ -40,7 +40,7 @@ impl Reads {
         }
     }
 
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Falls) {
         for observation in client.observations() {
             match *observation {

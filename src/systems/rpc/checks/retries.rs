@@ -1,7 +1,7 @@
-//! What retries cost and how long they are waited for, reckoned here once more from the settings and from what a client did:
-//! - it makes no retry, and sends no copy, that its budget does not hold (retry budget);
-//! - each delay is drawn from the range that the formulas of its kind give, the cap included, and longer only as far as the server
-//!   has asked for that; and no attempt leaves before its delay is over (backoff bounds).
+//! Recomputes retry costs and backoff delays from the settings and the client's actions:
+//! - every retry and hedge is covered by the budget (`retry-budget`);
+//! - every delay is drawn from its strategy's capped range, is extended only by Retry-After, and elapses before the next attempt
+//!   (`backoff-bounds`).
 
 use super::notes;
 use super::{Falls, P, whose};
@@ -16,7 +16,7 @@ use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
 use crate::systems::rpc::core::rules::Refusal;
 use std::collections::BTreeMap;
 
-/// One client as it must be.
+/// The expected state of one client.
 #[derive(Clone, Debug)]
 struct Account {
     /// Its budget, thousandths of a token.
@@ -24,7 +24,7 @@ struct Account {
     calls: BTreeMap<u32, Retried>,
 }
 
-/// A call that is not over.
+/// An open call.
 #[derive(Clone, Copy, Debug, Default)]
 struct Retried {
     /// What the last retry cost.
@@ -50,7 +50,7 @@ impl Retries {
         self.0.remove(&node);
     }
 
-    /// A client did something; `now_us` is its monotonic clock.
+    /// Checks a client's last step; `now_us` is its monotonic clock.
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Falls) {
         let config = client.config();
         let full = || Account { tokens: config.budget.capacity, calls: BTreeMap::new() };
@@ -90,7 +90,7 @@ impl Retries {
 }
 
 impl Account {
-    /// What comes in, and what a failure takes.
+    /// Applies token gains and the cost of failures.
     fn moves(&mut self, config: &Config, observation: &CallEvent) {
         let budget = &config.budget;
         let mut earned = 0;
@@ -110,7 +110,7 @@ impl Account {
                 }
             }
             CallEvent::Ended { id, told, .. } => {
-                // A call that joined another one asked nobody.
+                // A call that joined another sent no request.
                 let Some(call) = self.calls.remove(&id.seq) else { return };
                 if matches!(told, CallOutcome::Ok(_)) {
                     earned = call.cost.filter(|_| budget.returns).unwrap_or(budget.success);
@@ -144,7 +144,7 @@ impl Account {
         }
     }
 
-    /// An attempt leaves: the delay before it is over.
+    /// Checks that the backoff has elapsed when an attempt is sent.
     fn leaves(&self, event: &Event, id: CallId, now_us: u64, falls: &mut Falls) {
         let Some(call) = self.calls.get(&id.seq) else { return };
         let early_us = call.rests_until_us.saturating_sub(now_us);
@@ -166,11 +166,11 @@ impl Account {
         let base_us =
             Some(config.throttled_base_us).filter(|base_us| call.failure == THROTTLED && *base_us > 0).unwrap_or(config.base_us);
         let range_us = range_us(config, base_us, call.attempts.saturating_sub(1), call.slept_us);
-        // A server may ask for more, and gets at most five seconds more than there would be anyway.
+        // Retry-After extends the delay by at most five seconds.
         let heeded_us = |own_us: u64| asked_us.min(own_us.saturating_add(5_000_000)).max(own_us);
         let (least, most) = (heeded_us(range_us.0.min(config.cap_us)), heeded_us(range_us.1.min(config.cap_us)));
         call.slept_us = delay_us;
-        // Delays within the range are not enough: who always waits longest spreads nothing.
+        // Check the range too: a client that always picks the maximum has no jitter.
         if drawn_from_us != range_us || !(least..=most).contains(&delay_us) {
             let args = [event.at_us, id.client.0.into(), delay_us, least, most];
             falls.at(P::BackoffBounds, event, Note::new(&notes::BACKOFF_BOUNDS_VIOLATED, args), &[], &[id.client]);

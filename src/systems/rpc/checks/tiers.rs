@@ -1,5 +1,5 @@
-//! For one call no more attempts come to the last tier than its caller may make (bounded work): what is retried at each tier
-//! multiplies. A copy that the network makes may be passed on once more, and is nobody's retry.
+//! Checks that the last tier receives no more attempts per call than the caller may make (`bounded-work`). Retries at every tier
+//! multiply. A duplicate made by the network may be forwarded again and does not count as a retry.
 
 use super::notes;
 use super::{Falls, P};
@@ -11,40 +11,40 @@ use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::server::{ServerEvent, Server};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// Of so many calls that are over it is remembered what came: more may come later.
+/// Number of finished calls whose counts are kept for late attempts.
 const OVER_MAX: usize = 512;
 
-/// What came to the last tier for a call.
+/// The attempts of one call that reached the last tier.
 #[derive(Clone, Debug, Default)]
 struct Came {
-    /// Attempts, each once, however often the network doubled it.
+    /// Distinct attempts; network duplicates count once.
     attempts: BTreeSet<(CallId, u32)>,
-    /// One of them is owed to a tier between that asked again.
+    /// Whether a middle tier's retry caused any of them.
     retried: bool,
 }
 
-/// The same by call.
+/// Attempts at the last tier, by call.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tiers {
     came: BTreeMap<CallId, Came>,
-    /// Calls that are over, oldest first.
+    /// Finished calls, oldest first.
     over: VecDeque<CallId>,
-    /// By client: the newest call of which it is forgotten what came.
+    /// By client: the newest call whose count was discarded.
     forgotten: BTreeMap<NodeId, u32>,
-    /// Some tier between has asked again.
+    /// Some middle tier has retried.
     retries: bool,
-    /// An attempt came for a call of which it is forgotten what came before.
+    /// Whether an attempt arrived after its call's count was discarded.
     lost: bool,
 }
 
 impl Tiers {
-    /// A client starts: nobody waits for its calls any more.
+    /// Discards the open calls of a client that restarts.
     pub(super) fn starts(&mut self, node: NodeId) {
         let calls: Vec<CallId> = self.came.keys().filter(|id| id.client == node && !self.over.contains(id)).copied().collect();
         calls.into_iter().for_each(|id| self.ends(id));
     }
 
-    /// A client did something.
+    /// Checks a client's last step.
     pub(super) fn client(&mut self, client: &Client) {
         for observation in client.observations() {
             if let CallEvent::Ended { id, .. } = observation
@@ -66,12 +66,12 @@ impl Tiers {
         }
     }
 
-    /// Whether more may have come for a call than is known.
+    /// Whether some call's count may be too low.
     pub(super) fn is_lost(&self) -> bool {
         self.lost && self.retries
     }
 
-    /// The last tier did something.
+    /// Checks the last tier's latest step.
     pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Falls) {
         let config = server.config();
         let most = config.rules.attempts(config.attempts);

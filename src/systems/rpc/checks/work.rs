@@ -1,10 +1,8 @@
-//! What a server works on:
-//! - no work begins after the time for which its attempt is waited for, nor after the deadline of the call with which it began,
-//!   however many tiers are between (no late work): it would be work for nobody. The time that messages are under way nobody knows,
-//!   so that it does not count;
-//! - no request at which the worker fails is given to it more often than it may be (bounded deliveries): it keeps others waiting.
-//!   That is counted here, from one failure to the next; a request begins anew when the server does, when it was let go, and when
-//!   somebody asks for what was set aside.
+//! Checks the requests that a server works on:
+//! - no work starts after the attempt's timeout or the original call's deadline, across any number of tiers (`no-late-work`).
+//!   Nodes cannot know network delays, so these are not counted;
+//! - no failing request exceeds the delivery limit (`bounded-deliveries`). The checker counts failures itself and resets the
+//!   count when the server restarts, discards the request or redrives it.
 
 use super::notes;
 use super::{Falls, P};
@@ -14,17 +12,17 @@ use crate::systems::rpc::core::message::{Ask, CallId};
 use crate::systems::rpc::core::server::{ServerEvent, Server};
 use std::collections::BTreeMap;
 
-/// How often the worker has failed at requests that are not done.
+/// Worker failures per unfinished request.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Work(BTreeMap<CallId, u32>);
 
 impl Work {
-    /// A server starts: what waited is gone.
+    /// Resets the counts, since a restart empties the queue.
     pub(super) fn server_starts(&mut self) {
         self.0.clear();
     }
 
-    /// A server did something.
+    /// Checks the server's last step.
     pub(super) fn server(&mut self, event: &Event, node: NodeId, server: &Server, now: LocalTime, falls: &mut Falls) {
         let most = server.config().max_receives;
         for observation in server.observations() {
@@ -86,7 +84,7 @@ mod tests {
         (0..times).for_each(|_| work.fails(&event, S1, CALL, 3, falls));
     }
 
-    /// Whatever a server thinks how often that was.
+    /// The checker does not rely on the server's own count.
     #[test]
     fn deliveries_are_counted_by_those_who_watch() {
         let (mut work, mut falls) = (Work::default(), Falls::default());

@@ -1,7 +1,6 @@
-//! How long a caller waits before it asks again: no delay, exponential, and three ways to spread it (Brooker 2015, *Exponential
-//! backoff and jitter*).
+//! Backoff before a retry: none, exponential, and three kinds of jitter (Brooker 2015, *Exponential backoff and jitter*).
 
-/// The kinds, by number.
+/// Backoff strategies, numbered as in the settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Backoff {
@@ -18,7 +17,7 @@ pub enum Backoff {
 }
 
 impl Backoff {
-    /// All of them, by number.
+    /// All values, indexed by their number in the settings.
     pub const ALL: [Backoff; 5] = [Backoff::None, Backoff::Exponential, Backoff::Equal, Backoff::Full, Backoff::Decorrelated];
 
     /// The kind with this number.
@@ -40,11 +39,11 @@ impl Backoff {
     }
 }
 
-/// So much longer than it would anyway a caller waits at most because it is asked to, microseconds.
+/// The most that Retry-After can add to a delay, microseconds.
 pub const HEEDS_MORE_US: u64 = 5_000_000;
 
-/// The delay when the server has said after how long one should ask again: that, if it is no less than the delay would be anyway, and
-/// no more than [`HEEDS_MORE_US`] beyond (AWS SDKs, x-amz-retry-after). 0: it has said nothing.
+/// The server's Retry-After, clamped between the client's own delay and [`HEEDS_MORE_US`] more (AWS SDKs, x-amz-retry-after). A
+/// Retry-After of 0 means that the server sent none.
 pub fn heeded_us(delay_us: u64, asked_us: u64) -> u64 {
     asked_us.clamp(delay_us, delay_us.saturating_add(HEEDS_MORE_US))
 }

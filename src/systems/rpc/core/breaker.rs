@@ -1,41 +1,40 @@
-//! A circuit breaker: a caller that stops asking a server which fails too often, and tries again after a while with a few calls
-//! (Nygard 2007, *Release It!*; the figures are those of Hystrix: 10 s in ten slices, half of at least 20 attempts, 5 s of rest, one
-//! trial).
+//! A circuit breaker stops calls to a server that fails too often and later tests it with a few trials (Nygard 2007, *Release
+//! It!*). The defaults are those of Hystrix: a 10 s window in ten slices, half of at least 20 attempts, 5 s open, one trial.
 //!
-//! *Closed*, it lets everything through and counts. *Open*, it lets nothing through. *Half-open*, it lets a few through: if all of
-//! them succeed it closes, at the first that fails it opens again.
+//! A *closed* breaker allows all attempts and counts their outcomes. An *open* one allows none. A *half-open* one allows a few
+//! trials; it closes if all succeed and reopens on the first failure.
 
 use super::rules::{Door, Rules};
 use crate::base::{Encode, Encoder};
 
-/// When it opens and when it tries again.
+/// Thresholds and timing of a breaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// It opens if so many attempts in a hundred fail; 0: there is none.
+    /// Failure rate at which the breaker opens, percent; 0 disables it.
     pub percent: u64,
-    /// No judgement on fewer attempts than this.
+    /// Minimum number of attempts in the window before the breaker can open.
     pub least: u32,
-    /// Over how long it counts, microseconds.
+    /// Length of the sliding window, microseconds.
     pub window_us: u64,
-    /// For how long it is open before it tries again, microseconds.
+    /// Open time before the first trial, microseconds.
     pub rest_us: u64,
-    /// How many attempts it lets through to try, and how many of them must succeed.
+    /// Number of trials while half-open; all must succeed.
     pub probes: u32,
 }
 
 impl Settings {
-    /// None at all, with the figures of Hystrix for whoever switches it on.
+    /// Disabled, with the Hystrix defaults for the other fields.
     pub const NONE: Settings = Settings { percent: 0, least: 20, window_us: 10_000_000, rest_us: 5_000_000, probes: 1 };
 }
 
-/// What it does.
+/// Whether the breaker is closed, open or half-open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     /// Lets everything through.
     Closed,
     /// Lets nothing through until then, microseconds of the client's monotonic clock.
     Open(u64),
-    /// Lets a few through: so many are under way, so many have succeeded.
+    /// Allows a limited number of trials.
     HalfOpen {
         /// Trials that have no result yet.
         out: u32,
@@ -44,17 +43,17 @@ pub enum State {
     },
 }
 
-/// A change of its state, for those who tell of it.
+/// A state transition, reported in a note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// It opens: so many attempts of so many have failed.
+    /// The failure rate reached the threshold.
     Opens {
-        /// How many failed.
+        /// Failed attempts in the window.
         failed: u32,
-        /// Of how many.
+        /// All attempts in the window.
         of: u32,
     },
-    /// It tries again.
+    /// The open time is over, and trials begin.
     HalfOpens,
     /// A trial has failed.
     Reopens,
@@ -74,38 +73,38 @@ struct Slice {
     failed: u32,
 }
 
-/// A breaker.
+/// One client's circuit breaker.
 #[derive(Clone, Debug)]
 pub struct Breaker {
     settings: Settings,
     state: State,
-    /// How often it has tried again: a trial counts in its own round only.
+    /// Number of half-open rounds so far. A trial counts only in its own round.
     round: u32,
     slices: [Slice; SLICES as usize],
 }
 
 impl Breaker {
-    /// A closed one.
+    /// Creates a closed breaker.
     pub fn new(settings: Settings) -> Breaker {
         Breaker { settings, state: State::Closed, round: 0, slices: [Slice::default(); SLICES as usize] }
     }
 
-    /// What it does.
+    /// Whether the breaker is closed, open or half-open.
     pub fn state(&self) -> State {
         self.state
     }
 
-    /// Whether it keeps anything back.
+    /// Whether the breaker is open or half-open.
     pub fn is_troubled(&self) -> bool {
         self.state != State::Closed
     }
 
-    /// Whether there is one at all.
+    /// Whether the breaker is enabled.
     pub fn exists(&self) -> bool {
         self.settings.percent > 0
     }
 
-    /// Whether an attempt may leave now. An open one whose time is over becomes half-open by being asked.
+    /// Whether an attempt may be sent now. Moves to half-open if the open time is over.
     pub fn admits(&mut self, now_us: u64, rules: Rules) -> (bool, Option<Change>) {
         if !self.exists() {
             return (true, None);
@@ -126,7 +125,7 @@ impl Breaker {
         (rules.lets_through(door), change)
     }
 
-    /// An attempt leaves; if it is a trial, of which round.
+    /// Records a sent attempt and returns its round if it is a trial.
     pub fn sends(&mut self) -> Option<u32> {
         match &mut self.state {
             State::HalfOpen { out, .. } => {
@@ -137,8 +136,8 @@ impl Breaker {
         }
     }
 
-    /// An attempt has succeeded or failed; `trial` as [`sends`](Self::sends) said. Results of what is no trial of this round count
-    /// only while it is closed.
+    /// Records an attempt's outcome; `trial` comes from [`sends`](Self::sends). Attempts other than this round's trials count
+    /// only while the breaker is closed.
     pub fn hears(&mut self, ok: bool, trial: Option<u32>, now_us: u64) -> Option<Change> {
         if !self.exists() {
             return None;

@@ -1,5 +1,5 @@
-//! A budget of retries: a bucket of tokens that all calls of a client share. Whoever finds it too empty does not ask again, so
-//! that retries stay a small part of the load however long a server is down.
+//! The retry budget: a token bucket shared by all calls of a client. Retries stop when it runs low, so they stay a small share of
+//! the load however long an outage lasts.
 //!
 //! All numbers are thousandths of a token.
 
@@ -7,34 +7,34 @@ use super::call::Failure;
 use super::rules::Refusal;
 use crate::base::{Encode, Encoder};
 
-/// What fills a bucket and what it costs to retry.
+/// The capacity, costs and gains of a retry budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
-    /// How much it holds, and holds at first; 0: there is no budget.
+    /// Maximum and initial tokens; 0 disables the budget.
     pub capacity: u64,
-    /// A retry after throttling.
+    /// Cost of a retry after throttling.
     pub retry: u64,
-    /// A retry after a timeout or any other transient error.
+    /// Cost of a retry after a timeout or any other transient error.
     pub timeout: u64,
     /// Every refusal costs what throttling does, as in the AWS SDKs before November 2026.
     pub retry_all: bool,
-    /// Taken by each attempt that fails and may be repeated, whether or not it is.
+    /// Cost of each retryable failure, even if no retry follows.
     pub failure: u64,
-    /// Attempts that are refused for good take `failure`, too: unlike gRPC's throttle.
+    /// Whether permanent errors also cost `failure`, unlike in gRPC's throttle.
     pub failure_all: bool,
-    /// Given by a success.
+    /// Gain from a success.
     pub success: u64,
     /// A success after a retry gives back what the last retry cost, in place of `success`.
     pub returns: bool,
-    /// Given by each call that begins.
+    /// Gain from each new call.
     pub call: u64,
-    /// Nobody retries while there is no more than this.
+    /// Retries require more tokens than this; 0 means no threshold.
     pub floor: u64,
 }
 
-/// Budgets that are in use.
+/// Budgets of real client libraries.
 impl Budget {
-    /// None at all.
+    /// No budget: retries are free.
     pub const NONE: Budget = Budget {
         capacity: 0,
         retry: 0,
@@ -60,7 +60,7 @@ impl Budget {
     /// retry while there are five or fewer.
     pub const GRPC: Budget = Budget { capacity: 10_000, failure: 1_000, success: 100, floor: 5_000, ..Budget::NONE };
 
-    /// A part of the calls, in per cent: each call earns so much of a retry, up to ten of them.
+    /// Limits retries to a percentage of calls, with at most ten retries saved up.
     pub const fn percent(percent: u64) -> Budget {
         Budget { capacity: 10_000, retry: 1_000, timeout: 1_000, call: percent.saturating_mul(10), ..Budget::NONE }
     }
@@ -74,7 +74,7 @@ impl Budget {
     }
 }
 
-/// A bucket.
+/// The tokens left in a retry budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bucket {
     budget: Budget,
@@ -82,12 +82,12 @@ pub struct Bucket {
 }
 
 impl Bucket {
-    /// A full one.
+    /// Creates a full bucket.
     pub fn new(budget: Budget) -> Bucket {
         Bucket { budget, tokens: budget.capacity }
     }
 
-    /// What is in it, thousandths.
+    /// Remaining tokens, thousandths.
     pub fn tokens(&self) -> u64 {
         self.tokens
     }
@@ -96,12 +96,12 @@ impl Bucket {
         self.tokens = self.tokens.saturating_add(tokens).min(self.budget.capacity);
     }
 
-    /// A call begins.
+    /// Adds the gain from a new call.
     pub fn begin(&mut self) {
         self.earn(self.budget.call);
     }
 
-    /// An attempt has failed. A request that makes no sense says nothing about the server (gRFC A6, retryThrottling).
+    /// An attempt has failed. An invalid request says nothing about the server (gRFC A6, retryThrottling).
     pub fn fail(&mut self, failure: Failure) {
         let is_final = matches!(failure, Failure::Refused(refusal) if refusal.is_final());
         if !is_final || self.budget.failure_all {
@@ -109,7 +109,7 @@ impl Bucket {
         }
     }
 
-    /// A retry is made.
+    /// Deducts the cost of a retry.
     pub fn spend(&mut self, cost: u64) {
         self.tokens = self.tokens.saturating_sub(cost);
     }

@@ -5,12 +5,12 @@ use super::message::{Ask, Attempt, CallId, Request};
 use super::rules::Refusal;
 use crate::base::{Encode, Encoder, OpId};
 
-/// A call that is not over.
+/// An open call.
 #[derive(Clone, Debug)]
 pub struct Call {
-    /// The operation.
+    /// The workload operation that started the call.
     pub op: OpId,
-    /// What is asked.
+    /// The requested operation.
     pub request: Request,
     /// When it began, microseconds of the client's monotonic clock.
     pub since_us: u64,
@@ -24,45 +24,44 @@ pub struct Call {
     pub counted: u32,
     /// How many of them have no answer.
     pub unanswered: u32,
-    /// Which of the first 64 attempts were refused, bit by bit: a refusal that comes twice is one.
+    /// Bit set of the rejected attempts among the first 64, so a duplicate rejection counts once.
     pub refused: u64,
-    /// The newest attempt and the copies beside it, as far as none has answered: which, and until when each is waited for by the
-    /// client's monotonic clock, microseconds.
+    /// The latest attempt and its hedges that still await a reply: attempt number and expiry, microseconds of the client's
+    /// monotonic clock.
     pub open: Vec<(u32, u64)>,
-    /// What it does.
+    /// What the call is waiting for.
     pub phase: Phase,
     /// The delay before the last retry, microseconds.
     pub slept_us: u64,
     /// What the last retry cost, thousandths of a token; none before the first.
     pub last_cost: Option<u64>,
-    /// A budget of its own, if somebody thinks that it should have one.
+    /// A private budget, used only by the broken rule `budget_per_call`.
     pub own: Bucket,
-    /// When a second copy of the newest attempt leaves, microseconds of the client's monotonic clock, if one does.
+    /// Time of the next hedge, if any, microseconds of the client's monotonic clock.
     pub hedge_us: Option<u64>,
-    /// Of an update: what its newest attempt has seen of the account, if it has; what it sends then is the second half.
+    /// For an update: the value read by the latest attempt. Once set, the next message is the conditional write.
     pub seen: Option<u64>,
-    /// How many second halves it has sent.
+    /// Number of conditional writes sent.
     pub halves: u32,
-    /// An attempt of it is a trial of the breaker, of this round, and has no result yet.
+    /// The breaker's round, if one of the call's attempts is a pending trial.
     pub trial: Option<u32>,
 }
 
-/// What a call does.
+/// What the call is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
     /// It waits for the newest attempt until then, microseconds of the client's monotonic clock.
     Waits(u64),
-    /// It will retry then.
+    /// Backing off until this time, microseconds of the client's monotonic clock.
     Backoff(u64),
-    /// It waits for a token of the limit on its client's rate.
+    /// Waiting for a token from the client's rate limiter.
     Held,
-    /// It waits for what comes of another call.
+    /// Waiting for the outcome of the call with this number.
     Joined(u32),
 }
 
 impl Call {
-    /// Takes in that an attempt was refused; false if that is known. Of attempts beyond the 64th nobody counts refusals, so that
-    /// they pass for unanswered.
+    /// Records a rejection; false if it is a duplicate. Attempts beyond the 64th are not tracked and count as unanswered.
     pub(super) fn is_refused(&mut self, attempt: u32) -> bool {
         let Some(bit) = 1u64.checked_shl(attempt) else { return true };
         if self.refused & bit != 0 {
@@ -73,8 +72,8 @@ impl Call {
         true
     }
 
-    /// Takes an attempt that was refused from those that are under way; false if it is not one of them. What has an id is refused
-    /// with all attempts before: they were joined, or come too late.
+    /// Removes a rejected attempt from those in flight; false if it is not among them. With a request id, the rejection also
+    /// covers earlier attempts, which were joined or will arrive too late.
     pub(super) fn closes(&mut self, attempt: u32, refusal: Refusal) -> bool {
         if !self.open.iter().any(|(open, _)| *open == attempt) {
             return false;
@@ -128,14 +127,14 @@ impl Encode for Call {
 /// Why an attempt has failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// Nothing was heard.
+    /// The attempt timed out.
     Silence,
-    /// The server said no.
+    /// The server rejected the attempt.
     Refused(Refusal),
 }
 
 impl Failure {
-    /// Whether it speaks against the server: a request that makes no sense does not.
+    /// Whether the failure counts against the server's health. An invalid request does not.
     pub fn is_the_servers(self) -> bool {
         match self {
             Failure::Silence | Failure::Refused(Refusal::Overloaded | Refusal::Unreachable) => true,
@@ -146,7 +145,7 @@ impl Failure {
     }
 }
 
-/// What a client did in its last step, for those who watch.
+/// What a client did in its last step, for the checkers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CallEvent {
     /// A call has begun.
@@ -157,28 +156,28 @@ pub enum CallEvent {
     Failed(CallId, Failure),
     /// The breaker did not let an attempt through.
     KeptBack(CallId),
-    /// A copy of an attempt that is under way is paid for, and leaves.
+    /// A hedge was paid for and sent.
     Hedged(CallId),
     /// A call has joined another one.
     Joined {
-        /// Which.
+        /// The call that sends no request of its own.
         id: CallId,
-        /// Which other one.
+        /// The call whose outcome it shares.
         leader: CallId,
     },
-    /// A retry was decided on, after a delay.
+    /// A retry was scheduled.
     Waits {
-        /// Of which call.
+        /// The call to retry.
         id: CallId,
-        /// The how-many-eth retry, from 0.
+        /// Retry number, from 0.
         nth: u32,
         /// The range from which the delay was drawn, microseconds.
         range_us: (u64, u64),
-        /// The delay.
+        /// The chosen delay, microseconds.
         delay_us: u64,
-        /// The delay before, 0 at first.
+        /// The previous delay, microseconds; 0 for the first retry.
         slept_us: u64,
-        /// After how long the server wanted to be asked again, microseconds, or 0.
+        /// The server's Retry-After, microseconds; 0 for none.
         asked_us: u64,
     },
     /// A result came for a call that was not over.
@@ -187,27 +186,27 @@ pub enum CallEvent {
     Saw(CallId),
     /// A call is over.
     Ended {
-        /// Which.
+        /// The call that ended.
         id: CallId,
-        /// What its caller was told.
+        /// The outcome reported to the caller.
         told: CallOutcome,
         /// How long it took by the client's clock, microseconds.
         took_us: u64,
         /// How many attempts have no answer.
         unanswered: u32,
-        /// Whose reply ended it, if one did.
+        /// The call id in the reply that ended it, if any.
         by: Option<CallId>,
     },
 }
 
-/// What a caller was told.
+/// The outcome reported to the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CallOutcome {
-    /// It is done, with this result.
+    /// The call succeeded with this result.
     Ok(u64),
-    /// It is certainly not done.
+    /// The call definitely had no effect.
     Fail,
-    /// It may be done or not.
+    /// The call may or may not have taken effect.
     Unknown,
 }
 

@@ -1,10 +1,10 @@
-//! A caller: each call has attempts with a timeout, a deadline over all of them, delays between them, and a share in the budget
-//! of retries.
+//! The client. Each call has an overall deadline and makes attempts with timeouts and backoff, paid for from a shared retry
+//! budget.
 //!
-//! - what leaves it, and what is kept back, in [`sending`]: copies, the breaker, the limit on its rate;
-//! - what it does about attempts that fail, in [`retries`];
-//! - calls that join others, in [`joining`];
-//! - when it has to look at which call, in [`due`].
+//! - [`sending`]: hedging, the circuit breaker and the rate limit;
+//! - [`retries`]: failed attempts;
+//! - [`joining`]: request collapsing;
+//! - [`due`]: the index of each call's next timer.
 
 mod due;
 mod joining;
@@ -26,18 +26,18 @@ use crate::contract::core::{Effects, Input, Outcome};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What came of its calls since it started.
+/// Counters since the client last started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// Attempts sent.
     pub attempts: u64,
-    /// Calls that were done.
+    /// Successful calls.
     pub ok: u64,
     /// Calls that were given up.
     pub given_up: u64,
     /// Attempts that took too long.
     pub timeouts: u64,
-    /// Copies sent beside an attempt that is under way.
+    /// Hedges sent.
     pub hedges: u64,
     /// Calls that joined another one.
     pub joined: u64,
@@ -45,7 +45,7 @@ pub struct Counts {
     pub kept_back: u64,
 }
 
-/// A client.
+/// A client's open calls and the retry state they share.
 #[derive(Clone, Debug)]
 pub struct Client {
     id: NodeId,
@@ -66,7 +66,7 @@ pub struct Client {
 
 const TIMERS: [Timer; 3] = [Timer::Reply, Timer::Retry, Timer::Hedge];
 
-/// What can be read from outside.
+/// Accessors.
 impl Client {
     /// A client before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Client {
@@ -86,12 +86,12 @@ impl Client {
         }
     }
 
-    /// Calls that are not over, oldest first, each with its number.
+    /// Open calls, oldest first, each with its number.
     pub fn calls(&self) -> impl ExactSizeIterator<Item = (u32, &Call)> {
         self.calls.iter().map(|(seq, call)| (*seq, call))
     }
 
-    /// The budget of retries.
+    /// The retry budget.
     pub fn bucket(&self) -> &Bucket {
         &self.bucket
     }
@@ -101,7 +101,7 @@ impl Client {
         &self.breaker
     }
 
-    /// Attempts that it may send in a second, millionths, if anything limits them.
+    /// The rate limit, if active, in millionths of an attempt per second.
     pub fn rate(&self) -> Option<u64> {
         self.limiter.rate()
     }
@@ -111,12 +111,12 @@ impl Client {
         &self.latencies
     }
 
-    /// A call that is not over.
+    /// An open call.
     pub fn call(&self, seq: u32) -> Option<&Call> {
         self.calls.get(&seq)
     }
 
-    /// What came of its calls since it started.
+    /// Counters since the client last started.
     pub fn counts(&self) -> &Counts {
         &self.counts
     }
@@ -131,13 +131,13 @@ impl Client {
         &self.config
     }
 
-    /// When a call is over by the client's monotonic clock, microseconds.
+    /// A call's deadline, microseconds of the client's monotonic clock.
     pub fn ends_us(&self, call: &Call) -> u64 {
         self.config.rules.ends_us(call.since_us, call.attempt_since_us, call.within_us)
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Client {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
@@ -171,7 +171,7 @@ impl Client {
         self.arm(now_us, out);
     }
 
-    /// Whoever wanted these calls does not wait for them any more.
+    /// Abandons calls whose caller has stopped waiting.
     pub(super) fn abandon(&mut self, calls: &[u32], now: LocalTime, out: &mut Effects<Role>) {
         self.observations.clear();
         calls.iter().for_each(|seq| self.give_up(*seq, now.monotonic_us, out));
@@ -239,7 +239,7 @@ impl Client {
                 self.attempt(seq, false, now_us, out);
             }
             Says::Seen(value) => {
-                // Of two looks under way together only the newest is followed by a write.
+                // If two reads of an update are in flight, only the newer one leads to a write.
                 let looks = call.seen.is_none() && matches!(call.request.ask, Ask::Update { .. });
                 if attempt != newest || !looks || !matches!(call.phase, Phase::Waits(_)) {
                     return out.note(Note::new(&notes::HEARS_TOO_LATE, told));
@@ -281,7 +281,7 @@ impl Client {
         self.end(seq, CallOutcome::Ok(value), Some(by), now_us, out);
     }
 
-    /// A call is over, and with it those that have joined it.
+    /// Ends a call and all calls that joined it.
     fn end(&mut self, seq: u32, told: CallOutcome, by: Option<CallId>, now_us: u64, out: &mut Effects<Role>) {
         let Some(call) = self.calls.remove(&seq) else { return };
         self.due.touch(seq);

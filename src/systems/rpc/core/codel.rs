@@ -1,13 +1,13 @@
-//! Controlled delay: how a queue that has stood for too long is made shorter (Nichols and others 2018, RFC 8289, *Controlled Delay
+//! Controlled delay (CoDel) sheds requests from a queue that never drains (Nichols and others 2018, RFC 8289, *Controlled Delay
 //! Active Queue Management*).
 //!
-//! A queue that empties now and then is a good one. If the oldest request has waited for more than a target during a whole interval,
-//! the queue only adds delay: one request is shed, and one more each time after the interval divided by the square root of how many
-//! were, until the wait is below the target again. Here what is shed is refused, and its caller is told at once.
+//! If the oldest request's wait exceeds a target for a whole interval, the queue only adds delay. CoDel then sheds one request,
+//! and another after each `interval / sqrt(count)`, until the wait is below the target. Here shedding sends a rejection, so the
+//! caller finds out immediately.
 
 use crate::base::{Encode, Encoder};
 
-/// What is controlled: the two figures of the discipline.
+/// The two parameters of CoDel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// How long the oldest request may wait, microseconds.
@@ -16,7 +16,7 @@ pub struct Limits {
     pub interval_us: u64,
 }
 
-/// What the discipline remembers. Times are those of the server's monotonic clock, microseconds.
+/// CoDel's state. Times are microseconds of the server's monotonic clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Codel {
     /// When the wait will have been too long for a whole interval; none while it is short.
@@ -30,13 +30,13 @@ pub struct Codel {
 }
 
 impl Codel {
-    /// Whether it sheds: the queue stands.
+    /// Whether the queue is currently shedding requests.
     pub fn is_shedding(&self) -> bool {
         self.next_us.is_some()
     }
 
-    /// Whether the oldest of `waiting` requests, which has waited for `waited_us`, is shed now. To be asked before a request is taken
-    /// out, and again as long as the answer is yes. A single request is no queue.
+    /// Whether to shed the oldest of `waiting` requests, which has waited `waited_us`. Call this before each dequeue and repeat
+    /// while it returns true. A lone request is never shed.
     pub fn sheds(&mut self, limits: Limits, waiting: usize, waited_us: u64, now_us: u64) -> bool {
         let stands = self.stands(limits, waiting, waited_us, now_us);
         match self.next_us {
@@ -71,7 +71,7 @@ impl Codel {
         now_us >= until_us
     }
 
-    /// The first is shed. If shedding ended not long ago, it goes on about where it was: the load is hardly another one.
+    /// Starts shedding. If it stopped only recently, it resumes near its previous rate, since the load is probably similar.
     fn begins(&mut self, limits: Limits, now_us: u64) {
         let (last_us, last_count) = self.last;
         let since = self.count.saturating_sub(last_count);
@@ -121,7 +121,7 @@ mod tests {
         times
     }
 
-    /// 100 / sqrt(n) ms after the one before, from RFC 8289, section 5.5: 100, 100, 71, 58, 50, 45, 41, 38.
+    /// Gaps of 100 / sqrt(n) ms, from RFC 8289, section 5.5: 100, 100, 71, 58, 50, 45, 41, 38.
     #[test]
     fn a_standing_queue_is_shed_ever_faster_by_the_control_law() {
         // In microseconds, so that the square root is a whole number of them.

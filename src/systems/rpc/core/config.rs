@@ -1,4 +1,4 @@
-//! Figures of requests and replies.
+//! Settings of clients and servers.
 
 use super::backoff::Backoff;
 use super::breaker;
@@ -13,86 +13,86 @@ use std::fmt;
 /// All settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// What delays are drawn with: a delay is a pure function of this, the call and the attempt. Callers that shared it would wait
-    /// equally long, so the call takes part.
+    /// Seed for jitter. A delay is a pure function of the seed, the call and the attempt, so different calls get different
+    /// delays.
     pub luck: u64,
-    /// Whom a client asks.
+    /// The node that a client calls.
     pub asks: NodeId,
-    /// How many servers there are, each behind the one before; the last one works.
+    /// Number of servers in the chain; the last one does the work.
     pub tiers: u16,
-    /// How much less a tier between waits for the next one than it is waited for, microseconds: its answer is to come in time.
+    /// Time that a middle tier reserves for its own reply, microseconds.
     pub margin_us: u64,
-    /// How long an attempt is waited for, microseconds.
+    /// Timeout of one attempt, microseconds.
     pub timeout_us: u64,
     /// How long a call may take with all its attempts, microseconds.
     pub deadline_us: u64,
     /// How many attempts a call has, the first included.
     pub attempts: u32,
-    /// How the delay between attempts is spread.
+    /// The backoff strategy.
     pub backoff: Backoff,
     /// Delay before the first retry, microseconds.
     pub base_us: u64,
-    /// The same after a server had no room, microseconds; 0: as after everything else.
+    /// Base delay after throttling, microseconds; 0 means `base_us`.
     pub throttled_base_us: u64,
     /// Greatest delay, microseconds.
     pub cap_us: u64,
-    /// What retries may cost.
+    /// Capacity and costs of the retry budget.
     pub budget: Budget,
     /// When a second copy of an attempt is sent.
     pub hedge: Hedge,
-    /// When the server is left alone.
+    /// Settings of each client's circuit breaker.
     pub breaker: breaker::Settings,
-    /// Whoever reads what is being read already waits for that answer.
+    /// Whether a read joins an identical read in flight.
     pub collapses: bool,
     /// Throttling answers limit the rate of attempts.
     pub adaptive: bool,
     /// How long work takes on average, microseconds.
     pub work_us: u64,
-    /// How that is spread.
+    /// Distribution of generated work times.
     pub work: Work,
     /// Which waiting request is next.
     pub order: Order,
-    /// When a standing queue is made shorter.
+    /// Target and interval of controlled delay.
     pub codel: Limits,
     /// How many requests may wait.
     pub capacity: u32,
-    /// After how long a server that has no room says one should ask again, microseconds; 0: it does not say.
+    /// The Retry-After that an overloaded server sends, microseconds; 0 for none.
     pub retry_after_us: u64,
-    /// How much longer than its caller may retry a finished request is remembered, microseconds.
+    /// How long a finished request is remembered beyond its call's deadline, microseconds.
     pub window_us: u64,
-    /// How often a request at which the worker fails is given to it.
+    /// Failed deliveries before a request moves to the dead-letter queue.
     pub max_receives: u32,
-    /// When the bug at which it fails is mended, microseconds of the server's clock; 0: never.
+    /// When the worker's bug is fixed, microseconds of the server's clock; 0: never.
     pub mended_at_us: u64,
     /// When work takes longer.
     pub trigger: Trigger,
-    /// Within which time goodput must be back after trouble, microseconds.
+    /// Time limit for goodput to recover after a fault, microseconds.
     pub recovery_us: u64,
     /// The rules in force.
     pub rules: Rules,
 }
 
-/// When a second copy of an attempt is sent, while the first is under way.
+/// When a second copy of an attempt is sent, while the first is in flight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Hedge {
     /// After this time at the earliest, microseconds; 0 without a percentile: never.
     pub after_us: u64,
-    /// After the time within which so many in a hundred of the client's last calls were done; 0: after `after_us`.
+    /// Hedge at this percentile of recent latencies; 0 uses only `after_us`.
     pub percentile: u64,
 }
 
 impl Hedge {
-    /// Whether copies are sent at all.
+    /// Whether hedging is enabled.
     pub fn exists(&self) -> bool {
         self.after_us > 0 || self.percentile > 0
     }
 }
 
-/// How long generated requests take.
+/// Distribution of generated work times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Work {
-    /// All the same.
+    /// Always the mean.
     Constant = 0,
     /// Up to twice the mean.
     Uniform = 1,
@@ -101,7 +101,7 @@ pub enum Work {
 }
 
 impl Work {
-    /// All of them, by number.
+    /// All values, indexed by their number in the settings.
     pub const ALL: [Work; 3] = [Work::Constant, Work::Uniform, Work::Exponential];
 
     /// The time that a draw of 64 bits stands for, microseconds.
@@ -132,7 +132,7 @@ fn exponential_us(mean_us: u64, draw: u64) -> u64 {
     u64::try_from((minus_log2 * LN2 * u128::from(mean_us)) >> 32).unwrap_or(u64::MAX)
 }
 
-/// A time in which work takes longer: a cache that is cold, a neighbour that is loud.
+/// A slowdown, such as a cold cache or a noisy neighbor would cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trigger {
     /// When it begins by the server's clock, microseconds.
@@ -144,7 +144,7 @@ pub struct Trigger {
 }
 
 impl Trigger {
-    /// How many times as long work takes that begins now.
+    /// The slowdown factor for work that starts now.
     pub fn factor_at(&self, monotonic_us: u64) -> u64 {
         let since = monotonic_us.checked_sub(self.at_us);
         if since.is_some_and(|since| since < self.for_us) { self.factor } else { 1 }
@@ -200,38 +200,38 @@ pub enum ConfigError {
     NoQueue,
     /// The deadline is over before the first attempt's timeout is.
     TimeoutEatsDeadline,
-    /// The delay before the first retry is above the greatest.
+    /// The base delay exceeds the cap.
     BaseAboveCap,
-    /// The delay before the first retry after a server had no room is above the greatest.
+    /// The base delay after throttling exceeds the cap.
     ThrottledAboveCap,
     /// A retry costs more than the budget ever holds.
     RetryAboveBudget,
-    /// Nobody may retry even while the budget is full.
+    /// Even a full budget is not above the retry threshold.
     FloorAboveBudget,
     /// Nothing is ever given to the worker.
     NoDelivery,
-    /// A second copy would leave when nobody waits for the first any more.
+    /// A hedge would be sent after the attempt has timed out.
     HedgeAfterTimeout,
-    /// A second copy is an attempt, and only one may be made.
+    /// Hedging needs at least two attempts.
     HedgeWithoutAttempt,
-    /// There is one server for each tier.
+    /// The number of servers differs from the number of tiers.
     NotOneServer,
 }
 
 impl fmt::Display for ConfigError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            ConfigError::NoAttempt => "a call needs an attempt",
+            ConfigError::NoAttempt => "a call needs at least one attempt",
             ConfigError::NoQueue => "a server needs room for a request",
-            ConfigError::TimeoutEatsDeadline => "an attempt is waited for longer than the whole call may take",
-            ConfigError::BaseAboveCap => "the first delay is above the greatest",
-            ConfigError::ThrottledAboveCap => "the first delay for want of room is above the greatest",
+            ConfigError::TimeoutEatsDeadline => "the attempt timeout exceeds the call deadline",
+            ConfigError::BaseAboveCap => "the base delay exceeds the maximum delay",
+            ConfigError::ThrottledAboveCap => "the base delay after throttling exceeds the maximum delay",
             ConfigError::RetryAboveBudget => "a retry costs more than the budget ever holds",
-            ConfigError::FloorAboveBudget => "the floor is not below what the budget holds",
-            ConfigError::NoDelivery => "a request needs a delivery",
-            ConfigError::HedgeAfterTimeout => "a copy would leave when the attempt is not waited for any more",
-            ConfigError::HedgeWithoutAttempt => "a copy is an attempt, and a call may have one only",
-            ConfigError::NotOneServer => "there is one server for each tier",
+            ConfigError::FloorAboveBudget => "the retry threshold must be below the budget's capacity",
+            ConfigError::NoDelivery => "a request needs at least one delivery",
+            ConfigError::HedgeAfterTimeout => "the hedging delay must be shorter than the attempt timeout",
+            ConfigError::HedgeWithoutAttempt => "hedging needs at least two attempts",
+            ConfigError::NotOneServer => "each tier needs exactly one server",
         })
     }
 }
@@ -271,12 +271,12 @@ impl Config {
         self.mended_at_us == 0 || monotonic_us < self.mended_at_us
     }
 
-    /// Whom a client asks: the first node.
+    /// The first tier, which clients call.
     pub fn server(&self) -> NodeId {
         self.asks
     }
 
-    /// Who works: the last tier.
+    /// The last tier, which does the work.
     pub fn worker(&self) -> NodeId {
         NodeId(self.tiers.saturating_sub(1))
     }

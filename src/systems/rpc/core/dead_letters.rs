@@ -1,58 +1,58 @@
-//! Requests at which the worker has failed as often as it may: set aside, so that others have their turn, and kept until somebody
-//! has looked at them. They are on disk; one is gone only when it was done after all (Amazon SQS, *Using dead-letter queues*).
+//! The dead-letter queue holds requests that reached the delivery limit, so they no longer block others. They stay on disk until
+//! a redrive succeeds (Amazon SQS, *Using dead-letter queues*).
 
 use super::message::{Attempt, CallId};
 use crate::base::{Encode, Encoder};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A request that was set aside.
+/// A request in the dead-letter queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DeadLetter {
-    /// What came.
+    /// The attempt as received.
     pub attempt: Attempt,
-    /// How often it was given to the worker.
+    /// Number of deliveries to the worker.
     pub deliveries: u32,
 }
 
-/// All of them, by the call with which they began. A clone shares them until one of the two changes.
+/// Dead letters by original call. Clones share them until one changes.
 #[derive(Clone, Debug, Default)]
 pub struct DeadLetters(Arc<BTreeMap<CallId, DeadLetter>>);
 
 impl DeadLetters {
-    /// How many there are.
+    /// Number of dead letters.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is none.
+    /// Whether the queue is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// All of them, by call.
+    /// Dead letters in order of call id.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &DeadLetter> {
         self.0.values()
     }
 
-    /// Whether this request is one of them.
+    /// Whether this request is in the dead-letter queue.
     pub fn has(&self, attempt: &Attempt) -> bool {
         attempt.key.is_some() && self.0.get(&attempt.origin).is_some_and(|letter| letter.attempt.key == attempt.key)
     }
 
-    /// Sets a request aside.
+    /// Adds a request to the dead-letter queue.
     pub fn add(&mut self, letter: DeadLetter) {
         Arc::make_mut(&mut self.0).insert(letter.attempt.origin, letter);
     }
 
-    /// It was done after all.
+    /// Removes a request that has since succeeded.
     pub fn remove(&mut self, id: CallId) {
         if self.0.contains_key(&id) {
             Arc::make_mut(&mut self.0).remove(&id);
         }
     }
 
-    /// Takes out the oldest calls for an account, at most so many.
+    /// Removes and returns a limited number of an account's oldest dead letters.
     pub fn take(&mut self, account: u32, most: usize) -> Vec<DeadLetter> {
         let these = self.0.values().filter(|letter| letter.attempt.ask.account() == account);
         let these: Vec<DeadLetter> = these.take(most).copied().collect();

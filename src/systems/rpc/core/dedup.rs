@@ -1,28 +1,28 @@
-//! What a server remembers of requests, so that it recognises one that comes again: in progress, or done with this result.
+//! The deduplication table, which lets a server recognize a retry of a running or finished request.
 
 use super::message::{Ask, Key};
 use super::rules::{Recognised, Rules};
 use crate::base::{Encode, Encoder, WriteId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What is known of a request.
+/// Whether the request is in progress or finished.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// It waits, or is worked on.
+    /// Queued or being processed.
     InProgress,
-    /// It is done.
+    /// Finished, with a stored result.
     Done {
-        /// The result.
+        /// The result to return to duplicates.
         value: u64,
-        /// The write that must be on disk before anybody hears of it; none if it is known to be.
+        /// The write that must reach the disk before any reply; none if it is known to be there.
         write: Option<WriteId>,
-        /// Until when it is remembered, microseconds of the server's monotonic clock.
+        /// Expiry of the entry, microseconds of the server's monotonic clock.
         until_us: u64,
     },
 }
 
 impl State {
-    /// What it is to who knows of finished requests only.
+    /// The state as seen by a server that tracks only finished requests.
     pub(super) fn recognised_if_done(&self) -> Recognised {
         match self {
             State::InProgress => Recognised::New,
@@ -31,12 +31,12 @@ impl State {
     }
 }
 
-/// A request, and what was asked in it.
+/// An entry of the deduplication table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Known {
-    /// What is known of it.
+    /// Whether the request is in progress or finished.
     pub state: State,
-    /// What was asked: an id stands for one request.
+    /// The payload, kept to detect reuse of the id for a different request.
     pub ask: Ask,
 }
 
@@ -44,12 +44,12 @@ pub struct Known {
 #[derive(Clone, Debug, Default)]
 pub struct Dedup {
     known: BTreeMap<Key, Known>,
-    /// Those that are done, by the moment until which they are remembered.
+    /// Finished requests, ordered by expiry.
     ends: BTreeSet<(u64, Key)>,
 }
 
 impl Dedup {
-    /// What is known of a request.
+    /// Looks up a request by its id.
     pub fn get(&self, key: &Key) -> Option<&Known> {
         self.known.get(key)
     }
@@ -59,34 +59,34 @@ impl Dedup {
         self.known.iter().map(|(key, known)| (key, &known.state))
     }
 
-    /// How many are known.
+    /// Number of requests, running and finished.
     pub fn len(&self) -> usize {
         self.known.len()
     }
 
-    /// How many of them are done.
+    /// Number of finished requests.
     pub fn done(&self) -> usize {
         self.ends.len()
     }
 
-    /// Whether none is known.
+    /// Whether the table is empty.
     pub fn is_empty(&self) -> bool {
         self.known.is_empty()
     }
 
-    /// It has come.
+    /// Marks a request as in progress.
     pub fn begin(&mut self, key: Key, ask: Ask) {
         self.put(key, Known { state: State::InProgress, ask });
     }
 
-    /// Nobody works on it any more, and nothing came of it.
+    /// Removes a request that ended without an effect.
     pub fn forget(&mut self, key: &Key) {
         if self.known.get(key).is_some_and(|known| known.state == State::InProgress) {
             self.known.remove(key);
         }
     }
 
-    /// It is done.
+    /// Stores the result of a finished request.
     pub fn finish(&mut self, key: Key, ask: Ask, value: u64, write: Option<WriteId>, until_us: u64) {
         self.put(key, Known { state: State::Done { value, write, until_us }, ask });
         self.ends.insert((until_us, key));
@@ -98,7 +98,7 @@ impl Dedup {
         }
     }
 
-    /// Removes what need not be remembered any more, and says how many that were.
+    /// Removes expired entries and returns their number.
     pub fn evict(&mut self, now_us: u64, rules: Rules) -> usize {
         let before = self.known.len();
         while let Some((until_us, key)) = self.ends.first().copied()

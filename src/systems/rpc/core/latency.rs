@@ -1,11 +1,11 @@
-//! How long a client's last calls took: what it sends a second copy after, and what is shown.
+//! A client's recent latencies, used for the hedging delay and for display.
 
 use crate::base::{Encode, Encoder};
 use std::collections::VecDeque;
 
-/// So many are remembered.
+/// Number of samples kept.
 const MOST: usize = 128;
-/// Of fewer nobody judges.
+/// Minimum number of samples for a percentile.
 const LEAST: usize = 20;
 
 /// Times of the last calls that were done, oldest first, microseconds.
@@ -13,7 +13,7 @@ const LEAST: usize = 20;
 pub struct Latencies(VecDeque<u32>);
 
 impl Latencies {
-    /// A call is done.
+    /// Records the latency of a successful call.
     pub fn add(&mut self, took_us: u64) {
         if self.0.len() == MOST {
             self.0.pop_front();
@@ -21,7 +21,7 @@ impl Latencies {
         self.0.push_back(u32::try_from(took_us).unwrap_or(u32::MAX));
     }
 
-    /// The time within which so many in a hundred were done, microseconds; none of fewer than 20 calls.
+    /// A latency percentile, microseconds; none with fewer than 20 samples.
     pub fn percentile_us(&self, percent: u64) -> Option<u64> {
         if self.0.len() < LEAST {
             return None;

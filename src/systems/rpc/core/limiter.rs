@@ -1,7 +1,7 @@
-//! A limit on the rate of a client's own attempts, which throttling answers bring down and all others let rise again: the *adaptive*
-//! retry mode of the AWS SDKs, on top of a budget. The rate follows CUBIC (Ha, Rhee and Xu 2008): after a throttling answer 0.7 of
-//! what it was, then slowly up to that, then faster beyond. It is no more than twice what is measured, and no less than one in two
-//! seconds. It begins with the first throttling answer, and from then on holds up first attempts too.
+//! The client-side rate limiter of the AWS SDKs' *adaptive* retry mode, used on top of a retry budget. The rate follows CUBIC
+//! (Ha, Rhee and Xu 2008): throttling cuts it to 0.7 of its value, then it climbs slowly to that value and faster beyond. It
+//! stays between one attempt per two seconds and twice the measured rate. The limiter starts at the first throttling reply and
+//! also delays first attempts.
 //!
 //! Whole numbers only: rates are millionths of an attempt a second.
 
@@ -12,33 +12,33 @@ const MILLION: u64 = 1_000_000;
 const TOKEN: u64 = MILLION * MILLION;
 /// One attempt in two seconds.
 const LEAST: u64 = MILLION / 2;
-/// A million attempts a second: no sum runs over.
+/// A million attempts per second, low enough that no sum overflows.
 const MOST: u64 = MILLION * MILLION;
 /// Measured anew twice a second.
 const SLICE_US: u64 = 500_000;
 
-/// A limiter.
+/// A token bucket whose refill rate adapts to throttling.
 #[derive(Clone, Copy, Debug)]
 pub struct Limiter {
-    /// Whether there was a throttling answer.
+    /// Whether there was a throttling reply.
     on: bool,
-    /// Tokens that come in.
+    /// Refill rate, millionths of a token per second.
     rate: u64,
-    /// What it has, [`TOKEN`]s.
+    /// Available tokens, scaled by [`TOKEN`].
     has: u64,
     has_at_us: u64,
     /// Measured rate of answers, what has been counted since, and from which slice on.
     measured: u64,
     count: u64,
     slice: u64,
-    /// The rate at the last throttling answer, when that was, and after which time CUBIC is back at it.
+    /// The rate at the last throttling reply, when that was, and after which time CUBIC is back at it.
     peak: u64,
     peak_at_us: u64,
     back_us: u64,
 }
 
 impl Limiter {
-    /// One that does not limit yet.
+    /// Creates a limiter that is inactive until the first throttling reply.
     pub fn new(now_us: u64) -> Limiter {
         Limiter {
             on: false,
@@ -80,7 +80,7 @@ impl Limiter {
         self.has_at_us.saturating_add(TOKEN.saturating_sub(self.has).div_ceil(self.rate.max(1))).max(now_us)
     }
 
-    /// An answer came, or its time is over.
+    /// Updates the rate after a reply or a timeout.
     pub fn hears(&mut self, is_throttled: bool, now_us: u64) {
         self.measure(now_us);
         let rate = if is_throttled {
@@ -98,7 +98,7 @@ impl Limiter {
 
     /// `0.4 (t - K)^3 + peak`.
     fn cubic(&self, now_us: u64) -> u64 {
-        // Eleven days change nothing any more.
+        // Beyond about eleven days, the result no longer changes.
         const FAR_US: i128 = 1_000_000_000_000;
         let since_us = i128::from(now_us.saturating_sub(self.peak_at_us));
         let t = (since_us - i128::from(self.back_us)).clamp(-FAR_US, FAR_US);
@@ -115,7 +115,7 @@ impl Limiter {
         (self.count, self.slice) = (0, slice);
     }
 
-    /// What it holds at most: the tokens of a second, and one at least.
+    /// Bucket capacity: one second's worth of tokens, and at least one.
     fn holds(&self) -> u64 {
         self.rate.max(MILLION).saturating_mul(MILLION)
     }
@@ -155,7 +155,7 @@ mod tests {
 
     const MS: u64 = 1_000;
 
-    /// Millionths that are the same but for what is rounded off.
+    /// Compares two rates, allowing for rounding.
     fn near(is: u64, should: u64) -> bool {
         is.abs_diff(should) <= 20
     }

@@ -1,14 +1,14 @@
-//! What clients and servers say to each other, what disks keep, and what clients are asked for.
+//! Messages, disk records, workload requests and timers.
 
 use super::dead_letters::DeadLetter;
 use super::rules::Refusal;
 use crate::base::{Encode, Encoder, NodeId};
 use crate::contract::core::{Class, MessageKind, Shape, TimerName, RecordSummary};
 
-/// A call: the same over all its attempts, and given to no other.
+/// Uniquely identifies a call; all its attempts share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct CallId {
-    /// Whose.
+    /// The client that made the call.
     pub client: NodeId,
     /// Number of the operation at its client; none is given twice, not even across a restart.
     pub seq: u32,
@@ -21,12 +21,12 @@ impl Encode for CallId {
     }
 }
 
-/// By what a server recognises a request that comes again.
+/// The request id (idempotency key) by which a server recognizes a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Key {
-    /// The call.
+    /// The call that the id was created for.
     pub call: CallId,
-    /// 0, unless somebody makes a new key for each attempt.
+    /// Always 0, except under the broken rule `key_per_attempt`.
     pub attempt: u32,
 }
 
@@ -37,43 +37,43 @@ impl Encode for Key {
     }
 }
 
-/// What is asked of a server.
+/// An operation on the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ask {
-    /// Charge an account. It matters how often. An amount of 0 is refused, today and tomorrow.
+    /// Charge an account. Not idempotent. An amount of 0 is a permanent error.
     Charge {
-        /// Which account.
+        /// Index of the account to charge.
         account: u32,
-        /// How much.
+        /// Amount added to the balance.
         amount: u64,
     },
-    /// Charge an account, by a request at which the worker fails each time, until its bug is mended.
+    /// A charge on which the worker fails until its bug is fixed.
     Faulty {
-        /// Which account.
+        /// Index of the account to charge.
         account: u32,
-        /// How much.
+        /// Amount added to the balance.
         amount: u64,
     },
-    /// Give those to the worker again that were set aside. It does not matter how often.
+    /// Move dead letters back to the queue. Safe to repeat.
     Redrive {
-        /// Of which account.
+        /// Index of the account whose dead letters are redriven.
         account: u32,
     },
-    /// Read an account. It does not matter how often.
+    /// Read an account. Safe to repeat.
     Read {
-        /// Which account.
+        /// Index of the account to read.
         account: u32,
     },
     /// Look at an account before it is changed: the first half of an update.
     Look {
-        /// Which account.
+        /// Index of the account to read.
         account: u32,
     },
     /// Charge an account with one if it still holds what was seen (optimistic concurrency): the second half.
     Update {
-        /// Which account.
+        /// Index of the account to charge.
         account: u32,
-        /// What it held; 0 in a workload, which does not know.
+        /// The balance that was read; 0 in a workload request, before the read.
         seen: u64,
     },
 }
@@ -84,7 +84,7 @@ impl Ask {
         matches!(self, Ask::Charge { .. } | Ask::Faulty { .. } | Ask::Update { .. })
     }
 
-    /// What stays the same in all attempts of a call: what was seen does not.
+    /// The part that all attempts share, which excludes the value an update has read.
     pub fn payload(self) -> Ask {
         match self {
             Ask::Update { account, .. } => Ask::Update { account, seen: 0 },
@@ -92,7 +92,7 @@ impl Ask {
         }
     }
 
-    /// Whose account.
+    /// Index of the account that the operation targets.
     pub fn account(&self) -> u32 {
         match self {
             Ask::Charge { account, .. }
@@ -139,23 +139,23 @@ impl Encode for Ask {
     }
 }
 
-/// What is sent.
+/// A message between a caller and a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Message {
     /// An attempt.
     Call(Attempt),
-    /// Its answer.
+    /// The reply to an attempt.
     Reply {
-        /// Of which call.
+        /// The call that the attempt belongs to.
         id: CallId,
-        /// Of which attempt.
+        /// Attempt number, from 1.
         attempt: u32,
-        /// What it says.
+        /// The result or rejection in a reply.
         says: Says,
     },
-    /// Nobody waits for this call any more.
+    /// The caller has stopped waiting.
     Cancel {
-        /// Which.
+        /// The call to cancel.
         id: CallId,
     },
 }
@@ -163,46 +163,46 @@ pub enum Message {
 /// One attempt of a call, as it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Attempt {
-    /// Of which call.
+    /// The call that the attempt belongs to.
     pub id: CallId,
-    /// The call at the client with which it began: another one only behind a tier between.
+    /// The client's original call; differs from `id` only behind a middle tier.
     pub origin: CallId,
-    /// How many retries of tiers between it is owed to, for those who watch.
+    /// Number of middle-tier retries that led to this attempt, for the checkers.
     pub retries: u32,
-    /// The how-many-eth, from 1.
+    /// Attempt number, from 1.
     pub attempt: u32,
-    /// By what it is recognised; none if it need not be, or nobody thought of it.
+    /// The request id; none if the call has no side effects or a broken rule omits it.
     pub key: Option<Key>,
-    /// What is asked.
+    /// The requested operation.
     pub ask: Ask,
     /// How long the work takes, microseconds.
     pub work_us: u64,
-    /// How much longer this attempt is waited for, microseconds. A time that is left, not a moment: clocks may differ.
+    /// Time until the attempt times out, microseconds. It is a duration because clocks may differ.
     pub left_us: u64,
-    /// How much longer the call goes on with its retries, microseconds.
+    /// Time until the call's deadline, microseconds.
     pub call_left_us: u64,
 }
 
-/// What a reply says.
+/// The result or rejection in a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Says {
-    /// It is done, and this came of it.
+    /// The request succeeded.
     Done {
-        /// What the account holds.
+        /// The account's balance.
         value: u64,
         /// It was done before: this is the stored result.
         again: bool,
     },
-    /// It is not done, and will not be for this attempt.
+    /// This attempt was rejected.
     Refused(Refusal),
-    /// This is what the account holds that is to be changed.
+    /// The balance read in the first half of an update.
     Seen(u64),
-    /// The same for want of room; one should ask again after so long, microseconds.
+    /// Rejected as overloaded, with a Retry-After in microseconds.
     Later(u64),
 }
 
 impl Says {
-    /// That there is no room; after how long one should ask again, microseconds, or 0.
+    /// An overload rejection, with a Retry-After in microseconds or 0 for none.
     pub(super) fn overloaded(after_us: u64) -> Says {
         if after_us == 0 { Says::Refused(Refusal::Overloaded) } else { Says::Later(after_us) }
     }
@@ -290,35 +290,35 @@ fn put_option<T: Encode>(to: &mut Encoder, value: Option<&T>) {
     }
 }
 
-/// What disks keep.
+/// A record on a server's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Record {
-    /// An effect, and in the same record what is needed to recognise its request.
+    /// An effect and its request id, in one atomic record.
     Done {
-        /// Whose it is: for those who watch.
+        /// The call that caused the effect, for the checkers.
         id: CallId,
-        /// By what it is recognised.
+        /// The request id, for recognizing retries.
         key: Option<Key>,
-        /// What was asked.
+        /// The payload, kept to detect reuse of the id for a different request.
         ask: Ask,
-        /// What the account holds from then on: the result too.
+        /// The new balance, which is also the result.
         balance: u64,
-        /// How long the request must be recognised, microseconds.
+        /// Retention time of the request id, microseconds.
         keep_us: u64,
     },
-    /// A tier between has started.
+    /// A middle tier has started.
     Start,
-    /// A request that was set aside.
+    /// A request in the dead-letter queue.
     Dead(DeadLetter),
-    /// What is needed to recognise a request, by itself.
+    /// A request id saved separately from its effect.
     Key {
-        /// By what it is recognised.
+        /// The request id, for recognizing retries.
         key: Key,
-        /// What was asked.
+        /// The payload, kept to detect reuse of the id for a different request.
         ask: Ask,
-        /// The result.
+        /// The result to return to duplicates.
         balance: u64,
-        /// How long it must be recognised, microseconds.
+        /// Retention time of the request id, microseconds.
         keep_us: u64,
     },
 }
@@ -351,10 +351,10 @@ impl Encode for Record {
 }
 
 impl Record {
-    /// The kinds, by number: the catalogue has a sentence for each.
+    /// The kinds, by number: the catalog has a sentence for each.
     pub const KINDS: &'static [&'static str] = &["done", "key", "set-aside", "start"];
 
-    /// What a reader is told of it.
+    /// The summary used in the event sentence.
     pub(crate) fn told(&self) -> RecordSummary {
         let of = |kind, call: &CallId| RecordSummary { kind, node: call.client, figure: call.seq.saturating_add(1) };
         match self {
@@ -369,18 +369,18 @@ impl Record {
 /// What a workload asks of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// What.
+    /// The requested operation.
     pub ask: Ask,
     /// How long the work takes, microseconds.
     pub work_us: u64,
     /// The earlier call whose id it takes, by its number at the client from 0; none: its own.
     pub key_of: Option<u32>,
-    /// How long the call may take if that is less than calls may anyway, microseconds: a tier between is not waited for longer.
+    /// A shorter deadline than the configured one, microseconds; a middle tier sets it from its caller's remaining time.
     pub within_us: Option<u64>,
 }
 
 impl Request {
-    /// One with an id of its own.
+    /// Creates a request with its own id.
     pub fn new(ask: Ask, work_us: u64) -> Request {
         Request { ask, work_us, key_of: None, within_us: None }
     }
@@ -399,7 +399,7 @@ impl Encode for Request {
     }
 }
 
-/// What a client answers: what the account holds.
+/// The result of a call: the account's balance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Balance(pub u64);
 
@@ -413,13 +413,13 @@ impl Encode for Balance {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Timer {
-    /// Client: the next attempt, or call, that has taken too long.
+    /// Client: the next timeout or deadline.
     Reply = 0,
     /// Client: the next retry.
     Retry = 1,
     /// Server: the work is done.
     Work = 2,
-    /// Client: the next copy of an attempt that is under way.
+    /// Client: the next hedge.
     Hedge = 3,
 }
 

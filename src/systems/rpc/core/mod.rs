@@ -1,14 +1,14 @@
-//! Reliable request and reply: what a client may conclude from a reply that does not come, and what a server must remember so
-//! that asking again does no harm.
+//! Reliable request and reply: what a client may conclude from a missing reply, and what a server must remember to make retries
+//! safe.
 //!
-//! A network that loses messages gives *at most once* to who never repeats and *at least once* to who repeats until there is an
-//! answer. *Exactly once* exists only as an effect: repeated requests, a server that recognises them, and a result that is kept
-//! in the same step as the effect (Saltzer, Reed and Clark 1984; Birrell and Nelson 1984; Lee and others, RIFL, 2015).
-//! - [`client`] is the automaton of a caller: attempts with timeouts, a deadline over all of them, [`backoff`], a [`budget`];
-//! - [`server`] works on one request after the other, out of a bounded [`queue`] that [`codel`] may keep short, and keeps finished
-//!   ones in [`dedup`], those that found no room in [`turned_away`], those at which it fails in [`dead_letters`];
-//! - [`relay`] is a tier between them;
-//! - [`role`] puts them behind one type. Every decision is in [`rules`], with its wrong variants.
+//! On a lossy network, never retrying gives *at most once* and retrying until a reply arrives gives *at least once*. *Exactly
+//! once* applies only to effects: it takes retries, a server that recognizes them, and a result saved atomically with the effect
+//! (Saltzer, Reed and Clark 1984; Birrell and Nelson 1984; Lee and others, RIFL, 2015).
+//! - [`client`] is the caller's state machine: timeouts, a deadline, [`backoff`] and a retry [`budget`];
+//! - [`server`] processes one request at a time from a bounded [`queue`], which [`codel`] may keep short. It records finished
+//!   requests in [`dedup`], rejected ones in [`turned_away`] and failing ones in [`dead_letters`];
+//! - [`relay`] is a middle tier;
+//! - [`role`] puts them behind one type. Every decision is in [`rules`], along with its broken versions.
 
 pub mod backoff;
 pub mod breaker;

@@ -1,4 +1,4 @@
-//! What nodes remark, for the reader of a run. Their sentences are in the catalogue, under these keys.
+//! What nodes remark, for the reader of a run. Their sentences are in the catalog, under these keys.
 
 use crate::base::note_kinds;
 
@@ -8,15 +8,15 @@ note_kinds! {
     ASKS = "rpc.asks", Protocol, Some("key"), ["n": Int, "attempt": Int, "left": DurationUs];
     /// An attempt was not answered in time.
     TIMES_OUT = "rpc.times-out", Story, Some("may_help"), ["n": Int, "attempt": Int, "after": DurationUs];
-    /// The server has no room.
+    /// The server is overloaded.
     IS_TURNED_AWAY = "rpc.is-turned-away", Protocol, Some("may_help"), ["n": Int, "attempt": Int];
-    /// The server refuses for good.
+    /// The server reports a permanent error.
     IS_REFUSED = "rpc.is-refused", Story, Some("may_help"), ["n": Int, "attempt": Int];
-    /// The server has set the request aside.
+    /// The request has moved to the dead-letter queue.
     IS_SET_ASIDE = "rpc.is-set-aside", Story, Some("may_help"), ["n": Int, "attempt": Int];
-    /// The tier behind the one that it asks does not answer.
+    /// A later tier does not reply.
     HEARS_OF_SILENCE = "rpc.hears-of-silence", Story, Some("may_help"), ["n": Int, "attempt": Int];
-    /// Waits, and will ask again.
+    /// Waits, and will retry.
     BACKS_OFF = "rpc.backs-off", Protocol, Some("delay_us"), ["n": Int, "for": DurationUs];
     /// A call is done.
     SUCCEEDS = "rpc.succeeds", Story, Some("takes"), ["n": Int, "value": Int, "attempts": Int, "after": DurationUs];
@@ -28,7 +28,7 @@ note_kinds! {
     HAS_NO_BUDGET = "rpc.has-no-budget", Protocol, Some("may_spend"), ["n": Int];
     /// The budget is too empty for a second copy.
     HAS_NO_BUDGET_TO_HEDGE = "rpc.has-no-budget-to-hedge", Protocol, Some("may_spend"), ["n": Int];
-    /// Sends a second copy of an attempt that is under way.
+    /// Sends a second copy of an attempt that is in flight.
     HEDGES = "rpc.hedges", Story, Some("copy_costs"), ["n": Int, "after": DurationUs];
     /// The breaker opens.
     BREAKER_OPENS = "rpc.breaker-opens", Story, Some("lets_through"), ["failed": Int, "of": Int];
@@ -40,7 +40,7 @@ note_kinds! {
     BREAKER_CLOSES = "rpc.breaker-closes", Story, Some("lets_through"), [];
     /// The breaker does not let an attempt through.
     KEEPS_BACK = "rpc.keeps-back", Protocol, Some("lets_through"), ["n": Int];
-    /// An attempt waits for a token of the limit on the rate.
+    /// An attempt waits for the rate limiter.
     IS_HELD = "rpc.is-held", Protocol, Some("needs_token"), ["n": Int];
     /// A call joins another one.
     JOINS_CALL = "rpc.joins-call", Story, Some("may_join"), ["n": Int, "other": Int];
@@ -48,55 +48,55 @@ note_kinds! {
     SHARES = "rpc.shares", Story, Some("may_join"), ["n": Int, "other": Int];
     /// A request with the same id is being worked on for another call.
     IS_IN_PROGRESS = "rpc.is-in-progress", Story, Some("recognised"), ["n": Int, "attempt": Int];
-    /// Somebody has changed what it saw.
+    /// An update is rejected because the value changed after it was read.
     HEARS_OF_CHANGE = "rpc.hears-of-change", Protocol, Some("may_help"), ["n": Int, "attempt": Int];
-    /// A reply is of no use any more.
+    /// A reply is of no use anymore.
     HEARS_TOO_LATE = "rpc.hears-too-late", Protocol, Some("takes"), ["n": Int, "attempt": Int];
-    /// Takes a result of 0 for none, and asks again.
+    /// Takes a result of 0 for none, and retries.
     HEARS_NOTHING = "rpc.hears-nothing", Story, Some("is_answer"), ["n": Int];
 
     // Servers
-    /// Takes a request in.
+    /// Queues a request.
     QUEUES = "rpc.queues", Everything, None, ["client": Node, "n": Int, "attempt": Int, "waiting": Int];
-    /// Begins to work on it.
+    /// Starts work on a request.
     STARTS = "rpc.starts", Protocol, Some("may_start"), ["client": Node, "n": Int, "attempt": Int, "waited": DurationUs];
-    /// Begins to work for nobody.
+    /// Starts work on an expired request.
     STARTS_LATE = "rpc.starts-late", Story, Some("may_start"), ["client": Node, "n": Int, "attempt": Int, "late": DurationUs];
-    /// Drops a request that nobody waits for.
+    /// Drops an expired request.
     DROPS = "rpc.drops", Protocol, Some("may_start"), ["client": Node, "n": Int, "attempt": Int, "late": DurationUs];
-    /// An effect.
+    /// Charges an account.
     CHARGES = "rpc.charges", Story, Some("kept_with_effect"), ["client": Node, "n": Int, "key": Key, "value": Int];
-    /// A result without an effect.
+    /// Reads an account.
     READS = "rpc.reads", Protocol, None, ["client": Node, "n": Int, "key": Key, "value": Int];
-    /// What was seen is so no more: no effect.
+    /// An update is rejected because the value changed after it was read.
     HAS_CHANGED = "rpc.has-changed", Protocol, None, ["client": Node, "n": Int, "key": Key, "value": Int];
-    /// It is done already: the stored result.
+    /// Returns the stored result to a duplicate.
     REPLAYS = "rpc.replays", Story, Some("recognised"), ["client": Node, "n": Int, "attempt": Int, "value": Int];
-    /// It is being worked on already.
+    /// A duplicate waits for the request in progress.
     JOINS = "rpc.joins", Story, Some("recognised"), ["client": Node, "n": Int, "attempt": Int];
-    /// There is no room.
+    /// The server is overloaded.
     TURNS_AWAY = "rpc.turns-away", Protocol, None, ["client": Node, "n": Int, "attempt": Int];
-    /// It was turned away before, and is again.
+    /// Rejects a duplicate of a rejected attempt.
     STAYS_AWAY = "rpc.stays-away", Story, Some("stays_away"), ["client": Node, "n": Int, "attempt": Int];
-    /// The queue stands: the oldest is turned away.
+    /// Controlled delay sheds the oldest request.
     SHEDS = "rpc.sheds", Protocol, None, ["client": Node, "n": Int, "attempt": Int, "waited": DurationUs];
-    /// The worker fails at a request, for the how-many-eth time.
+    /// The worker fails on a request.
     WORK_FAILS = "rpc.work-fails", Story, Some("delivers_again"), ["client": Node, "n": Int, "times": Int];
-    /// It is set aside.
+    /// The request has moved to the dead-letter queue.
     SETS_ASIDE = "rpc.sets-aside", Story, Some("delivers_again"), ["client": Node, "n": Int, "times": Int];
-    /// It asks again for what was set aside.
+    /// A retry arrives for a dead letter.
     STAYS_ASIDE = "rpc.stays-aside", Protocol, None, ["client": Node, "n": Int, "attempt": Int];
-    /// What was set aside waits again.
+    /// Moves dead letters back to the queue.
     REDRIVES = "rpc.redrives", Story, None, ["count": Int, "key": Key];
-    /// A tier between asks the next one.
+    /// A middle tier forwards an attempt.
     PASSES_ON = "rpc.passes-on", Everything, None, ["client": Node, "n": Int, "attempt": Int, "as": Int];
-    /// It makes no sense.
+    /// Rejects an invalid request.
     REFUSES = "rpc.refuses", Story, None, ["client": Node, "n": Int, "attempt": Int];
-    /// It carries the id of another request.
+    /// Rejects a request that reuses the id of a different one.
     REFUSES_PAYLOAD = "rpc.refuses-payload", Story, Some("fits"), ["client": Node, "n": Int, "attempt": Int];
     /// A request with this id is being worked on for another call.
     IS_AT_IT = "rpc.is-at-it", Story, Some("recognised"), ["client": Node, "n": Int, "attempt": Int];
-    /// Stops: nobody waits.
+    /// Stops work on a canceled call.
     STOPS = "rpc.stops", Protocol, Some("cancels"), ["client": Node, "n": Int];
     /// Has forgotten requests that were done.
     FORGETS = "rpc.forgets", Protocol, Some("keep_us"), ["count": Int];
@@ -104,7 +104,7 @@ note_kinds! {
     REMEMBERS = "rpc.remembers", Story, Some("remembers_after_restart"), ["count": Int];
     /// Starts without knowing what it has done.
     HAS_FORGOTTEN = "rpc.has-forgotten", Story, Some("remembers_after_restart"), ["count": Int];
-    /// The disk takes no more: the process ends.
+    /// Crashes after a failed disk write.
     CANNOT_WRITE = "rpc.cannot-write", Story, None, [];
     /// Ignores a message that is not for it.
     IGNORES_FOREIGN = "rpc.ignores-foreign", Everything, None, ["from": Node];

@@ -9,37 +9,37 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Order {
-    /// The oldest. Whoever comes to a full queue is turned away.
+    /// Oldest first. A full queue rejects new arrivals.
     Fifo = 0,
-    /// The newest: its caller is the likeliest to be waiting still. At a full queue the oldest is turned away.
+    /// The newest: its caller is the likeliest to be waiting still. At a full queue the oldest is rejected.
     Lifo = 1,
-    /// The oldest; while the queue stands, the newest, and the oldest are shed (see [`codel`](super::codel)).
+    /// Oldest first, but newest first while [`codel`](super::codel) sheds the oldest.
     Codel = 2,
 }
 
 impl Order {
-    /// All of them, by number.
+    /// All values, indexed by their number in the settings.
     pub const ALL: [Order; 3] = [Order::Fifo, Order::Lifo, Order::Codel];
 }
 
 /// A request that waits or is worked on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Job {
-    /// Who asked.
+    /// The sender, which gets the reply.
     pub from: NodeId,
-    /// What came. Of several attempts of one call, the newest.
+    /// The latest attempt received for this call.
     pub attempt: Attempt,
     /// When it came, microseconds of the server's monotonic clock.
     pub arrived_us: u64,
-    /// Until when it is waited for by that clock.
+    /// When the attempt times out, by the same clock.
     pub until_us: u64,
-    /// Until when the call goes on with which it began, by that clock: not before `until_us`, if no tier between waits too long.
+    /// The original call's deadline by the same clock; not before `until_us` unless a middle tier waits too long.
     pub ends_us: u64,
-    /// How often the worker has failed at it.
+    /// Number of failed deliveries.
     pub failed: u32,
 }
 
-/// Until when somebody waits who has given a request to the worker again, and not called: for ever.
+/// Deadline of a redriven request, which never expires.
 pub const FOR_EVER: u64 = u64::MAX;
 
 impl Encode for Job {
@@ -65,7 +65,7 @@ pub struct Queue {
     codel: Codel,
 }
 
-/// Which place is wanted.
+/// An end of the queue.
 #[derive(Clone, Copy)]
 enum End {
     Oldest,
@@ -73,22 +73,22 @@ enum End {
 }
 
 impl Queue {
-    /// How many wait.
+    /// Number of queued requests.
     pub fn len(&self) -> usize {
         self.jobs.len()
     }
 
-    /// Whether none waits.
+    /// Whether the queue is empty.
     pub fn is_empty(&self) -> bool {
         self.jobs.is_empty()
     }
 
-    /// Those that wait, oldest first.
+    /// Queued requests, oldest first.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &Job> {
         self.jobs.values()
     }
 
-    /// Takes a request in. What has no room is given back.
+    /// Queues a request. If the queue is full, returns the request to reject.
     pub fn push(&mut self, job: Job, order: Order, capacity: u32) -> Option<Job> {
         if self.jobs.len() < capacity as usize {
             self.put(job, End::Newest);
@@ -105,12 +105,12 @@ impl Queue {
         }
     }
 
-    /// The next one.
+    /// Removes the next request in the given order.
     pub fn pop(&mut self, order: Order) -> Option<Job> {
         self.take(self.next(order))
     }
 
-    /// Puts one back at which the worker has failed: it is the next one again.
+    /// Requeues a failed request so that it is next again.
     pub fn put_back(&mut self, job: Job, order: Order) {
         self.put(job, self.next(order));
     }
@@ -131,11 +131,11 @@ impl Queue {
         self.insert(at, job);
     }
 
-    /// Takes all attempts of a call out, unless somebody else waits for them.
+    /// Removes all attempts of a call, unless another caller is waiting for them.
     pub fn cancel(&mut self, id: CallId) -> Vec<Job> {
         let of_call = self.by_call.range((id, i64::MIN)..=(id, i64::MAX)).map(|(_, at)| *at);
-        let for_ever = |at: &i64| self.jobs.get(at).is_some_and(|job| job.until_us == FOR_EVER);
-        let gone: Vec<i64> = of_call.filter(|at| !for_ever(at)).collect();
+        let is_redriven = |at: &i64| self.jobs.get(at).is_some_and(|job| job.until_us == FOR_EVER);
+        let gone: Vec<i64> = of_call.filter(|at| !is_redriven(at)).collect();
         gone.into_iter().filter_map(|at| self.remove(at)).collect()
     }
 
@@ -204,7 +204,7 @@ mod tests {
         Job { from: call.client, attempt, arrived_us: n, until_us, ends_us: n, failed: 0 }
     }
 
-    /// The indices say what a walk along the line would find.
+    /// The indices agree with a linear scan of the queue.
     #[test]
     fn it_is_a_line_in_which_keys_and_calls_are_found() {
         for order in [Order::Fifo, Order::Lifo] {

@@ -1,10 +1,10 @@
-//! A tier between: it works on nothing itself, and asks the next one for each call that it is asked for, under the id by which the
-//! call began, so that the last tier recognises it whichever way it comes. As a client it waits as others do, but not longer than it
-//! is waited for, stops when nobody waits any more, and makes one attempt, without copies and breakers: whoever called first asks
-//! again (Amazon Builders' Library, *Timeouts, retries and backoff with jitter*).
+//! A middle tier forwards each call under its original request id, so the last tier recognizes it by any route. It acts as a
+//! client of the next tier, waits no longer than its own caller, and passes cancellations on. It makes one attempt, without
+//! hedging or a breaker, and leaves retries to the original caller (Amazon Builders' Library, *Timeouts, retries and backoff with
+//! jitter*).
 //!
-//! Times are passed on as what is left of them, less what passes here. What messages take nobody knows: by so much work behind may
-//! outlive its call.
+//! Deadlines are forwarded as remaining time, minus the time spent here. Network delays are unknown, so downstream work may
+//! outlive its call by that much.
 
 use super::client::Client;
 use super::config::Config;
@@ -18,7 +18,7 @@ use crate::contract::core::{Effect, Effects, Input, Outcome, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A call above that waits for one below.
+/// An incoming call that waits for an outgoing one.
 #[derive(Clone, Copy, Debug)]
 struct Above {
     /// The newest attempt that waits.
@@ -27,27 +27,27 @@ struct Above {
     first: u32,
     /// When the newest came, microseconds of the tier's monotonic clock.
     arrived_us: u64,
-    /// What the tier below said no with, if it did.
+    /// The next tier's rejection, if any.
     refusal: Option<Refusal>,
-    /// After how long it wants to be asked again, microseconds, or 0.
+    /// The server's Retry-After, microseconds; 0 for none.
     after_us: u64,
 }
 
-/// A tier between.
+/// A middle tier.
 #[derive(Clone, Debug)]
 pub struct Relay {
     id: NodeId,
     client: Client,
     above: BTreeMap<u32, Above>,
-    /// The same by call above and first attempt.
+    /// Outgoing calls, by incoming call and its first attempt.
     asked: BTreeMap<(CallId, u32), u32>,
     turned_away: TurnedAway,
     rules: Rules,
     margin_us: u64,
     timeout_us: u64,
-    /// Number of the next call below.
+    /// Number of the next outgoing call.
     next: u32,
-    /// The write that must be on disk before it asks anybody.
+    /// The write that must reach the disk before any call is forwarded.
     starts: Option<WriteId>,
     arrived: u64,
     /// Its client did something in its last step.
@@ -84,22 +84,22 @@ impl Relay {
         }
     }
 
-    /// What asks the tier below.
+    /// The embedded client that calls the next tier.
     pub fn client(&self) -> &Client {
         &self.client
     }
 
-    /// The same, if it did something in the last step.
+    /// The embedded client, if it acted in the last step.
     pub fn asking(&self) -> Option<&Client> {
         self.has_asked.then_some(&self.client)
     }
 
-    /// Attempts that came since it started.
+    /// Attempts received since it started.
     pub fn arrived(&self) -> u64 {
         self.arrived
     }
 
-    /// Calls above that wait.
+    /// Number of incoming calls awaiting a reply.
     pub fn waiting(&self) -> usize {
         self.above.len()
     }
@@ -170,15 +170,15 @@ impl Relay {
         self.ask(now, Input::Request { op, request }, out);
     }
 
-    /// The call above with which an attempt waits: one of the same call; if that changes nothing, only a copy that the network made, for
-    /// two attempts may be quicker than one.
+    /// The pending entry of the same call that an attempt joins. Without side effects only network duplicates join, because a
+    /// second attempt may be faster than the first.
     fn waiting_with(&mut self, attempt: &Attempt) -> Option<&mut Above> {
         let attempts = if attempt.ask.has_effect() { 0..=u32::MAX } else { attempt.attempt..=attempt.attempt };
         let (_, seq) = self.asked.range((attempt.id, *attempts.start())..=(attempt.id, *attempts.end())).next()?;
         self.above.get_mut(seq)
     }
 
-    /// What was turned away must not be done after all, when a copy of it comes that the network made.
+    /// Remembers the rejection so that a network duplicate is not executed later.
     fn turn_away(&mut self, attempt: &Attempt, after_us: u64, out: &mut Effects<Role>) {
         self.turned_away.add(attempt);
         answer(attempt, Says::overloaded(after_us), out);
@@ -190,7 +190,7 @@ impl Relay {
         Some(above)
     }
 
-    /// Nobody waits for a call above any more: nor for what was asked below because of it.
+    /// Cancels an incoming call and the outgoing calls made for it.
     fn cancel(&mut self, now: LocalTime, id: CallId, out: &mut Effects<Role>) {
         let below: Vec<u32> = self.asked.range((id, 0)..=(id, u32::MAX)).map(|(_, seq)| *seq).collect();
         if below.is_empty() {
@@ -208,7 +208,7 @@ impl Relay {
         self.lead(now, |client, inner| client.handle(now, input, inner), out);
     }
 
-    /// Lets the client do something, and takes over what it wants done.
+    /// Runs the embedded client and takes over its outputs.
     fn lead(&mut self, now: LocalTime, what: impl FnOnce(&mut Client, &mut Effects<Role>), out: &mut Effects<Role>) {
         let mut inner = out.inside::<Role>();
         self.has_asked = true;
@@ -228,7 +228,7 @@ impl Relay {
         }
     }
 
-    /// An attempt below is one of the call that began above, and that goes on for as long as its caller may ask again.
+    /// Gives an outgoing attempt the identity and deadline of the original call.
     fn passed_on(&self, now: LocalTime, attempt: Attempt) -> Attempt {
         let Some(Above { attempt: above, arrived_us, .. }) = self.above.get(&attempt.id.seq) else { return attempt };
         let spent_us = now.monotonic_us.saturating_sub(*arrived_us);
@@ -247,7 +247,7 @@ impl Relay {
             (Outcome::Ok(Balance(value)), _) => Says::Done { value, again: false },
             (Outcome::Fail, Some(Refusal::Overloaded)) => return self.turn_away(&attempt, after_us, out),
             (_, Some(refusal)) if refusal != Refusal::Overloaded => Says::Refused(refusal),
-            // Of a charge it is not certain then that all attempts were refused, and a read has failed for want of an answer.
+            // Here a charge may have had an attempt that was not rejected, and a read got no reply.
             (Outcome::Fail | Outcome::Unknown, _) => Says::Refused(Refusal::Unreachable),
         };
         answer(&attempt, says, out);

@@ -12,11 +12,11 @@ use std::sync::Arc;
 /// A node of the system.
 #[derive(Clone, Debug)]
 pub enum Role {
-    /// Answers.
+    /// Executes requests.
     Server(Box<Server>),
-    /// Asks the next one for whoever asks it.
+    /// Forwards calls to the next tier.
     Relay(Box<Relay>),
-    /// Asks.
+    /// Makes calls.
     Client(Box<Client>),
 }
 
@@ -26,7 +26,7 @@ impl Role {
         Role::Server(Box::new(Server::new(config.clone())))
     }
 
-    /// The tier between with this number, before its first start.
+    /// The middle tier with this number, before its first start.
     pub fn relay(id: NodeId, config: &Config) -> Role {
         Role::Relay(Box::new(Relay::new(id, config)))
     }

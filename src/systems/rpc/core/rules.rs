@@ -1,12 +1,11 @@
-//! The decisions that reliable requests rest on, one small pure function each, and the wrong versions of them.
+//! The decisions behind reliable requests, each a small pure function with its broken versions.
 //!
-//! A mutant replaces exactly one rule, here and nowhere else. Several are the defects of a widespread helper class for reliable
-//! messages: a limit of retries that counts attempts, a falsy reply that counts as none, a request without an id, a timeout that
-//! stops nothing, retries without deadline, jitter, cap or budget, retries of errors that stay. These carry the number of the
-//! defect, `RP-1` to `RP-6`; the seventh, that only requests are ever lost and no replies, is none of a rule but of the world.
+//! A mutant replaces exactly one rule, here and nowhere else. Several are common bugs in retry helpers: confusing retries with
+//! attempts, treating a falsy reply as none, omitting the request id, timing out without canceling, retrying without a deadline,
+//! jitter, cap or budget, and retrying permanent errors.
 //!
-//! The page shows these functions as they stand, right and wrong lines beside each other; `tests/rules.rs` cuts them out. So
-//! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the right rule. A doc comment
+//! The page shows these functions as they stand, correct and broken lines side by side; `tests/rules.rs` cuts them out. So
+//! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the correct rule. A doc comment
 //! ends its sentence with where the rule is from: `(see Brooker 2015)`.
 
 use super::call::{Failure, CallOutcome};
@@ -14,39 +13,39 @@ use super::dedup::State;
 use super::message::{Ask, CallId, Key};
 use crate::contract::mutants::mutants;
 
-/// Why a server does not do what it was asked for.
+/// Why a server rejects a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Refusal {
-    /// It has no room now.
+    /// The server is overloaded.
     Overloaded = 0,
-    /// It never will: the request makes no sense.
+    /// Permanent: the request is invalid.
     Invalid = 1,
-    /// The worker has failed at it too often: it is set aside, and may be done when somebody has looked at it.
+    /// The request is in the dead-letter queue and may still run after a redrive.
     SetAside = 2,
-    /// It never will: the request carries the id of another one (HTTP 422).
+    /// Permanent: the id belongs to a different request (HTTP 422).
     OtherPayload = 3,
-    /// Not yet: a request with the same id is being worked on for another call (HTTP 409).
+    /// Temporary: another call with the same request id is in progress (HTTP 409).
     InProgress = 4,
-    /// The tier behind it does not answer: it may be done or not.
+    /// The next tier does not reply, so the outcome is unknown.
     Unreachable = 5,
-    /// Not so: what was seen has been changed since.
+    /// An update is rejected because the value changed after it was read.
     Changed = 6,
 }
 
 impl Refusal {
-    /// Whether it is certain that nothing is done, and will not be: not if another request with its id may be.
+    /// Whether the request definitely has no effect, now or later, even through another request with the same id.
     pub fn is_certain(self) -> bool {
         matches!(self, Refusal::Overloaded | Refusal::Invalid | Refusal::OtherPayload | Refusal::Changed)
     }
 
-    /// Whether it will be said again.
+    /// Whether a retry would get the same rejection.
     pub fn is_final(self) -> bool {
         matches!(self, Refusal::Invalid | Refusal::OtherPayload | Refusal::SetAside)
     }
 }
 
-/// What a circuit breaker is to an attempt.
+/// A circuit breaker pictured as a door, which is open when the circuit is closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Door {
     /// The circuit is closed: everything passes.
@@ -57,50 +56,50 @@ pub enum Door {
     Ajar {
         /// How many trials have passed.
         through: u32,
-        /// How many may.
+        /// Maximum number of trials.
         most: u32,
     },
 }
 
 mutants! {
-    RetriesForAttempts, "retries_for_attempts", "attempts", "bounded-attempts", "the limit of attempts is one of retries (RP-1)";
-    ZeroIsSilence, "zero_is_silence", "is_answer", "replies-count", "a result of 0 counts as none, and the attempt not at all (RP-2)";
-    NoKey, "no_key", "key", "effect-once", "no id is sent (RP-3)";
-    NoCancel, "no_cancel", "cancels", "clean-end", "the server is not told that nobody waits (RP-4)";
-    LateReplyIgnored, "late_reply_ignored", "takes", "replies-count", "only the newest attempt may be answered";
-    NoJitter, "no_jitter", "drawn_from_us", "backoff-bounds", "everybody waits equally long (RP-5)";
-    NoCap, "no_cap", "delay_us", "backoff-bounds", "delays double without a limit (RP-5)";
-    NoDeadline, "no_deadline", "ends_us", "within-deadline", "only attempts are counted, not the time that they take (RP-5)";
-    NoBudget, "no_budget", "may_spend", "retry-budget", "there is always something left to retry with (RP-5)";
-    RetryEverything, "retry_everything", "may_help", "final-refusals", "every error is repeated (RP-6)";
-    SilenceIsFailure, "silence_is_failure", "told", "fail-means-none", "no reply means that nothing was done";
-    KeyPerAttempt, "key_per_attempt", "key", "effect-once", "each attempt has an id of its own";
-    DedupApart, "dedup_apart", "kept_with_effect", "effect-once", "what was done is noted after it is done";
-    DedupForgotten, "dedup_forgotten", "remembers_after_restart", "effect-once", "the table is in memory only";
-    DeadlineRestarted, "deadline_restarted", "ends_us", "within-deadline", "each attempt has the whole time again";
-    BudgetPerCall, "budget_per_call", "shares_budget", "retry-budget", "each call has the whole budget";
-    NoInProgress, "no_in_progress", "recognised", "effect-once", "what is not finished is not recognised";
-    FixedWindow, "fixed_window", "keep_us", "effect-once", "the table forgets after a fixed time";
-    ResultAnew, "result_anew", "result_again", "ok-means-done", "a repeated request is answered with what is so now";
-    FirstCome, "first_come", "answers", "right-reply", "any reply is for the oldest call";
-    IgnoresDeadline, "ignores_deadline", "may_start", "no-late-work", "the server does not look how long it is waited for";
-    NoDeadLetters, "no_dead_letters", "delivers_again", "bounded-deliveries", "what the worker fails at is its next request again";
-    HedgesFree, "hedges_free", "copy_costs", "retry-budget", "a second copy costs nothing";
-    HalfOpenFloods, "half_open_floods", "lets_through", "breaker-holds", "a breaker that tries again lets everything through";
-    NeverHalfOpens, "never_half_opens", "half_opens", "breaker-tries-again", "a breaker that is open stays so";
-    JoinsStale, "joins_stale", "may_join", "reads-own-writes", "a read joins any other that is under way";
-    PayloadIgnored, "payload_ignored", "fits", "ok-means-done", "of a request only its id is compared";
-    TakesLateCopies, "takes_late_copies", "stays_away", "fail-means-none", "what was turned away is taken in when there is room";
-    RetriesHeldOnly, "retries_held_only", "needs_token", "within-rate", "the limit on the rate holds up retries only";
-    RetryAtEveryTier, "retry_at_every_tier", "attempts_between", "bounded-work", "each tier has all the attempts";
-    DeadlinePerHop, "deadline_per_hop", "waits_behind_us", "no-late-work", "each tier waits as long as if it were the first";
-    StartsCounted, "starts_counted", "first_call", "ok-means-done", "a tier counts its starts by the records on its disk";
+    RetriesForAttempts, "retries_for_attempts", "attempts", "bounded-attempts", "the first attempt is not counted";
+    ZeroIsSilence, "zero_is_silence", "is_answer", "replies-count", "the client treats a result of 0 as no reply";
+    NoKey, "no_key", "key", "effect-once", "requests carry no id";
+    NoCancel, "no_cancel", "cancels", "clean-end", "a client gives up without canceling";
+    LateReplyIgnored, "late_reply_ignored", "takes", "replies-count", "the client accepts replies only to its latest attempt";
+    NoJitter, "no_jitter", "drawn_from_us", "backoff-bounds", "backoff delays are not randomized";
+    NoCap, "no_cap", "delay_us", "backoff-bounds", "backoff delays keep doubling without a limit";
+    NoDeadline, "no_deadline", "ends_us", "within-deadline", "the client limits the number of attempts but not their total time";
+    NoBudget, "no_budget", "may_spend", "retry-budget", "clients retry every failure";
+    RetryEverything, "retry_everything", "may_help", "final-refusals", "permanent errors are retried";
+    SilenceIsFailure, "silence_is_failure", "told", "fail-means-none", "a timeout is reported as a failure";
+    KeyPerAttempt, "key_per_attempt", "key", "effect-once", "every attempt gets a new request id";
+    DedupApart, "dedup_apart", "kept_with_effect", "effect-once", "effect and request id are saved separately";
+    DedupForgotten, "dedup_forgotten", "remembers_after_restart", "effect-once", "the server keeps request ids only in memory";
+    DeadlineRestarted, "deadline_restarted", "ends_us", "within-deadline", "every attempt resets the deadline";
+    BudgetPerCall, "budget_per_call", "shares_budget", "retry-budget", "every call gets its own full retry budget";
+    NoInProgress, "no_in_progress", "recognised", "effect-once", "the server recognizes only finished requests";
+    FixedWindow, "fixed_window", "keep_us", "effect-once", "the server forgets a request id after a fixed time";
+    ResultAnew, "result_anew", "result_again", "ok-means-done", "the server replies to a retry with the current value";
+    FirstCome, "first_come", "answers", "right-reply", "the client assigns every reply to its oldest open call";
+    IgnoresDeadline, "ignores_deadline", "may_start", "no-late-work", "the server also processes expired requests";
+    NoDeadLetters, "no_dead_letters", "delivers_again", "bounded-deliveries", "a failing request is redelivered forever";
+    HedgesFree, "hedges_free", "copy_costs", "retry-budget", "hedged requests cost no tokens";
+    HalfOpenFloods, "half_open_floods", "lets_through", "breaker-holds", "a half-open circuit breaker lets every call through";
+    NeverHalfOpens, "never_half_opens", "half_opens", "breaker-tries-again", "an open circuit breaker never allows a trial call";
+    JoinsStale, "joins_stale", "may_join", "reads-own-writes", "a read joins any identical read in flight";
+    PayloadIgnored, "payload_ignored", "fits", "ok-means-done", "the server compares only ids";
+    TakesLateCopies, "takes_late_copies", "stays_away", "fail-means-none", "duplicates of rejected requests are accepted";
+    RetriesHeldOnly, "retries_held_only", "needs_token", "within-rate", "the rate limit applies only to retries";
+    RetryAtEveryTier, "retry_at_every_tier", "attempts_between", "bounded-work", "every tier retries on its own";
+    DeadlinePerHop, "deadline_per_hop", "waits_behind_us", "no-late-work", "each tier starts a fresh timeout";
+    StartsCounted, "starts_counted", "first_call", "ok-means-done", "a tier derives call ids from its disk";
 }
 
-/// Ask, and ask again.
+/// Calls and retries.
 impl Rules {
-    /// By what the server recognises a request: the call, the same over all attempts. What changes nothing needs none
-    /// (see Birrell and Nelson 1984, section 3.2).
+    /// The request id lets the server recognize a retry, so all attempts of a call share it. A call without side effects needs
+    /// none (see Birrell and Nelson 1984, section 3.2).
     pub fn key(self, call: CallId, attempt: u32, has_effect: bool) -> Option<Key> {
         if self.has(Mutant::NoKey) {
             return None;
@@ -111,7 +110,7 @@ impl Rules {
         has_effect.then_some(Key { call, attempt: 0 })
     }
 
-    /// How many attempts a call has: the first is one of them (see gRFC A6, maxAttempts).
+    /// The attempt limit includes the first attempt (see gRFC A6, maxAttempts).
     pub fn attempts(self, limit: u32) -> u32 {
         if self.has(Mutant::RetriesForAttempts) {
             return limit.saturating_add(1);
@@ -119,8 +118,8 @@ impl Rules {
         limit
     }
 
-    /// How many attempts a tier between has for each that comes: one, for whoever called first asks again (see Amazon Builders'
-    /// Library, Timeouts, retries and backoff with jitter).
+    /// A middle tier forwards each attempt only once and leaves retries to the original caller (see Amazon Builders' Library,
+    /// Timeouts, retries and backoff with jitter).
     pub fn attempts_between(self, limit: u32) -> u32 {
         if self.has(Mutant::RetryAtEveryTier) {
             return limit;
@@ -128,8 +127,8 @@ impl Rules {
         1
     }
 
-    /// How long a tier between waits for the next one: no longer than it is waited for, and less by the time that its answer takes
-    /// (see gRPC, Deadlines; Envoy, grpc_timeout_header_offset).
+    /// A middle tier waits for the next tier no longer than its own caller has left, minus a margin for the reply (see gRPC,
+    /// Deadlines; Envoy, grpc_timeout_header_offset).
     pub fn waits_behind_us(self, left_us: u64, margin_us: u64, timeout_us: u64) -> u64 {
         if self.has(Mutant::DeadlinePerHop) {
             return timeout_us;
@@ -137,8 +136,8 @@ impl Rules {
         timeout_us.min(left_us - margin_us.min(left_us / 2))
     }
 
-    /// The number of a tier's first call after a start. No number is used twice, or a late reply ends the wrong call: so it is taken
-    /// from a clock that goes on over restarts, whatever happened to the disk (see RFC 793, section 3.3).
+    /// After a start, a tier takes its first call id from a clock that keeps running across restarts and disk loss. If it reused
+    /// an id, a late reply could complete the wrong call (see RFC 793, section 3.3).
     pub fn first_call(self, records: usize, now_us: u64) -> u32 {
         if self.has(Mutant::StartsCounted) {
             return u32::try_from(records).unwrap_or(u32::MAX).saturating_mul(1 << 20);
@@ -146,7 +145,7 @@ impl Rules {
         (now_us / 4) as u32
     }
 
-    /// When a call is over: when its deadline is, which is one for all attempts (see gRPC, Deadlines).
+    /// All attempts of a call share one deadline (see gRPC, Deadlines).
     pub fn ends_us(self, since_us: u64, attempt_since_us: u64, deadline_us: u64) -> u64 {
         if self.has(Mutant::NoDeadline) {
             return u64::MAX;
@@ -157,8 +156,7 @@ impl Rules {
         since_us.saturating_add(deadline_us)
     }
 
-    /// Whether it may help to ask again: not if the server will always say no (see Amazon Builders' Library, Timeouts, retries and
-    /// backoff with jitter).
+    /// A retry can help only if the error is temporary (see Amazon Builders' Library, Timeouts, retries and backoff with jitter).
     pub fn may_help(self, failure: Failure) -> bool {
         if self.has(Mutant::RetryEverything) {
             return true;
@@ -166,7 +164,7 @@ impl Rules {
         !matches!(failure, Failure::Refused(refusal) if refusal.is_final())
     }
 
-    /// The range from which the delay before a retry is drawn: as wide as the jitter wants it (see Brooker 2015).
+    /// The backoff delay is picked at random from the whole range that the jitter strategy allows (see Brooker 2015).
     pub fn drawn_from_us(self, (least, most): (u64, u64)) -> (u64, u64) {
         if self.has(Mutant::NoJitter) {
             return (most, most);
@@ -174,7 +172,7 @@ impl Rules {
         (least, most)
     }
 
-    /// The delay before a retry: what was drawn, and no more than the cap (see Brooker 2015).
+    /// The backoff delay never exceeds the cap (see Brooker 2015).
     pub fn delay_us(self, drawn_us: u64, doubled_us: u64, cap_us: u64) -> u64 {
         if self.has(Mutant::NoCap) {
             return doubled_us;
@@ -182,12 +180,12 @@ impl Rules {
         drawn_us.min(cap_us)
     }
 
-    /// Whether a retry is worth it: not if the call is over before it would be made (see gRPC, Deadlines).
+    /// A client retries only if the backoff ends before the deadline (see gRPC, Deadlines).
     pub fn is_in_time(self, delay_us: u64, left_us: u64) -> bool {
         delay_us < left_us
     }
 
-    /// Whether there is enough in the budget for a retry (see AWS SDKs, standard retry mode; gRFC A6, retryThrottling).
+    /// A client retries only if its retry budget has enough tokens (see AWS SDKs, standard retry mode; gRFC A6, retryThrottling).
     pub fn may_spend(self, tokens: u64, cost: u64, floor: u64) -> bool {
         if self.has(Mutant::NoBudget) {
             return true;
@@ -195,7 +193,7 @@ impl Rules {
         tokens >= cost && (floor == 0 || tokens > floor)
     }
 
-    /// Whether the calls of a client share one budget: only so it bounds what a client adds to the load (see Amazon Builders'
+    /// All calls of a client share one retry budget, which limits the total load that its retries add (see Amazon Builders'
     /// Library, Timeouts, retries and backoff with jitter).
     pub fn shares_budget(self) -> bool {
         if self.has(Mutant::BudgetPerCall) {
@@ -205,9 +203,9 @@ impl Rules {
     }
 }
 
-/// Copies, breakers, calls that join.
+/// Hedging, circuit breakers and request collapsing.
 impl Rules {
-    /// What a second copy costs: what a retry after silence does, so that copies too are a small part of the load (see Dean and
+    /// A hedged request costs as much as a retry after a timeout, so hedges also stay a small share of the load (see Dean and
     /// Barroso 2013; gRFC A6, hedgingPolicy).
     pub fn copy_costs(self, retry: u64) -> u64 {
         if self.has(Mutant::HedgesFree) {
@@ -216,8 +214,7 @@ impl Rules {
         retry
     }
 
-    /// Whether an attempt needs a token of the limit on its client's rate: each does, the first of a call too (see AWS SDKs, adaptive
-    /// retry mode).
+    /// The client's rate limit applies to every attempt, including the first (see AWS SDKs, adaptive retry mode).
     pub fn needs_token(self, made: u32) -> bool {
         if self.has(Mutant::RetriesHeldOnly) {
             return made > 0;
@@ -225,7 +222,8 @@ impl Rules {
         true
     }
 
-    /// Whether an attempt passes the breaker: while it tries again, only as many as it takes to know (see Nygard 2007, section 5.2).
+    /// A closed circuit breaker allows every attempt, an open one allows none, and a half-open one allows a limited number of
+    /// trials. The code pictures it as a door, which is shut while the breaker is open (see Nygard 2007, section 5.2).
     pub fn lets_through(self, door: Door) -> bool {
         if self.has(Mutant::HalfOpenFloods) {
             return door != Door::Shut;
@@ -237,7 +235,7 @@ impl Rules {
         }
     }
 
-    /// Whether an open breaker tries again: when it has rested (see Nygard 2007, section 5.2).
+    /// An open circuit breaker becomes half-open once its open time is over (see Nygard 2007, section 5.2).
     pub fn half_opens(self, now_us: u64, until_us: u64) -> bool {
         if self.has(Mutant::NeverHalfOpens) {
             return false;
@@ -245,8 +243,8 @@ impl Rules {
         now_us >= until_us
     }
 
-    /// Whether a read may join another one: only if that began after the caller's own last write was done; otherwise its answer may
-    /// be from before (see Terry and others 1994, read your writes).
+    /// A read may join another only if that one started after the client's last write completed. Otherwise the result could be
+    /// stale (see Terry and others 1994, read your writes).
     pub fn may_join(self, began_us: u64, written_us: Option<u64>) -> bool {
         if self.has(Mutant::JoinsStale) {
             return true;
@@ -255,9 +253,9 @@ impl Rules {
     }
 }
 
-/// Hear, and say what came of it.
+/// Replies and outcomes.
 impl Rules {
-    /// Which call a reply is for: the one that it names (see Birrell and Nelson 1984, section 3.2).
+    /// A reply belongs to the call whose id it carries (see Birrell and Nelson 1984, section 3.2).
     pub fn answers(self, named: CallId, oldest: CallId) -> CallId {
         if self.has(Mutant::FirstCome) {
             return oldest;
@@ -265,7 +263,7 @@ impl Rules {
         named
     }
 
-    /// Whether a reply counts: also one to an earlier attempt, as long as the call is not over (see gRFC A6, hedging).
+    /// While a call is open, the client accepts a reply to any of its attempts (see gRFC A6, hedging).
     pub fn takes(self, attempt: u32, newest: u32) -> bool {
         if self.has(Mutant::LateReplyIgnored) {
             return attempt == newest;
@@ -273,7 +271,7 @@ impl Rules {
         attempt <= newest
     }
 
-    /// Whether a result is one: every result is, also 0 (see Birrell and Nelson 1984, section 3.2).
+    /// Every result counts as a reply, including 0 (see Birrell and Nelson 1984, section 3.2).
     pub fn is_answer(self, value: u64) -> bool {
         if self.has(Mutant::ZeroIsSilence) {
             return value != 0;
@@ -281,8 +279,8 @@ impl Rules {
         true
     }
 
-    /// What the caller is told when it is given up: nothing was done, if each attempt was refused or changes nothing; otherwise
-    /// nobody knows (see Saltzer, Reed and Clark 1984, section 2.3).
+    /// A client that gives up reports failure only if every attempt was rejected or the call has no side effects. Otherwise the
+    /// outcome is unknown (see Saltzer, Reed and Clark 1984, section 2.3).
     pub fn told(self, unanswered: u32, has_effect: bool) -> CallOutcome {
         if self.has(Mutant::SilenceIsFailure) {
             return CallOutcome::Fail;
@@ -290,7 +288,7 @@ impl Rules {
         if unanswered == 0 || !has_effect { CallOutcome::Fail } else { CallOutcome::Unknown }
     }
 
-    /// Whether the server is told when nobody waits any more (see gRPC, Cancellation).
+    /// A client that stops waiting sends a cancellation if any attempt is still outstanding (see gRPC, Cancellation).
     pub fn cancels(self, unanswered: u32) -> bool {
         if self.has(Mutant::NoCancel) {
             return false;
@@ -299,20 +297,21 @@ impl Rules {
     }
 }
 
-/// What a server makes of a request.
+/// The result of looking up a request id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Recognised {
-    /// It is new.
+    /// The id is unknown.
     New,
-    /// It waits, or is worked on: whoever asked again waits with it.
+    /// The original is queued or running, and the duplicate waits for its result.
     InProgress,
-    /// It is done, with this result.
+    /// The original finished with this result.
     Done(u64),
 }
 
-/// Work once.
+/// Executing a request once.
 impl Rules {
-    /// Whether a request is known: in progress, or done (see draft-ietf-httpapi-idempotency-key-header, section 2.6).
+    /// The server recognizes a duplicate whether the original is finished or still in progress (see
+    /// draft-ietf-httpapi-idempotency-key-header, section 2.6).
     pub fn recognised(self, state: Option<&State>) -> Recognised {
         if self.has(Mutant::NoInProgress) {
             return state.map_or(Recognised::New, State::recognised_if_done);
@@ -324,9 +323,9 @@ impl Rules {
         }
     }
 
-    /// Whether a request that is not known is turned away because it was before: its caller may have been told that nothing was
-    /// done, and a copy that comes late is not to make that untrue. A crash does: refusals are in memory only (see Saltzer, Reed
-    /// and Clark 1984, section 2.3).
+    /// The server rejects a late duplicate of an attempt it has rejected, because the caller may already have been told that the
+    /// call failed. Rejections are kept only in memory, so a crash ends this guarantee (see Saltzer, Reed and Clark 1984, section
+    /// 2.3).
     pub fn stays_away(self, was_turned_away: bool) -> bool {
         if self.has(Mutant::TakesLateCopies) {
             return false;
@@ -334,7 +333,7 @@ impl Rules {
         was_turned_away
     }
 
-    /// Whether what is asked is what was asked under the same id; if not, it is refused for good (see
+    /// A request with a known id must have the same payload as the original. Otherwise the server rejects it permanently (see
     /// draft-ietf-httpapi-idempotency-key-header, section 2.7).
     pub fn fits(self, known: Ask, asked: Ask) -> bool {
         if self.has(Mutant::PayloadIgnored) {
@@ -343,7 +342,7 @@ impl Rules {
         known.payload() == asked.payload()
     }
 
-    /// What a request that comes again is answered with: the stored result (see Lee and others 2015, section 3).
+    /// The server replies to a duplicate with the stored result (see Lee and others 2015, section 3).
     pub fn result_again(self, stored: u64, now: u64) -> u64 {
         if self.has(Mutant::ResultAnew) {
             return now;
@@ -351,8 +350,8 @@ impl Rules {
         stored
     }
 
-    /// Whether effect and record of the request are written in one step, so that no crash comes between (see Lee and others 2015,
-    /// section 3).
+    /// The server saves the effect and the request id in one atomic write, so a crash cannot separate them (see Lee and others
+    /// 2015, section 3).
     pub fn kept_with_effect(self) -> bool {
         if self.has(Mutant::DedupApart) {
             return false;
@@ -360,7 +359,7 @@ impl Rules {
         true
     }
 
-    /// Whether a server still knows after a crash what it has done (see Lee and others 2015, section 3).
+    /// The server still recognizes finished requests after a crash (see Lee and others 2015, section 3).
     pub fn remembers_after_restart(self) -> bool {
         if self.has(Mutant::DedupForgotten) {
             return false;
@@ -368,8 +367,8 @@ impl Rules {
         true
     }
 
-    /// For how long a finished request is remembered: while its caller may ask again, and for as long as a message may be under
-    /// way beyond that (see Lee and others 2015, section 3.3).
+    /// The server remembers a finished request for as long as the caller may retry, plus the time a message can be in flight (see
+    /// Lee and others 2015, section 3.3).
     pub fn keep_us(self, call_left_us: u64, window_us: u64) -> u64 {
         if self.has(Mutant::FixedWindow) {
             return window_us;
@@ -377,12 +376,12 @@ impl Rules {
         call_left_us.saturating_add(window_us)
     }
 
-    /// Whether a finished request may be forgotten (see Lee and others 2015, section 3.3).
+    /// The server may forget a finished request once its retention time is over (see Lee and others 2015, section 3.3).
     pub fn may_forget(self, now_us: u64, until_us: u64) -> bool {
         now_us >= until_us
     }
 
-    /// Whether work begins: only while somebody waits for it (see gRPC, Deadlines).
+    /// The server starts on a request only if the caller is still waiting for it (see gRPC, Deadlines).
     pub fn may_start(self, now_us: u64, until_us: u64) -> bool {
         if self.has(Mutant::IgnoresDeadline) {
             return true;
@@ -390,8 +389,8 @@ impl Rules {
         now_us < until_us
     }
 
-    /// Whether a request at which the worker has failed so often is given to it once more, before all others; otherwise it is set
-    /// aside (see Amazon SQS, Using dead-letter queues).
+    /// A failed request is redelivered ahead of all others until it reaches the delivery limit. Then it moves to the dead-letter
+    /// queue (see Amazon SQS, Using dead-letter queues).
     pub fn delivers_again(self, failed: u32, most: u32) -> bool {
         if self.has(Mutant::NoDeadLetters) {
             return true;

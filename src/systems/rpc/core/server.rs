@@ -1,5 +1,5 @@
-//! A server: one request after the other, out of a bounded queue. A charge and the record by which its request is recognised go
-//! to disk in one step; the reply waits for it.
+//! The server processes one request at a time from a bounded queue. It saves a charge and its request id in one write, and
+//! replies once that write is on disk.
 
 mod work;
 
@@ -17,41 +17,41 @@ use crate::contract::core::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// How long a worker that has failed takes at least until it has failed again, microseconds: it begins anew.
+/// Minimum time between two failures of the worker, which has to restart, microseconds.
 const RESTART_US: u64 = 1_000;
 
-/// What a server did in its last step, for those who watch.
+/// What a server did in its last step, for the checkers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerEvent {
     /// An attempt came.
     Arrived(Attempt),
-    /// Work began; it had waited so long, and was waited for until then (server's monotonic clock, microseconds).
+    /// Work on a request began. Times are microseconds of the server's monotonic clock.
     Started {
-        /// For which call at the client with which it began.
+        /// The client's original call.
         id: CallId,
-        /// When it came.
+        /// Arrival time of the attempt.
         arrived_us: u64,
-        /// Until when it was waited for.
+        /// When the attempt times out.
         until_us: u64,
-        /// Until when the call itself goes on.
+        /// The original call's deadline.
         ends_us: u64,
     },
     /// A charge is on disk, with this result: now it cannot be lost.
     Charged(CallId, u64),
-    /// It starts, and such a charge is on its disk.
+    /// The server found this charge on its disk at startup.
     Found(CallId, u64),
-    /// A request was thrown away because nobody waited for it.
+    /// An expired request was dropped.
     Dropped(CallId),
-    /// The worker has failed at a request.
+    /// The worker has failed on a request.
     Failed(CallId),
-    /// Nobody works on a request any more, and nothing came of it; it is not set aside either.
+    /// A request was discarded without an effect and without becoming a dead letter.
     LetGo(CallId),
 }
 
-/// What it has done since it started.
+/// Counters since the server last started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Attempts that came.
+    /// Attempts received.
     pub arrived: u64,
     /// Requests that were worked on to the end.
     pub worked: u64,
@@ -59,15 +59,15 @@ pub struct Counts {
     pub charges: u64,
     /// Attempts answered with a stored result, or joined to one in progress.
     pub recognised: u64,
-    /// Attempts thrown away because nobody waited.
+    /// Attempts dropped as expired.
     pub dropped: u64,
-    /// Attempts turned away for want of room.
+    /// Attempts rejected because of overload.
     pub turned_away: u64,
     /// How often the worker has failed.
     pub failed: u64,
     /// Updates tried: second halves that were worked on.
     pub updates: u64,
-    /// Those of them that were refused, because what they had seen was so no more.
+    /// Updates rejected because the value had changed.
     pub changed: u64,
 }
 
@@ -82,7 +82,7 @@ struct Unsynced {
     keep_us: u64,
 }
 
-/// A server.
+/// The last tier: accounts, a queue and one worker.
 #[derive(Clone, Debug)]
 pub struct Server {
     config: Arc<Config>,
@@ -98,7 +98,7 @@ pub struct Server {
     observations: Vec<ServerEvent>,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Server {
     /// A server before its first start.
     pub fn new(config: Arc<Config>) -> Server {
@@ -116,7 +116,7 @@ impl Server {
         }
     }
 
-    /// What an account holds.
+    /// The account's balance.
     pub fn balance(&self, account: u32) -> u64 {
         self.balances.get(&account).copied().unwrap_or(0)
     }
@@ -126,27 +126,27 @@ impl Server {
         self.balances.iter().map(|(account, balance)| (*account, *balance))
     }
 
-    /// What it remembers of requests.
+    /// The deduplication table.
     pub fn dedup(&self) -> &Dedup {
         &self.dedup
     }
 
-    /// What it has set aside.
+    /// The dead-letter queue.
     pub fn dead_letters(&self) -> &DeadLetters {
         &self.dead_letters
     }
 
-    /// What waits.
+    /// Requests waiting for the worker.
     pub fn queue(&self) -> &Queue {
         &self.queue
     }
 
-    /// What it works on.
+    /// The request being processed, if any.
     pub fn working(&self) -> Option<&Job> {
         self.working.as_ref()
     }
 
-    /// What it has done since it started.
+    /// Counters since the server last started.
     pub fn counts(&self) -> &Counts {
         &self.counts
     }
@@ -166,7 +166,7 @@ fn of(attempt: &Attempt) -> [u64; 3] {
     [u64::from(attempt.id.client.0), u64::from(attempt.id.seq) + 1, u64::from(attempt.attempt)]
 }
 
-/// What happens to it.
+/// Input handling.
 impl Server {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
@@ -182,7 +182,7 @@ impl Server {
             Input::Message { from, .. } => out.note(Note::new(&notes::IGNORES_FOREIGN, [u64::from(from.0)])),
             Input::Timer(Timer::Work) => self.finish(now_us, out),
             Input::Persisted(write) => self.synced(write, out),
-            // What is in memory is not what is on disk: the next incarnation begins with that.
+            // Memory and disk now disagree, so crash and recover from the disk.
             Input::WriteFailed(_) => out.exit(Note::new(&notes::CANNOT_WRITE, [])),
             Input::Timer(_) | Input::Request { .. } => {}
         }
@@ -211,7 +211,7 @@ impl Server {
             let Some(key) = key else { continue };
             known += 1;
             if remembers {
-                // How long it was down it does not know: the time begins anew.
+                // The downtime is unknown, so the retention time starts over.
                 self.dedup.finish(key, ask, balance, None, now_us.saturating_add(keep_us));
             }
         }
@@ -276,15 +276,15 @@ impl Server {
         answer(from, attempt, Says::overloaded(self.config.retry_after_us), None, out);
     }
 
-    /// Who asks again waits with the attempt that is here already.
+    /// Attaches a retry to the attempt already in progress.
     fn join(&mut self, attempt: Attempt, now_us: u64, out: &mut Effects<Role>) {
         let Some(key) = attempt.key else { return };
         let [client, n, nth] = of(&attempt);
         self.counts.recognised += 1;
         out.note(Note::new(&notes::JOINS, [client, n, nth]));
         let join = |job: &mut Job| {
-            // A copy of an earlier attempt may come late: the newest is answered. Behind a tier between that may be another call of the
-            // tier's, which has asked again, or has forgotten over a crash that it asked.
+            // Reply to the newest attempt, even if an older duplicate arrives late. Behind a middle tier that has retried or
+            // restarted, the newest may have a different call id.
             if (attempt.id, attempt.attempt) > (job.attempt.id, job.attempt.attempt) {
                 (job.from, job.attempt.id, job.attempt.attempt) = (attempt.id.client, attempt.id, attempt.attempt);
             }
@@ -318,7 +318,7 @@ impl Server {
         }
     }
 
-    /// Effects are on disk; whoever keeps their requests apart notes them now.
+    /// Effects have reached the disk. Under `dedup_apart`, their request ids are written only now.
     fn synced(&mut self, write: WriteId, out: &mut Effects<Role>) {
         let apart = !self.config.rules.kept_with_effect();
         let due = self.unsynced.partition_point(|effect| effect.write.0 <= write.0);

@@ -1,31 +1,31 @@
-//! Whom a server has turned away. A caller whose attempts were all refused is told that nothing was done; a copy of such an attempt,
-//! late on its way, must not be done after all, even if there is room by then.
+//! The attempts that a server has rejected. A call whose attempts were all rejected is reported as failed, so a late duplicate
+//! must not be executed even if the queue has room by then.
 //!
-//! The newest [`MOST`] calls are known one by one. For older ones a single number by client must do: what is older than that, and
-//! neither in progress nor done, is turned away too. That may refuse an attempt that was never here, which harms nobody, and
-//! takes none in that was refused. A crash takes all of it away, like the queue: a copy that outlives a restart is not recognised, and
-//! may be done. To keep each refusal on disk would cost an overloaded server more than the work that it refuses.
+//! The newest [`MOST`] calls are tracked individually. Older ones share a watermark per client: any call up to it that is neither
+//! in progress nor done is rejected. This may harmlessly reject an unseen attempt, but never accepts a rejected one. A crash
+//! erases all of this, so a duplicate that outlives a restart may be executed. Saving each rejection would cost an overloaded
+//! server more than the work it rejects.
 
 use super::message::{Attempt, CallId};
 use crate::base::{Encode, Encoder, NodeId};
 use std::collections::{BTreeMap, VecDeque};
 
-/// So many calls are known one by one.
+/// Number of calls tracked individually.
 pub const MOST: usize = 4_096;
 
-/// Calls with effects of which an attempt was turned away.
+/// Calls with side effects that had an attempt rejected.
 #[derive(Clone, Debug, Default)]
 pub struct TurnedAway {
-    /// The newest attempt that was.
+    /// The latest rejected attempt of each call.
     calls: BTreeMap<CallId, u32>,
     /// The same calls in the order in which they came.
     order: VecDeque<CallId>,
-    /// By client: up to this call every attempt passes for turned away.
+    /// By client: every attempt up to this call counts as rejected.
     up_to: BTreeMap<NodeId, u32>,
 }
 
 impl TurnedAway {
-    /// Whether an attempt, or a later one of its call, was turned away.
+    /// Whether an attempt, or a later one of its call, was rejected.
     pub fn has(&self, attempt: &Attempt) -> bool {
         let CallId { client, seq } = attempt.id;
         attempt.ask.has_effect()
@@ -33,7 +33,7 @@ impl TurnedAway {
                 || self.up_to.get(&client).is_some_and(|up_to| seq <= *up_to))
     }
 
-    /// An attempt is turned away. What changes nothing need not be remembered: it may be done at any time.
+    /// Records a rejection, unless the request has no side effects and is safe to run at any time.
     pub fn add(&mut self, attempt: &Attempt) {
         if !attempt.ask.has_effect() {
             return;

@@ -1,5 +1,5 @@
-//! The view of requests: a row for each client with its open calls, then what the server works on, what waits there, what it
-//! would recognise, how often calls were done, and what was set aside. A request that nobody waits for is struck out.
+//! The requests view: a row of open calls per client, then rows for the server's current request, queue, effects and dead
+//! letters. Expired requests are struck out.
 
 use crate::base::NodeId;
 use crate::contract::inspect::{NodeStatus, NodeView};
@@ -32,7 +32,7 @@ pub struct RequestsInput<'a> {
     pub nodes: &'a [NodeView],
     /// The names of nodes.
     pub names: Names,
-    /// How the viewer wants it.
+    /// Size, language and other display options.
     pub options: &'a ViewOptions,
 }
 
@@ -43,10 +43,10 @@ const SIZE: f64 = 12.0;
 const PAD: f64 = 8.0;
 /// How much wider than usual text is that consists of figures and signs.
 const FIGURES: f64 = 1.15;
-/// Rows beside those of clients: works on, waits, has done. There is one more while requests are set aside.
+/// Server rows: worker, queue and effects. Dead letters add one more.
 const SERVER_ROWS: usize = 3;
 
-/// A row: whose, its name, what stands beneath it, what is said of the node (once), and its cells.
+/// A row with its node, title, subtitle, accessible label and cells.
 struct Row {
     node: NodeId,
     name: String,
@@ -60,7 +60,7 @@ struct Row {
 /// A box with a text.
 struct Cell {
     text: String,
-    /// The same in figures, as the legend explains them: where a row has no room for the words of all its cells.
+    /// Short form explained by the legend, used when the full texts do not fit.
     brief: String,
     ground: Ground,
 }
@@ -70,13 +70,13 @@ struct Cell {
 enum Ground {
     /// In the hue of its client.
     Hue(u16),
-    /// The same, as an outline: it waits before it asks again.
+    /// Outlined in the client's hue: backing off.
     Outline(u16),
-    /// Struck out: nobody waits for it.
+    /// Struck out: expired.
     Late(u16),
     /// Done more often than once.
     Twice(u16),
-    /// No call: a word about whoever makes them.
+    /// A remark about the caller rather than a call.
     Note,
 }
 
@@ -139,7 +139,7 @@ fn hue(input: &RequestsInput<'_>, caller: NodeId) -> u16 {
     caller.0.checked_sub(servers).unwrap_or(clients + caller.0)
 }
 
-/// A caller in as few letters as tell it: `c2`.
+/// A caller's short name, such as `c2`.
 fn brief(input: &RequestsInput<'_>, caller: NodeId) -> String {
     let client = caller.0.checked_sub(input.names.cluster.servers);
     client.map_or_else(|| name(input, caller), |client| format!("c{}", client + 1))
@@ -173,7 +173,7 @@ fn client_row(input: &RequestsInput<'_>, client: &ClientView) -> Row {
     let note =
         |key| Cell { text: words::word(lang, key).to_owned(), brief: words::word(lang, key).to_owned(), ground: Ground::Note };
     let breaker = client.breaker.map(note);
-    // What is over has no cell, but a row that was full is not empty without a word.
+    // Finished calls have no cells, so summarize them rather than leave the row blank.
     let over = (client.open == 0 && client.done.0 > 0).then(|| {
         let (done, joined) = client.done;
         let key = if joined == 0 { "requests.cell.over" } else { "requests.cell.over-joined" };
@@ -320,7 +320,7 @@ fn draw_row(scene: &mut Scene, input: &RequestsInput<'_>, row: &Row, top: f64, h
     draw_cells(scene, row, (left, options.width - 10.0), middle);
 }
 
-/// As many cells as there is room for, in words if that is all of them; and how many there are beside them.
+/// Draws the cells that fit, with full texts if all do, and a count of the rest.
 fn draw_cells(scene: &mut Scene, row: &Row, (left, right): (f64, f64), middle: f64) {
     let in_words: f64 = row.cells.iter().map(|cell| Text::width_of(&cell.text, SIZE) + 2.0 * PAD + 5.0).sum();
     let in_words = row.all == row.cells.len() && left + in_words <= right;

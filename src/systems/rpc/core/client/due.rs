@@ -1,4 +1,4 @@
-//! When a client has to look at its calls again: an index over them, so that a step costs no more for calls that merely wait.
+//! An index of when each call needs attention, so that waiting calls add nothing to the cost of a step.
 
 use super::super::call::{Call, Phase};
 use super::{Client, TIMERS};
@@ -35,7 +35,7 @@ impl Due {
         due
     }
 
-    /// Calls that wait for a token, as it was when it was brought up to date.
+    /// Calls waiting for a token as of the last index update.
     pub(super) fn held(&self) -> &BTreeSet<u32> {
         &self.held
     }

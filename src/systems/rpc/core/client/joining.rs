@@ -1,5 +1,5 @@
-//! Calls that join another one: whoever reads what is being read already waits for that answer (*single flight*, *request
-//! collapsing*). Success, failure and the end of patience are shared.
+//! Request collapsing (*single flight*): a read waits for the reply to an identical read in flight and shares its success,
+//! failure or timeout.
 
 use super::super::call::{CallEvent, Phase, CallOutcome};
 use super::super::message::CallId;
@@ -10,7 +10,7 @@ use crate::base::Note;
 use crate::contract::core::Effects;
 
 impl Client {
-    /// Joins a call to one that asks the same, if there is one that it may join.
+    /// Joins a call to an identical one, if the rules allow it.
     pub(super) fn join(&mut self, seq: u32, out: &mut Effects<Role>) -> bool {
         if !self.config.collapses {
             return false;
@@ -29,7 +29,7 @@ impl Client {
         true
     }
 
-    /// Whoever has joined a call is told what its caller is told.
+    /// Passes a call's outcome on to the calls that joined it.
     pub(super) fn share(&mut self, leader: u32, told: CallOutcome, by: Option<CallId>, now_us: u64, out: &mut Effects<Role>) {
         if !self.config.collapses {
             return;

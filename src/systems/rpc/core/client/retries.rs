@@ -11,9 +11,9 @@ use crate::base::draw::{Purpose, in_range, mix};
 use crate::contract::core::Effects;
 
 impl Client {
-    /// An attempt was refused. While another one of the same round is under way the call waits for that, and one more copy leaves at
-    /// once if it may (gRFC A6, hedgingPolicy). Of an attempt that a later round has followed nothing comes any more.
-    /// The server may want to be asked again after some time, microseconds, or 0.
+    /// Handles a rejection, with the server's Retry-After in microseconds or 0. If another attempt of the same round is in
+    /// flight, the call waits for it and hedges again immediately if allowed (gRFC A6, hedgingPolicy). A rejection from an
+    /// earlier round triggers nothing.
     pub(super) fn is_refused(
         &mut self,
         seq: u32,
@@ -39,7 +39,7 @@ impl Client {
         }
     }
 
-    /// The newest attempt has failed: another one, if that may help, is allowed, comes in time and is in the budget.
+    /// Retries after a failure if the error is temporary and the attempt limit, deadline and budget allow it.
     fn fail(&mut self, seq: u32, failure: Failure, asked_us: u64, now_us: u64, out: &mut Effects<Role>) {
         self.has_failed(seq, failure, now_us, out);
         let id = self.call_id(seq);
@@ -47,7 +47,7 @@ impl Client {
         let Some(call) = self.calls.get_mut(&seq) else { return };
         let bucket = if rules.shares_budget() { &mut self.bucket } else { &mut call.own };
         let left_us = rules.ends_us(call.since_us, call.attempt_since_us, call.within_us).saturating_sub(now_us);
-        // What was seen is of no use to the next attempt: it looks again.
+        // The next attempt must read the value again.
         call.seen = None;
         let nth = call.made.saturating_sub(call.halves.saturating_add(1));
         let base_us = config.base_after_us(failure);
@@ -87,7 +87,7 @@ impl Client {
         due.into_iter().for_each(|seq| self.attempt(seq, true, now_us, out));
     }
 
-    /// What comes of a failure, whether or not it is repeated.
+    /// Records a failure, whether or not a retry follows.
     fn has_failed(&mut self, seq: u32, failure: Failure, now_us: u64, out: &mut Effects<Role>) {
         self.observations.push(CallEvent::Failed(self.call_id(seq), failure));
         let Some(call) = self.calls.get_mut(&seq) else { return };
@@ -96,7 +96,7 @@ impl Client {
         self.judge(seq, Some(failure), now_us, out);
     }
 
-    /// Attempts, and calls, that have taken too long.
+    /// Handles expired timeouts and deadlines.
     pub(super) fn stop_waiting(&mut self, now_us: u64, out: &mut Effects<Role>) {
         let over = |call: &Call| self.ends_us(call) <= now_us;
         let called = self.due.up_to(0, now_us);
@@ -114,12 +114,12 @@ impl Client {
         }
     }
 
-    /// Those calls that are so.
+    /// The calls that match a predicate.
     pub(super) fn those(&self, calls: Vec<u32>, so: impl Fn(&Call) -> bool) -> Vec<u32> {
         calls.into_iter().filter(|seq| self.calls.get(seq).is_some_and(&so)).collect()
     }
 
-    /// True if an attempt was under way.
+    /// True if an attempt was in flight.
     fn times_out(&mut self, seq: u32, now_us: u64, out: &mut Effects<Role>) -> bool {
         let Some(call) = self.calls.get(&seq).filter(|call| matches!(call.phase, Phase::Waits(_))) else { return false };
         self.counts.timeouts += 1;

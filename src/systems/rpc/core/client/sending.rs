@@ -1,5 +1,5 @@
-//! What leaves a client, and what is kept back: an attempt passes the breaker, then the limit on its rate. A second copy leaves
-//! while the first is under way, if that takes long (Dean and Barroso 2013, *The tail at scale*; gRFC A6, hedgingPolicy).
+//! Sending attempts. Each passes the circuit breaker and then the rate limit. A slow attempt is hedged with a second copy (Dean
+//! and Barroso 2013, *The tail at scale*; gRFC A6, hedgingPolicy).
 
 use super::super::call::{Call, CallEvent, Failure, Phase};
 use super::super::message::{Ask, Attempt, CallId, Message};
@@ -32,8 +32,8 @@ impl Client {
         self.send(seq, counts, now_us, out);
     }
 
-    /// Attempts that were held for want of a token. The newest call is first: it has the longest time left, and of the oldest, when
-    /// there are too many, none would come in time.
+    /// Sends attempts that were waiting for a token. The newest call goes first because it has the most time left; under
+    /// overload, the oldest would all finish too late.
     pub(super) fn go_on(&mut self, now_us: u64, out: &mut Effects<Role>) {
         self.index();
         let held: Vec<u32> = self.due.held().iter().rev().copied().collect();
@@ -51,7 +51,7 @@ impl Client {
         admitted
     }
 
-    /// Sends an attempt, or the second half of one: that does not count.
+    /// Sends an attempt, or an update's conditional write, which is not a new attempt.
     fn send(&mut self, seq: u32, counts: bool, now_us: u64, out: &mut Effects<Role>) {
         let id = self.call_id(seq);
         let after_us = self.copies_after_us();
@@ -94,7 +94,7 @@ impl Client {
         out.send(config.server(), Message::Call(attempt));
     }
 
-    /// The result of an attempt: what breaker and limiter learn of it.
+    /// Reports an attempt's outcome to the breaker and the rate limiter.
     pub(super) fn judge(&mut self, seq: u32, failure: Option<Failure>, now_us: u64, out: &mut Effects<Role>) {
         if self.config.adaptive {
             self.limiter.hears(failure == Some(Failure::Refused(Refusal::Overloaded)), now_us);
@@ -115,9 +115,9 @@ impl Client {
     }
 }
 
-/// Copies.
+/// Hedging.
 impl Client {
-    /// How long after an attempt its copy leaves, microseconds; none if none does.
+    /// The hedging delay, microseconds; none if no hedge is sent.
     fn copies_after_us(&self) -> Option<u64> {
         let hedge = self.config.hedge;
         let percentile = Some(hedge.percentile).filter(|percentile| *percentile > 0);
@@ -127,7 +127,7 @@ impl Client {
             .or((hedge.after_us > 0).then_some(hedge.after_us))
     }
 
-    /// Sends copies whose time has come.
+    /// Sends the hedges that are due.
     pub(super) fn hedge(&mut self, now_us: u64, out: &mut Effects<Role>) {
         let due = |call: &Call| {
             matches!(call.phase, Phase::Waits(until_us) if now_us < until_us) && call.hedge_us.is_some_and(|at| at <= now_us)
@@ -135,7 +135,7 @@ impl Client {
         self.those(self.due.up_to(2, now_us), due).into_iter().for_each(|seq| self.copy(seq, now_us, out));
     }
 
-    /// One more copy, if budget, breaker and rate have room for it; otherwise none of this attempt.
+    /// Sends a hedge if budget, breaker and rate limit allow it; otherwise stops hedging this attempt.
     pub(super) fn copy(&mut self, seq: u32, now_us: u64, out: &mut Effects<Role>) {
         let id = self.call_id(seq);
         let (budget, rules) = (self.config.budget, self.config.rules);
@@ -147,7 +147,7 @@ impl Client {
         if budget.capacity > 0 && !rules.may_spend(bucket.tokens(), cost, budget.floor) {
             return out.note(Note::new(&notes::HAS_NO_BUDGET_TO_HEDGE, [u64::from(seq) + 1]));
         }
-        // A copy is no trial of a server that is in trouble.
+        // A hedge must not serve as the breaker's trial.
         if self.breaker.is_troubled() || !self.limiter.takes(now_us) {
             return;
         }

@@ -1,4 +1,4 @@
-//! What a server works on: one request after the other, from its queue to its effect, or to those that are set aside.
+//! The worker takes each request from the queue to its effect or to the dead-letter queue.
 
 use super::super::dead_letters::DeadLetter;
 use super::super::message::{Ask, Record, Says, Timer};
@@ -11,7 +11,7 @@ use crate::base::{Note, WriteId};
 use crate::contract::core::Effects;
 
 impl Server {
-    /// There is no room any more for what has waited. What was given to the worker again is set aside as before.
+    /// Rejects a queued request. A redriven one returns to the dead-letter queue.
     pub(super) fn send_away(&mut self, job: &Job, out: &mut Effects<Role>) {
         self.let_go(job);
         if job.until_us != FOR_EVER {
@@ -103,7 +103,7 @@ impl Server {
             self.counts.changed += 1;
             self.let_go(job);
             out.note(Note::new(&notes::HAS_CHANGED, [client, n, u64::from(account), holds]));
-            // What it has come too late for may be on its way to disk.
+            // The conflicting write may not be on disk yet.
             let write = self.unsynced.last().map(|effect| effect.write);
             return answer(job.from, &job.attempt, Says::Refused(Refusal::Changed), write, out);
         }
@@ -113,7 +113,7 @@ impl Server {
         answer(job.from, &job.attempt, Says::Done { value: balance, again: false }, Some(write), out);
     }
 
-    /// The worker has failed at a request: it is the next one again, or is set aside.
+    /// Redelivers a failed request or moves it to the dead-letter queue.
     fn fail(&mut self, job: Job, out: &mut Effects<Role>) {
         let [client, n, _] = of(&job.attempt);
         let told = [client, n, job.failed.into()];
@@ -131,7 +131,7 @@ impl Server {
         answer(job.from, &job.attempt, Says::Refused(Refusal::SetAside), Some(write), out);
     }
 
-    /// What was set aside of an account waits again, as far as there is room: whoever wants that waits for ever.
+    /// Requeues as many of an account's dead letters as fit. They have no deadline.
     pub(super) fn redrive(&mut self, account: u32, now_us: u64, out: &mut Effects<Role>) -> u64 {
         let room = (self.config.capacity as usize).saturating_sub(self.queue.len());
         let letters = self.dead_letters.take(account, room);
@@ -150,7 +150,7 @@ impl Server {
         letters.len() as u64
     }
 
-    /// The effect, and what is needed to recognise its request.
+    /// Applies a charge and saves it with its request id.
     fn charge(&mut self, job: &Job, account: u32, balance: u64, now_us: u64, out: &mut Effects<Role>) -> WriteId {
         let rules = self.config.rules;
         self.balances.insert(account, balance);

@@ -1,6 +1,5 @@
-//! How long calls took, beneath their goodput: by the second the time within which half of them, 95 and 99 of 100 were done, and
-//! beside it how the calls of the last seconds are spread, on the same scale. It is a logarithmic one: a tail is many times as long
-//! as the usual.
+//! The latency panel below the goodput plot: p50, p95 and p99 per second, next to a histogram of recent calls. Both share a
+//! logarithmic scale, because tail latency is many times the median.
 
 use super::{Metrics, NAMES, PlotInput, SIZE, draw_cursor, draw_head, draw_trouble, lines_of, whole};
 use crate::drawing::geometry::Point;
@@ -8,19 +7,19 @@ use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::drawing::words;
 use crate::systems::rpc::requests::LoadSecond;
 
-/// Over so many seconds the spread is shown.
+/// Number of seconds covered by the histogram.
 const RECENT: usize = 10;
-/// Fewer decades are not drawn: from 1 ms to a second.
+/// Minimum span of the scale in decades: 1 ms to 1 s.
 const DECADES: f64 = 3.0;
 
-/// A line of the plot: which of the three, its colour, its dash, its name.
+/// A line of the plot: which of the three, its color, its dash, its name.
 const LINES: [(usize, Role, Dash, &str); 3] = [
     (0, Role::Ink, Dash::Solid, "plot.p50"),
     (1, Role::Muted, Dash::Dashed, "plot.p95"),
     (2, Role::Ink, Dash::Dotted, "plot.p99"),
 ];
 
-/// Where a time is: the bottom is a millisecond.
+/// Maps latency to height, with 1 ms at the bottom.
 struct Scale {
     top: f64,
     bottom: f64,
@@ -87,18 +86,18 @@ fn draw_scale(scene: &mut Scene, input: &PlotInput<'_>, metrics: &Metrics, scale
     }
 }
 
-/// The seconds whose calls are spread out.
+/// The seconds covered by the histogram.
 fn recent<'a>(input: &PlotInput<'a>) -> &'a [LoadSecond] {
     let whole = whole(input);
     &whole[whole.len().saturating_sub(RECENT)..]
 }
 
-/// Whether any call was done in them: without one there is no spread, and the seconds have its room.
+/// Whether any recent call succeeded. If not, the plot takes the histogram's space.
 pub(super) fn has_spread(input: &PlotInput<'_>) -> bool {
     recent(input).iter().any(|second| second.spread.iter().any(|count| *count > 0))
 }
 
-/// A bar for each class of times, as long as its share of the greatest.
+/// Draws one bar per latency class, scaled to the largest.
 fn draw_spread(scene: &mut Scene, input: &PlotInput<'_>, scale: &Scale, left: f64) {
     let right = input.options.width - 12.0;
     let recent = recent(input);
@@ -116,14 +115,14 @@ fn draw_spread(scene: &mut Scene, input: &PlotInput<'_>, scale: &Scale, left: f6
     }
 }
 
-/// What is said of the last whole second, after what is said of its calls; nothing if none was done.
+/// The latency sentence for the last complete second; empty if no call succeeded.
 pub(super) fn label(input: &PlotInput<'_>) -> Option<String> {
     let lang = input.options.lang;
     let [p50, p95, p99] = whole(input).last()?.latency_us?.map(|us| words::duration(lang, us));
     Some(words::told(lang, "plot.latency-label", &[("p50", &*p50), ("p95", &*p95), ("p99", &*p99)]))
 }
 
-/// The same in figures, beside the goodput: as many lines as there is room for.
+/// Writes the percentiles beside the goodput plot, as many as fit.
 pub(super) fn draw_figures(scene: &mut Scene, input: &PlotInput<'_>, (left, top): (f64, f64)) {
     let lang = input.options.lang;
     let Some(latency_us) = whole(input).last().and_then(|second| second.latency_us) else { return };

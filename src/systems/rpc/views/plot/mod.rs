@@ -1,6 +1,5 @@
-//! The plot of goodput against offered load: second by second, how many calls began, how many attempts came to the server, and
-//! how many calls were done; beneath it, how long they took ([`latency`]). Seconds in which something was wrong stand on a darker
-//! ground. Lines are told apart by their strokes: hue is left to epochs.
+//! Plots goodput against offered load: new calls, attempts at the server and successful calls per second, with [`latency`] below.
+//! Seconds with an active fault are shaded. Lines differ by stroke, because hue is reserved for epochs.
 
 mod latency;
 
@@ -26,23 +25,23 @@ pub struct PlotInput<'a> {
     pub seconds: &'a [LoadSecond],
     /// The cursor, microseconds.
     pub now_us: f64,
-    /// How the viewer wants it.
+    /// Size, language and other display options.
     pub options: &'a ViewOptions,
 }
 
-/// Room for the names of a panel's lines, clear of the figures of the panel above, and of its own.
+/// Height of a panel's legend, clear of the axis labels above and below.
 const HEAD: f64 = 36.0;
-/// How far above a panel they stand.
+/// Distance of the legend above its panel.
 const NAMES: f64 = 19.0;
-/// Room for the seconds.
+/// Height of the time axis.
 const FOOT: f64 = 26.0;
 const SIZE: f64 = 12.0;
-/// Least height of a panel beside which there is another.
+/// Minimum panel height when both panels are shown.
 const PANEL_MIN: f64 = 44.0;
-/// No fewer seconds are drawn, and no more.
+/// Minimum and maximum number of seconds drawn.
 const SECONDS: (u64, u64) = (20, 150);
 
-/// A line of the plot: its number in a second, its colour, its dash, its name.
+/// A line of the plot: its number in a second, its color, its dash, its name.
 type Line = (fn(&LoadSecond) -> u32, Role, Dash, &'static str);
 
 const LINES: [Line; 3] = [
@@ -51,7 +50,7 @@ const LINES: [Line; 3] = [
     (|second| second.goodput, Role::Ink, Dash::Solid, "plot.goodput"),
 ];
 
-/// Where things are.
+/// Position and scale of a panel.
 struct Metrics {
     left: f64,
     right: f64,
@@ -86,7 +85,7 @@ impl Metrics {
         }
     }
 
-    /// The same beneath, for how long calls took.
+    /// Metrics of the latency panel below.
     fn beneath(&self, options: &ViewOptions) -> Metrics {
         let top = self.bottom + HEAD;
         Metrics { top, bottom: top + height_of(options), ..*self }
@@ -110,7 +109,7 @@ fn is_within(second: &LoadSecond, from: f64, count: f64) -> bool {
     (from..=from + count).contains(&(second.n as f64 + 0.5))
 }
 
-/// How wide the spread of times is, beside the seconds.
+/// Width of the latency histogram.
 fn spread_of(options: &ViewOptions) -> f64 {
     if options.width < NARROW { 88.0 } else { 128.0 }
 }
@@ -121,7 +120,7 @@ fn height_of(options: &ViewOptions) -> f64 {
     if height < PANEL_MIN { (options.height - HEAD - FOOT).max(1.0) } else { height }
 }
 
-/// The seconds that are over.
+/// The complete seconds.
 fn whole<'a>(input: &PlotInput<'a>) -> &'a [LoadSecond] {
     input.seconds.split_last().map_or(&[], |(_, whole)| whole)
 }
@@ -152,7 +151,7 @@ pub fn plot_scene(input: &PlotInput<'_>) -> Scene {
     let names = LINES.map(|(_, role, dash, key)| (role, dash, key));
     let [above, within] = draw_head(&mut scene, input.options, &metrics, "plot.unit", &names);
     let lower = if alone { None } else { Some(latency::draw(&mut scene, input, &beneath, spread_left)) };
-    // What the darker ground is, where there is room for it.
+    // Add the legend for the shading where it fits.
     let edge = input.options.width - 4.0;
     let places = [Some((above, edge)), lower.map(|at| (at, edge)), Some((within, metrics.right))];
     places.into_iter().flatten().any(|(at, right)| name_trouble(&mut scene, input, at, right));
@@ -170,7 +169,7 @@ fn label(input: &PlotInput<'_>) -> String {
 }
 
 fn draw_trouble(scene: &mut Scene, input: &PlotInput<'_>, metrics: &Metrics) {
-    // Seconds that follow each other are one ground: no seam is seen between them.
+    // Shade consecutive seconds as one area to avoid seams.
     for seconds in input.seconds.chunk_by(|a, b| a.trouble == b.trouble) {
         let (Some(first), Some(last)) = (seconds.first().filter(|second| second.trouble), seconds.last()) else { continue };
         let (left, right) = (metrics.x(first.n as f64), metrics.x(last.n as f64 + 1.0));
@@ -198,7 +197,7 @@ fn draw_counts(scene: &mut Scene, metrics: &Metrics) {
     }
 }
 
-/// The seconds beneath.
+/// Draws the time axis.
 fn draw_seconds(scene: &mut Scene, input: &PlotInput<'_>, metrics: &Metrics) {
     let lang = input.options.lang;
     let room = ((metrics.right - metrics.left) / 60.0).floor().max(1.0);
@@ -243,7 +242,7 @@ fn lines_of(
     }
 }
 
-/// What the darker ground is, beside the lines, if there is any. Returns whether there was room for that up to `right`.
+/// Draws the legend for the shading, if any. Returns whether it fit before `right`.
 fn name_trouble(scene: &mut Scene, input: &PlotInput<'_>, at: Point, right: f64) -> bool {
     let text = words::word(input.options.lang, "plot.trouble").to_owned();
     let fits = at.x + 20.0 + Text::width_of(&text, SIZE) <= right;
@@ -254,8 +253,8 @@ fn name_trouble(scene: &mut Scene, input: &PlotInput<'_>, at: Point, right: f64)
     fits
 }
 
-/// What a panel shows, and its lines, above it; where there is no room for both, what it shows stands within. Returns where that
-/// ends above, and where within.
+/// Draws a panel's title and legend above it; if both do not fit, the title goes inside. Returns where the text ends above and
+/// inside.
 fn draw_head(
     scene: &mut Scene,
     options: &ViewOptions,
@@ -277,7 +276,7 @@ fn draw_head(
             above.x = options.width;
             break;
         }
-        // As long as its dash takes to be told from the others.
+        // Make the sample long enough to show its dash pattern.
         let thick = if *dash == Dash::Dashed { 1.5 } else { 2.5 };
         scene.push(Shape::line(above, above.by(16.0, 0.0)).stroked(*role, thick, *dash));
         scene.push(Shape::text(above.by(20.0, 0.0), word(key), SIZE).filled(Role::Ink).anchored(Anchor::Start));
