@@ -1,4 +1,4 @@
-//! A list of shared chunks: appending is amortised constant, cloning copies only pointers.
+//! A list of shared chunks: appending is amortized constant, cloning copies only pointers.
 //!
 //! Logs, disks, history and traces are such lists, so that a world clones cheaply and a checkpoint costs what has changed
 //! since the last one. A chunk that two lists share is copied when one of them first writes to it.

@@ -1,8 +1,8 @@
 //! Stateless random draws: `mix(seed, purpose, id, field)`.
 //!
-//! A draw depends on *what it is for* and on nothing else, so a message more or less elsewhere redraws
-//! nothing. The mixer is three rounds of the SplitMix64 finaliser (Steele, Lea and Flood, "Fast Splittable
-//! Pseudorandom Number Generators", OOPSLA 2014), keyed between rounds; golden vectors below pin it for ever.
+//! A draw depends on *what it is for* and on nothing else, so adding or removing a message elsewhere changes no other draw. The
+//! mixer is three rounds of the SplitMix64 finalizer (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number Generators",
+//! OOPSLA 2014), keyed between rounds; golden vectors below pin it forever.
 
 /// What a draw decides. Part of its key: two purposes never share randomness.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,11 +22,11 @@ pub enum Purpose {
     Service = 6,
     /// The delay before a caller asks again.
     Backoff = 7,
-    /// The seed of everything that is drawn anew.
+    /// The seed for all draws after a redraw.
     Redraw = 8,
-    /// Which future a search tries next.
+    /// Which timeline a search tries next.
     Search = 9,
-    /// Which of several records a name service answers with, and what else is left to chance where users are sent.
+    /// Which record a name service returns, and other random choices in routing users.
     Answer = 10,
 }
 

@@ -30,7 +30,7 @@ impl Encoder {
         self.bytes.clear();
     }
 
-    /// What was collected.
+    /// The bytes encoded so far.
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }
@@ -127,7 +127,7 @@ macro_rules! encode_as {
 }
 encode_as!(u8 => u8, u16 => u16, u32 => u32, u64 => u64, i64 => i64, u128 => u128, bool => bool);
 
-/// Requests and records that say nothing.
+/// For requests and records without content.
 impl Encode for () {
     fn encode(&self, _: &mut Encoder) {}
 }
@@ -138,7 +138,7 @@ impl Encode for super::NodeId {
     }
 }
 
-/// 128 bits that stand for a run or a state. Shown as 32 hexadecimal digits.
+/// A 128-bit hash of a run or a state, shown as 32 hexadecimal digits.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
 pub struct Fingerprint(pub u128);
 
@@ -161,7 +161,7 @@ impl std::str::FromStr for Fingerprint {
     }
 }
 
-/// 32 bits that stand for canonical bytes, where a coincidence does no harm.
+/// A 32-bit hash of canonical bytes, for uses where collisions are harmless.
 pub fn digest(bytes: &[u8]) -> u32 {
     xxh3_128(bytes) as u32
 }

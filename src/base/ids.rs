@@ -1,7 +1,7 @@
 //! Identities: nodes, places, events, operations, writes.
 //!
-//! An event is named by *where* it happens and by *how many* happened there before: (place, n). No global counter takes
-//! part, so one more event elsewhere renames nothing (DESIGN: "Determinism, in detail").
+//! An event's id is (place, n): where it happens and how many events happened there before. There is no global counter, so an
+//! extra event elsewhere changes no ids.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
@@ -31,7 +31,7 @@ pub struct Place(u32);
 pub enum PlaceKind {
     /// The plan: its scheduled faults, n is the position in the list.
     Plan = 0,
-    /// The hand of whoever plays: n counts interventions.
+    /// The user's interventions: n counts them.
     Hand = 1,
     /// A node: n counts the events executed there, across restarts.
     Node = 2,
@@ -45,7 +45,7 @@ pub enum PlaceKind {
     Link = 6,
     /// The second copy that a faulty link made of its n-th send.
     Copy = 7,
-    /// Copies made by hand on a directed link: n counts them.
+    /// Duplicates made by the user on a directed link: n counts them.
     HandCopy = 8,
     /// Losses on a directed link: n counts the messages that vanished there.
     Loss = 9,
@@ -82,7 +82,7 @@ impl Place {
         Place::pack(PlaceKind::Plan, 0, 0)
     }
 
-    /// Interventions.
+    /// The place of the user's interventions.
     pub fn hand() -> Place {
         Place::pack(PlaceKind::Hand, 0, 0)
     }
@@ -197,7 +197,7 @@ impl FromStr for Place {
 pub struct EventId(pub u64);
 
 impl EventId {
-    /// No event: the cause of what has none. The hand's last id, which is never reached.
+    /// No event; marks an event without a cause. Uses the last intervention id, which is never reached.
     pub const NONE: EventId = EventId(u64::MAX);
 
     /// The n-th (from 0) event at `place`.
@@ -205,7 +205,7 @@ impl EventId {
         EventId((place.0 as u64) << 32 | n as u64)
     }
 
-    /// Where.
+    /// The place where the event happens.
     pub fn place(self) -> Place {
         Place((self.0 >> 32) as u32)
     }

@@ -1,8 +1,7 @@
-//! The ground floor: what every other room names things with.
+//! Basic types that all other modules use.
 //!
-//! Identities, virtual time, stateless random draws, the canonical encoding behind every fingerprint, lists that clone
-//! in a moment, and the typed remarks ("notes") that cores leave for the reader. Nothing here knows of protocols,
-//! worlds or screens.
+//! Ids, virtual time, stateless random draws, the canonical encoding behind fingerprints, cheaply cloned lists, and the notes
+//! with which cores explain events. Nothing here depends on protocols, worlds or screens.
 
 pub mod chunked;
 pub mod draw;

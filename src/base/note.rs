@@ -1,19 +1,19 @@
-//! Notes: typed, cheap remarks that a core leaves for the reader.
+//! Notes: cheap, typed annotations with which a core explains an event.
 //!
-//! A note is a catalogue key with numbers. No sentence is built in a core: `drawing/words` renders the same note for the
+//! A note is a catalog key with numbers. No sentence is built in a core: `drawing/words` renders the same note for the
 //! page, the screen reader and the command line, in every language.
 
 use super::NodeId;
 
-/// Who wants to read a note.
+/// The level of detail at which a note is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Level {
-    /// What a teacher would tell: a new leader, a crash, a committed write.
+    /// Key events: a new leader, a crash, a committed write.
     Story,
     /// Decisions of the protocol: votes, refusals, backtracking.
     Protocol,
-    /// All the rest.
+    /// All remaining detail.
     Everything,
 }
 
@@ -42,7 +42,7 @@ pub enum ArgType {
     Ppm,
 }
 
-/// What a node's circle or lane is filled with.
+/// The fill of a node's circle or lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fill {
     /// The epoch's hue: a leader.
@@ -51,7 +51,7 @@ pub enum Fill {
     Half,
     /// Outline only: a follower, a client.
     Outline,
-    /// Outline only, and no circle: what others protect or write to, and what takes no part itself.
+    /// Outline only, without a circle: a passive resource that other nodes protect or write to.
     Diamond,
 }
 
@@ -64,12 +64,12 @@ pub enum Milestone {
     Commit,
 }
 
-/// The kind of a note: its key in the catalogue of sentences and the meaning of its arguments.
+/// The kind of a note: its key in the catalog of sentences and the meaning of its arguments.
 #[derive(Debug)]
 pub struct NoteKind {
-    /// Key in the catalogue, e.g. `raft.vote-refused-log`.
+    /// Key in the catalog, e.g. `raft.vote-refused-log`.
     pub key: &'static str,
-    /// Who wants to read it.
+    /// The level of detail at which a note is shown.
     pub level: Level,
     /// The rule (a function in the core's `rules.rs`) that decided, if one did.
     pub rule: Option<&'static str>,
@@ -79,9 +79,9 @@ pub struct NoteKind {
     pub role: Option<(char, Fill)>,
     /// The mark that it leaves on the time bar.
     pub mark: Option<Milestone>,
-    /// It is what a reader waits for: the caption tells it before other story events.
+    /// A key moment: the caption prefers it to other story events.
     pub weighty: bool,
-    /// It is part of choosing who leads.
+    /// Part of a leader election.
     pub elects: bool,
 }
 
@@ -127,7 +127,7 @@ pub use note_kinds;
 /// A remark about the event in which it was made, by the node at which it happened.
 #[derive(Clone, Copy)]
 pub struct Note {
-    /// What kind of remark.
+    /// The note's key and argument types.
     pub kind: &'static NoteKind,
     /// Its arguments, as many as the kind names; the rest is zero.
     pub args: [u64; Note::MAX_ARGS],
@@ -164,8 +164,7 @@ impl PartialEq for Note {
 
 /// A set of nodes as a note's argument.
 ///
-/// Of a cluster of up to 64 servers it is bits: bit i is node i. Of a larger one it is a summary: the three members of the least
-/// numbers, and how many there are.
+/// For up to 64 servers it is a bit set: bit i is node i. For larger clusters it holds the three lowest members and the count.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NodesArg {
     /// The members, or the first of them.
@@ -175,7 +174,7 @@ pub struct NodesArg {
 }
 
 impl NodesArg {
-    /// The greatest number of servers of which a set is told whole.
+    /// The largest cluster for which a set lists all its members.
     pub const WHOLE_UP_TO: u16 = 64;
     const NAMED: u32 = 3;
     const LANE: u32 = 16;
@@ -187,7 +186,7 @@ impl NodesArg {
         named.sum::<u64>() | lane(count as u64, Self::NAMED)
     }
 
-    /// What an argument says, of a cluster of so many servers.
+    /// Decodes a note argument for a cluster of the given size.
     pub fn read(value: u64, servers: u16) -> NodesArg {
         if servers <= Self::WHOLE_UP_TO {
             return NodesArg { named: (0..64).filter(|i| value >> i & 1 == 1).map(NodeId).collect(), others: 0 };

@@ -1,8 +1,8 @@
 //! Plain data: how rows, plans and options pass between this crate and a page.
 //!
-//! Outwards as JSON text, inwards as a tree of values. Both are serde formats, so that types need nothing but their derives.
-//! They are here, and not from a crate, because they are small: nothing in them formats or parses floating-point numbers
-//! in general, and no error of theirs is built before it is needed. `serde_json` says the same of every type (see the tests).
+//! Output is JSON text, and input is a tree of values. Both are serde formats, so types need only their derives. They replace a
+//! crate to keep the code small: there is no general floating-point formatting or parsing, and errors are built lazily. The
+//! tests check that they agree with `serde_json`.
 
 use serde::de::{
     self, DeserializeOwned, DeserializeSeed, EnumAccess, Error, MapAccess, SeqAccess, Unexpected, VariantAccess, Visitor,
@@ -13,7 +13,7 @@ use std::fmt::{self, Display};
 /// The greatest whole number that is exact as a number in JSON and in JavaScript.
 const WHOLE_MAX: u64 = (1 << 53) - 1;
 
-// ---- outwards
+// ---- serializing
 
 /// A value as JSON. Whole numbers that a JavaScript number cannot hold are written as text, as seeds are.
 pub fn to_json<T: Serialize + ?Sized>(value: &T) -> String {
@@ -106,7 +106,7 @@ impl Json {
         self.text.extend(digits[at..].iter().map(|digit| *digit as char));
     }
 
-    /// The shortest decimals that read back as the same number; for the few that need more than 15 digits, a neighbour.
+    /// The shortest decimals that read back as the same number; for the few that need more than 15 digits, a neighbor.
     fn number(&mut self, number: f64) {
         let sign = if number < 0.0 { "-" } else { "" };
         let size = number.abs();
@@ -290,31 +290,31 @@ impl ser::SerializeMap for &mut Json {
     }
 }
 
-// ---- inwards
+// ---- deserializing
 
-/// A value as JSON can say it.
+/// A JSON value.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Plain {
-    /// Nothing.
+    /// JSON `null`.
     Null,
     /// True or false.
     Bool(bool),
     /// A number as JavaScript has them.
     Number(f64),
-    /// A text.
+    /// A JSON string.
     Text(String),
-    /// A list.
+    /// A JSON array.
     List(Vec<Plain>),
     /// An object: keys and values in their order.
     Object(Vec<(String, Plain)>),
 }
 
-/// Why a value is not what it should be.
+/// Why a value could not be deserialized.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wrong {
     /// The way to it: `.faults[2].at_us`; empty for the whole.
     pub place: String,
-    /// What is wrong there.
+    /// The error message.
     pub why: String,
 }
 
@@ -330,7 +330,7 @@ impl Plain {
         entries.iter().find(|(name, _)| name == key).map(|(_, value)| value)
     }
 
-    /// The way to the first thing in here that is not in `other`, as [`Wrong::place`] has it.
+    /// The path to the first item missing from `other`, as [`Wrong::place`] has it.
     pub fn missing_in(&self, other: &Plain) -> Option<String> {
         match (self, other) {
             (Plain::Object(entries), Plain::Object(_)) => entries.iter().find_map(|(key, value)| {
@@ -387,7 +387,7 @@ impl Wrong {
         self
     }
 
-    /// The same, told of the object that has its value under this key.
+    /// The same error, as seen from the parent object that holds the value under this key.
     pub fn below(self, key: &str) -> Wrong {
         self.within(".", key, "")
     }
@@ -412,8 +412,8 @@ impl de::Error for Wrong {
     fn invalid_type(found: Unexpected<'_>, expected: &dyn de::Expected) -> Wrong {
         let found = match found {
             Unexpected::Bool(_) => "true or false",
-            Unexpected::Unsigned(_) | Unexpected::Signed(_) | Unexpected::Float(_) => "a number that is none of these",
-            Unexpected::Str(_) => "a text",
+            Unexpected::Unsigned(_) | Unexpected::Signed(_) | Unexpected::Float(_) => "a number that does not fit",
+            Unexpected::Str(_) => "a string",
             Unexpected::Seq => "a list",
             Unexpected::Map => "an object",
             Unexpected::Unit => "nothing",
@@ -425,10 +425,10 @@ impl de::Error for Wrong {
         Wrong::invalid_type(found, expected)
     }
     fn invalid_length(length: usize, expected: &dyn de::Expected) -> Wrong {
-        Wrong::new(format!("expected {expected}, found {length} of them"))
+        Wrong::new(format!("expected {expected}, found {length} items"))
     }
     fn unknown_variant(variant: &str, expected: &'static [&'static str]) -> Wrong {
-        Wrong::new(format!("there is no `{variant}`; one of: {}", expected.join(", ")))
+        Wrong::new(format!("unknown value `{variant}`; expected one of: {}", expected.join(", ")))
     }
     fn unknown_field(field: &str, expected: &'static [&'static str]) -> Wrong {
         Wrong::unknown_variant(field, expected)
@@ -437,7 +437,7 @@ impl de::Error for Wrong {
         Wrong::new(format!("`{field}` is missing"))
     }
     fn duplicate_field(field: &'static str) -> Wrong {
-        Wrong::new(format!("`{field}` stands there twice"))
+        Wrong::new(format!("`{field}` appears twice"))
     }
 }
 
@@ -484,7 +484,7 @@ impl<'de> de::Deserializer<'de> for &Plain {
     read_floats! { deserialize_f32 deserialize_f64 }
     read_texts! { deserialize_char deserialize_str deserialize_string deserialize_identifier }
 
-    /// For what reads numbers and texts alike.
+    /// For types that accept both numbers and strings.
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
         match self {
             Plain::Text(text) => visitor.visit_str(text),
@@ -731,17 +731,17 @@ mod tests {
     #[test]
     fn a_mistake_is_told_with_its_place() {
         let row = |kind: Value| json!({"kind": kind, "text": "", "size": 1, "share": 0.5});
-        let kinds = "there is no `other`; one of: bare, of, pair, named";
+        let kinds = "unknown value `other`; expected one of: bare, of, pair, named";
         wrong(row(json!("other")), ".kind", kinds);
         wrong(row(json!({"other": 1})), ".kind", kinds);
-        wrong(row(json!({"of": 65_536})), ".kind.of", "expected u16, found a number that is none of these");
-        wrong(row(json!({"of": -1})), ".kind.of", "expected u16, found a number that is none of these");
-        wrong(row(json!({"of": 1.5})), ".kind.of", "expected u16, found a number that is none of these");
-        wrong(row(json!({"of": "many"})), ".kind.of", "expected u16, found a text");
+        wrong(row(json!({"of": 65_536})), ".kind.of", "expected u16, found a number that does not fit");
+        wrong(row(json!({"of": -1})), ".kind.of", "expected u16, found a number that does not fit");
+        wrong(row(json!({"of": 1.5})), ".kind.of", "expected u16, found a number that does not fit");
+        wrong(row(json!({"of": "many"})), ".kind.of", "expected u16, found a string");
         wrong(row(json!({"named": {"list": [1, null]}})), ".kind.named.list[1]", "expected u8, found nothing");
         wrong(row(json!({"named": {"list": []}})), ".kind.named", "`letter` is missing");
         wrong(row(json!({"of": 1, "pair": 2})), ".kind", "expected enum Kind, found an object");
-        wrong(row(json!({"bare": 1})), ".kind.bare", "expected unit, found a number that is none of these");
+        wrong(row(json!({"bare": 1})), ".kind.bare", "expected unit, found a number that does not fit");
         wrong(json!([]), "", "expected struct Row, found a list");
         wrong(json!({}), "", "`kind` is missing");
     }

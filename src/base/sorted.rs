@@ -1,17 +1,16 @@
-//! Sorting and sorted sets, once for everybody.
+//! Sorting and sorted sets, compiled once for all types.
 //!
-//! The standard library compiles a sort and a tree anew for each type that it is used with, which in wasm is most of what a
-//! visitor would download. Whatever has an order here has one as a number: all sets are one set of numbers, and all long
-//! lists are sorted as one list of numbers.
+//! The standard library instantiates its sort and its tree for every type, which would dominate the wasm download. Here every
+//! ordered type maps to a number, so all sets and long sorts share one implementation.
 
 use super::{EventId, NodeId};
 use std::marker::PhantomData;
 
 /// Something that is known by a number, and sorted as that number.
 pub trait Numbered: Copy {
-    /// Its number.
+    /// The value as a number with the same ordering.
     fn number(self) -> u64;
-    /// What has this number.
+    /// The inverse of `number`.
     fn of_number(number: u64) -> Self;
 }
 
@@ -73,7 +72,7 @@ impl<T: Numbered> Sorted<T> {
         insert(&mut self.numbers, item.number())
     }
 
-    /// Takes an item out. False if it was not in it.
+    /// Removes an item. False if it was absent.
     #[inline]
     pub fn remove(&mut self, item: T) -> bool {
         !self.is_empty() && remove(&mut self.numbers, item.number())
@@ -127,7 +126,7 @@ pub fn sort_pairs(numbers: &mut [u128]) {
     numbers.sort_unstable();
 }
 
-/// Sorts a list of a few hundred items at most, and leaves equal ones as they stand.
+/// A stable sort for lists of up to a few hundred items.
 pub fn sort_few<T>(items: &mut [T], mut before: impl FnMut(&T, &T) -> bool) {
     for end in 1..items.len() {
         let mut at = end;

@@ -7,7 +7,7 @@ pub const MS: u64 = 1_000;
 /// One second in microseconds.
 pub const SECOND: u64 = 1_000_000;
 
-/// What a node's own clocks show. True time is the world's secret; a core sees only this.
+/// A node's clock readings. A core sees only these, never the true time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LocalTime {
     /// Monotonic clock, microseconds since the node first booted: drifts by rate, never jumps. Timers run on it.

@@ -1,8 +1,8 @@
 //! A node's disk: a list of records that are intact, torn or corrupt, and the writes that are not yet on it.
 //!
-//! Checksums are modelled, not computed: the disk knows which of its records are damaged, and a starting node is told. Each
+//! Checksums are modeled, not computed: the disk knows which of its records are damaged, and a starting node is told. Each
 //! record carries its address, so a misdirected write damages two places: the one that it should have gone to, which reads
-//! as corrupt, and the one that it hit. Bit rot that a checksum misses is not modelled.
+//! as corrupt, and the one that it hit. Bit rot that a checksum misses is not modeled.
 
 use super::fired::{FaultKind, Fired};
 use super::plan::{DiskAct, DiskSettings, Refusal};
@@ -15,9 +15,9 @@ use std::collections::VecDeque;
 /// A write on its way to the disk.
 #[derive(Clone, Debug)]
 pub struct Pending<R> {
-    /// Its number.
+    /// Identifies the write to its node.
     pub write: WriteId,
-    /// What is written.
+    /// The record being written.
     pub record: R,
     /// When it will be on disk, microseconds.
     pub due_us: u64,
@@ -75,7 +75,7 @@ impl<R: Clone + Encode> Disk<R> {
         self.head().map_or(self.next_write, |pending| pending.write.0)
     }
 
-    /// Starts a write. Writes complete in order, each no earlier than the one before it. Returns when it is done.
+    /// Starts a write and returns its completion time. Writes complete in order.
     pub fn write(&mut self, seed: Option<u64>, now_us: u64, write: WriteId, record: R, cause: EventId) -> u64 {
         let DiskSettings { fsync_us_min, fsync_us_max, .. } = self.settings;
         let delay = match seed {
@@ -85,7 +85,7 @@ impl<R: Clone + Encode> Disk<R> {
         let after = self.pending.back().map_or(0, |last| last.due_us);
         let due_us = now_us.saturating_add(delay).max(after);
         self.next_write = write.0 + 1;
-        // A write that fails takes with it what was written behind it: a file has no holes.
+        // When a write fails, all later writes fail too, because a file has no holes.
         let fails = self.full || self.pending.back().is_some_and(|last| last.fails);
         self.pending.push_back(Pending { write, record, due_us, cause, fails });
         due_us
@@ -127,8 +127,8 @@ impl<R: Clone + Encode> Disk<R> {
         }
     }
 
-    /// The power goes. Unsynced writes survive or are lost by their draws; the first lost one takes the later ones with it and
-    /// may leave a torn record.
+    /// Simulates power loss. Each unsynced write survives or is lost at random. After the first loss, which may leave a torn
+    /// record, all later writes are lost too.
     pub fn crash(&mut self, seed: Option<u64>, fired: &mut Fired) {
         let DiskSettings { lose_unsynced_ppm, torn_tail_ppm, .. } = self.settings;
         while let Some(pending) = self.pending.pop_front() {
@@ -160,7 +160,7 @@ impl<R: Clone + Encode> Disk<R> {
         self.damaged += 1;
     }
 
-    /// Forgets everything.
+    /// Erases the disk.
     pub fn wipe(&mut self) {
         self.records = Chunked::new();
         self.pending.clear();
@@ -177,11 +177,11 @@ impl<R: Clone + Encode> Disk<R> {
         slots
     }
 
-    /// Does something to it by plan or by hand. The caller has checked the node.
+    /// Applies a disk fault from the plan or the user. The caller has validated the node.
     pub fn act(&mut self, act: &DiskAct) -> Result<(), Refusal> {
         const PPM: &str = "from 0 to 1,000,000";
         match *act {
-            DiskAct::Fsync(min, max) if min > max => return Err(Refusal::BadValue("fsync", "a range from least to greatest")),
+            DiskAct::Fsync(min, max) if min > max => return Err(Refusal::BadValue("fsync", "a range from minimum to maximum")),
             DiskAct::Fsync(min, max) => (self.settings.fsync_us_min, self.settings.fsync_us_max) = (min, max),
             DiskAct::LoseUnsynced(ppm) if ppm > 1_000_000 => return Err(Refusal::BadValue("lose-unsynced", PPM)),
             DiskAct::LoseUnsynced(ppm) => self.settings.lose_unsynced_ppm = ppm,

@@ -1,11 +1,11 @@
 //! Which faults really fired: counted where they take effect, not where they are asked for.
 //!
-//! A cut that no message met, a chance of loss that lost nothing, a full disk that nobody wrote to: none of them counts.
+//! A partition that blocked no message, a loss rate that lost nothing, or a full disk that was never written to does not count.
 
 /// A kind of fault that can take effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
-#[allow(missing_docs, reason = "the names say it; what is counted stands in `FaultKind::name`")]
+#[allow(missing_docs, reason = "`FaultKind::name` describes each kind")]
 pub enum FaultKind {
     LossOfRequest,
     LossOfReply,
@@ -84,25 +84,25 @@ impl FaultKind {
         FaultKind::MessageSwapped,
     ];
 
-    /// What is counted, in words.
+    /// The counter's label.
     pub fn name(self) -> &'static str {
         match self {
-            FaultKind::LossOfRequest => "requests lost by chance",
-            FaultKind::LossOfReply => "replies lost by chance",
-            FaultKind::LossOfOneWay => "one-way messages lost by chance",
-            FaultKind::Duplication => "second copies delivered",
-            FaultKind::Reordering => "messages that an earlier one overtook",
+            FaultKind::LossOfRequest => "requests lost at random",
+            FaultKind::LossOfReply => "replies lost at random",
+            FaultKind::LossOfOneWay => "one-way messages lost at random",
+            FaultKind::Duplication => "duplicates delivered",
+            FaultKind::Reordering => "messages overtaken by a later one",
             FaultKind::Delay => "changes of a link's delay",
-            FaultKind::Clog => "messages kept by a clog",
+            FaultKind::Clog => "messages stalled",
             FaultKind::SwizzleClog => "swizzle-clogs",
             FaultKind::Hold => "messages held",
-            FaultKind::CutIslands => "cuts into islands",
-            FaultKind::CutBridge => "cuts with a bridge",
-            FaultKind::CutRing => "cuts to a ring",
-            FaultKind::CutOneWay => "one-way cuts",
+            FaultKind::CutIslands => "partitions into sides",
+            FaultKind::CutBridge => "bridge partitions",
+            FaultKind::CutRing => "ring partitions",
+            FaultKind::CutOneWay => "one-way partitions",
             FaultKind::CutIsolate => "nodes isolated",
             FaultKind::CutLinks => "cuts of single links",
-            FaultKind::LostInCut => "messages lost in a cut",
+            FaultKind::LostInCut => "messages lost in a partition",
             FaultKind::Crash => "crashes",
             FaultKind::Restart => "restarts with a disk",
             FaultKind::RestartEmpty => "restarts with an empty disk",
@@ -117,11 +117,11 @@ impl FaultKind {
             FaultKind::Corruption => "records corrupted",
             FaultKind::Misdirection => "writes misdirected",
             FaultKind::DiskFull => "writes that failed on a full disk",
-            FaultKind::MessageDelivered => "messages delivered by hand",
-            FaultKind::MessageDropped => "messages dropped by hand",
-            FaultKind::MessageDuplicated => "messages duplicated by hand",
-            FaultKind::MessageDelayed => "messages delayed by hand",
-            FaultKind::MessageSwapped => "messages swapped by hand",
+            FaultKind::MessageDelivered => "messages delivered by the user",
+            FaultKind::MessageDropped => "messages dropped by the user",
+            FaultKind::MessageDuplicated => "messages duplicated by the user",
+            FaultKind::MessageDelayed => "messages delayed by the user",
+            FaultKind::MessageSwapped => "messages swapped by the user",
         }
     }
 }
@@ -137,13 +137,13 @@ impl Default for Fired {
 }
 
 impl Fired {
-    /// One more.
+    /// Counts one occurrence.
     #[inline]
     pub fn count(&mut self, kind: FaultKind) {
         self.0[kind as usize] = self.0[kind as usize].saturating_add(1);
     }
 
-    /// How often.
+    /// How many times this kind of fault took effect.
     pub fn of(&self, kind: FaultKind) -> u32 {
         self.0[kind as usize]
     }

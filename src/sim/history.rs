@@ -1,4 +1,4 @@
-//! The history: what clients asked for and what they were told, in order of invocation.
+//! The history: client requests and their outcomes, in order of invocation.
 //!
 //! Three outcomes, never two. After *unknown* the client continues under a new process id, so that no process ever has two
 //! operations open and an open one stays open to the end.
@@ -6,21 +6,21 @@
 use crate::base::{Chunked, EventId, NodeId, OpId};
 use crate::contract::core::Outcome;
 
-/// What the outcome of an operation that has not returned is called.
+/// The outcome label of an operation that has not returned.
 pub const PENDING: &str = "pending";
 
 /// One operation.
 #[derive(Clone, Debug)]
 pub struct Operation<Q, A> {
-    /// Its identity.
+    /// The client and its operation number.
     pub op: OpId,
     /// The process under which it was invoked.
     pub process: u32,
-    /// What was asked.
+    /// The operation to perform.
     pub request: Q,
-    /// When it went in, microseconds, and the event.
+    /// Invocation time in microseconds, and the event.
     pub invoked: (u64, EventId),
-    /// When it came back, the event, and how; `None` while it is pending.
+    /// Return time, event and outcome; `None` while pending.
     pub returned: Option<(u64, EventId, Outcome<A>)>,
 }
 

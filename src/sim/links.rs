@@ -9,7 +9,7 @@ use std::sync::Arc;
 /// A directed link.
 pub type Link = (NodeId, NodeId);
 
-/// What is remembered of a directed link that was used.
+/// State of a directed link that has been used.
 #[derive(Clone, Debug)]
 pub struct LinkState {
     to: NodeId,
@@ -17,7 +17,7 @@ pub struct LinkState {
     pub sends: u32,
     /// One more than the greatest number that arrived on it.
     pub arrived: u32,
-    /// Copies made by hand so far.
+    /// Duplicates made by the user so far.
     pub hand_copies: u32,
     /// Messages lost on it so far.
     pub losses: u32,
@@ -43,7 +43,7 @@ impl LinkState {
     }
 }
 
-/// A stretch of time in which links stand still.
+/// A period during which links are stalled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Clog {
     link: Link,
@@ -51,7 +51,7 @@ struct Clog {
     end_us: u64,
 }
 
-/// How long messages take between the places at which nodes stand.
+/// Message delays between node locations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Distances {
     /// The place of each node.
@@ -61,7 +61,7 @@ pub struct Distances {
 }
 
 impl Distances {
-    /// Nodes at these places, of which there are `count`; `delay_us` tells the least and the greatest delay from one to another.
+    /// Puts nodes at `count` locations; `delay_us` gives the minimum and maximum delay between two of them.
     pub fn new(places: Vec<u16>, count: u16, delay_us: impl Fn(u16, u16) -> (u64, u64)) -> Distances {
         Distances { places, delays_us: (0..count).map(|from| (0..count).map(|to| delay_us(from, to)).collect()).collect() }
     }
@@ -77,7 +77,7 @@ impl Distances {
 pub struct Links {
     cluster: Cluster,
     default: Channel,
-    /// What is different from the default because of where nodes stand.
+    /// Overrides of the default that follow from node locations.
     distances: Option<Arc<Distances>>,
     rules: Vec<ChannelRule>,
     /// How many of the rules are the plan's own.
@@ -113,7 +113,7 @@ impl Links {
         links
     }
 
-    /// Nodes stand at places. The plan's rules come after that.
+    /// Sets the node locations. The plan's rules apply on top of them.
     pub(super) fn set_distances(&mut self, distances: Distances) {
         self.distances = Some(Arc::new(distances));
         self.rules_changed();
@@ -170,7 +170,7 @@ impl Links {
         for node in rule.select.from.iter().chain(&rule.select.to) {
             self.check(*node)?;
         }
-        // A rule for the same messages replaces what it sets again, so that turning a dial does not pile up rules.
+        // A new rule for the same messages overwrites the fields it sets, so that moving a slider does not pile up rules.
         if let Some(same) = self.rules[self.planned_rules..].iter_mut().find(|old| old.select == rule.select) {
             merge(&mut same.set, &rule.set);
         } else {
@@ -203,7 +203,7 @@ impl Links {
         Ok(())
     }
 
-    /// Mends these links, or everything if the list is empty: cuts, clogs and holds. Says which holds ended.
+    /// Heals partitions, stalls and holds on these links, or on all if the list is empty. Returns the holds that ended.
     pub fn heal(&mut self, links: &[Link]) -> Result<Vec<Link>, Refusal> {
         self.check_links(links)?;
         if links.is_empty() {
@@ -218,7 +218,7 @@ impl Links {
         });
         self.clogs.retain(|clog| !links.contains(&clog.link));
         let rest: Vec<Link> = self.cut_links.iter().collect();
-        // What is left of the cuts is no longer of their shape.
+        // The remaining cut links no longer form the original partition.
         self.cuts = if rest.is_empty() { Vec::new() } else { vec![Cut::Links(rest)] };
         Ok(links.iter().copied().filter(|link| self.held.remove(*link)).collect())
     }
@@ -228,7 +228,7 @@ impl Links {
         &self.cuts
     }
 
-    /// Links stand still from `start_us` to `end_us`.
+    /// Stalls links from `start_us` to `end_us`.
     pub fn clog(&mut self, links: &[Link], start_us: u64, end_us: u64) -> Result<(), Refusal> {
         self.check_links(links)?;
         self.clogs.extend(links.iter().map(|&link| Clog { link, start_us, end_us }));
@@ -240,7 +240,7 @@ impl Links {
         self.clogs.retain(|clog| clog.end_us > now_us);
     }
 
-    /// When a message that would arrive at `due_us` does arrive: at the end of the clog that it runs into.
+    /// The actual arrival time of a message due at `due_us`: the end of any stall it runs into.
     #[inline]
     pub fn unclogged(&self, link: Link, mut due_us: u64) -> u64 {
         if self.clogs.is_empty() {
@@ -253,20 +253,20 @@ impl Links {
         due_us
     }
 
-    /// When the clog that a link is in ends.
+    /// The end of the link's current stall.
     pub fn clogged_until(&self, link: Link, now_us: u64) -> Option<u64> {
         let end = self.unclogged(link, now_us);
         (end > now_us).then_some(end)
     }
 
-    /// Keeps what is sent on these links.
+    /// Holds messages sent on these links.
     pub fn hold(&mut self, links: &[Link]) -> Result<(), Refusal> {
         self.check_links(links)?;
         self.held.extend(links.iter().copied());
         Ok(())
     }
 
-    /// Keeps nothing more on these links; on all if the list is empty. Says which held.
+    /// Stops holding messages on these links, or on all if the list is empty. Returns the links that were held.
     pub fn release(&mut self, links: &[Link]) -> Result<Vec<Link>, Refusal> {
         self.check_links(links)?;
         let released: Vec<Link> = match links {
@@ -276,7 +276,7 @@ impl Links {
         if released.is_empty() { Err(Refusal::NothingToDo("nothing-held")) } else { Ok(released) }
     }
 
-    /// True if the link keeps what is sent.
+    /// True if the link holds its messages.
     #[inline]
     pub fn is_held(&self, link: Link) -> bool {
         self.held.contains(link)
@@ -298,7 +298,7 @@ impl Links {
         let mut troubled: Sorted<Link> = cut.chain(self.held.iter()).collect();
         troubled.extend(self.clogs.iter().map(|clog| clog.link).filter(|&link| self.clogged_until(link, now_us).is_some()));
         let nodes = self.cluster.nodes() as u16;
-        // Beyond a hundred nodes nobody draws every link that a general rule touches.
+        // Above a hundred nodes, a general rule affects too many links to draw.
         if !self.rules.is_empty() && nodes <= 100 {
             for link in (0..nodes).flat_map(|a| (0..nodes).map(move |b| (NodeId(a), NodeId(b)))) {
                 let unruled = self.unruled_channel(link);
@@ -374,7 +374,7 @@ impl Links {
         })
     }
 
-    /// Appends what is wrong with the network: cuts, holds, rules, clogs that are open.
+    /// Appends the network's active faults: partitions, holds, rules and stalls.
     pub fn encode_faults(&self, now_us: u64, to: &mut Encoder) {
         let mut pairs = |links: Vec<Link>| {
             to.len(links.len());
@@ -470,7 +470,7 @@ fn check_patch(set: &ChannelPatch) -> Result<(), Refusal> {
     const PPM: &str = "from 0 to 1,000,000";
     const LONGEST_US: u64 = 3_600_000_000;
     if set.delay_us.is_some_and(|(min, max)| min > max || max > LONGEST_US) {
-        return Err(Refusal::BadValue("delay", "a range from least to greatest, at most one hour"));
+        return Err(Refusal::BadValue("delay", "a range from minimum to maximum, at most one hour"));
     }
     if set.reorder_us_max.is_some_and(|max| max > LONGEST_US) {
         return Err(Refusal::BadValue("reorder", "at most one hour"));
@@ -502,7 +502,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_in_no_island_form_one_more() {
+    fn unlisted_nodes_form_one_more_side() {
         let pairs = cut_pairs(Cut::Islands(vec![nodes(&[0, 1])]));
         assert_eq!(pairs.len(), 2 * 2 * 3);
         assert!(pairs.contains(&(4, 0)) && pairs.contains(&(0, 4)) && !pairs.contains(&(2, 4)));

@@ -2,7 +2,7 @@
 //!
 //! [`kernel`] knows what is due when and is compiled once; [`world`] puts a system's nodes around it. [`links`], [`disk`] and
 //! [`clock`] are what nodes run on, and everything in them can be broken. [`plan`] is the whole input of a run, [`trace`] and
-//! [`history`] what comes out of it. No checker is known here.
+//! [`history`] what comes out of it. This module does not depend on any checker.
 
 pub mod clock;
 pub mod disk;

@@ -1,4 +1,4 @@
-//! What nodes are called: S1, S2, ... and client 1, client 2, ..., unless the plan or its system gives them names of their own.
+//! Node names: S1, S2, … and client 1, client 2, …, unless the plan or its system provides others.
 
 use super::plan::{Cluster, Plan};
 use crate::base::NodeId;
@@ -18,7 +18,7 @@ pub struct NodeNames {
 pub const NAME_MAX: usize = 24;
 
 impl NodeNames {
-    /// The names of a plan's nodes. What the plan does not say, `by_system` may. Names that mislead are left out: see
+    /// The names of a plan's nodes. `by_system` supplies those that the plan omits. Misleading names are left out: see
     /// [`NodeNames::problem`].
     pub fn of(plan: &Plan, by_system: impl Fn(NodeId) -> Option<String>) -> NodeNames {
         let given = names(plan, by_system);
@@ -26,7 +26,7 @@ impl NodeNames {
         NodeNames { cluster: plan.cluster, given }
     }
 
-    /// What is wrong with the names that a plan or its system gives to nodes, if something is.
+    /// Why the node names from the plan or its system are invalid, if they are.
     pub fn problem(plan: &Plan, by_system: impl Fn(NodeId) -> Option<String>) -> Option<String> {
         problem(plan.cluster, &names(plan, by_system))
     }
@@ -69,7 +69,7 @@ fn problem(cluster: Cluster, names: &[String]) -> Option<String> {
         let fits = |letter: char| letter.is_alphanumeric() || matches!(letter, ' ' | '-' | '_');
         let ends = name.starts_with(char::is_alphabetic) && name.ends_with(char::is_alphanumeric);
         if name.chars().count() > NAME_MAX || !ends || !name.chars().all(fits) {
-            return Some(format!("`{name}` is no name for a node"));
+            return Some(format!("`{name}` is not a valid node name"));
         }
         if cluster.node(&plain(name)).is_some() || !seen.insert(plain(name)) {
             return Some(format!("`{name}` is the name of another node"));
@@ -78,7 +78,7 @@ fn problem(cluster: Cluster, names: &[String]) -> Option<String> {
     None
 }
 
-/// A name without what people write differently.
+/// Normalizes a name for comparison.
 fn plain(name: &str) -> String {
     name.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
@@ -109,7 +109,7 @@ impl From<&NodeNames> for NodeNames {
     }
 }
 
-/// Keeps names for as long as the program runs, each list of them once, so that what names a node can be copied like a number.
+/// Interns a list of names for the life of the program, so that it can be copied cheaply.
 fn kept(names: Vec<String>) -> &'static [String] {
     static KEPT: Mutex<BTreeSet<&'static [String]>> = Mutex::new(BTreeSet::new());
     if names.iter().all(String::is_empty) {

@@ -1,9 +1,9 @@
 //! The nemesis: makes a schedule of faults out of a seed, swarm-style.
 //!
-//! Each run enables a random subset of the faults and gives each a random intensity (Groce et al., "Swarm Testing", ISSTA
-//! 2012): runs with *few kinds of faults, but hard* find what a mixture of everything does not. At the end it can heal
-//! everything, so that liveness can be demanded too. It stays within a tolerance: what a protocol does not claim to survive
-//! is left out, or confined to a few victims.
+//! Each run enables a random subset of the faults and gives each a random intensity (Groce et al., "Swarm Testing", ISSTA 2012):
+//! runs with *a few intense kinds of fault* find bugs that a mix of everything misses. At the end it can heal everything, so
+//! that liveness can be demanded too. It stays within a tolerance: what a protocol does not claim to survive is left out, or
+//! confined to a few victims.
 
 use super::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Plan, PlannedAction, Selector};
 use crate::base::NodeId;
@@ -18,8 +18,8 @@ pub struct Spec {
     pub start_us: u64,
     /// No fault from here on, microseconds; everything is healed at this time.
     pub end_us: u64,
-    /// How many servers may lose what their disks held: corruption and misdirected writes hit only so many, the same ones all
-    /// through a run. A minority keeps recovery possible.
+    /// How many servers may lose data on disk. Corruption and misdirected writes hit the same servers throughout a run. A
+    /// minority keeps recovery possible.
     pub damaged_disks_max: u16,
     /// Servers may restart with an empty disk. Raft does not claim to survive that.
     pub amnesia: bool,
@@ -215,7 +215,7 @@ impl Swarm<'_> {
             }
             Trouble::TornTail => {
                 self.at(at_us, Action::Disk { node: server, act: DiskAct::TornTail(draws.range(200_000, 1_000_000) as u32) });
-                // A slow disk has something unsynced when the power goes.
+                // A slow disk has unsynced writes when the power fails.
                 self.at(at_us, Action::Disk { node: server, act: DiskAct::Fsync(5 * MS, 30 * MS) });
                 self.crash_for_the_disk(server, at_us, lasts_us);
             }

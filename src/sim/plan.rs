@@ -1,8 +1,7 @@
 //! The Plan: the whole input of a run, as data.
 //!
-//! Cluster, settings, network, clocks, disks, workload, scheduled faults, seed, and the interventions made by hand. A
-//! scenario is its text form, a link its packed form, a shrunk counterexample a smaller one. Same plan, same run, bit for
-//! bit.
+//! Cluster, settings, network, clocks, disks, workload, scheduled faults, seed, and the user's interventions. A scenario is its
+//! text form, a link its packed form, a shrunk counterexample a smaller one. Same plan, same run, bit for bit.
 
 use crate::base::draw::Sequence;
 use crate::base::{EventId, NodeId};
@@ -13,28 +12,28 @@ use std::fmt;
 /// The whole input of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Plan {
-    /// The system's name in the catalogue, e.g. `raft`.
+    /// The system's name in the catalog, e.g. `raft`.
     pub system: String,
     /// Seed of every draw. Formats for people write it as text where a JavaScript number could not hold it.
     #[serde(with = "seed_text")]
     pub seed: u64,
-    /// Who takes part.
+    /// The numbers of servers and clients.
     pub cluster: Cluster,
     /// The system's own settings by name; what is not named keeps its default.
     pub settings: Vec<Setting>,
-    /// Ids of the wrong variants that are switched on.
+    /// Ids of the enabled broken rules.
     pub mutants: Vec<String>,
-    /// What links do unless a fault says otherwise.
+    /// Link behavior in the absence of faults.
     pub network: Network,
     /// Clocks that are not true; nodes not named have perfect ones.
     pub clocks: Vec<ClockPlan>,
-    /// What disks do.
+    /// Disk latency and behavior in a crash.
     pub disk: DiskSettings,
-    /// What clients ask for.
+    /// The clients' requests.
     pub workload: Workload,
     /// Scheduled faults, in any order.
     pub faults: Vec<PlannedAction>,
-    /// What was done by hand, in the order in which it was done.
+    /// The user's actions, in order.
     pub interventions: Vec<Intervention>,
     /// Nodes that have a name or settings of their own.
     #[serde(default)]
@@ -108,7 +107,7 @@ mod seed_text {
         type Value = u64;
 
         fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-            f.write_str("a whole number from 0 to 2^64 - 1, as number or as text")
+            f.write_str("a whole number from 0 to 2^64 - 1, as a number or a string")
         }
 
         fn visit_u64<E: Error>(self, seed: u64) -> Result<u64, E> {
@@ -172,31 +171,31 @@ impl Cluster {
 /// One of the system's settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setting {
-    /// Its name, unit last, e.g. `heartbeat_us`.
+    /// The setting's name, ending in its unit, e.g. `heartbeat_us`.
     pub name: String,
     /// Its value; switches are 0 and 1.
     pub value: i64,
 }
 
-/// What is true of one node only.
+/// Overrides for one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct NodePlan {
-    /// Its number.
+    /// The node they apply to.
     pub node: NodeId,
-    /// What it is called instead of `S1` or `client 1`.
+    /// A name to use instead of `S1` or `client 1`.
     pub name: Option<String>,
     /// Settings of its own.
     pub settings: Vec<Setting>,
 }
 
-/// What is true of one pair of nodes only, in one direction.
+/// Overrides for one pair of nodes, in one direction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct PairPlan {
-    /// From this node.
+    /// The sending node.
     pub from: NodeId,
-    /// To that one.
+    /// The receiving node.
     pub to: NodeId,
     /// Settings of their own.
     pub settings: Vec<Setting>,
@@ -233,9 +232,9 @@ impl Default for Channel {
 pub struct ChannelPatch {
     /// Least and greatest delay in microseconds.
     pub delay_us: Option<(u64, u64)>,
-    /// Chance of loss.
+    /// Loss probability, parts per million.
     pub loss_ppm: Option<u32>,
-    /// Chance of duplication.
+    /// Duplication probability, parts per million.
     pub duplicate_ppm: Option<u32>,
     /// Chance of leaving the link's order.
     pub reorder_ppm: Option<u32>,
@@ -247,9 +246,9 @@ pub struct ChannelPatch {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Selector {
-    /// Senders.
+    /// Senders to match; empty means all.
     pub from: Vec<NodeId>,
-    /// Receivers.
+    /// Receivers to match; empty means all.
     pub to: Vec<NodeId>,
     /// Requests, replies or one-way messages only.
     pub class: Option<Class>,
@@ -260,16 +259,16 @@ pub struct Selector {
 /// A channel setting for some messages. Later rules win, field by field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChannelRule {
-    /// For which messages.
+    /// The messages that the rule applies to.
     pub select: Selector,
-    /// What changes for them.
+    /// The channel settings that it overrides.
     pub set: ChannelPatch,
 }
 
 /// The network before anything happens to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Network {
-    /// All links.
+    /// Applies to every link unless a rule overrides it.
     pub default: Channel,
     /// Exceptions, in order.
     pub rules: Vec<ChannelRule>,
@@ -278,15 +277,15 @@ pub struct Network {
 /// One node's clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClockPlan {
-    /// Whose.
+    /// The node that owns the clocks.
     pub node: NodeId,
-    /// What the wall clock shows at time zero, less the truth.
+    /// Wall clock minus true time at time zero, microseconds.
     pub wall_offset_us: i64,
     /// How much faster than true both clocks run, parts per million; above -1,000,000.
     pub rate_ppm: i64,
 }
 
-/// What disks do.
+/// Disk latency and behavior in a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DiskSettings {
     /// Least time until a write is on disk, microseconds.
@@ -306,7 +305,7 @@ impl Default for DiskSettings {
     }
 }
 
-/// What clients ask for: scripted operations, and a generator for the rest.
+/// The clients' requests: scripted operations, and a generator for the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Workload {
     /// Operations at fixed times.
@@ -318,11 +317,11 @@ pub struct Workload {
 /// An operation at a fixed time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedOperation {
-    /// When, microseconds.
+    /// Virtual time since the start of the run, microseconds.
     pub at_us: u64,
     /// Which client invokes it.
     pub client: NodeId,
-    /// What.
+    /// The operation to perform.
     pub operation: Operation,
 }
 
@@ -333,9 +332,9 @@ pub struct Operation {
     pub verb: String,
     /// On which key; key `x` is number 0, `y` 1, `z` 2, `k3` 3, ...
     pub key: String,
-    /// Its numbers: the value to put, the values expected and new, ...
+    /// Numeric arguments, such as the value to put, or the expected and new values.
     pub args: Vec<u64>,
-    /// Send it to this server first, whoever leads.
+    /// The server to try first, even if it is not the leader.
     #[serde(default)]
     pub target: Option<NodeId>,
 }
@@ -383,24 +382,24 @@ pub struct Moment {
 /// An action at a scheduled time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedAction {
-    /// When, microseconds.
+    /// Virtual time since the start of the run, microseconds.
     pub at_us: u64,
-    /// What.
+    /// The fault or other action to apply.
     pub action: Action,
 }
 
-/// An action by hand at a recorded moment.
+/// A user's action at a recorded moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Intervention {
-    /// When.
+    /// The point in the run at which to replay it.
     pub at: Moment,
-    /// Its number at the hand's place: names its event, and stays the same when another intervention is undone.
+    /// The intervention's number. It identifies the event and stays the same when another intervention is undone.
     pub n: u32,
-    /// What.
+    /// The action that the user took.
     pub action: Action,
 }
 
-/// Everything that can be done to a world, by plan, by nemesis or by hand.
+/// Everything that the plan, the nemesis or the user can do to a world.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {
@@ -408,18 +407,19 @@ pub enum Action {
     Crash(NodeId),
     /// The process starts again.
     Restart {
-        /// Which node.
+        /// The node to restart.
         node: NodeId,
         /// With an empty disk.
         empty: bool,
     },
-    /// The process stands still: time runs, messages and timers queue.
+    /// Pause the process. Time passes, and its messages and timers queue up.
     Pause(NodeId),
-    /// It goes on, with everything that queued.
+    /// Resume the process, which then handles everything that queued up.
     Resume(NodeId),
-    /// Each message takes a service time, and only so many wait; more are dropped. Zero service time: fast again.
+    /// Each message takes a service time, and messages beyond the queue limit are dropped. A service time of zero ends the
+    /// slowdown.
     Slow {
-        /// Which node.
+        /// The node to slow down.
         node: NodeId,
         /// Time per message, microseconds.
         service_us: u64,
@@ -428,17 +428,17 @@ pub enum Action {
     },
     /// Cut links. Cuts add up.
     Cut(Cut),
-    /// Mend links: these, or all of them and end every clog and hold if the list is empty.
+    /// Heal these links. An empty list heals all links and ends every stall and hold.
     Heal(Vec<(NodeId, NodeId)>),
     /// Change what links do.
     Channel(ChannelRule),
     /// Take back every channel change made after the start.
     ResetChannels,
-    /// Links stand still for a while; what was to arrive meanwhile arrives at the end.
+    /// Stall links for a while. Messages due in the meantime arrive at the end.
     Clog {
         /// Directed links.
         links: Vec<(NodeId, NodeId)>,
-        /// How long, microseconds.
+        /// Duration of the stall, microseconds.
         for_us: u64,
     },
     /// Clog all links of several nodes, one node after the other, and free them in another order.
@@ -450,47 +450,46 @@ pub enum Action {
         /// The order of freeing, as positions in `nodes`.
         free_order: Vec<u16>,
     },
-    /// Keep what is sent on links, and what is in flight there, until released.
+    /// Hold new and in-flight messages on these links until they are released.
     Hold(Vec<(NodeId, NodeId)>),
     /// Let held messages go, in order.
     Release(Vec<(NodeId, NodeId)>),
     /// Act on one message in flight.
     Message {
-        /// Its id.
+        /// The message's id: its link and sequence number.
         message: EventId,
         /// What to do with it.
         act: MessageAct,
     },
     /// Change a node's clocks.
     Clock {
-        /// Whose.
+        /// The node that owns the clocks.
         node: NodeId,
-        /// How.
+        /// The jump or drift to apply.
         act: ClockAct,
     },
     /// Do something to a node's disk.
     Disk {
-        /// Whose.
+        /// The node that owns the disk.
         node: NodeId,
-        /// What.
+        /// The disk fault to apply.
         act: DiskAct,
     },
     /// A client invokes an operation now.
     Request {
-        /// Which client.
+        /// The client that sends the request.
         client: NodeId,
-        /// What.
+        /// The operation to perform.
         operation: Operation,
     },
     /// Execute this enabled item next, whatever is due before it: a delivery, a timer, a write's completion.
     Choose(EventId),
-    /// What is drawn from now on is drawn anew: another delay, another timeout, another loss. What was drawn stays. Two runs that
-    /// redraw with the same number draw the same.
+    /// Reseed all future draws: delays, timeouts and losses. Past draws are unchanged, and the same number gives the same draws.
     Redraw(u32),
 }
 
 impl Action {
-    /// Catalogue keys of the events that actions are, by [`Action::number`].
+    /// Catalog keys of the actions' events, indexed by [`Action::number`].
     pub const KEYS: [&'static str; 19] = [
         "world.crashed",
         "world.restarted",
@@ -513,7 +512,7 @@ impl Action {
         "world.redrawn",
     ];
 
-    /// Which kind of action it is: its place in [`Action::KEYS`].
+    /// The action's index in [`Action::KEYS`].
     pub fn number(&self) -> u32 {
         match self {
             Action::Crash(_) => 0,
@@ -539,19 +538,19 @@ impl Action {
     }
 }
 
-/// Which directed links a cut takes away.
+/// The shape of a partition: which directed links are cut.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Cut {
-    /// Islands: no link between nodes of different islands. Nodes in no island form one more together.
+    /// Sides with no links between them. Unlisted nodes form one more side.
     Islands(Vec<Vec<NodeId>>),
-    /// Two islands, and one node that sees both.
+    /// Two sides, and one node that can reach both.
     Bridge {
         /// The node in the middle.
         bridge: NodeId,
-        /// One side.
+        /// The nodes on side A.
         left: Vec<NodeId>,
-        /// The other side.
+        /// The nodes on side B.
         right: Vec<NodeId>,
     },
     /// Each node sees only its two neighbours in this order, which closes to a ring.
@@ -560,7 +559,7 @@ pub enum Cut {
     OneWay {
         /// Senders that are not heard.
         from: Vec<NodeId>,
-        /// By these.
+        /// The nodes that no longer receive their messages.
         to: Vec<NodeId>,
     },
     /// A node on its own.
@@ -573,15 +572,15 @@ pub enum Cut {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MessageAct {
-    /// It arrives now.
+    /// Deliver it now.
     Deliver,
-    /// It is lost now.
+    /// Drop it now.
     Drop,
-    /// A second copy goes with it.
+    /// Duplicate it.
     Duplicate,
-    /// It arrives later by so many microseconds.
+    /// Delay it by this many microseconds.
     Delay(u64),
-    /// It changes arrival times with another message in flight.
+    /// Swap its arrival time with that of another message in flight.
     Swap(EventId),
 }
 
@@ -589,9 +588,9 @@ pub enum MessageAct {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ClockAct {
-    /// The wall clock jumps by so many microseconds.
+    /// The wall clock jumps by this many microseconds.
     Jump(i64),
-    /// Both clocks run faster than true by so many parts per million from now on; above -1,000,000.
+    /// Both clocks run faster than true by this many parts per million from now on; above -1,000,000.
     Rate(i64),
 }
 
@@ -599,7 +598,7 @@ pub enum ClockAct {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DiskAct {
-    /// Writes take between so many microseconds from now on.
+    /// Sets the minimum and maximum write latency, microseconds.
     Fsync(u64, u64),
     /// Chance in a million that a crash loses unsynced writes, from now on.
     LoseUnsynced(u32),
@@ -622,7 +621,7 @@ pub enum Refusal {
     NoSuchMessage(EventId),
     /// No such item is enabled.
     NotEnabled(EventId),
-    /// The node is in a state in which this means nothing; the key says which (`already-crashed`, `not-crashed`, ...).
+    /// The action has no effect in the node's current state; the key says why (`already-crashed`, `not-crashed`, …).
     NothingToDo(&'static str),
     /// A number is out of its range: which field, and the range in words.
     BadValue(&'static str, &'static str),

@@ -1,9 +1,9 @@
-//! A plan for another number of nodes: clients keep their numbers among the clients, and what is about nodes that are no more goes.
+//! Resizing a plan. Clients keep their client numbers, and entries about removed nodes are dropped.
 
 use super::plan::{Action, Cluster, Cut, Plan};
 use crate::base::NodeId;
 
-/// The same plan with so many servers and clients. Actions on single messages and events are left out: there are others now.
+/// The same plan with this many servers and clients. Actions on single messages and events are left out: there are others now.
 pub fn resized(plan: &Plan, cluster: Cluster) -> Plan {
     let to = Resize { from: plan.cluster, to: cluster };
     let mut plan = Plan { cluster, ..plan.clone() };

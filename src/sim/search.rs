@@ -1,10 +1,10 @@
 //! What a systematic search chooses from: every enabled item, and faults within budgets.
 //!
-//! In search nothing is drawn. Delays are the least ones and do not matter, because any message in flight may arrive next and
-//! any armed timer may run out; loss, duplication, crashes and torn tails are choices of their own, so many of each in a run.
-//! Executing an item sets `now = max(now, due)`: no timer is early, what was due before is late, as in a slow network. (A
-//! choice by hand runs *now* instead, so that everything outside of its causal cone keeps its time.) The world's one step
-//! function executes them all.
+//! A search draws nothing at random. Delays are minimal and do not matter, because any message in flight may arrive next and any
+//! armed timer may fire. Loss, duplication, crashes and torn tails are separate choices, each with a budget per run. Executing
+//! an item sets `now = max(now, due)`, so no timer fires early and items due earlier are late, as in a slow network. (A user's
+//! choice runs *now* instead, so that everything outside its causal cone keeps its time.) The world's single step function
+//! executes them all.
 
 use super::kernel::Process;
 use super::plan::{Action, MessageAct, Refusal};
@@ -16,9 +16,9 @@ use crate::base::{Encode, Encoder, EventId, NodeId};
 /// How many faults of each kind a search may still choose.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Budgets {
-    /// Messages lost.
+    /// How many messages may be lost.
     pub losses: u32,
-    /// Messages duplicated.
+    /// How many messages may be duplicated.
     pub duplicates: u32,
     /// Crashes; every one loses what was not synced.
     pub crashes: u32,
@@ -43,7 +43,7 @@ pub enum Choice {
     Duplicate(EventId),
     /// A node crashes.
     Crash {
-        /// Which.
+        /// The node to crash.
         node: NodeId,
         /// The first unsynced write leaves a torn record.
         torn: bool,

@@ -1,7 +1,7 @@
-//! What happened: one fixed-size record per executed event, with the notes made in it.
+//! The trace: one fixed-size record per executed event, with its notes.
 //!
-//! Two edges give true happens-before: the event before it at the same place, and its cause. Events at links, disks and the
-//! network order nothing between nodes. The trace is a cache: any part can be had again by replay.
+//! Two edges give true happens-before: the previous event at the same place, and the cause. Events at links, disks and the
+//! network impose no order between nodes. The trace is a cache: replay can rebuild any part.
 
 use super::plan::Action;
 use crate::base::ids::PlaceKind;
@@ -25,16 +25,16 @@ pub enum EventKind {
     WriteFailed = 4,
     /// At a client: an operation is invoked (`item`: its workload item).
     Invoked = 5,
-    /// At a node: it crashes (`detail`: 0 by the plan or by hand, 1 it ended itself, 2 halted by a violation).
+    /// At a node: it crashes (`detail`: 0 by the plan or the user, 1 it ended itself, 2 halted by a violation).
     Crashed = 6,
-    /// At a node: it stands still.
+    /// At a node: it is paused.
     Paused = 7,
-    /// At a node: it goes on.
+    /// At a node: it resumes.
     Resumed = 8,
     /// At a link: a message is lost (`item`: the message; `sub`: its kind; `peer`: the receiver; `detail`: a [`Loss`]).
     Lost = 9,
-    /// At the plan or the hand: an action on the network, a clock, a disk, a queue or a message (`detail`: the action's number,
-    /// see [`Action::KEYS`](super::plan::Action::KEYS)).
+    /// From the plan or the user: an action on the network, a clock, a disk, a queue or a message (`detail`: the action's
+    /// number, see [`Action::KEYS`](super::plan::Action::KEYS)).
     Acted = 10,
     /// At the plan: an action whose target is missing: a reported no-op.
     Missed = 11,
@@ -52,7 +52,7 @@ pub enum Loss {
     ReceiverDown = 2,
     /// The receiver's queue was full.
     QueueFull = 3,
-    /// By hand.
+    /// Dropped by the user.
     Hand = 4,
 }
 
@@ -66,14 +66,14 @@ impl Loss {
 pub struct Event {
     /// Its identity: (place, n).
     pub id: EventId,
-    /// When, microseconds of virtual time.
+    /// Virtual time since the start of the run, microseconds.
     pub at_us: u64,
-    /// The event that made it happen: the send's, the timer's setting, the write's. [`EventId::NONE`] for the plan's,
-    /// the hand's and the workload's own.
+    /// The event that sent the message, set the timer or started the write. [`EventId::NONE`] for events from the plan, the user
+    /// or the workload.
     pub cause: EventId,
     /// The item that was executed: the message, the timer, the write, the operation, the planned action.
     pub item: EventId,
-    /// What kind.
+    /// The event's type, which determines what `detail` means.
     pub kind: EventKind,
     /// Number of the message's or the record's kind or of the timer, where the kind has one.
     pub sub: u8,
@@ -83,12 +83,12 @@ pub struct Event {
     pub detail: u32,
 }
 
-/// What the catalogue says of an event itself, apart from its notes.
+/// The catalog entry of an event itself, apart from its notes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EventClass {
-    /// Key in the catalogue of sentences, e.g. `world.crashed`: what predicates name.
+    /// Key in the catalog of sentences, e.g. `world.crashed`: what predicates name.
     pub key: &'static str,
-    /// Who wants to read of it.
+    /// The level of detail at which the event is shown.
     pub level: Level,
 }
 
@@ -109,12 +109,12 @@ impl Event {
         "world.missed",
     ];
 
-    /// True if somebody did this by hand.
+    /// True if the event is a user's action.
     pub fn by_hand(&self) -> bool {
         [self.item, self.id].iter().any(|id| *id != EventId::NONE && id.place().kind() == PlaceKind::Hand)
     }
 
-    /// Its key in the catalogue and its level, by its kind and, for an action, by the action's.
+    /// Its key in the catalog and its level, by its kind and, for an action, by the action's.
     pub fn class(&self) -> EventClass {
         let (key, level) = match self.kind {
             EventKind::Started if self.detail == 0 => ("world.started", Level::Everything),
@@ -129,7 +129,7 @@ impl Event {
             EventKind::Paused => ("world.paused", Level::Story),
             EventKind::Resumed => ("world.resumed", Level::Story),
             EventKind::Lost => match Loss::ALL.get(self.detail as usize) {
-                // Routine traffic to whoever is down or cut off: only for those who want everything.
+                // Routine traffic to crashed or partitioned nodes is shown only at full detail.
                 Some(Loss::Cut | Loss::ReceiverDown) => ("world.lost", Level::Everything),
                 _ => ("world.lost", Level::Protocol),
             },
@@ -143,14 +143,14 @@ impl Event {
         EventClass { key, level }
     }
 
-    /// The node at which it happened; `None` for links, the plan and the hand.
+    /// The node at which it happened; `None` for links, the plan and interventions.
     pub fn node(&self) -> Option<NodeId> {
         let place = self.id.place();
         (place.kind() == PlaceKind::Node).then(|| place.node())
     }
 }
 
-/// Takes what a world reports while it executes: one event, then the notes made in it.
+/// Receives a running world's output: each event, then its notes.
 pub trait Sink {
     /// The next event carries this: canonical bytes, without ids and times.
     #[inline]
@@ -161,7 +161,7 @@ pub trait Sink {
     fn note(&mut self, note: &Note);
 }
 
-/// Takes nothing.
+/// A sink that discards everything.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct NoTrace;
 

@@ -19,7 +19,7 @@ use crate::base::{Encode, Encoder, EventId, Fingerprint, LocalTime, NodeId, Note
 use crate::contract::core::{Core, Effect, Effects, Input, Message, Outcome, TimerName};
 use std::sync::Arc;
 
-/// What ties a system's cores to a world: how nodes come to be, and what its clients understand.
+/// Connects a system's cores to a world: creates nodes and parses client operations.
 pub trait Deployment: Clone {
     /// The node type: an enum of the system's roles.
     type Node: Core;
@@ -27,7 +27,7 @@ pub trait Deployment: Clone {
     /// A node as it is before its first or next start.
     fn boot(&self, node: NodeId) -> Self::Node;
 
-    /// What a node is called, if the plan does not say it, instead of S1 or client 1.
+    /// A node's name in place of S1 or client 1, unless the plan gives one.
     fn node_name(&self, _node: NodeId) -> Option<String> {
         None
     }
@@ -35,12 +35,12 @@ pub trait Deployment: Clone {
     /// The `n`-th generated operation of a client. Written values are unique.
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> <Self::Node as Core>::Request;
 
-    /// How far apart nodes are, if they stand at places; otherwise all links have the plan's default delay.
+    /// The delays between node locations, if there are any; otherwise all links have the plan's default delay.
     fn distances(&self) -> Option<Distances> {
         None
     }
 
-    /// Understands an operation in words, or says what it would have understood.
+    /// Parses an operation. The error says what was expected.
     fn parse(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String>;
 }
 
@@ -54,7 +54,7 @@ pub type HistoryOf<D> = History<<<D as Deployment>::Node as Core>::Request, <<D 
 /// One node: its core, its disk, and the messages that wait for its disk.
 #[derive(Clone, Debug)]
 pub struct Host<C: Core> {
-    /// The protocol state. Of a node that is down: what it was.
+    /// The protocol state; for a crashed node, its last state.
     pub core: C,
     /// What survives a crash.
     pub disk: Disk<C::Record>,
@@ -73,12 +73,12 @@ pub struct World<D: Deployment> {
     payloads: Vec<Option<MessageOf<D>>>,
     history: HistoryOf<D>,
     violations: Vec<(EventId, Note)>,
-    /// What a search may still choose; `None` outside of one.
+    /// The remaining fault budgets; `None` outside a search.
     budgets: Option<Budgets>,
     scratch: Scratch<D::Node>,
 }
 
-/// Memory that is used again for every event; a clone starts with its own.
+/// Buffers reused for every event. A clone gets its own.
 #[derive(Debug)]
 struct Scratch<C: Core> {
     effects: Effects<C>,
@@ -124,7 +124,7 @@ impl<D: Deployment> World<D> {
         &self.plan
     }
 
-    /// What its nodes are called.
+    /// The names of the nodes.
     pub fn naming(&self) -> NodeNames {
         self.naming
     }
@@ -165,12 +165,12 @@ impl<D: Deployment> World<D> {
         self.payloads.get(slot as usize)?.as_ref()
     }
 
-    /// What clients asked for and were told.
+    /// Client requests and their outcomes.
     pub fn history(&self) -> &HistoryOf<D> {
         &self.history
     }
 
-    /// What cores reported that must never happen.
+    /// Invariant violations reported by cores.
     pub fn violations(&self) -> &[(EventId, Note)] {
         &self.violations
     }
@@ -190,7 +190,7 @@ impl<D: Deployment> World<D> {
         self.kernel.stop_drawing();
     }
 
-    /// What a search may still choose; `None` outside of one.
+    /// The remaining fault budgets; `None` outside a search.
     pub fn budgets(&self) -> Option<Budgets> {
         self.budgets
     }
@@ -247,7 +247,7 @@ impl<D: Deployment> World<D> {
         self.choose(id, sink)
     }
 
-    /// Executes an action by hand now; `n` is its number. A refusal changes nothing.
+    /// Executes the user's action number `n` now. A refused action changes nothing.
     pub fn act(&mut self, n: u32, action: &Action, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         if let Action::Choose(item) = action {
             return self.choose(*item, sink);
@@ -310,7 +310,7 @@ impl<D: Deployment> World<D> {
         }
         let host = &mut self.hosts[node.index()];
         host.synced = Some(write);
-        // What waited for this write goes out first, in the order in which it was said.
+        // Outputs that waited for this write go out first, in their original order.
         let ready = host.outbox.partition_point(|(after, ..)| *after <= write);
         let released: Vec<_> = host.outbox.drain(..ready).collect();
         for (_, to, message) in released {
@@ -528,7 +528,7 @@ impl<D: Deployment> World<D> {
         event
     }
 
-    /// The process ends: what it held in memory is gone, and its disk loses what it loses.
+    /// Ends the process. Its memory is lost, and unsynced writes may be too.
     fn stop(&mut self, node: NodeId, process: Process) {
         let host = &mut self.hosts[node.index()];
         let seed = self.kernel.seed();
@@ -541,7 +541,7 @@ impl<D: Deployment> World<D> {
     fn swizzle(&mut self, nodes: &[NodeId], step_us: u64, free_order: &[u16]) -> Result<(), Refusal> {
         let named = (0..nodes.len() as u16).all(|position| free_order.contains(&position));
         if !named || free_order.len() != nodes.len() {
-            return Err(Refusal::BadValue("free-order", "each position of the nodes once"));
+            return Err(Refusal::BadValue("free-order", "a list with each node's position exactly once"));
         }
         nodes.iter().try_for_each(|node| self.node(*node))?;
         let now = self.kernel.now_us();
@@ -624,7 +624,7 @@ impl<D: Deployment> World<D> {
         sink.event(event);
     }
 
-    /// Gives a core its input and carries out what it wants.
+    /// Passes an input to a core and executes its outputs.
     #[inline]
     fn handle(&mut self, node: NodeId, input: Input<D::Node>, event: EventId, sink: &mut (impl Sink + ?Sized)) {
         let now_us = self.kernel.now_us();
@@ -678,7 +678,7 @@ impl<D: Deployment> World<D> {
     #[inline]
     fn send(&mut self, from: NodeId, to: NodeId, message: MessageOf<D>, cause: EventId) {
         if self.node(to).is_err() || from == to {
-            // Nobody is there: as on a real network, the message goes nowhere.
+            // There is no such node, so the message disappears, as on a real network.
             return;
         }
         let kind = message.kind();
@@ -703,8 +703,8 @@ impl<D: Deployment> World<D> {
 
     // ---- the state as a whole
 
-    /// Appends the canonical state: nodes, disks, messages in flight, armed timers, faults. No absolute time, no ids. If the cores
-    /// compare local times, it says of everything that is due later how long that takes.
+    /// Appends the canonical state: nodes, disks, messages in flight, armed timers, faults. No absolute time, no ids. If the
+    /// cores compare local times, it includes the remaining time of each pending item.
     pub fn encode_state(&self, to: &mut Encoder) {
         let now_us = self.kernel.now_us();
         let timed = <D::Node as Core>::COMPARES_LOCAL_TIME;
@@ -771,7 +771,7 @@ impl<D: Deployment> World<D> {
     }
 }
 
-/// The fault that an action is by itself; what depends on who meets it is counted there.
+/// The fault that an action counts as immediately. Other faults are counted where they take effect.
 fn fault_kind(action: &Action) -> Option<FaultKind> {
     Some(match action {
         Action::Crash(_) => FaultKind::Crash,

@@ -1,4 +1,4 @@
-//! Every mutant falls where it should, nothing falls without one, whatever goes wrong around it.
+//! Every mutant violates its property, and the correct rules violate none, even under faults.
 
 use crate::common::{assert_falls, assert_unknown_after_a_gap, at, damage, field, others, quiet, rough, run, trouble};
 use netsplit::base::NodeId;
@@ -46,7 +46,7 @@ const RUNS: [&[(&str, i64)]; 6] = [
 ];
 
 #[test]
-fn without_a_mutant_nothing_falls() {
+fn all_checks_pass_without_a_mutant() {
     for settings in RUNS {
         for seed in 0..6 {
             let run = run(&plan(settings, seed), 6 * SECOND);
@@ -57,11 +57,11 @@ fn without_a_mutant_nothing_falls() {
 }
 
 #[test]
-fn crashes_cuts_and_pauses_make_nothing_fall() {
+fn crashes_partitions_and_pauses_violate_nothing() {
     for settings in RUNS {
         for seed in 0..8 {
             let mut plan = plan(settings, seed);
-            // The bounds of TrueTime and of offsets presuppose clocks that nobody sets.
+            // The TrueTime and offset bounds assume that clocks never jump.
             let clocks = settings.iter().any(|(name, _)| matches!(*name, "truetime" | "sync"));
             plan.faults = trouble(&plan, 5 * SECOND);
             if clocks {
@@ -74,7 +74,7 @@ fn crashes_cuts_and_pauses_make_nothing_fall() {
 }
 
 #[test]
-fn damaged_disks_make_nothing_of_stamps_and_broadcasts_fall() {
+fn damaged_disks_violate_no_timestamp_or_broadcast_property() {
     let mut spoiled = 0;
     for settings in &RUNS[..3] {
         for seed in 0..24 {
@@ -131,7 +131,7 @@ fn delivered(run: &dyn Run, node: u16) -> String {
 }
 
 #[test]
-fn once_nothing_stands_in_the_way_everybody_delivers_everything() {
+fn every_message_is_delivered_once_the_faults_end() {
     for (seed, mutant) in (0..12).map(|seed| (seed, None)).chain([(0, Some("hold_back_always"))]) {
         let mut plan = plan(&[("broadcast", 1), ("gossip_us", 50_000)], seed);
         plan.cluster.clients = 2;
@@ -180,7 +180,7 @@ fn nothing_behind_a_damaged_record_counts_as_delivered() {
     assert_eq!(others(&*run, Status::Holds), Vec::<String>::new());
     let run = one_record_lost(NodeId(1), 1, true);
     for node in 0..3 {
-        assert_eq!(delivered(&*run, node), "(4, 0, 0)", "who has a copy sends it again");
+        assert_eq!(delivered(&*run, node), "(4, 0, 0)", "a peer with a copy resends it");
     }
     assert_eq!(others(&*run, Status::Holds), Vec::<String>::new());
 }
@@ -196,13 +196,13 @@ fn a_process_that_forgot_its_last_message_gives_no_number_twice() {
         assert_eq!(delivered(&*run, node), "(4, 0, 0)", "it was told, and goes on");
     }
     assert_eq!(others(&*run, Status::Holds), Vec::<String>::new());
-    // Of one in the middle it is clear how many there were.
+    // Losing a record in the middle still leaves the message count known.
     let run = one_record_lost(NodeId(0), 1, true);
     assert_eq!([0, 1, 2].map(|node| delivered(&*run, node)), ["(4, 0, 0)"; 3]);
 }
 
 #[test]
-fn who_leaves_and_joins_again_brings_along_what_it_has_seen() {
+fn a_process_that_rejoins_keeps_its_causal_past() {
     for with in [&[("itc", 1)][..], &[("itc", 1), ("vector", 1), ("lamport", 1), ("hybrid", 1)]] {
         let cluster = Cluster { servers: 3, clients: 1 };
         let mut plan = quiet("clock", cluster, with, &[]);
@@ -262,7 +262,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
 }
 
 #[test]
-fn every_mutant_makes_its_property_fall_and_shows_where() {
+fn every_mutant_violates_its_property_with_evidence() {
     for mutant in MUTANTS {
         let witness = assert_falls(mutant, run_of(mutant.id), &[]);
         if ["exact-order", "clock-condition", "unique-dots", "external-consistency"].contains(&mutant.falls) {

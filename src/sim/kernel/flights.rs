@@ -1,4 +1,4 @@
-//! Messages in flight: sending, with everything that links may do, and acting on single messages.
+//! Messages in flight: sending, link faults, and actions on individual messages.
 
 use super::Kernel;
 use crate::base::draw::{Purpose, chance, in_range, mix};
@@ -10,12 +10,12 @@ use crate::sim::links::{Link, message_id};
 use crate::sim::plan::Channel;
 use crate::sim::trace::Loss;
 
-/// What the network knows of a message.
+/// The message metadata visible to the network.
 #[derive(Clone, Copy, Debug)]
 pub struct Envelope {
-    /// Sender.
+    /// The sending node.
     pub from: NodeId,
-    /// Receiver.
+    /// The receiving node.
     pub to: NodeId,
     /// Number of its kind in the system's table.
     pub kind: u8,
@@ -30,17 +30,17 @@ pub struct Envelope {
 /// A message in flight.
 #[derive(Clone, Copy, Debug)]
 pub struct Flight {
-    /// Its id.
+    /// The message's id: its link and sequence number.
     pub id: EventId,
     /// The event in which it was sent.
     pub cause: EventId,
-    /// Who, to whom, what.
+    /// Sender, receiver and message type.
     pub envelope: Envelope,
     /// When it was sent, microseconds.
     pub sent_us: u64,
     /// When it arrives or vanishes, microseconds.
     pub due_us: u64,
-    /// When it would, were its link not clogged.
+    /// The due time if the link were not stalled, microseconds.
     base_due_us: u64,
     /// Why it will be lost, if it will.
     pub lost: Option<Loss>,
@@ -48,9 +48,9 @@ pub struct Flight {
     pub held: bool,
     /// Waits in a slow node's queue.
     pub queued: bool,
-    /// Moved by hand beyond what its link does.
+    /// Delayed by the user, on top of the link's delay.
     pub delayed: bool,
-    /// Delivered by hand or by choice: no cut stops it.
+    /// Delivered by the user or a search, even across a partition.
     pub(super) forced: bool,
 }
 
@@ -218,7 +218,7 @@ impl Kernel {
         }
     }
 
-    /// It arrives now, whatever is in its way.
+    /// Delivers the message now, regardless of link faults.
     pub fn deliver_now(&mut self, slot: u32) {
         let now = self.now_us;
         self.reschedule(slot, now, |flight| {
@@ -226,7 +226,7 @@ impl Kernel {
         });
     }
 
-    /// It is lost now.
+    /// Drops the message now.
     pub fn drop_now(&mut self, slot: u32) {
         let now = self.now_us;
         self.reschedule(slot, now, |flight| {
@@ -234,7 +234,7 @@ impl Kernel {
         });
     }
 
-    /// It arrives later.
+    /// Postpones the message's arrival.
     pub fn delay(&mut self, slot: u32, by_us: u64) {
         let Some(flight) = self.flight(slot) else { return };
         let due_us = flight.due_us.max(self.now_us).saturating_add(by_us);
@@ -251,7 +251,7 @@ impl Kernel {
         }
     }
 
-    /// A copy goes with it. Returns the copy's slot.
+    /// Duplicates the message and returns the copy's slot.
     pub fn duplicate(&mut self, slot: u32) -> Option<u32> {
         let original = *self.flight(slot)?;
         let link = (original.envelope.from, original.envelope.to);
@@ -266,7 +266,7 @@ impl Kernel {
         Some(copy)
     }
 
-    /// What is in flight on these links runs into new clogs.
+    /// Applies new stalls to the messages in flight on these links.
     pub fn reclog(&mut self, links: &[Link]) {
         for slot in self.slots_on(links) {
             let Some(flight) = self.flight(slot).copied() else { continue };
@@ -279,7 +279,7 @@ impl Kernel {
         }
     }
 
-    /// Clogs ended early: what they kept arrives when it would have, or now.
+    /// After stalls end early, their messages arrive at the original time, or now if that has passed.
     pub fn unclog(&mut self) {
         let now = self.now_us;
         for slot in 0..self.flights.len() as u32 {
@@ -291,7 +291,7 @@ impl Kernel {
         }
     }
 
-    /// What is in flight on these links stays where it is.
+    /// Holds the messages in flight on these links.
     pub fn hold(&mut self, links: &[Link]) {
         for slot in self.slots_on(links) {
             if let Some(flight) = self.flights[slot as usize].as_mut() {
@@ -300,7 +300,7 @@ impl Kernel {
         }
     }
 
-    /// What was held goes on, in order.
+    /// Releases held messages, in order.
     pub fn release(&mut self, links: &[Link]) {
         for slot in self.slots_on(links) {
             let Some(flight) = self.flight(slot).copied().filter(|flight| flight.held) else { continue };

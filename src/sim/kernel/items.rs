@@ -1,4 +1,4 @@
-//! What there is to execute, and how it is named.
+//! Executable items and their ids.
 
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, Place};

@@ -1,10 +1,10 @@
 //! The kernel: what is due when. Queue, messages in flight, timers, node states, clocks; payloads are slot numbers.
 //!
 //! It is compiled once, whatever the system. Items run in (due, id) order, never in order of insertion; executing one sets
-//! `now = max(now, due)`. Items that were moved, cancelled or held stay in the heap and are recognised as stale.
+//! `now = max(now, due)`. Items that were moved, canceled or held stay in the heap and are recognized as stale.
 //!
-//! [`queue`] says what happens next, [`flights`] what is on its way, [`timers`] what is armed, [`items`] what there is to
-//! execute and how it is named.
+//! [`queue`] picks the next event, [`flights`] holds messages in flight, [`timers`] holds armed timers, and [`items`] defines
+//! executable items and their ids.
 
 mod flights;
 mod items;
@@ -30,11 +30,11 @@ pub use timers::Armed;
 /// Whether a process runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Process {
-    /// It runs.
+    /// Handles messages and timers.
     Running,
-    /// It is down.
+    /// Down; only its disk survives.
     Crashed,
-    /// It stands still.
+    /// Stalled; messages and timers wait until it resumes.
     Paused,
     /// A violation halted it.
     Halted,
@@ -47,7 +47,7 @@ pub struct Slowness {
     pub service_us: u64,
     /// How many messages may wait.
     pub capacity: u32,
-    /// How many wait.
+    /// Number of queued messages.
     pub waiting: u32,
     free_us: u64,
 }
@@ -55,9 +55,9 @@ pub struct Slowness {
 /// What the kernel knows of a node.
 #[derive(Clone, Debug)]
 pub struct NodeState {
-    /// Whether it runs.
+    /// Running, crashed or paused.
     pub process: Process,
-    /// Its clocks.
+    /// The node's wall and monotonic clocks.
     pub clock: Clock,
     /// Set while it is slow.
     pub slow: Option<Slowness>,
@@ -169,7 +169,7 @@ impl Kernel {
         self.seed = None;
     }
 
-    /// Time moves up to an item that a search chose, past what is due before it: that is overdue then, and stays enabled.
+    /// Advances time to an item chosen by a search. Items due earlier become overdue and stay enabled.
     pub fn reach(&mut self, due_us: u64) {
         self.now_us = self.now_us.max(due_us);
     }
@@ -222,7 +222,7 @@ impl Kernel {
         }
         let parked = std::mem::take(&mut state.parked);
         self.heap.extend(parked.into_iter().map(Reverse));
-        // What waited in its queue is lost, now.
+        // Messages in the node's queue are lost.
         for slot in 0..self.flights.len() as u32 {
             if self.flight(slot).is_some_and(|flight| flight.queued && flight.envelope.to == node) {
                 self.reschedule(slot, self.now_us, |flight| {
@@ -233,7 +233,7 @@ impl Kernel {
         }
     }
 
-    /// The process runs: what was parked is due again.
+    /// The process is running again, so its parked items are due.
     pub fn run(&mut self, node: NodeId) {
         let state = &mut self.nodes[node.index()];
         state.process = Process::Running;
@@ -275,6 +275,6 @@ pub enum EventPlace {
     Node(NodeId),
     /// At a link that loses a message.
     Loss(Link),
-    /// At the item's own place: the plan, the hand.
+    /// At the item's own place: the plan or the user's interventions.
     Item,
 }

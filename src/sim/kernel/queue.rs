@@ -39,8 +39,8 @@ impl Kernel {
         self.head().map(|head| head.due_us.max(self.now_us))
     }
 
-    /// Removes stale entries from the head of the queue, parks what meets a node that stands still, queues what meets a slow
-    /// one. To be called after every change, so that the head is what happens next.
+    /// Removes stale entries from the head of the queue, parks items for paused nodes, and queues messages for slow ones. Call
+    /// it after every change, so that the head is the next event.
     pub fn settle(&mut self) {
         while let Some(entry) = self.head() {
             match self.look(entry) {
@@ -216,7 +216,7 @@ impl Kernel {
             }
             PlaceKind::Disk => self.push(self.now_us, id, 0),
             PlaceKind::Workload if place.to() == GENERATED => self.push(self.now_us, id, 0),
-            // What the plan fixes happens at its time.
+            // Items scheduled by the plan run only at their time.
             _ => return Err(Refusal::NotEnabled(id)),
         }
         Ok(())
@@ -277,7 +277,7 @@ impl Kernel {
             PlaceKind::Timer => {
                 let state = &mut self.nodes[node.index()].timers[id.n() as usize];
                 let armed = state.armed.take();
-                // An entry that is still in the heap is recognised as stale by this.
+                // An entry that is still in the heap is recognized as stale by this.
                 state.queued_us = None;
                 Item::Timer(node, id.n() as u8, armed.map_or(EventId::NONE, |armed| armed.cause))
             }

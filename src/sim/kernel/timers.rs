@@ -11,7 +11,7 @@ use crate::sim::plan::Refusal;
 pub struct Armed {
     /// When it was set, microseconds.
     pub set_us: u64,
-    /// When it runs out, microseconds.
+    /// Expiry time, microseconds.
     pub due_us: u64,
     /// The event in which it was set.
     pub cause: EventId,

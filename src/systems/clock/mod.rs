@@ -1,4 +1,4 @@
-//! Clocks and what is built on them, as the catalogue offers them: one system whose settings say what its nodes do.
+//! The clock system: one catalog entry whose settings select the algorithm.
 //!
 //! Switches: `lamport`, `vector`, `hybrid`, `itc` let processes carry these clocks, any of them together; `broadcast`,
 //! `versions`, `truetime`, `sync` let the nodes do something else, one at a time. With none, processes carry Lamport's clock and
@@ -33,7 +33,7 @@ use crate::systems::clock::show::{FIELDS, ROLES, describe, portray, request_text
 use crate::systems::{Entry, Shelf, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
-/// What the lab registers.
+/// The system's registry entry.
 pub static ENTRY: Entry = Entry {
     id: "clock",
     info,
@@ -53,12 +53,12 @@ pub static ENTRY: Entry = Entry {
 
 /// Version of the behaviour: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 3;
-/// What earlier versions did otherwise.
+/// Behavior that differs from earlier versions.
 pub(super) const CORRECTIONS: &[Correction] = &[Correction {
     since: 3,
     mutant: None,
     settings: &[("names_from_disk", 1)],
-    // Of all kinds, only processes count under such names.
+    // Only plain processes use these ids.
     concerns: |plan| KINDS.iter().all(|(name, _)| plan.setting(name).is_none_or(|on| on == 0)),
 }];
 
@@ -70,7 +70,7 @@ pub struct Clocks {
 }
 
 impl Clocks {
-    /// What the nodes do.
+    /// The algorithm that the nodes run.
     pub fn mode(&self) -> Mode {
         self.config.mode
     }
@@ -108,7 +108,7 @@ impl Deployment for Clocks {
         let verb = operation.verb.as_str();
         let understood = verbs_of(self.config.mode);
         if !understood.contains(&verb) {
-            return Err(format!("\"{verb}\" means nothing to these nodes; they know {}", understood.join(", ")));
+            return Err(format!("\"{verb}\" is not supported in this mode; use {}", understood.join(", ")));
         }
         let number = |least: usize| match operation.args.len() {
             n if n >= least && n <= 1 => Ok(operation.args.first().copied().unwrap_or(1)),
@@ -120,7 +120,7 @@ impl Deployment for Clocks {
         };
         let server = || {
             let found = self.cluster.node(&operation.key).filter(|node| !self.cluster.is_client(*node));
-            found.ok_or_else(|| format!("\"{}\" is no process; {verb} names S1 to S{}", operation.key, self.cluster.servers))
+            found.ok_or_else(|| format!("\"{}\" is not a process; {verb} takes S1 to S{}", operation.key, self.cluster.servers))
         };
         let ask = match verb {
             "event" => none().map(|()| Ask::Act(Act::Local))?,
@@ -146,7 +146,7 @@ impl Deployment for Clocks {
 
 const VERBS: &[&str] = &["event", "send", "join", "leave", "broadcast", "get", "put", "commit"];
 
-/// What clients of these nodes can ask for.
+/// The operations available in this mode.
 fn verbs_of(mode: Mode) -> &'static [&'static str] {
     match mode {
         Mode::Processes(carried) if carried.itc => &VERBS[..4],
@@ -195,7 +195,7 @@ impl System for Clocks {
     }
 }
 
-/// What the catalogue says of clocks.
+/// The system's description in the catalog.
 pub fn info() -> &'static SystemInfo {
     static INFO: OnceLock<SystemInfo> = OnceLock::new();
     INFO.get_or_init(|| SystemInfo {
@@ -269,10 +269,10 @@ fn mode(plan: &Plan) -> Result<Mode, OpenError> {
 
 fn refuse(place: &str, error: ConfigError) -> OpenError {
     let hint = match error {
-        ConfigError::Both(..) => "lamport, vector, hybrid and itc go together; of the other kinds one",
-        ConfigError::EmptyRange => "from least to greatest",
+        ConfigError::Both(..) => "only lamport, vector, hybrid and itc can be combined",
+        ConfigError::EmptyRange => "from minimum to maximum",
         ConfigError::Members => "0 for all servers",
-        ConfigError::TooFewServers(_) => "the first server has the time, the others ask it",
+        ConfigError::TooFewServers(_) => "one time server and at least one server that queries it",
     };
     OpenError::new(place, "bad-value", error.to_string(), hint)
 }

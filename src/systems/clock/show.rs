@@ -1,4 +1,4 @@
-//! How nodes with clocks are shown. A field named `stamp` stands beneath its node, or beside its message, on the stage too.
+//! How clock nodes are displayed. The `stamp` field is also drawn on the stage, below its node or beside its message.
 
 use crate::base::{LocalTime, NodeId};
 use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field, int};
@@ -120,7 +120,7 @@ fn portray_process(world: &World<Clocks>, process: &Process, now: LocalTime) -> 
     Portrait::plain(if newcomer { NEWCOMER } else { PROCESS }, fields, spontaneous.then_some(Timer::Act))
 }
 
-/// How the last event of a process stands to the last ones of the others, by what the stamps say.
+/// Compares a process's last timestamp with those of the other processes.
 #[derive(Default)]
 struct Relations {
     after: Vec<NodeId>,
@@ -157,7 +157,7 @@ fn relations(world: &World<Clocks>, process: &Process) -> Relations {
     relations
 }
 
-/// `(2, 1, 0)` while everybody counts under the first name; else with names.
+/// `(2, 1, 0)` while all processes are in their first incarnation; otherwise entries are labeled with ids.
 fn vector_text(vector: &Vector<Actor>, cluster: Cluster) -> String {
     if vector.iter().any(|(actor, _)| actor.incarnation > 0) {
         return vector.to_string();
@@ -350,7 +350,7 @@ pub(super) fn describe(message: &Message) -> Description {
 }
 
 fn add_stamp(stamp: &Stamp, add: &mut impl FnMut(&'static str, FieldValue)) {
-    // A message does not know the cluster: its vector is told with names.
+    // The cluster size is unknown here, so vector entries are labeled with ids.
     let lamport = stamp.lamport.map(|clock| clock.0.to_string());
     let vector = stamp.vector.as_ref().map(|vector| vector.to_string());
     let hybrid = stamp.hybrid.map(|clock| clock.to_string());

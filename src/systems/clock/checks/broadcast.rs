@@ -1,14 +1,14 @@
 //! Causal delivery (Birman, Schiper, Stephenson 1991), and copies that are kept as long as they are needed (Wuu, Bernstein 1984).
 //!
 //! - Causal Delivery: if the sender of m' had sent or delivered m before, nobody delivers m' without having delivered m; and
-//!   whoever delivers a message delivers it once, and what was sent.
-//! - Delivery: nobody holds back a message of which everything before it is delivered.
+//!   each message is delivered at most once, unaltered.
+//! - Delivery: no message is held back once its dependencies are delivered.
 //! - Stability: a copy of m is dropped only when every process has delivered m; and nobody believes that another has delivered
 //!   more than it has.
 //!
-//! What is true is seen at the processes: what the sender had delivered when it sent, and what each has delivered, message by
-//! message, also after a restart. What a process says of itself counts for nothing. But others may rightly believe that it has
-//! what a damaged or emptied disk has taken from it since. Cost: the processes for each delivery, and the copies when some go.
+//! The checker tracks each send and delivery itself, across restarts, and does not trust a process's own counts. A peer may
+//! still rightly believe that a process has a message that its disk has since lost. Cost: linear in the processes per delivery,
+//! and linear in the copies when some are dropped.
 
 use super::notes;
 use super::{Falls, P};
@@ -18,21 +18,21 @@ use crate::systems::clock::core::broadcaster::{Broadcaster, Delivered};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// More messages that not everybody has are not followed: of the others it is not known what came before them.
+/// Limit on tracked messages that some process still lacks. Beyond it, dependencies are unknown.
 const MESSAGES_MAX: usize = 65_536;
 
-/// What the sender had delivered of each process, and the event in which it sent.
+/// The sender's delivery count per process, and the send event.
 type Sent = (Arc<[u64]>, EventId);
 
-/// What is remembered of broadcasts.
+/// State of the broadcast checks.
 #[derive(Clone, Debug)]
 pub(super) struct Broadcasts {
-    /// What the sender of each message had delivered, until everybody has it.
+    /// Each message's dependencies, kept until every process has it.
     sent: BTreeMap<(u16, u64), Sent>,
     /// What each process has broadcast.
     values: Vec<Chunked<u64>>,
     known: Vec<Known>,
-    /// A message was delivered, or waits, of which it is forgotten what came before it.
+    /// The dependencies of a delivered or waiting message are no longer tracked.
     pub(super) lost: bool,
 }
 
@@ -42,9 +42,9 @@ struct Known {
     length: usize,
     /// How many messages of each process it has delivered, without a gap.
     delivered: Vec<u64>,
-    /// As far as it has told that this is on its disk.
+    /// Deliveries that the process has reported as saved.
     told: Vec<u64>,
-    /// What it had told before its disk lost it.
+    /// Deliveries that it had reported before its disk lost them.
     had: Vec<u64>,
     /// How many of its own messages may have gone out before it started: no other may take their numbers.
     out: u64,
@@ -102,7 +102,7 @@ impl Broadcasts {
         }
     }
 
-    /// It knows what is on its disk, and nothing else. What it had broadcast and not yet written, nobody has seen.
+    /// A restarted process knows only its disk. Unsaved broadcasts were never sent.
     fn restart(&mut self, node: NodeId, spoiled: bool) {
         let (at, servers) = (node.index(), self.known.len());
         let before = std::mem::replace(&mut self.known[at], Known::new(servers));
@@ -114,7 +114,7 @@ impl Broadcasts {
         known.out = before.told[at].max(known.had[at]);
     }
 
-    /// It broadcasts a message. One that was lost before it went out leaves its number to the next.
+    /// A new broadcast. If one was lost before being sent, the next one reuses its number.
     fn send(&mut self, event: &Event, node: NodeId, n: u64, value: u64) {
         let (at, known) = (node.index(), &self.known[node.index()]);
         let earlier = self.values[at].len() as u64;
@@ -163,7 +163,7 @@ impl Broadcasts {
             *has = n;
         }
         let before = self.sent.get(&(origin.0, n)).map(|(before, _)| before.clone()).filter(|_| origin != node);
-        // What a process finds on its disk it has delivered before.
+        // Messages found on disk were delivered before the restart.
         self.lost |= before.is_none() && origin != node && !starts;
         let missing = if gap { Some(origin.index()) } else { before.as_ref().and_then(|before| known.lacks(before)) };
         if let Some(missing) = missing {
@@ -176,7 +176,7 @@ impl Broadcasts {
         }
     }
 
-    /// The copies that are there, and not what the process says of those that it has dropped.
+    /// Checks the copies actually kept, not the count that the process reports as dropped.
     fn check_copies(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Falls) {
         let mut dropped = self.known[node.index()].delivered.clone();
         for copy in process.kept().rev() {
@@ -225,7 +225,7 @@ impl Broadcasts {
         }
     }
 
-    /// What everybody has on disk, nobody will deliver again; but for one whose disk loses it.
+    /// A message saved by every process is delivered again only after a disk loses it.
     fn forget(&mut self) {
         for of in 0..self.known.len() {
             let by_all = self.known.iter().map(|known| known.delivered[of].min(known.told[of])).min().unwrap_or(0);
@@ -261,7 +261,7 @@ mod tests {
     use crate::systems::clock::core::message::{Act, Message, Record};
     use crate::systems::clock::core::node::Node;
 
-    /// Two processes, what was checked of them, and the number of the next event.
+    /// Two processes, their checker, and the next event number.
     struct Two(Vec<Node>, Broadcasts, Falls, u32);
 
     impl Two {
@@ -278,7 +278,7 @@ mod tests {
             process
         }
 
-        /// The core handles something, and the checker is told.
+        /// Passes an input to the core and notifies the checker.
         fn happens(&mut self, node: u16, kind: EventKind, input: Input<Node>, spoiled: bool) {
             let by_itself = matches!(input, Input::Message { message: Message::Command(_), .. });
             let peer = NodeId(if by_itself { 2 } else { 1 - node });
@@ -352,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_that_stands_for_two_messages_falls() {
+    fn a_reused_message_number_is_a_violation() {
         let mut two = Two::new();
         let first = two.broadcast(1);
         two.broadcast(2);
@@ -362,7 +362,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_with_a_gap_falls_and_so_does_a_message_that_nobody_sent() {
+    fn a_gap_in_the_log_or_an_unsent_message_is_a_violation() {
         let mut two = Two::new();
         two.broadcast(1);
         let (log, event) = (two.broadcaster(1).log().clone(), two.3);

@@ -1,14 +1,14 @@
-//! The properties of clocks and of what is built on them, checked live against what is true.
+//! Live checks of the clock properties against the simulator's ground truth.
 //!
-//! Which of them apply depends on what runs: only those are told. Each keeps its first witness for ever; if events go by
-//! unchecked, what has not fallen is unknown from then on.
+//! Only the properties of the current mode are reported. Each keeps the evidence of its first violation. If events go unchecked,
+//! every property not yet violated becomes unknown.
 //!
 //! - of stamps, in [`processes`], against the true happens-before in [`truth`];
 //! - of broadcasts in [`broadcast`], of siblings in [`versions`], of TrueTime in [`truetime`], of offsets in [`offsets`].
 //!
-//! A process that starts again with an empty disk has forgotten how often it has started, and what it has sent: whatever falls
-//! then has really fallen, but not by a fault of the clocks. Damaged records make nothing of stamps and broadcasts fall; replicas
-//! trust theirs, and what falls of siblings behind a damaged record is no fault of the versions.
+//! A process that restarts with an empty disk has forgotten its start count and what it sent. Violations after that are real,
+//! but the clock algorithm is not at fault. Damaged records never violate the timestamp and broadcast properties. Replicas trust
+//! their disks, so a sibling violation after a damaged record is not the fault of the version vectors.
 
 mod broadcast;
 pub mod notes;
@@ -55,7 +55,7 @@ properties! {
     OffsetBound, "offset-bound", OFFSET_BOUND_HOLDS, OFFSET_BOUND_UNKNOWN;
 }
 
-/// What is remembered, by what runs.
+/// Checker state for each mode.
 #[derive(Clone, Debug)]
 enum Memory {
     Processes(Box<Processes>),
@@ -69,7 +69,7 @@ enum Memory {
 #[derive(Clone, Debug)]
 pub struct ClockChecks {
     mode: Mode,
-    /// How many events it was told of. Fewer than were executed: some went by unchecked, and what it remembers is stale.
+    /// Number of events checked. If more were executed, the checker's state is stale.
     told: u64,
     falls: Falls,
     memory: Memory,
@@ -88,7 +88,7 @@ impl ClockChecks {
         ClockChecks { mode, told: 0, falls: Falls::default(), memory }
     }
 
-    /// The properties of what runs.
+    /// The properties of the current mode.
     fn applying(&self) -> Vec<P> {
         match self.mode {
             Mode::Processes(carried) => [

@@ -1,7 +1,7 @@
-//! The sentences of the verdicts on clocks. Their words are in the catalogue, under these keys.
+//! Verdict notes of the clock checks. Their sentences are in `words.rs`, under these keys.
 //!
-//! For each property: `clock.<property>.holds`, in everything so far; and `.violated`, or a key that starts so, with the moment first.
-//! That events were not checked is said in the same words of every property.
+//! Each property has `clock.<property>.holds` and one or more `.violated` keys, whose first argument is the time. All properties
+//! share one sentence for unchecked events.
 
 pub use super::unchecked::*;
 use crate::base::note_kinds;
@@ -14,9 +14,9 @@ note_kinds! {
     /// An event of `b` has no greater number than one of `a` that it knew of.
     CLOCK_CONDITION_VIOLATED = "clock.clock-condition.violated", ["at": TimeUs, "a": Node, "b": Node];
 
-    /// Stamps say of every two events what is true.
+    /// Timestamps give the true order of every pair of events.
     EXACT_ORDER_HOLDS = "clock.exact-order.holds", ["events": Int];
-    /// Not known: too much happened that somebody has not heard of, and not every two events could be compared.
+    /// Unknown: too many events were unseen by some process to compare every pair.
     EXACT_ORDER_UNKNOWN_FAR = "clock.exact-order.unknown-far", [];
     /// An event of `a` happened before one of `b`; the stamps deny it.
     EXACT_ORDER_VIOLATED = "clock.exact-order.violated", ["at": TimeUs, "a": Node, "b": Node];
@@ -30,12 +30,12 @@ note_kinds! {
     /// The own entry went from one number to another.
     OWN_ENTRY_VIOLATED = "clock.own-entry.violated", ["at": TimeUs, "node": Node, "before": Int, "after": Int];
 
-    /// No entry ever goes back.
+    /// No entry ever decreases.
     MONOTONE_STAMPS_HOLDS = "clock.monotone-stamps.holds", [];
     /// An entry went back.
     MONOTONE_STAMPS_VIOLATED = "clock.monotone-stamps.violated", ["at": TimeUs, "node": Node];
 
-    /// No two events are the same number of the same name.
+    /// No two events have the same process id and number.
     UNIQUE_DOTS_HOLDS = "clock.unique-dots.holds", [];
     /// A number is given a second time.
     UNIQUE_DOTS_VIOLATED = "clock.unique-dots.violated", ["at": TimeUs, "node": Node, "n": Int];
@@ -52,12 +52,12 @@ note_kinds! {
 
     /// Parts of the interval are disjoint, and none comes from nowhere.
     IDENTITIES_HOLDS = "clock.identities.holds", [];
-    /// A process owns what another one owns, or nobody gave away.
+    /// A process owns a share that has another owner or was never handed over.
     IDENTITIES_VIOLATED = "clock.identities.violated", ["at": TimeUs, "node": Node];
 
-    /// Nobody delivers a message before one that its sender had delivered.
+    /// No message is delivered before one that its sender had delivered.
     CAUSAL_DELIVERY_HOLDS = "clock.causal-delivery.holds", [];
-    /// Not known: of a message that was delivered, what came before it is forgotten.
+    /// Unknown: the dependencies of a delivered message are no longer tracked.
     CAUSAL_DELIVERY_UNKNOWN_FAR = "clock.causal-delivery.unknown-far", [];
     /// `node` delivers message n of `origin`, and lacks one of `missing` that came before it.
     CAUSAL_DELIVERY_VIOLATED = "clock.causal-delivery.violated",
@@ -67,14 +67,14 @@ note_kinds! {
     CAUSAL_DELIVERY_VIOLATED_OTHER = "clock.causal-delivery.violated-other",
         ["at": TimeUs, "node": Node, "origin": Node, "n": Int];
 
-    /// Nobody holds back what it may deliver.
+    /// No deliverable message is held back.
     DELIVERY_HOLDS = "clock.delivery.holds", [];
-    /// Not known: of a message that waits or was delivered, what came before it is forgotten.
+    /// Unknown: the dependencies of a waiting or delivered message are no longer tracked.
     DELIVERY_UNKNOWN_FAR = "clock.delivery.unknown-far", [];
     /// `node` holds message n of `origin` back, and has delivered everything before it.
     DELIVERY_VIOLATED = "clock.delivery.violated", ["at": TimeUs, "node": Node, "origin": Node, "n": Int];
 
-    /// No copy is dropped that somebody lacks.
+    /// No copy is dropped while a process lacks the message.
     STABILITY_HOLDS = "clock.stability.holds", [];
     /// `node` drops its copy of message n of `origin`, which `lacks` lacks.
     STABILITY_VIOLATED = "clock.stability.violated", ["at": TimeUs, "node": Node, "origin": Node, "n": Int, "lacks": Node];

@@ -1,25 +1,25 @@
-//! An estimate of another clock is within the bound that it names (Cristian 1989; RFC 5905): `|estimate - truth| <= bound`, at
-//! every event of the node.
+//! An estimate of another clock is within its stated bound (Cristian 1989; RFC 5905): `|estimate - truth| <= bound`, at every
+//! event of the node.
 //!
-//! The bound presupposes that no clock runs faster or slower than assumed and that the server's clock is not set: after that,
-//! nothing is claimed.
+//! The bound assumes that drift stays within its limit and that the server's clock never jumps. Otherwise the verdict is
+//! unknown.
 
 use super::notes;
 use super::{Falls, P};
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
 
-/// What is remembered of clocks.
+/// State of the error bound check.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Offsets {
     /// The server's wall clock less its monotonic clock, which changes only if it is set.
     server_us: Option<i64>,
-    /// A clock does what the bound presupposes that none does.
+    /// A clock has broken the bound's assumptions.
     pub(super) void: bool,
 }
 
 impl Offsets {
-    /// What the clocks do; `rates_ppm` are those of all nodes.
+    /// Checks the assumptions about the clocks; `rates_ppm` has every node's drift.
     pub(super) fn clocks(&mut self, server: LocalTime, mut rates_ppm: impl Iterator<Item = i64>, drift_ppm: u64) {
         let set_us = server.wall_us.saturating_sub_unsigned(server.monotonic_us);
         self.void |= self.server_us.is_some_and(|before| before != set_us);

@@ -1,18 +1,18 @@
-//! What stamps say, against what is true (Lamport 1978; Fidge 1988; Mattern 1989; Kulkarni et al. 2014; Almeida et al. 2008).
+//! Checks timestamps against true causality (Lamport 1978; Fidge 1988; Mattern 1989; Kulkarni et al. 2014; Almeida et al. 2008).
 //!
 //! Let V(e) be the stamp of event e, and e -> f true happens-before among the events of all processes.
 //! - Exact Order, of vectors and interval trees: `V(e) < V(f) <=> e -> f`, for any two events.
 //! - Clock Condition, of Lamport's and hybrid clocks: `e -> f => C(e) < C(f)`.
-//! - Own Entry: `V(e)[own] == V(before e)[own] + 1`. Monotone Stamps: `V(before e) <= V(e)`.
-//! - Unique Dots: no two events are the same number of the same name.
-//! - Hybrid Bounds: `pt <= l <= most + max_offset` and `c < 2^16`, where `most` is the greatest time that the process's own clock
+//! - Own Entry: `V(e)[own] == V(before e)[own] + 1`. Monotonicity: `V(before e) <= V(e)`.
+//! - Dot Uniqueness: no two events have the same process id and number.
+//! - Hybrid Bound: `pt <= l <= most + max_offset` and `c < 2^16`, where `most` is the greatest time that the process's own clock
 //!   has shown. It differs from `pt` only after that clock was set back.
-//! - Identities: the parts of the interval that processes own are disjoint, and together with what is on its way or was lost
+//! - Ownership: the parts of the interval that processes own are disjoint, and together with what is on its way or was lost
 //!   they are the whole.
 //!
-//! Every pair is covered, with work in proportion to the processes: a new event is compared with the one before it and with the
-//! send that it received, from which everything in its past follows; and of every other process with the first and the last event
-//! that are not in its past, between which all others lie.
+//! Every pair is covered, at a cost linear in the number of processes. A new event is compared with its predecessor and with the
+//! send it received, which covers its past by transitivity. For each other process, it is compared with the first and last event
+//! outside its past, which bound all the rest.
 
 use super::notes;
 use super::truth::{Around, Seen, Truth};
@@ -27,17 +27,17 @@ use crate::systems::clock::core::rules::Rules;
 use crate::systems::clock::core::stamp::{Actor, Stamp};
 use std::collections::BTreeMap;
 
-/// What is remembered of processes.
+/// State of the timestamp checks.
 #[derive(Clone, Debug)]
 pub(super) struct Processes {
     truth: Truth,
-    /// By node.
+    /// Indexed by node.
     known: Vec<Known>,
     /// The greatest number that was given under each name, and in which event.
     dots: BTreeMap<Actor, (u64, EventId)>,
-    /// Parts of the interval that nobody owns: on the way to somebody, or lost.
+    /// Unowned shares of the interval, in flight or lost.
     loose: Option<Id>,
-    /// What those who have started owned at their first start, together; and how many they are.
+    /// The union of the initial shares of the processes started so far, and their count.
     first: (Id, usize),
     /// Number of events that were compared.
     pub(super) compared: u64,
@@ -106,7 +106,7 @@ impl Processes {
         }
     }
 
-    /// A new life: what it owned is lost. What it owns at its first start is its share of the whole.
+    /// A restart loses the old share. At its first start, a process owns its initial share.
     fn begin(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Falls) {
         self.truth.begin(node, event.id);
         let Some(known) = self.known.get_mut(node.index()) else { return };
@@ -118,7 +118,7 @@ impl Processes {
         }
     }
 
-    /// The first parts are disjoint, and the whole once everybody has started.
+    /// Initial shares are disjoint, and cover the interval once all processes have started.
     fn check_first(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Falls) {
         if !process.carried().itc {
             return;
@@ -149,7 +149,7 @@ impl Processes {
         }
     }
 
-    /// A process owns another part than before: what it gained must have been loose.
+    /// A process's share has changed. Anything it gained must have been unowned.
     fn check_parts(&mut self, event: &Event, node: NodeId, before: &Id, after: &Id, falls: &mut Falls) {
         if before == after || falls.has(P::Identities) {
             return;
@@ -240,7 +240,7 @@ fn check_order(event: &Event, around: &Around<'_>, rules: Rules, falls: &mut Fal
     }
 }
 
-/// What the clocks that claim to know it say of two events.
+/// The order of two events according to each clock that claims to be exact.
 fn verdicts(a: &Stamp, b: &Stamp, rules: Rules) -> impl Iterator<Item = Order> {
     let vectors = a.vector.as_ref().zip(b.vector.as_ref()).map(|(a, b)| rules.verdict(a.is_within(b), b.is_within(a)));
     let trees = a.itc.as_ref().zip(b.itc.as_ref());
@@ -269,7 +269,7 @@ mod tests {
     use crate::systems::clock::core::stamp::Carried;
     use std::sync::Arc;
 
-    /// Whether identities fall when processes start that each take so many to be members.
+    /// Whether `identities` is violated when each process starts with the given member count.
     fn falls(members: &[u16]) -> bool {
         let servers = members.len() as u16;
         let (mut memory, mut falls) = (Processes::new(servers), Falls::default());

@@ -13,13 +13,13 @@ use crate::systems::clock::core::message::ClockResponse;
 use crate::systems::clock::core::truetime::Interval;
 use std::collections::BTreeMap;
 
-/// A timestamp, the event in which a client was told of it, and that client.
+/// A commit timestamp, the event that acknowledged it, and the client.
 type Acknowledged = (i64, EventId, NodeId);
 
-/// What is remembered of transactions.
+/// State of the TrueTime checks.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Transactions {
-    /// The greatest timestamp that any client was told.
+    /// The highest timestamp acknowledged to any client.
     latest: Option<Acknowledged>,
     /// By client: its open transaction, and the greatest timestamp when it began.
     open: BTreeMap<NodeId, (OpId, Option<Acknowledged>)>,
@@ -58,7 +58,7 @@ impl Transactions {
         }
     }
 
-    /// Something happened at a server, which takes true time to lie in this interval.
+    /// Checks an event at a server that reports this TrueTime interval.
     pub(super) fn server(&self, event: &Event, node: NodeId, interval: Interval, falls: &mut Falls) {
         let now = i64::try_from(event.at_us).unwrap_or(i64::MAX);
         if !interval.contains(now) {

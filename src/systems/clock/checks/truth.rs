@@ -1,29 +1,28 @@
 //! True happens-before among the events of processes (Lamport 1978): the order at each process, and from send to receive.
 //!
-//! A message that asks for a part of the interval goes out without an event: what its sender had seen is what it had seen in the
-//! event before.
+//! Sending a join request is not an event, so the request carries the past of the sender's previous event.
 //!
-//! A lane is a process from one start to the next: who has lost its memory is a new process, and what it did before is not in
-//! its past unless somebody tells it. Of each event is kept which events of each lane lie in its past, as their number.
+//! A lane is one incarnation of a process. A restarted process counts as new: its earlier events enter its past only through
+//! messages. Each event stores how many events of each lane are in its past.
 //!
-//! An event can be forgotten when every living lane has it in its past: no later event will be concurrent to it, and what a
-//! message tells of it is known. So memory is what somebody has not heard of yet, and at most [`KEPT_MAX`] events of a lane.
+//! An event can be dropped once it is in the past of every live lane, since no later event will be concurrent with it. So only
+//! events that some lane has not seen are stored, at most [`KEPT_MAX`] per lane.
 //!
-//! Where this room ends, the truth ends: as soon as the past of one event is not known, nothing is compared any more.
+//! Once the limits leave the past of any event unknown, comparing stops.
 
 use crate::base::{Encode, Encoder, EventId, NodeId};
 use crate::systems::clock::core::stamp::Stamp;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// Of each lane at most so many events are kept; beyond, not every pair can be compared any more.
+/// Maximum events kept per lane. Beyond it, not every pair can be compared.
 pub(super) const KEPT_MAX: usize = 4_096;
 /// More lanes are not followed.
 const LANES_MAX: usize = 256;
 /// How often forgotten events are cleared away.
 const SWEEP_EVERY: u32 = 32;
 
-/// One event with what is true of it, and what its stamp says.
+/// An event with its true causal past and its timestamp.
 #[derive(Clone, Debug)]
 pub(super) struct Seen {
     pub(super) event: EventId,
@@ -38,7 +37,7 @@ struct Lane {
     /// The start with which it begins.
     from: EventId,
     living: bool,
-    /// The first event, for those who come later and know of none.
+    /// The first event, kept for lanes that start later and have seen none.
     first: Option<Seen>,
     /// Number of events that are forgotten.
     forgotten: u32,
@@ -59,7 +58,7 @@ impl Lane {
     }
 }
 
-/// What is in the past of a message.
+/// The causal past of a message.
 enum Sent {
     /// This event of a lane, by its place among those that are kept.
     Event(usize, usize),
@@ -69,7 +68,7 @@ enum Sent {
     Forgotten(usize),
 }
 
-/// All lanes.
+/// The happens-before relation across all lanes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Truth {
     lanes: Vec<Lane>,
@@ -78,18 +77,18 @@ pub(super) struct Truth {
     since_sweep: u32,
     /// Not every pair of events could be compared.
     pub(super) lost: bool,
-    /// The past of some event is not known: what is in the past of later ones is not known either.
+    /// The past of some event is unknown, and therefore so is that of later ones.
     pub(super) over: bool,
 }
 
-/// What there is to compare a new event with.
+/// The events that a new event is compared with.
 pub(super) struct Around<'a> {
     /// The event before it at its process.
     pub(super) before: Option<&'a Seen>,
     /// The send that it received.
     pub(super) cause: Option<&'a Seen>,
-    /// Of each other lane the first and the last event that are not in its past. Stamps of a lane grow, so if both are rightly
-    /// told to be concurrent, all between them are.
+    /// For each other lane, the first and last event outside its past. Timestamps grow along a lane, so if both compare as
+    /// concurrent, so do all events between them.
     pub(super) concurrent: Vec<&'a Seen>,
     pub(super) event: &'a Seen,
 }
@@ -136,7 +135,7 @@ impl Truth {
                 self.end();
                 return None;
             }
-            // What everybody knew then tells nothing new.
+            // An event that every lane had seen adds nothing.
             Sent::Forgotten(_) => {}
             Sent::Nothing => {}
         }
@@ -174,7 +173,7 @@ impl Truth {
         }
     }
 
-    /// An event that should be compared with the newest one of a lane may be forgotten: one who starts anew knows nothing.
+    /// An event needed for comparison may already be dropped, because a restarted process has an empty past.
     fn notice_gaps(&mut self, own: usize) {
         let Some(event) = self.lanes[own].kept.back() else { return };
         let gap = self.lanes.iter().enumerate().filter(|(n, _)| *n != own).any(|(n, lane)| {
@@ -203,7 +202,7 @@ impl Truth {
         Some(Around { before, cause, concurrent, event })
     }
 
-    /// Forgets what every living lane has in its past, but for the last two events of each lane.
+    /// Drops events that every live lane has seen, except the last two of each lane.
     fn sweep(&mut self) {
         let living = self.lanes.iter().filter(|lane| lane.living);
         let latest: Vec<Option<Arc<[u32]>>> = living.map(|lane| lane.kept.back().map(|seen| seen.past.clone())).collect();
@@ -219,7 +218,7 @@ impl Truth {
         }
     }
 
-    /// What is remembered: of each lane its events, without their names. Once the truth is over there are no lanes.
+    /// The stored events of each lane, without their ids. There are no lanes once comparing has stopped.
     pub(super) fn encode(&self, to: &mut Encoder) {
         to.bool(self.lost);
         to.len(self.lanes.len());
@@ -309,7 +308,7 @@ mod tests {
             truth.add(NodeId(1), id(1, n), Some(id(0, n)), Stamp::default());
         }
         assert!(truth.lanes.iter().all(|lane| lane.kept.len() < 64) && !truth.lost);
-        // One that nobody hears of is kept, up to a number.
+        // Events that no other lane has seen are kept, up to the limit.
         for n in 10_000..20_000 {
             truth.add(NodeId(0), id(0, n), None, Stamp::default());
         }
@@ -363,7 +362,7 @@ mod tests {
         let around = truth.add(NodeId(1), id(1, 1), Some(id(0, 4)), Stamp::default()).expect("it has a lane");
         assert_eq!(around.cause.map(|seen| seen.event), Some(id(0, 1)));
         assert!(around.concurrent.is_empty());
-        // Who starts again has none.
+        // A restarted process has none.
         truth.begin(NodeId(0), id(0, 5));
         let around = truth.add(NodeId(1), id(1, 2), Some(id(0, 6)), Stamp::default()).expect("it has a lane");
         assert!(around.cause.is_none());

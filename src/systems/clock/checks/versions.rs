@@ -4,8 +4,8 @@
 //! - no sibling is in r of another, and none is there twice;
 //! - what was there and is gone, or was acknowledged and is not there, is in r of a sibling.
 //!
-//! What a writer had read is seen at the client when it sends; a replica is looked at when an object of it has changed, and when
-//! it starts again: what it had acknowledged must be there, unless its disk has lost something.
+//! A writer's reads are recorded at the client when it sends. A replica is checked when an object changes and on restart, when
+//! its acknowledged writes must still be there unless its disk lost data.
 
 use super::notes;
 use super::{Falls, P};
@@ -23,11 +23,11 @@ const WRITES_MAX: usize = 2_000;
 #[derive(Clone, Debug)]
 struct Write {
     event: EventId,
-    /// r(w)
+    /// The values that this write replaces: r(w) in the module docs.
     replaces: Arc<BTreeSet<u64>>,
 }
 
-/// What is remembered of writes and replicas.
+/// State of the sibling check.
 #[derive(Clone, Debug)]
 pub(super) struct Versions {
     /// By key and value: values are unique.
@@ -38,7 +38,7 @@ pub(super) struct Versions {
     replicas: Vec<(u64, BTreeMap<u32, Arc<Object>>)>,
     /// By replica: keys and values that it has acknowledged.
     acknowledged: Vec<BTreeSet<(u32, u64)>>,
-    /// Whose disks have lost something: they cannot be held to what they said.
+    /// Replicas whose disks lost data, so their acknowledgments no longer bind them.
     spoiled: BTreeSet<NodeId>,
     /// A value was written twice, or there are too many.
     pub(super) lost: bool,
@@ -206,7 +206,7 @@ mod tests {
     use crate::systems::clock::core::node::Node;
 
     #[test]
-    fn a_replica_that_comes_back_without_what_it_acknowledged_falls() {
+    fn losing_an_acknowledged_write_in_a_restart_is_a_violation() {
         for (kept, spoiled, falls) in [(true, false, false), (false, false, true), (false, true, false)] {
             let (mut memory, mut fallen) = (Versions::new(1), Falls::default());
             memory.writes.insert((0, 7), Write { event: EventId::NONE, replaces: Arc::default() });

@@ -1,11 +1,11 @@
-//! A process that broadcasts, delivers in causal order, and keeps copies as long as somebody may lack them.
+//! A process that broadcasts, delivers in causal order, and keeps copies as long as a peer may lack them.
 //!
-//! Everything that it delivers is on disk before it tells that it has it: with that, and with its matrix clock, it sends again
-//! what others lack, and drops what everybody has (Wuu, Bernstein 1984).
+//! It saves each delivery before reporting it. Its matrix clock tells it which messages to resend and which to drop because
+//! every process has them (Wuu, Bernstein 1984).
 //!
-//! A damaged disk costs what it has lost, and nothing else: what cannot follow without it waits until somebody sends it again, and
-//! no number is given twice. If everybody had it, the copies are gone, and what needs it waits for ever. A process that cannot
-//! tell how many messages it has broadcast broadcasts no more.
+//! After disk damage, messages that depend on a lost one wait until a peer resends it, and no sequence number is reused. If all
+//! copies were already dropped, they wait forever. A process that cannot tell how many messages it has broadcast stops
+//! broadcasting.
 
 use super::causal::{Broadcast, Delivery};
 use super::config::Config;
@@ -18,17 +18,17 @@ use crate::contract::core::{Effects, Input, Slot};
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
-/// At most so many copies go out at once.
+/// Maximum number of messages resent at once.
 const AGAIN_MAX: usize = 16;
 
 /// A message that was delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Delivered {
-    /// Who broadcast it.
+    /// The original sender.
     pub origin: NodeId,
-    /// Its number there, from 1.
+    /// The sender's sequence number, from 1.
     pub n: u64,
-    /// What it says.
+    /// The payload.
     pub value: u64,
 }
 
@@ -39,7 +39,7 @@ pub struct Broadcaster {
     config: Arc<Config>,
     delivery: Delivery<u64>,
     matrix: Matrix,
-    /// Delivered, and perhaps lacked by somebody: in the order of delivery.
+    /// Delivered messages that a peer may still lack, in delivery order.
     kept: VecDeque<Arc<Broadcast<u64>>>,
     /// Everything delivered, in order.
     log: Chunked<Delivered>,
@@ -49,11 +49,11 @@ pub struct Broadcaster {
     collected: Vec<u64>,
     /// Deliveries on the way to the disk.
     pending: VecDeque<(WriteId, NodeId, u64)>,
-    /// Whom it tells next what it has.
+    /// The next peer to gossip with.
     turn: u16,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Broadcaster {
     /// A process before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Broadcaster {
@@ -97,13 +97,13 @@ impl Broadcaster {
         &self.collected
     }
 
-    /// What it knows that others have.
+    /// The matrix clock: the messages each process is known to have.
     pub fn matrix(&self) -> &Matrix {
         &self.matrix
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Broadcaster {
     /// Handles one input.
     pub(super) fn handle(&mut self, input: Input<Node>, out: &mut Effects<Node>) {
@@ -121,7 +121,7 @@ impl Broadcaster {
         }
     }
 
-    /// What is on disk was delivered. What cannot follow, behind a damaged record, waits as if it had just arrived.
+    /// Replays the deliveries on disk. Messages that depend on a damaged record wait as if they had just arrived.
     fn start(&mut self, disk: &[Slot<Record>], out: &mut Effects<Node>) {
         *self = Broadcaster::new(self.id, self.config.clone());
         let intact = |slot: &Slot<Record>| match slot {
@@ -178,7 +178,7 @@ impl Broadcaster {
         if message.origin >= self.config.servers as usize || message.after.len() != self.config.servers as usize {
             return out.note(Note::new(&notes::IGNORES_FOREIGN, [u64::from(from.0)]));
         }
-        // Its sender had all that on disk when it sent. What this process has itself, its own disk says.
+        // The sender had saved all of these before sending. This process's own row comes only from its disk.
         if message.origin != self.id.index() {
             (0..message.after.len()).for_each(|of| self.matrix.see(message.origin, of, message.after[of]));
             self.matrix.see(message.origin, message.origin, message.n);
@@ -199,7 +199,7 @@ impl Broadcaster {
         }
     }
 
-    /// A delivery goes to disk; what waits for it waits for this write.
+    /// Saves a delivery. Outputs that depend on it wait for this write.
     fn deliver(&mut self, message: Arc<Broadcast<u64>>, out: &mut Effects<Node>) -> WriteId {
         let write = out.persist(Record::Delivered(message.clone()));
         self.pending.push_back((write, NodeId(message.origin as u16), message.n));
@@ -221,7 +221,7 @@ impl Broadcaster {
         self.collect(out);
     }
 
-    /// Tells one of the others what everybody has, as far as it is known here.
+    /// Sends the matrix clock to one peer.
     fn gossip(&mut self, out: &mut Effects<Node>) {
         let every = self.config.gossip_us;
         out.set_timer(Timer::Gossip, every, every.saturating_add(every / 4));
@@ -233,13 +233,13 @@ impl Broadcaster {
         }
     }
 
-    /// Learns what others have, sends the sender what it lacks, and drops what nobody lacks.
+    /// Merges a peer's matrix, resends the messages it lacks, and drops those that every process has.
     fn hear(&mut self, from: NodeId, matrix: &Matrix, out: &mut Effects<Node>) {
         self.matrix.merge(matrix, self.id.index());
-        // By what it says of itself now: it may have lost what it said that it had.
+        // Use the peer's current report, since it may have lost messages it reported earlier.
         let lacks = |message: &&Arc<Broadcast<u64>>| message.n > matrix.get(from.index(), message.origin);
         let again: Vec<Arc<Broadcast<u64>>> = self.kept.iter().filter(lacks).take(AGAIN_MAX).cloned().collect();
-        // What is not on disk here is not sent: its own sender's copy is on the way.
+        // Unsaved messages are not resent; the original sender's copy is still in flight.
         let durable = |message: &Arc<Broadcast<u64>>| message.n <= self.matrix.get(self.id.index(), message.origin);
         let again: Vec<_> = again.into_iter().filter(durable).collect();
         if !again.is_empty() {
@@ -265,9 +265,8 @@ impl Broadcaster {
     }
 }
 
-/// How many messages a process may have broadcast. Its own come in order, each on disk before it goes out, so that beyond the last
-/// one that can be read there are at most as many as there are damaged records behind it; none, if what the others needed
-/// accounts for every damaged record.
+/// An upper bound on the messages this process has broadcast. Each is saved in order before it is sent, so every damaged record
+/// after the last readable one may hide another, unless the dependencies of other messages account for all damaged records.
 fn spoken(id: NodeId, servers: usize, disk: &[Slot<Record>]) -> u64 {
     let (mut needed, mut read) = (vec![0u64; servers], BTreeSet::new());
     let (mut damaged, mut behind, mut own) = (0, 0, 0);
@@ -284,7 +283,7 @@ fn spoken(id: NodeId, servers: usize, disk: &[Slot<Record>]) -> u64 {
                 }
             }
             Slot::Corrupt => (damaged, behind) = (damaged + 1, behind + 1),
-            // It was never on disk, so nothing was said of it.
+            // The write never completed, so it was never reported.
             Slot::Torn | Slot::Intact(_) => {}
         }
     }

@@ -1,21 +1,21 @@
 //! Causal broadcast (Birman, Schiper, Stephenson, TOCS 1991): nobody delivers a message before one that its sender had delivered.
 //!
-//! A message carries, for each process, how many messages of it the sender had delivered. What comes too early waits.
+//! A message carries its sender's delivery count for each process. A message that arrives too early is held back.
 
 /// A broadcast message, numbered from 1 by its sender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Broadcast<V> {
-    /// Who broadcasts it, by number.
+    /// Index of the original sender.
     pub origin: usize,
-    /// Its number there.
+    /// The sender's sequence number, from 1.
     pub n: u64,
     /// How many of each process the sender had delivered.
     pub after: Vec<u64>,
-    /// What it says.
+    /// The payload.
     pub value: V,
 }
 
-/// What has been delivered, and what waits.
+/// Delivery counts and the hold-back queue.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Delivery<V> {
     delivered: Vec<u64>,
@@ -23,7 +23,7 @@ pub struct Delivery<V> {
 }
 
 impl<V: Clone> Delivery<V> {
-    /// Of `n` processes, nothing is delivered.
+    /// The initial state for `n` processes.
     pub fn new(n: usize) -> Delivery<V> {
         Delivery { delivered: vec![0; n], waiting: Vec::new() }
     }
@@ -33,7 +33,7 @@ impl<V: Clone> Delivery<V> {
         &self.delivered
     }
 
-    /// What waits for an earlier message, in the order of arrival.
+    /// Held-back messages, in arrival order.
     pub fn waiting(&self) -> &[Broadcast<V>] {
         &self.waiting
     }
@@ -51,7 +51,7 @@ impl<V: Clone> Delivery<V> {
             || self.waiting.iter().any(|known| (known.origin, known.n) == (message.origin, message.n))
     }
 
-    /// Takes in a message; `ready` decides what may be delivered. What is delivered now, in order.
+    /// Receives a message and returns those delivered as a result, in order. `ready` decides which are deliverable.
     pub fn take(&mut self, message: Broadcast<V>, ready: impl Fn(&Delivery<V>, &Broadcast<V>) -> bool) -> Vec<Broadcast<V>> {
         let mut out = Vec::new();
         if self.knows(&message) {
@@ -95,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn what_names_no_process_waits_for_ever_and_harms_nobody() {
+    fn a_message_naming_an_unknown_process_waits_harmlessly() {
         let mut delivery = Delivery::new(2);
         assert!(delivery.take(message(9, 1, &[]), Delivery::is_next).is_empty());
         assert!(delivery.take(message(1, 1, &[0, 0, 7]), Delivery::is_next).is_empty());
@@ -111,7 +111,7 @@ mod tests {
             let mut senders: Vec<Delivery<&str>> = vec![Delivery::new(3); 3];
             let mut sent: Vec<Broadcast<&str>> = Vec::new();
             for (who, hear) in steps {
-                // It hears of some of the messages before, then speaks.
+                // The sender receives some earlier messages, then broadcasts.
                 for earlier in sent.iter().rev().take(hear).cloned().collect::<Vec<_>>() {
                     senders[who].take(earlier, Delivery::is_next);
                 }

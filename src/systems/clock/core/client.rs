@@ -1,5 +1,5 @@
-//! A client: tells processes what to do, or reads and writes, one operation after the other. It repeats nothing: what is not
-//! answered in time is unknown.
+//! A client that sends commands, reads and writes, one at a time. It never retries; a request that times out has an unknown
+//! outcome.
 
 use super::config::Config;
 use super::message::{ClockResponse, Ask, Context, Message, Request, Timer, encode_context};
@@ -10,15 +10,15 @@ use crate::contract::core::{Effects, Input, Outcome};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-/// At most so many requests wait.
+/// Maximum number of queued requests.
 const QUEUE_MAX: usize = 1_000;
 
-/// What a client has read of an object.
+/// The client's last read of an object.
 #[derive(Clone, Debug, Default)]
 pub struct Read {
-    /// What it brings along with its next write.
+    /// The context to send with the next write.
     pub context: Context,
-    /// The values.
+    /// The siblings returned by the read.
     pub values: Vec<u64>,
 }
 
@@ -34,7 +34,7 @@ pub struct Client {
     done: Option<(OpId, ClockResponse)>,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Client {
     /// A client before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Client {
@@ -51,7 +51,7 @@ impl Client {
         self.done.as_ref()
     }
 
-    /// What it has read of an object.
+    /// The client's last read of an object.
     pub fn read(&self, key: u32) -> Option<&Read> {
         self.read.get(&key)
     }
@@ -62,7 +62,7 @@ impl Client {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Client {
     /// Handles one input.
     pub(super) fn handle(&mut self, input: Input<Node>, out: &mut Effects<Node>) {
@@ -77,7 +77,7 @@ impl Client {
 
     fn ask(&mut self, op: OpId, request: Request, out: &mut Effects<Node>) {
         if let Ask::Act(act) = request.ask {
-            // Nothing comes back: an answer would order what is not ordered.
+            // Commands get no reply, because a reply would order otherwise concurrent events.
             out.send(self.server_of(&request), Message::Command(act));
             out.note(Note::new(&notes::CLIENT_ASKS, [u64::from(self.server_of(&request).0)]));
             return out.reply(op, Outcome::Ok(ClockResponse::Sent));

@@ -1,15 +1,15 @@
-//! What kind of clock runs, and its figures.
+//! The clock system's mode and settings.
 
 use super::rules::Rules;
 use super::stamp::Carried;
 use std::fmt;
 
-/// What the nodes do.
+/// The algorithm that the nodes run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
     /// Processes exchange messages and stamp their events.
     Processes(Carried),
-    /// Processes broadcast to each other, in causal order, and keep copies as long as somebody may lack them.
+    /// Processes broadcast to each other, in causal order, and keep copies as long as a peer may lack them.
     Broadcast,
     /// Replicas of an object that clients read and write.
     Versions,
@@ -22,7 +22,7 @@ pub enum Mode {
 /// All settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// What the nodes do.
+    /// The algorithm that the nodes run.
     pub mode: Mode,
     /// Number of servers.
     pub servers: u16,
@@ -37,7 +37,7 @@ pub struct Config {
     /// Hybrid: how far ahead a message's time may be, microseconds. CockroachDB's default; below the true skew, honest messages
     /// are refused.
     pub max_offset_us: u64,
-    /// TrueTime: by how much a clock may be wrong, microseconds. Below the true error, external consistency is lost.
+    /// TrueTime: assumed maximum clock error, microseconds. If the real error is larger, external consistency can be violated.
     pub epsilon_us: u64,
     /// Sync: time between two questions, microseconds.
     pub poll_us: u64,
@@ -45,9 +45,9 @@ pub struct Config {
     pub samples: usize,
     /// Sync: how much faster or slower than true a clock is taken to run at most, parts per million.
     pub drift_ppm: u64,
-    /// Broadcast and versions: time between two messages by which a node tells another what it has, microseconds.
+    /// Broadcast and versions: gossip interval, microseconds.
     pub gossip_us: u64,
-    /// When a client gives up, microseconds.
+    /// Client timeout, microseconds.
     pub deadline_us: u64,
     /// Processes: a name is the number of starts on disk, also on one that was emptied. Recommended: off. On: names are used twice.
     pub names_from_disk: bool,

@@ -11,18 +11,18 @@ use std::collections::BTreeMap;
 /// One write: the n-th (from 1) that a server has coordinated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot<A> {
-    /// The server.
+    /// The server that coordinated the write.
     pub server: A,
-    /// Its number there.
+    /// That server's sequence number for the write.
     pub n: u64,
 }
 
 /// The version of one sibling.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dotted<A> {
-    /// The write itself.
+    /// Identifies the write.
     pub dot: Dot<A>,
-    /// What its writer had read.
+    /// The versions that the writer had read.
     pub context: VersionVector<A>,
 }
 
@@ -32,12 +32,12 @@ impl<A: Ord + Clone> Dotted<A> {
         self.dot == *dot || self.context.contains(&dot.server, dot.n)
     }
 
-    /// How this version stands to the other. Constant time but for two searches: only the dots are looked up.
+    /// Compares two versions. Costs two lookups, one for each dot.
     pub fn compare(&self, other: &Dotted<A>) -> Order {
         Order::of(other.contains(&self.dot), self.contains(&other.dot))
     }
 
-    /// Its causal history as far as a version vector can say it: context and dot.
+    /// The causal history (context plus dot), approximated by a version vector.
     pub fn history(&self) -> VersionVector<A> {
         let mut history = self.context.clone();
         history.0.set(self.dot.server.clone(), history.0.get(&self.dot.server).max(self.dot.n));
@@ -58,13 +58,13 @@ impl<A, V> Default for Siblings<A, V> {
 }
 
 impl<A: Ord + Clone, V: Clone> Siblings<A, V> {
-    /// What a reader takes along, so that its next write replaces what it has read: everything that these versions contain.
+    /// The context for a reader's next write: the combined history of these versions.
     pub fn context(&self) -> VersionVector<A> {
         self.all.iter().fold(VersionVector::new(), |context, (version, _)| context.merged(&version.history()))
     }
 
-    /// Takes in a version: what it contains goes, and it goes itself if another contains it. `replaces` says whether a version
-    /// that stands in this order to another is replaced by it.
+    /// Adds a version and drops those it contains, or drops it if another contains it. `replaces` decides whether a given order
+    /// makes a version obsolete.
     pub fn add(&mut self, version: Dotted<A>, value: V, replaces: impl Fn(Order) -> bool) {
         if self.all.iter().any(|(known, _)| known.dot == version.dot || replaces(version.compare(known))) {
             return;
@@ -79,7 +79,7 @@ impl<A: Ord + Clone, V: Clone> Siblings<A, V> {
         self.all.iter()
     }
 
-    /// Writable, for those who change versions in place.
+    /// Mutable access, to change versions in place.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = &mut (Dotted<A>, V)> {
         self.all.iter_mut()
     }
@@ -95,7 +95,7 @@ impl<A: Ord + Clone, V: Clone> Siblings<A, V> {
     }
 }
 
-/// What takes a version out: another that contains it. Equal versions are one.
+/// A version is replaced by one that contains it. Equal versions are kept once.
 pub fn is_replaced(order: Order) -> bool {
     matches!(order, Order::Before | Order::Equal)
 }
@@ -139,9 +139,8 @@ impl<A: Ord + Clone, V: Clone + Ord> DvvSet<A, V> {
         self.anonymous.iter().chain(self.servers.values().flat_map(|(_, values)| values)).cloned().collect()
     }
 
-    /// Both sets as one: what either knows as obsolete goes. In whatever order stored sets meet, they become the same one. Values
-    /// without a dot only have a place in one of them: of those of two, the whole context decides, and so the order in which they
-    /// meet does, too.
+    /// Merges two sets and drops values that either knows to be obsolete. Stored sets converge in any merge order. If both sets
+    /// have values without a dot, the whole context decides which survive, so the merge order matters.
     #[must_use]
     pub fn sync(&self, other: &DvvSet<A, V>) -> DvvSet<A, V> {
         let mut both = self.clone();
@@ -165,7 +164,7 @@ impl<A: Ord + Clone, V: Clone + Ord> DvvSet<A, V> {
         both
     }
 
-    /// A server takes the one new value of `write` in, under a new dot of its own, together with what it has.
+    /// Gives the single new value of `write` a new dot from this server and merges it with the stored values.
     #[must_use]
     pub fn updated(&self, write: &DvvSet<A, V>, server: A) -> DvvSet<A, V> {
         let mut quiet = write.clone();
@@ -207,7 +206,7 @@ impl<A: Ord + Clone, V: Clone + Ord> DvvSet<A, V> {
     }
 }
 
-/// Of one server: the longer knowledge, with the values that neither side knows as obsolete.
+/// Merges one server's entries: the higher counter, with the values that neither side knows to be obsolete.
 fn merge_entry<V: Clone>(a: &(u64, Vec<V>), b: &(u64, Vec<V>)) -> (u64, Vec<V>) {
     let (new, old) = if a.0 >= b.0 { (a, b) } else { (b, a) };
     // The other side knows the dots up to `old.0` and keeps those above `old.0 - old.1.len()`.

@@ -1,8 +1,8 @@
 //! Hybrid logical clocks (Kulkarni, Demirbas, Madappa, Avva, Leone, OPODIS 2014): the Clock Condition in a number that stays
-//! close to physical time and fits 64 bits. Concurrency they do not detect.
+//! close to physical time and fits 64 bits. They do not detect concurrency.
 //!
-//! `l` is the greatest physical time that is known, `c` counts events while `l` stands still. A process never falls behind its
-//! own physical clock, and never runs ahead of the fastest clock that it has heard of; hence the bound on what it accepts.
+//! `l` is the highest physical time seen, and `c` counts events while `l` is unchanged. A process is never behind its physical
+//! clock or ahead of the fastest clock it has heard from, which is why it limits the timestamps it accepts.
 
 use std::fmt;
 
@@ -77,14 +77,14 @@ mod tests {
     }
 
     proptest! {
-        /// Theorem 4 of the paper: who has counted to c has c events in its past that share its l, one for each number below. So
-        /// c is at most the number of events within the skew: what is past it has another l.
+        /// Theorem 4 of the paper: an event with counter c has c events with the same l in its past, one per lower counter. So c
+        /// is at most the number of events within the skew.
         #[test]
         fn c_counts_events_in_the_past_that_share_l(
             skews in proptest::collection::vec(0..30u64, 3),
             steps in proptest::collection::vec((0..3usize, 0..3usize, 0..6u64), 1..80),
         ) {
-            // The first event is at 1: nobody shares the l of a clock that has not begun.
+            // The first event is at 1, so no event shares the l of an unused clock.
             let mut now = 1;
             // Each process: its clock, and all stamps in its past.
             let mut processes: Vec<(Hlc, std::collections::BTreeSet<Hlc>)> = vec![Default::default(); 3];

@@ -1,8 +1,8 @@
-//! Interval tree clocks (Almeida, Baquero, Fonte, OPODIS 2008): causality among processes that come and go, without names.
+//! Interval tree clocks (Almeida, Baquero, Fonte, OPODIS 2008): causality among processes that come and go, without process ids.
 //!
-//! A stamp is an identity and a number for every point of the interval from 0 to 1. An identity is the part of the interval
-//! that a process owns; whoever joins is given half of somebody's, whoever leaves gives it back. An event raises the numbers
-//! somewhere in the own part: nobody else could have, so it is new to everybody who has not heard of it.
+//! A stamp is an identity plus a count for every point of the interval from 0 to 1. The identity is the share of the interval
+//! that a process owns. A newcomer gets half of a member's share and hands it over when it leaves. An event raises the counts
+//! within the process's own share, which no other process can do.
 //!
 //! Both are trees over halves of the interval, kept in normal form: equal functions are equal trees.
 
@@ -13,9 +13,9 @@ use std::sync::Arc;
 /// The part of the interval that a process owns.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Id {
-    /// Nothing of it.
+    /// Owns none of the interval.
     None,
-    /// All of it.
+    /// Owns the whole interval.
     All,
     /// These parts of its two halves.
     Halves(Arc<(Id, Id)>),
@@ -24,7 +24,7 @@ pub enum Id {
 /// A number for every point of the interval.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Event {
-    /// The same everywhere.
+    /// The same count across the interval.
     Flat(u64),
     /// At least this, and on the halves so much more.
     Halves(u64, Arc<(Event, Event)>),
@@ -33,9 +33,9 @@ pub enum Event {
 /// Identity and numbers of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Stamp {
-    /// Its part of the interval.
+    /// The process's share of the interval.
     pub id: Id,
-    /// What it knows to have happened.
+    /// The events it has seen.
     pub event: Event,
 }
 
@@ -77,7 +77,7 @@ impl Id {
         }
     }
 
-    /// What is in this part and not in the other.
+    /// This share minus the other.
     pub fn without(&self, other: &Id) -> Id {
         let halves = |id: &Id| match id {
             Id::Halves(halves) => (halves.0.clone(), halves.1.clone()),
@@ -158,7 +158,7 @@ impl Event {
         within(self, 0, other, 0)
     }
 
-    /// How the event with these numbers stands to the one with the others.
+    /// The causal order of two event trees.
     pub fn compare(&self, other: &Event) -> Order {
         Order::of(self.is_within(other), other.is_within(self))
     }
@@ -231,7 +231,7 @@ fn fill(id: &Id, event: &Event) -> Event {
     }
 }
 
-/// What it costs to turn a leaf into a node: more than any depth.
+/// Cost of turning a leaf into a node; exceeds any depth.
 const NEW_NODE: u64 = 1_000;
 
 /// Raises one place of the own part by one, where the tree grows least, and the cost (paper 5.3.4). `None` without an own part.
@@ -265,13 +265,13 @@ impl Stamp {
         Stamp { id: Id::All, event: Event::Flat(0) }
     }
 
-    /// Two stamps of the same past: one stays, the other goes to whoever joins.
+    /// Splits the share into two stamps with the same past: one to keep, one for the newcomer.
     pub fn fork(&self) -> (Stamp, Stamp) {
         let (kept, given) = self.id.split();
         (Stamp { id: kept, event: self.event.clone() }, Stamp { id: given, event: self.event.clone() })
     }
 
-    /// What a message carries: the past, and no part of the interval.
+    /// The stamp to attach to a message: the past without a share.
     pub fn peek(&self) -> Stamp {
         Stamp { id: Id::None, event: self.event.clone() }
     }
@@ -283,12 +283,12 @@ impl Stamp {
         Some(Stamp { id: self.id.clone(), event })
     }
 
-    /// Both together: of whoever leaves, or of a message. `None` if both claim the same part.
+    /// Merges the stamp of a message or a departing process. `None` if the shares overlap.
     pub fn join(&self, other: &Stamp) -> Option<Stamp> {
         Some(Stamp { id: self.id.sum(&other.id)?, event: self.event.join(&other.event) })
     }
 
-    /// How the event with this stamp stands to the one with the other.
+    /// The causal order of two stamps.
     pub fn compare(&self, other: &Stamp) -> Order {
         self.event.compare(&other.event)
     }

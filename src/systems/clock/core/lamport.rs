@@ -1,7 +1,7 @@
 //! Logical clocks (Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 1978).
 //!
-//! They keep the Clock Condition: if a happened before b, then C(a) < C(b). The reverse does not follow: of two numbers nobody
-//! can tell whether the smaller one is earlier or merely concurrent. With the process as a tie-break they are a total order.
+//! They satisfy the Clock Condition: if a happened before b, then C(a) < C(b). The converse is false: an event with a lower
+//! timestamp may be earlier or concurrent. Breaking ties by process gives a total order.
 
 /// A logical clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,18 +1,18 @@
 //! Matrix clocks (Wuu, Bernstein 1984; Sarin, Lynch 1987): what each process knows that each other one has seen.
 //!
-//! Row i is the vector of process i, as far as it is known here. The least entry of a column says what *everybody* has seen:
-//! that much of a log nobody will ask for again. Size n², the price of knowing that others know.
+//! Row i is the latest known vector of process i. A column's minimum counts the messages that *every* process has seen, so that
+//! prefix of the log can be dropped. The size is n².
 
-/// What one process knows of everybody's vector.
+/// One process's view of all processes' vectors.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Matrix {
     n: usize,
-    /// Row by row.
+    /// In row-major order.
     entries: Vec<u64>,
 }
 
 impl Matrix {
-    /// Of `n` processes, nothing is known.
+    /// A zero matrix for `n` processes.
     pub fn new(n: usize) -> Matrix {
         Matrix { n, entries: vec![0; n * n] }
     }
@@ -27,7 +27,7 @@ impl Matrix {
         if of < self.n { self.entries.get(by * self.n + of).copied().unwrap_or(0) } else { 0 }
     }
 
-    /// One's own vector, or somebody's row.
+    /// The latest known vector of process `by`.
     pub fn row(&self, by: usize) -> &[u64] {
         self.entries.get(by * self.n..(by + 1) * self.n).unwrap_or(&[])
     }
@@ -41,8 +41,8 @@ impl Matrix {
         }
     }
 
-    /// Takes in what another process knows: entry by entry the greater one, but for the row of process `own`, whose matrix this
-    /// is: nobody knows better what it has. A matrix of another size says nothing.
+    /// Takes the entrywise maximum with another matrix, except in row `own`, which the owner knows best. A matrix of a different
+    /// size is ignored.
     pub fn merge(&mut self, other: &Matrix, own: usize) {
         if other.n == self.n {
             let both = self.entries.iter_mut().zip(&other.entries).enumerate();
@@ -51,7 +51,7 @@ impl Matrix {
         }
     }
 
-    /// What everybody has seen of process `of`: the least entry of its column.
+    /// How many events of process `of` every process has seen: the minimum of its column.
     pub fn seen_by_all(&self, of: usize) -> u64 {
         (0..self.n).map(|by| self.get(by, of)).min().unwrap_or(0)
     }

@@ -1,4 +1,4 @@
-//! What nodes say to each other, what disks keep, what clients ask and are told.
+//! Messages, disk records, client requests and responses.
 
 use super::causal::Broadcast;
 use super::dvv::Siblings;
@@ -9,7 +9,7 @@ use crate::base::{Encode, Encoder, NodeId};
 use crate::contract::core::{Class, MessageKind, Shape, TimerName, RecordSummary};
 use std::sync::Arc;
 
-/// What a client tells a process to do.
+/// A client's command to a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
     /// Something of its own.
@@ -26,7 +26,7 @@ pub enum Act {
 
 /// The siblings of an object, versions named by servers.
 pub type Object = Siblings<NodeId, u64>;
-/// What a reader has read of an object.
+/// The versions of an object that a client has read.
 pub type Context = VersionVector<NodeId>;
 
 /// A message between nodes.
@@ -38,69 +38,69 @@ pub enum Message {
     Event {
         /// The number of the send among the sender's events.
         n: u64,
-        /// Its stamp.
+        /// Timestamp of the send event.
         stamp: Stamp,
     },
     /// A process without a part of the interval asks for one.
     Join {
         /// Under which name it will count.
         actor: Actor,
-        /// What it has seen, if it had a part before.
+        /// The sender's causal past, if it was a member before.
         stamp: Stamp,
     },
     /// The answer: a part of the interval.
     Share {
-        /// For whom it is.
+        /// The incarnation that is to receive the share.
         to: Actor,
-        /// Who gives it.
+        /// The member that split its share.
         from: Actor,
         /// The number of the gift among the giver's events.
         n: u64,
-        /// The part, and what the giver knew.
+        /// The share and the sender's causal past.
         stamp: Stamp,
     },
     /// A process leaves, and hands over its part.
     Leave {
-        /// For whom it is.
+        /// The incarnation that is to receive the share.
         to: Actor,
-        /// Who leaves.
+        /// The departing process.
         from: Actor,
         /// The number of the leaving among its events.
         n: u64,
-        /// Its part, and what it knew.
+        /// The share and the sender's causal past.
         stamp: Stamp,
     },
-    /// A broadcast message, from its sender or from somebody who kept a copy.
+    /// A broadcast message, from its sender or resent by a peer.
     Broadcast(Arc<Broadcast<u64>>),
-    /// What its sender knows that everybody has delivered.
+    /// The sender's matrix clock of deliveries.
     Gossip(Arc<Matrix>),
-    /// Client: what are the values?
+    /// Client: read an object's values.
     Get {
         /// Number of the operation.
         seq: u32,
-        /// Of which object.
+        /// The object's key.
         key: u32,
     },
-    /// Client: a new value, in the place of what was read.
+    /// Client: write a value that replaces the versions read.
     Put {
         /// Number of the operation.
         seq: u32,
-        /// Of which object.
+        /// The object's key.
         key: u32,
-        /// What was read.
+        /// The versions that the writer had read.
         context: Context,
-        /// The value.
+        /// The value to write.
         value: u64,
     },
     /// Answer to a get.
     Values {
         /// Number of the operation.
         seq: u32,
-        /// Of which object.
+        /// The object's key.
         key: u32,
         /// All siblings.
         values: Vec<u64>,
-        /// What to bring along with the next put.
+        /// The context to send with the next write.
         context: Context,
     },
     /// Answer to a put.
@@ -110,9 +110,9 @@ pub enum Message {
     },
     /// Replica to replica: an object as it is here.
     Sync {
-        /// Which object.
+        /// The object's key.
         key: u32,
-        /// Its siblings.
+        /// All current versions of the object.
         object: Arc<Object>,
     },
     /// Client: commit a transaction.
@@ -120,25 +120,25 @@ pub enum Message {
         /// Number of the operation.
         seq: u32,
     },
-    /// Answer: committed.
+    /// Acknowledges a commit.
     Committed {
         /// Number of the operation.
         seq: u32,
-        /// Its timestamp, microseconds.
+        /// Commit timestamp, microseconds.
         at_us: i64,
     },
-    /// What is the time?
+    /// Asks the time server for its clock reading.
     TimeRequest {
-        /// When it was sent, on the asker's clock.
+        /// Send time of the request on the client's clock, microseconds.
         t1_us: i64,
     },
-    /// The time.
+    /// The time server's reply.
     TimeReply {
-        /// When the question was sent, on the asker's clock.
+        /// Send time of the request on the client's clock, microseconds.
         t1_us: i64,
-        /// When it arrived, on the server's.
+        /// Arrival time of the request on the server's clock, microseconds.
         t2_us: i64,
-        /// When the answer was sent, on the server's.
+        /// Send time of the reply on the server's clock, microseconds.
         t3_us: i64,
     },
 }
@@ -315,20 +315,20 @@ impl Encode for Message {
     }
 }
 
-/// What disks keep.
+/// A record on disk.
 #[derive(Clone, Debug)]
 pub enum Record {
     /// The process has started once more.
     Start,
-    /// It has started on an empty disk, under this name.
+    /// The process started on an empty disk, with this incarnation number.
     StartAs(u32),
     /// A broadcast message was delivered.
     Delivered(Arc<Broadcast<u64>>),
     /// An object is now this.
     Object {
-        /// Which.
+        /// The object's key.
         key: u32,
-        /// Its siblings.
+        /// All current versions of the object.
         object: Arc<Object>,
         /// The write that made it so, by client and number; `None` if another replica did.
         by: Option<(NodeId, u32)>,
@@ -362,10 +362,10 @@ impl Encode for Record {
 }
 
 impl Record {
-    /// The kinds, by number: the catalogue has a sentence for each.
+    /// The kinds, by number: the catalog has a sentence for each.
     pub const KINDS: &'static [&'static str] = &["start", "delivered", "object"];
 
-    /// What a reader is told of it.
+    /// The record's summary for the trace.
     pub(crate) fn told(&self) -> RecordSummary {
         match self {
             Record::Start | Record::StartAs(_) => RecordSummary::plain(0, 0),
@@ -381,13 +381,13 @@ impl Record {
 pub enum Timer {
     /// Process: the next thing that it does by itself.
     Act = 0,
-    /// Broadcast and versions: time to tell somebody what is here.
+    /// Broadcast and versions: time to gossip with a peer.
     Gossip = 1,
     /// TrueTime: a commit's wait is over.
     CommitWait = 2,
     /// Sync: time to ask for the time.
     Poll = 3,
-    /// Client: no answer.
+    /// Client: the request timed out.
     Deadline = 4,
 }
 
@@ -410,7 +410,7 @@ pub enum Ask {
     Act(Act),
     /// Read an object.
     Get(u32),
-    /// Write an object, in the place of what this client has read of it.
+    /// Write an object, replacing the versions this client has read.
     Put(u32, u64),
     /// Commit a transaction.
     Commit,
@@ -419,9 +419,9 @@ pub enum Ask {
 /// A request with the server that it goes to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// What is asked.
+    /// The operation to perform.
     pub ask: Ask,
-    /// Of whom; the client's own server if it is left out.
+    /// The server to contact; defaults to the client's own.
     pub target: Option<NodeId>,
 }
 
@@ -447,7 +447,7 @@ impl Encode for Request {
     }
 }
 
-/// What a client is told.
+/// The result of a client's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClockResponse {
     /// The command is on its way.

@@ -1,4 +1,4 @@
-//! Time and causality: what clocks can say of events, and what is built on it.
+//! Time and causality: clocks that order events, and the protocols built on them.
 //!
 //! Each clock is a plain data structure in a file of its own, of use by itself:
 //! - [`lamport`] one number, [`vector`] one for each process, [`matrix`] one for each pair, [`itc`] none with a name;
@@ -6,9 +6,9 @@
 //! - [`hlc`] and [`truetime`] keep to physical time, [`sync`] reads other clocks;
 //! - [`causal`] delivers broadcasts in causal order.
 //!
-//! The cores carry them: [`process`] stamps its events, [`broadcaster`] delivers and collects, [`replica`] keeps siblings,
-//! [`truetime_server`] commits, [`time_node`] has the time or asks for it, [`client`] asks for all that. Every decision that a
-//! paper names is in [`rules`], with its wrong variants.
+//! The nodes use them: [`process`] timestamps its events, [`broadcaster`] delivers messages and drops copies, [`replica`] keeps
+//! siblings, [`truetime_server`] commits, [`time_node`] serves or requests the time, and [`client`] drives them. The rules from
+//! the papers are in [`rules`], with their broken versions.
 
 pub mod broadcaster;
 pub mod causal;

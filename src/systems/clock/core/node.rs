@@ -1,4 +1,4 @@
-//! The nodes of all kinds behind one type, as a world runs them.
+//! One type for all kinds of node, so that a world can run them.
 
 use super::broadcaster::Broadcaster;
 use super::client::Client;
@@ -17,7 +17,7 @@ use std::sync::Arc;
 pub enum Node {
     /// Stamps its events.
     Process(Process),
-    /// Broadcasts.
+    /// Broadcasts and delivers in causal order.
     Broadcaster(Broadcaster),
     /// Keeps objects.
     Replica(Replica),

@@ -1,10 +1,10 @@
-//! What nodes remark, for the reader of a run. Their sentences are in the catalogue, under these keys.
+//! The notes that nodes emit. Their sentences are in `words.rs`, under these keys.
 
 use crate::base::{Milestone, note_kinds};
 
 note_kinds! {
     // Processes
-    /// Starts to count under a name: so many starts came before.
+    /// Starts counting under a process id, after the given number of earlier starts.
     BEGINS = "clock.begins", Everything, Some("actor"), [];
     /// Starts again without its memory: counts under a new name.
     BEGINS_AGAIN = "clock.begins-again", Story, Some("actor"), ["starts": Int];
@@ -16,7 +16,7 @@ note_kinds! {
     SENDS = "clock.sends", Story, Some("vector_of_send"), ["n": Int, "to": Node];
     /// Receives one: the sender's event number `theirs`.
     RECEIVES = "clock.receives", Story, Some("vector_of_receive"), ["n": Int, "from": Node, "theirs": Int];
-    /// Ignores a message: it is not ready, and nothing that it did could be told apart from what it did before.
+    /// Ignores a message because its new process id is not saved yet.
     NOT_READY = "clock.not-ready", Everything, None, ["from": Node];
     /// Cannot have events: it owns no part of the interval.
     OWNS_NOTHING = "clock.owns-nothing", Protocol, None, [];
@@ -25,7 +25,7 @@ note_kinds! {
     /// Ignores a message that is not for it, or not of this kind.
     IGNORES_FOREIGN = "clock.ignores-foreign", Everything, None, ["from": Node];
 
-    /// Stops: what it wrote is not on disk.
+    /// Shuts down because a disk write failed.
     CANNOT_WRITE = "clock.cannot-write", Story, None, [];
 
     // Interval trees
@@ -39,7 +39,7 @@ note_kinds! {
     LEAVES = "clock.leaves", Story, None, ["to": Node];
     /// Takes over the part of one that leaves.
     TAKES_OVER = "clock.takes-over", Story, None, ["n": Int, "from": Node];
-    /// Ignores a part that is meant for somebody else: for who it was before its restart, or that it has already.
+    /// Ignores a share that is a duplicate or addressed to an earlier incarnation.
     IGNORES_SHARE = "clock.ignores-share", Protocol, None, ["from": Node];
 
     // Hybrid
@@ -53,19 +53,19 @@ note_kinds! {
     BROADCASTS = "clock.broadcasts", Story, None, ["n": Int, "value": Int];
     /// Delivers a message of a process.
     DELIVERS = "clock.delivers", Story, Some("may_deliver"), ["origin": Node, "n": Int, "value": Int];
-    /// Broadcasts nothing: of its damaged disk it cannot tell whether its message number n is out already.
+    /// Does not broadcast: after disk damage, it cannot tell whether it already sent message n.
     KEEPS_SILENT = "clock.keeps-silent", Story, None, ["n": Int];
     /// Holds a message back: an earlier one is missing.
     HOLDS_BACK = "clock.holds-back", Story, Some("may_deliver"), ["origin": Node, "n": Int];
-    /// Sends copies of messages that somebody lacks.
+    /// Resends messages that a peer lacks.
     SENDS_AGAIN = "clock.sends-again", Protocol, None, ["count": Int, "to": Node];
-    /// Everybody has these: the copies go.
+    /// Drops copies of messages that every process has.
     COLLECTS = "clock.collects", Protocol, Some("collectable"), ["count": Int, "kept": Int];
 
     // Versions
-    /// Takes a client's write in.
+    /// Stores a client's write.
     STORES = "clock.stores", Story, Some("context_of_write"), ["value": Int, "key": Key, "client": Node, "siblings": Int];
-    /// Takes in what another replica has.
+    /// Merges another replica's versions.
     MERGES = "clock.merges", Protocol, Some("verdict"), ["key": Key, "from": Node, "siblings": Int];
     /// A conflict: versions of which neither replaces the other.
     CONFLICT = "clock.conflict", Story, Some("verdict"), ["key": Key, "siblings": Int];
@@ -81,15 +81,15 @@ note_kinds! {
     // Sync
     /// Asks for the time.
     ASKS_TIME = "clock.asks-time", Protocol, None, [];
-    /// Knows better what time it is.
+    /// Adopts a better estimate of the time.
     SETS_OFFSET = "clock.sets-offset", Story, Some("offset_error_us"), ["trip": DurationUs, "error": DurationUs];
     /// Keeps to an earlier exchange: this one took longer.
     KEEPS_OFFSET = "clock.keeps-offset", Protocol, None, ["trip": DurationUs, "best": DurationUs];
 
     // Clients
-    /// A client asks.
+    /// A client sends a request.
     CLIENT_ASKS = "clock.client-asks", Protocol, None, ["server": Node];
-    /// A client waits with a request: the one before is open.
+    /// A client queues a request while the previous one is pending.
     CLIENT_QUEUES = "clock.client-queues", Everything, None, ["waiting": Int];
     /// A client has its answer.
     CLIENT_DONE = "clock.client-done", Protocol, None, ["server": Node];

@@ -1,6 +1,6 @@
-//! What a clock can say of two events.
+//! The result of comparing two timestamps.
 
-/// How one event stands to another. Four answers, never a null: what is concurrent is neither before, nor after, nor equal.
+/// The causal order of two events. Concurrent is a result of its own, never a null.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Order {
     /// It happened before the other: it may have caused it.

@@ -1,8 +1,7 @@
-//! A process with clocks: it does something of its own, sends, receives, and stamps each of these events.
+//! A process that timestamps its local events, sends and receives.
 //!
-//! An event is one step of the process, stamped in the step itself. Nothing but the number of its starts is on disk: a process
-//! that starts again has lost its memory and counts under a new name, as a new process. With interval trees it owns nothing
-//! then, and has to join like a newcomer; what it owned is lost.
+//! An event is one step of the process and is timestamped in that step. Only the start count is on disk, so a restarted process
+//! counts under a new id, as a new process. With interval tree clocks it loses its share and must join again.
 
 use super::config::Config;
 use super::hlc::Hlc;
@@ -31,17 +30,17 @@ pub struct Process {
     events: u64,
     /// Stamp of the last one.
     stamp: Stamp,
-    /// What it does next by itself.
+    /// Selects its next spontaneous action.
     turn: u32,
     /// Names under which the others count, as far as it has heard: by node.
     names: Vec<Actor>,
-    /// The interval tree that it had when it left, without its part: what it has seen. Empty if it never left.
+    /// The causal past it had when it left, without its share. Empty if it never left.
     left: Arc<itc::Stamp>,
     /// Parts that it was given: by whom, and in which event of theirs. A second copy of a message gives nothing.
     taken: Vec<(Actor, u64)>,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Process {
     /// A process before its first start.
     pub fn new(id: NodeId, carried: Carried, config: Arc<Config>) -> Process {
@@ -63,7 +62,7 @@ impl Process {
         }
     }
 
-    /// Number of its events since it started: what a clock says has no part in it.
+    /// Number of events since it started, counted independently of its clocks.
     pub fn events(&self) -> u64 {
         self.events
     }
@@ -103,7 +102,7 @@ fn starts_on(disk: &[Slot<Record>]) -> u32 {
     })
 }
 
-/// What happens to it.
+/// Input handling.
 impl Process {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
@@ -140,7 +139,7 @@ impl Process {
         }
     }
 
-    /// Its part of the interval from the beginning: the members share it by halves, the same everywhere.
+    /// The initial share. Every member computes the same split, by repeated halving.
     fn first_part(&self) -> Option<Arc<itc::Stamp>> {
         let mut parts = vec![itc::Stamp::seed()];
         while parts.len() < self.config.members as usize {
@@ -188,7 +187,7 @@ impl Process {
         }
     }
 
-    /// Whether it can have events: with interval trees only who owns a part.
+    /// Whether it can have events. With interval tree clocks, that requires a share.
     fn can(&self, out: &mut Effects<Node>) -> bool {
         let can = !self.carried.itc || self.stamp.itc.is_some();
         if !can {
@@ -219,7 +218,7 @@ impl Process {
         self.tick(vector, now);
     }
 
-    /// An event that nobody else has a part in; its vector is known.
+    /// Records an event that involves no other process, given its vector.
     fn tick(&mut self, vector: Option<Arc<Vector<Actor>>>, now: LocalTime) {
         let physical = physical_us(now);
         self.events += 1;
@@ -297,7 +296,7 @@ impl Process {
         }
     }
 
-    /// Gives half of its part away: an event, since a message goes out. What the asker had seen when it asked is in its past.
+    /// Gives away half of its share. This is a send event, whose past includes the requester's.
     fn share(&mut self, asker: NodeId, actor: Actor, asked: &Stamp, now: LocalTime, out: &mut Effects<Node>) {
         if !self.carried.itc || !self.can(out) || actor.node != asker || !self.believes(asker, asked, now, out) {
             return;
@@ -311,7 +310,7 @@ impl Process {
         out.send(asker, Message::Share { to: actor, from: self.actor, n: self.events, stamp: given });
     }
 
-    /// Owns a part from now on. One that was meant for who it was before a restart, or a second one, is not taken.
+    /// Accepts a share, unless it is a second one or addressed to an earlier incarnation.
     fn join(&mut self, from: NodeId, to: Actor, giver: (Actor, u64), stamp: &Stamp, now: LocalTime, out: &mut Effects<Node>) {
         let owns = self.stamp.itc.is_some() || stamp.itc.is_none();
         if to != self.actor || owns || giver.0.node != from || self.taken.contains(&giver) {
@@ -326,7 +325,7 @@ impl Process {
         self.merge(from, &stamp.peek(), now, out, &notes::JOINS, 0);
     }
 
-    /// Leaves: a last event, and its part goes out with it.
+    /// Leaves with a final event that sends its share away.
     fn leave(&mut self, to: NodeId, now: LocalTime, out: &mut Effects<Node>) {
         let Some(receiver) = self.names.get(to.index()).copied() else { return };
         if self.can(out) {

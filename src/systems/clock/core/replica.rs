@@ -1,10 +1,9 @@
 //! A replica of objects that clients read and write: siblings with dotted versions (Preguiça et al. 2012).
 //!
-//! A write gets the next dot of the replica that takes it, and replaces what its client had read. The replica answers, and tells
-//! the others, when the object is on disk. Replicas send each other whole objects, so that what one knows of an object is
-//! always all that lies before it.
+//! A write gets the replica's next dot and replaces the versions its client had read. Once the object is on disk, the replica
+//! acknowledges the write and updates its peers. Replicas exchange whole objects, so an object's history has no gaps.
 //!
-//! It trusts its disk: with a damaged record it forgets dots that it has given, and gives them again.
+//! It trusts its disk, so a damaged record makes it forget and reuse dots.
 
 use super::config::Config;
 use super::dvv::{Dot, Dotted, is_replaced};
@@ -26,14 +25,14 @@ pub struct Replica {
     objects: BTreeMap<u32, Arc<Object>>,
     /// The last write of each client: a request that comes twice, or after a later one, is not taken for a new one.
     taken: BTreeMap<NodeId, u32>,
-    /// The last write to disk; what is told of objects waits for it.
+    /// The latest disk write. Messages about objects wait until it completes.
     last_write: Option<WriteId>,
     turn: u16,
     /// Number of times that an object has changed here.
     changes: u64,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl Replica {
     /// A replica before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Replica {
@@ -56,7 +55,7 @@ impl Replica {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl Replica {
     /// Handles one input.
     pub(super) fn handle(&mut self, input: Input<Node>, out: &mut Effects<Node>) {
@@ -185,7 +184,7 @@ impl Replica {
     }
 }
 
-/// Which order takes a version out: as the rule for verdicts reads it.
+/// Whether this order makes a version obsolete, according to the `verdict` rule.
 fn replaces(rules: Rules) -> impl Fn(Order) -> bool {
     move |order| {
         let within = |of: Order| matches!(of, Order::Before | Order::Equal);

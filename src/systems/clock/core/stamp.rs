@@ -1,4 +1,4 @@
-//! What an event of a process is stamped with, and by whom.
+//! Timestamps and process ids.
 
 use super::hlc::Hlc;
 use super::itc;
@@ -8,10 +8,10 @@ use crate::base::{Encode, Encoder, NodeId};
 use std::fmt;
 use std::sync::Arc;
 
-/// A process from one start to the next: whoever has lost its memory counts under a new name.
+/// One incarnation of a process. After a restart, it counts under a new id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Actor {
-    /// The node.
+    /// The node that the process runs on.
     pub node: NodeId,
     /// How often it had started before.
     pub incarnation: u32,
@@ -34,38 +34,38 @@ impl Encode for Actor {
 /// Which clocks processes carry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Carried {
-    /// Lamport's.
+    /// Keep a Lamport clock.
     pub lamport: bool,
-    /// Vectors.
+    /// Keep a vector clock.
     pub vector: bool,
-    /// Hybrid.
+    /// Keep a hybrid logical clock.
     pub hybrid: bool,
-    /// Interval trees.
+    /// Keep an interval tree clock.
     pub itc: bool,
 }
 
 impl Carried {
     /// Lamport's and vectors, side by side.
     pub const DEFAULT: Carried = Carried { lamport: true, vector: true, hybrid: false, itc: false };
-    /// None of them.
+    /// All clocks off.
     pub const NONE: Carried = Carried { lamport: false, vector: false, hybrid: false, itc: false };
 }
 
 /// The stamp of an event: one of each clock that is carried. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Stamp {
-    /// Lamport's.
+    /// The Lamport timestamp, if that clock is on.
     pub lamport: Option<Lamport>,
-    /// A vector.
+    /// The vector timestamp, if that clock is on.
     pub vector: Option<Arc<Vector<Actor>>>,
-    /// A hybrid timestamp.
+    /// The hybrid timestamp, if that clock is on.
     pub hybrid: Option<Hlc>,
     /// An interval tree; in messages without a part of the interval.
     pub itc: Option<Arc<itc::Stamp>>,
 }
 
 impl Stamp {
-    /// What a message carries.
+    /// The timestamp to attach to a message.
     pub fn peek(&self) -> Stamp {
         Stamp { itc: self.itc.as_ref().map(|stamp| Arc::new(stamp.peek())), ..self.clone() }
     }

@@ -1,4 +1,4 @@
-//! Clock synchronisation: what an exchange of two messages says about another clock (Cristian 1989; Mills, NTP, RFC 5905).
+//! Clock synchronisation: estimating a remote clock from a request and its reply (Cristian 1989; Mills, NTP, RFC 5905).
 //!
 //! The client asks at `t1` on its clock, the server receives at `t2` and answers at `t3` on its own, the answer arrives at `t4`.
 //! Offset ((t2-t1)+(t3-t4))/2, round trip (t4-t1)-(t3-t2). The true offset is within half the round trip of it: if one way takes
@@ -16,7 +16,7 @@ pub struct Sample {
 }
 
 impl Sample {
-    /// What the four times of an exchange say. A round trip below zero, which only clocks of different speed can show, counts as 0.
+    /// Computes a sample from an exchange's four times. A negative round trip, possible only with drift, counts as 0.
     pub fn of(t1_us: i64, t2_us: i64, t3_us: i64, t4_us: i64) -> Sample {
         let there = i128::from(t2_us) - i128::from(t1_us);
         let back = i128::from(t3_us) - i128::from(t4_us);
@@ -28,8 +28,8 @@ impl Sample {
         }
     }
 
-    /// How wrong the offset may be at `now_us` of the client's clock, microseconds: half the round trip, what two clocks that are
-    /// each wrong by at most `drift_ppm` can have drifted apart since, and a rounding.
+    /// The offset's error bound at `now_us` on the client's clock, microseconds: half the round trip, plus the drift since then
+    /// of two clocks at up to `drift_ppm` each, plus rounding.
     pub fn error_us(&self, half_trip_us: u64, now_us: i64, drift_ppm: u64) -> u64 {
         let age = now_us.abs_diff(self.taken_us).saturating_add(self.round_trip_us);
         let drifted = (u128::from(age) * 2 * u128::from(drift_ppm)).div_ceil(1_000_000);
@@ -48,7 +48,7 @@ impl Filter {
     /// How many exchanges are kept.
     pub const STAGES: usize = 8;
 
-    /// Takes in an exchange; of more than `keep` the oldest goes.
+    /// Adds a sample, dropping the oldest if there are more than `keep`.
     pub fn push(&mut self, sample: Sample, keep: usize) {
         self.samples.push(sample);
         let keep = keep.clamp(1, Filter::STAGES);
@@ -75,7 +75,7 @@ mod tests {
     fn equal_ways_give_the_true_offset_and_unequal_ones_half_the_difference() {
         // The server is 5,000 ahead; 10 there, 10 back.
         assert_eq!(Sample::of(0, 5_010, 5_012, 22).offset_us, 5_000);
-        // 90 there, 10 back: wrong by 40, and the round trip says up to 50.
+        // Delays of 90 and 10 give an error of 40 and a bound of 50.
         let sample = Sample::of(0, 5_090, 5_092, 102);
         assert_eq!((sample.offset_us, sample.round_trip_us), (5_040, 100));
     }

@@ -1,6 +1,6 @@
-//! The first server has the time; the others ask it, and correct themselves (Cristian 1989; NTP, RFC 5905).
+//! The first server is the time source, and the others synchronize with it (Cristian 1989; NTP, RFC 5905).
 //!
-//! Exchanges are measured on monotonic clocks, which nobody sets; what is answered is the server's wall clock.
+//! Exchanges are timed on monotonic clocks, which never jump. The reply carries the server's wall clock.
 
 use super::config::Config;
 use super::message::{Message, Timer};
@@ -22,7 +22,7 @@ pub struct TimeNode {
     filter: Filter,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl TimeNode {
     /// A node before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> TimeNode {
@@ -34,7 +34,7 @@ impl TimeNode {
         self.id == TIME_SERVER
     }
 
-    /// The exchange that it goes by.
+    /// The sample currently in use.
     pub fn best(&self) -> Option<Sample> {
         self.filter.best()
     }
@@ -44,7 +44,7 @@ impl TimeNode {
         self.filter.samples()
     }
 
-    /// What it takes the server's clock to show now, and by how much it may be wrong, microseconds.
+    /// The current estimate of the server's clock and its error bound, microseconds.
     pub fn estimate(&self, now: LocalTime) -> Option<(i64, u64)> {
         let best = self.best()?;
         let here = monotonic(now);
@@ -58,7 +58,7 @@ impl TimeNode {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl TimeNode {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {

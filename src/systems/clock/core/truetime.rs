@@ -1,16 +1,16 @@
-//! TrueTime (Corbett et al., Spanner, OSDI 2012): a clock that says how wrong it may be.
+//! TrueTime (Corbett et al., Spanner, OSDI 2012): a clock that reports its own uncertainty.
 //!
-//! `now` is an interval that contains true time. A commit timestamp is the latest end of it; whoever then waits until that
-//! timestamp is certainly past (commit wait) can tell anybody: whatever begins after that gets a later timestamp.
+//! `now` is an interval that contains the true time, and its end becomes the commit timestamp. The server replies once that
+//! timestamp has definitely passed (commit wait), so any transaction that starts afterward gets a later one.
 
 use std::fmt;
 
 /// True time lies in here, microseconds, both ends included.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Interval {
-    /// It is at least this.
+    /// Lower bound on the true time, microseconds.
     pub earliest_us: i64,
-    /// It is at most this.
+    /// Upper bound on the true time, microseconds.
     pub latest_us: i64,
 }
 

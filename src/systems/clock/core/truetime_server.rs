@@ -1,7 +1,7 @@
 //! A server that commits transactions by TrueTime, with commit wait (Corbett et al., Spanner, OSDI 2012, section 4.1.2).
 //!
-//! The transactions have nothing in common but time: what is shown is that their timestamps follow real time. A server that
-//! crashes forgets what it has not told; its clients do not know.
+//! Transactions carry no data; only the order of their timestamps matters. A crash loses unacknowledged commits, and their
+//! clients never learn the outcome.
 
 use super::config::Config;
 use super::message::{Message, Timer};
@@ -15,15 +15,15 @@ use std::sync::Arc;
 /// A transaction that waits for its timestamp to pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Waiting {
-    /// Whose.
+    /// The client waiting for the commit.
     pub client: NodeId,
     /// Number of the operation.
     pub seq: u32,
-    /// Its timestamp, microseconds.
+    /// Commit timestamp, microseconds.
     pub at_us: i64,
 }
 
-/// A server.
+/// A server that timestamps commits with TrueTime.
 #[derive(Clone, Debug)]
 pub struct TrueTimeServer {
     config: Arc<Config>,
@@ -33,14 +33,14 @@ pub struct TrueTimeServer {
     waiting: Vec<Waiting>,
 }
 
-/// What can be read from outside.
+/// Accessors.
 impl TrueTimeServer {
     /// A server before its first start.
     pub fn new(config: Arc<Config>) -> TrueTimeServer {
         TrueTimeServer { config, last: i64::MIN, waiting: Vec::new() }
     }
 
-    /// What the server knows of true time.
+    /// The server's current TrueTime interval.
     pub fn interval(&self, now: LocalTime) -> Interval {
         Interval::around(now.wall_us, self.config.epsilon_us)
     }
@@ -56,7 +56,7 @@ impl TrueTimeServer {
     }
 }
 
-/// What happens to it.
+/// Input handling.
 impl TrueTimeServer {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
@@ -81,7 +81,7 @@ impl TrueTimeServer {
         self.tell(now, out);
     }
 
-    /// Tells the clients whose wait is over, and waits for the next one. A clock may have been set back meanwhile.
+    /// Acknowledges commits whose wait is over and waits for the next. The clock may have been set back in the meantime.
     fn tell(&mut self, now: LocalTime, out: &mut Effects<Node>) {
         let interval = self.interval(now);
         while let Some(first) = self.waiting.first().copied() {

@@ -1,8 +1,8 @@
 //! Vector clocks (Fidge 1988; Mattern 1989): one counter for each process, exactly as much as it takes to tell *before* from
 //! *concurrent* (Charron-Bost 1991).
 //!
-//! A vector is a sorted list of entries above zero; whoever has no entry has the counter 0. A send is an event: the sender
-//! ticks *before* it attaches its vector. A receiver merges, then ticks.
+//! A vector is a sorted list of entries above zero; a missing entry counts as 0. A send is an event: the sender ticks *before*
+//! it attaches its vector. A receiver merges, then ticks.
 
 use super::order::Order;
 use std::cmp::Ordering;
@@ -22,7 +22,7 @@ impl<A> Default for Vector<A> {
 }
 
 impl<A: Ord + Clone> Vector<A> {
-    /// Nothing has happened.
+    /// The zero vector.
     pub fn new() -> Vector<A> {
         Vector::default()
     }
@@ -101,7 +101,7 @@ impl<A: Ord + Clone> Vector<A> {
         })
     }
 
-    /// How the event with this vector stands to the one with the other.
+    /// The causal order of two vectors.
     pub fn compare(&self, other: &Vector<A>) -> Order {
         Order::of(self.is_within(other), other.is_within(self))
     }

@@ -37,7 +37,7 @@ impl<A: Ord + Clone> VersionVector<A> {
         self.0.get(replica) >= n
     }
 
-    /// How this version stands to the other: concurrent versions are a conflict.
+    /// Compares two versions. Concurrent versions are a conflict.
     pub fn compare(&self, other: &VersionVector<A>) -> Order {
         self.0.compare(&other.0)
     }
