@@ -199,9 +199,9 @@ fn a_link_is_run_up_to_its_moment_and_compared() {
     other.plan.seed += 1;
     let other = netsplit(&["run", "--link", &link_text::write(&other).expect("short enough")]);
     assert_eq!(other.status.code(), Some(1));
-    assert!(String::from_utf8_lossy(&other.stderr).contains("Not the run that was sent"));
+    assert!(String::from_utf8_lossy(&other.stderr).contains("differs from the shared run"));
     assert!(netsplit(&["svg", "--link", &text("strange")]).status.success());
-    unusable(&["run", "--link", &link[..60]], "This link ends after 60 of", "Ask the sender");
+    unusable(&["run", "--link", &link[..60]], "This link ends after 60 of", "Ask for the link again");
     unusable(&["run", "--link", "raft/leader-crash"], "not a link to a run", "starts with #v1.");
 }
 
@@ -220,7 +220,7 @@ fn a_run_becomes_a_trace_and_a_trace_is_converted() {
     assert_eq!(again.stdout, go.stdout, "the layout is the same");
     let picture = netsplit(&["convert", "--from", "shiviz", "--to", "svg", file]);
     let svg = String::from_utf8(picture.stdout).expect("text");
-    assert!(picture.status.success() && svg.starts_with("<svg") && svg.contains("Foreign"), "a picture that says what it is");
+    assert!(picture.status.success() && svg.starts_with("<svg") && svg.contains("Imported"), "a picture that says what it is");
     assert!(["S1", "S5", "client-1"].iter().all(|host| svg.contains(&format!(">{host}<"))), "a lane for each host");
     let texts = events.iter().filter_map(|event| event["event"].as_str());
     assert!(
@@ -252,7 +252,7 @@ fn a_trace_that_contradicts_itself_is_written_and_fails_with_status_1() {
     let output = netsplit(&["convert", "--from", "shiviz", "--to", "jsonl", file.to_str().unwrap()]);
     let told = String::from_utf8_lossy(&output.stderr);
     assert_eq!((output.status.code(), output.stdout.iter().filter(|byte| **byte == b'\n').count()), (Some(1), 2));
-    assert!(told.contains("contradiction.log:5:4: The count of a goes from 1 to 3") && told.contains("partial"), "{told}");
+    assert!(told.contains("contradiction.log:5:4: The counter of a jumps from 1 to 3") && told.contains("partial"), "{told}");
     let output = netsplit(&["convert", "--lang", "de", "--from", "shiviz", "--to", "jsonl", file.to_str().unwrap()]);
     assert!(String::from_utf8_lossy(&output.stderr).contains("Der Zähler von a geht von 1 auf 3"));
 }
@@ -264,17 +264,17 @@ fn a_trace_that_cannot_be_read_is_told_with_its_place() {
     let file = file.to_str().unwrap();
     unusable(
         &["convert", "--from", "shiviz", "--to", "jsonl", file],
-        "no-trace.log:1:11: Patterns here have no look-around",
+        "no-trace.log:1:11: Look-around is not supported",
         "hint:",
     );
     unusable(
         &["convert", "--from", "shiviz", "--to", "jsonl", "--parser", "(", file],
-        "--parser:1: This group has no end",
+        "--parser:1: This group is not closed",
         "hint:",
     );
     unusable(
         &["convert", "--from", "jsonl", "--to", "shiviz", file],
-        "no-trace.log:1:1: No line of the file is an event",
+        "no-trace.log:1:1: The file contains no events",
         "JSON object",
     );
     unusable(&["convert", "--from", "jsonl", "--to", "shiviz", "nowhere.log"], "nowhere.log", "readable");

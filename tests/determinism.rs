@@ -38,7 +38,7 @@ fn pinned_runs_keep_their_fingerprints() {
         return;
     }
     for (pinned, now) in pinned.iter().zip(now.lines()) {
-        assert_eq!(*pinned, now, "bump the system's behaviour version, say why in the changelog, then NETSPLIT_REWRITE=1");
+        assert_eq!(*pinned, now, "bump the system's behavior version, say why in the changelog, then NETSPLIT_REWRITE=1");
     }
     assert_eq!(pinned.len(), now.lines().count(), "every scenario is pinned");
 }

@@ -448,7 +448,7 @@ fn a_paused_node_misses_nothing_and_goes_on_in_order_when_it_is_resumed() {
     let mut story = at(ROUND_US);
     story.act(Action::Pause(S2));
     assert_eq!(story.until(3 * ROUND_US + 7), [], "messages queue");
-    assert_eq!(story.world.core(S2).log.len(), 1, "it has begun round 1, and stands still");
+    assert_eq!(story.world.core(S2).log.len(), 1, "it has begun round 1 and is paused");
     let resumed = 3 * ROUND_US + 7;
     story.act(Action::Resume(S2));
     story.until(resumed);

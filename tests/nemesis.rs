@@ -257,7 +257,7 @@ fn unserved(run: &dyn Run) -> Option<String> {
     (!logs.is_empty() && leaders != 1).then(|| format!("{leaders} leaders after the end of all faults"))
 }
 
-/// The command that replays a run up to its fault; with as few of its faults as lead there, if they do so as actions by hand.
+/// The command that replays a run up to its fault; with as few of its faults as lead there, if they do so as a viewer's actions.
 fn replay(plan: &Plan, violated: Option<(&str, u64)>) -> String {
     let by_hand = plan.faults.iter().zip(0..).map(|(fault, n)| {
         let at = Moment { at_us: fault.at_us, executed: 0 };

@@ -71,7 +71,7 @@ fn every_language_tells_every_rule_its_group_and_its_sources_and_nothing_else() 
     }
 }
 
-/// What falls and is no property of a run; `www/lab/unchecked.js` has words for each.
+/// Properties that no live check covers; `www/lab/unchecked.js` has words for each.
 const UNCHECKED: [&str; 2] = ["liveness", "linearizability"];
 
 #[test]

@@ -51,7 +51,7 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
             for (n, (event, notes)) in (0..).zip(&teller.told) {
                 let told = speech.event(n, event, About { notes, ..About::default() }).text;
                 assert!(told.chars().count() <= most && !told.contains('{'), "{}: {told}", scenario.id);
-                let bare = [" receives ", " timer of ", "empfängt ", "Der Timer "].iter().any(|words| told.contains(words));
+                let bare = [" receives ", " timer fires.", "empfängt ", "Der Timer "].iter().any(|words| told.contains(words));
                 // Clocks are about what is received: there it says as which event.
                 let counted = ["event ", "Ereignis "].iter().any(|word| told.contains(word));
                 assert!(!bare || event.kind == EventKind::Acted || counted, "{}: {told}", scenario.id);
@@ -356,7 +356,7 @@ fn mistakes_of_form_have_a_place_and_a_hint() {
     check("minutes = 1", "minutes = |\"1\"", "invalid type", "");
     check("end = \"2 s\"", "end = |\"2 parsecs\"", "not a unit of time", "");
     check("end = \"2 s\"", "end = |\"5\"", "not a duration", "");
-    check("loss = \"3 %\"", "loss = |\"300 %\"", "more than always", "");
+    check("loss = \"3 %\"", "loss = |\"300 %\"", "too high", "");
     check("\"1 ms to 5 ms\"", "|\"5 ms to 1 ms\"", "is empty", "");
     check("pace = \"25 x slower\"", "pace = |\"slow\"", "not a speed", "");
     check("servers = 3,", "|server = 3,", "unknown field `server`", "did you mean `servers`");
@@ -397,7 +397,7 @@ fn bad_figures_of_locks_have_a_place_and_a_hint() {
 
 #[test]
 fn mistakes_of_meaning_have_a_place_and_a_hint() {
-    check("id = \"raft/well\"", "id = |\"Well\"", "not the address", "raft/");
+    check("id = \"raft/well\"", "id = |\"Well\"", "not a valid scenario id", "raft/");
     check("title = \"Well\"", "title = |\"Forty-one characters are one more than fit\"", "characters", "at most 40");
     check("view = \"cluster\"", "view = |\"clutser\"", "no view", "did you mean `cluster`");
     check("sources = [\"a paper\"]", "sources = |[]", "no source", "paper");
@@ -405,27 +405,27 @@ fn mistakes_of_meaning_have_a_place_and_a_hint() {
     check("until = \"time >= 1 s\"", "until = \"|S9.role = leader\"", "no node is named `S9`", "S1 to S3");
     check("right = 1", "right = |3", "no answer 3", "1 to 2");
     check("heartbeat_us = 40000", "hartbeat_us = |40000", "no setting `hartbeat_us`", "did you mean `heartbeat_us`");
-    check("heartbeat_us = 40000", "heartbeat_us = |-1", "cannot be -1", "50000 if left out");
-    check("mutants = [\"fig8\"]", "mutants = [|\"fig9\"]", "no mutant `fig9`", "did you mean `fig8`");
+    check("heartbeat_us = 40000", "heartbeat_us = |-1", "cannot be -1", "the default is 50000");
+    check("mutants = [\"fig8\"]", "mutants = [|\"fig9\"]", "no broken rule `fig9`", "did you mean `fig8`");
     check("kind = \"Heartbeat\"", "kind = |\"Hartbeat\"", "no message", "did you mean `Heartbeat`");
     check("from = [\"S1\"]", "from = [|\"S7\"]", "no node is named `S7`", "S1 to S3");
-    check("ask = \"put x 7\"", "ask = |\"pot x 7\"", "do not know `pot`", "did you mean `put`");
-    check("ask = \"put x 7\"", "ask = |\"put x seven\"", "no number", "whole numbers");
+    check("ask = \"put x 7\"", "ask = |\"pot x 7\"", "do not support `pot`", "did you mean `put`");
+    check("ask = \"put x 7\"", "ask = |\"put x seven\"", "not a number", "whole numbers");
     check("client = \"client 1\"", "client = |\"S1\"", "not a client", "client 1");
     check("at = \"1.5 s\"", "at = |\"5 s\"", "beyond the end", "at most 2 s");
-    check("[[\"S1\"], [\"S2\", \"S3\"]]", "|[[\"S1\"], [\"S2\", \"S1\"]]", "stands here twice", "once");
+    check("[[\"S1\"], [\"S2\", \"S3\"]]", "|[[\"S1\"], [\"S2\", \"S1\"]]", "is listed twice", "once");
     check("\"timer election of S2\"", "|\"timer elction of S2\"", "no timer `elction`", "did you mean `election`");
     check(
         "goal = \"time >= 1 s\"",
         "goal = \"no event |raft.comits at S1\"",
-        "no event is called `raft.comits`",
+        "unknown event `raft.comits`",
         "`raft.commits`",
     );
     check("goal = \"time >= 1 s\"", "goal = \"1 node with |rolle = leder\"", "no field `rolle`", "did you mean `role`");
     check("goal = \"time >= 1 s\"", "goal = \"not S1.role = |leeder\"", "never `leeder`", "did you mean `leader`");
     check("that = \"all servers: term >= 0\"", "that = \"verdict |elction-safety = holds\"", "no property", "`election-safety`");
     check("that = \"all servers: term >= 0\"", "that = \"all servers |term >= 0\"", "expected `:`", "colon");
-    check("without = [\"fig8\"]", "without = [|\"fig9\"]", "not switched on", "did you mean `fig8`");
+    check("without = [\"fig8\"]", "without = [|\"fig9\"]", "not listed", "did you mean `fig8`");
 }
 
 #[test]

@@ -1,8 +1,8 @@
-//! Checkers: one property, or one family of them, a file.
+//! The interface of checkers. Each checks one property or one family of properties.
 //!
-//! A checker only reads. It is told of every executed event and may look at the world as it is right after; what it needs to
-//! know of the moment before, it remembers itself, so that nothing is copied for events that change nothing. It is cheap to
-//! clone, because it is part of every checkpoint: seeking and forking restore verdicts.
+//! A checker only reads. It receives every executed event and may inspect the world right after it. It keeps any earlier state it
+//! needs itself, so nothing is copied for events that change nothing. It must be cheap to clone because it is part of every
+//! checkpoint, which is how seeking and forking restore verdicts.
 
 use super::verdict::Verdict;
 use crate::base::Encoder;
@@ -14,14 +14,14 @@ pub trait Checker<D: Deployment>: Clone {
     /// An event was executed; `world` is the world right after it. Work is proportional to what the event changed.
     fn step(&mut self, event: &Event, world: &World<D>);
 
-    /// What can be said now, in the system's order of properties.
+    /// The current verdicts, in the system's order of properties.
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict>;
 
     /// How many properties are violated. Asked after every event: the cost does not depend on the run.
     fn fallen(&self) -> u32;
 
-    /// Appends what it remembers, as far as that can influence a verdict to come: canonical bytes for state fingerprints. No
-    /// absolute time, no ids of events, nothing that grows with the length of the run alone, and the same bytes whichever way
-    /// one came to know the same. A property that has fallen stays so: nothing else of it is told.
+    /// Appends the state that can influence future verdicts, as canonical bytes for state fingerprints. Leave out absolute times,
+    /// event ids and anything that grows merely with the length of the run. Equal knowledge must give equal bytes, however it was
+    /// reached. A violation is permanent, so a violated property encodes nothing else.
     fn encode_state(&self, world: &World<D>, to: &mut Encoder);
 }

@@ -5,9 +5,9 @@
 //! page, natively, and in the checkers.
 //!
 //! - Write-before-reply is visible in the types: [`Effects::send_after`] names the [`WriteId`] that a message waits for, and
-//!   whoever runs the core holds the message until that write is on disk.
+//!   the runtime holds the message until that write is on disk.
 //! - Timers are named by a small enum, run on the node's monotonic clock and have a *range*: the world draws the moment.
-//! - What must never happen is not a panic but a [`Effect::Violation`]: the node halts, the property falls, the lab lives.
+//! - What must never happen is not a panic but a [`Effect::Violation`]: the node halts, the check fails, the lab keeps running.
 
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
 use std::convert::Infallible;
@@ -26,7 +26,7 @@ pub trait Core: Clone + Encode {
     /// What a client answers to its workload.
     type Response: Clone + Debug + Encode + PartialEq;
 
-    /// True of a core that compares local times (leases, expiry). Its state for search then says how long its timers still
+    /// True for a core that compares local times (leases, expiry). Its state for search then says how long its timers still
     /// have to run, and when messages and writes arrive; of other cores only which timers are armed counts.
     const COMPARES_LOCAL_TIME: bool = false;
 
@@ -35,7 +35,7 @@ pub trait Core: Clone + Encode {
     /// `Encode` of a core is its canonical state for state fingerprints: no absolute time, no ids, no counters.
     fn handle(&mut self, now: LocalTime, input: Input<Self>, out: &mut Effects<Self>);
 
-    /// What a reader is told of a record once it is on disk.
+    /// Summarizes a record for the sentence shown when it reaches the disk.
     fn told(_: &Self::Record) -> RecordSummary {
         RecordSummary::plain(0, 0)
     }
@@ -56,13 +56,13 @@ pub enum Input<C: Core> {
         /// The message.
         message: C::Message,
     },
-    /// A timer that was set in this incarnation, and not cancelled or set again since, ran out.
+    /// A timer that was set in this incarnation, and not canceled or set again since, ran out.
     Timer(C::Timer),
     /// The workload asks for an operation (clients only).
     Request {
-        /// Its identity; the reply names it.
+        /// The request id, which the reply repeats.
         op: OpId,
-        /// What is asked.
+        /// The requested operation.
         request: C::Request,
     },
     /// A write of this incarnation is on disk, and so are all before it.
@@ -71,10 +71,10 @@ pub enum Input<C: Core> {
     WriteFailed(WriteId),
 }
 
-/// One place of a disk, as a starting node reads it. Checksums are modelled, not computed: the disk knows what is damaged.
+/// One disk slot, as a starting node reads it. Checksums are modeled, not computed: the disk knows what is damaged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Slot<R> {
-    /// Checksum right: what was written.
+    /// A record with a valid checksum.
     Intact(R),
     /// The write was cut short by a crash; it was never acknowledged.
     Torn,
@@ -102,7 +102,7 @@ pub trait TimerName: Copy + Debug + PartialEq {
     fn from_index(index: u8) -> Option<Self>;
 }
 
-/// Of a core without timers.
+/// For cores without timers.
 impl TimerName for Infallible {
     const NAMES: &'static [&'static str] = &[];
 
@@ -115,7 +115,7 @@ impl TimerName for Infallible {
     }
 }
 
-/// Which half of a conversation a message is; faults may tell them apart.
+/// Whether a message is a request, a reply or one-way. Faults can target each class.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "lowercase")]
 #[repr(u8)]
@@ -124,7 +124,7 @@ pub enum Class {
     Request = 0,
     /// Answers a request.
     Reply = 1,
-    /// Neither.
+    /// Neither expects nor gives a reply.
     OneWay = 2,
 }
 
@@ -142,7 +142,7 @@ pub enum Shape {
 /// What is the same for all messages of one kind.
 #[derive(Debug)]
 pub struct MessageKind {
-    /// The field's name for it, e.g. `AppendEntries`.
+    /// Its name in the protocol, e.g. `AppendEntries`.
     pub name: &'static str,
     /// Request, reply or one-way.
     pub class: Class,
@@ -166,25 +166,25 @@ pub trait Message: Clone + Debug + Encode {
     fn count(&self) -> u32 {
         1
     }
-    /// The number in the sentence that is said when it arrives and no note is made: what it names, or 1 for *yes* and 0 for *no*.
+    /// The number shown in the default sentence for its arrival: a value it carries, or 1 for *yes* and 0 for *no*.
     fn figure(&self) -> u32 {
         0
     }
 }
 
-/// What the sentence tells that is said when a record is on disk and no note is made.
+/// Arguments of the default sentence for a record that reaches the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordSummary {
     /// Which kind of record, by its number among those of its system.
     pub kind: u8,
-    /// Whom it is about; node 0 where it is about nobody.
+    /// The node that the record concerns; node 0 if it concerns none.
     pub node: NodeId,
     /// What it names: a term, an index, a key.
     pub figure: u32,
 }
 
 impl RecordSummary {
-    /// A record that is about nobody.
+    /// A record that concerns no node.
     pub fn plain(kind: u8, figure: u32) -> RecordSummary {
         RecordSummary { kind, node: NodeId(0), figure }
     }
@@ -205,7 +205,7 @@ impl<R> Outcome<R> {
     /// The names that predicates and words use, by number.
     pub const NAMES: [&'static str; 3] = ["ok", "fail", "unknown"];
 
-    /// Which of the three it is: its place in [`Outcome::NAMES`].
+    /// Its index in [`Outcome::NAMES`].
     pub fn number(&self) -> usize {
         match self {
             Outcome::Ok(_) => 0,
@@ -214,7 +214,7 @@ impl<R> Outcome<R> {
         }
     }
 
-    /// Its name.
+    /// `ok`, `fail` or `unknown`.
     pub fn name(&self) -> &'static str {
         Self::NAMES[self.number()]
     }
@@ -234,11 +234,11 @@ pub enum Effect<C: Core> {
     },
     /// Arm a timer, replacing an earlier setting: it fires after a delay within the range, on the monotonic clock.
     SetTimer {
-        /// Which.
+        /// The timer to arm.
         timer: C::Timer,
-        /// Least delay in microseconds.
+        /// Minimum delay in microseconds.
         delay_us_min: u64,
-        /// Greatest delay in microseconds.
+        /// Maximum delay in microseconds.
         delay_us_max: u64,
     },
     /// Disarm a timer.
@@ -285,13 +285,13 @@ impl<C: Core> Effects<C> {
         self.next_write = next_write;
     }
 
-    /// An empty list for a core that runs inside this one and shares its disk: [`Effects::adopt`] takes over what it wants done.
+    /// An empty list for a nested core that shares this one's disk. Pass it to [`Effects::adopt`] afterward.
     pub fn inside<I: Core>(&self) -> Effects<I> {
         Effects { list: Vec::new(), next_write: self.next_write }
     }
 
-    /// Takes over what a core inside this one wants done, in its order. It has no workload of its own: nobody hears its replies. A
-    /// timer that is `None` here is not set. Nothing may have been persisted here since `inner` began.
+    /// Takes over a nested core's effects, in order. Its replies are dropped because it has no workload of its own. A timer that
+    /// maps to `None` is not set. Nothing may have been persisted here since `inner` began.
     pub fn adopt<I: Core>(
         &mut self,
         inner: &mut Effects<I>,

@@ -1,4 +1,4 @@
-//! The rules of a core as they are shown: cut out of the very source that runs.
+//! Extracts a core's rules for display from the source code that actually runs.
 
 use super::inspect::Mutant;
 use serde::Serialize;
@@ -15,7 +15,7 @@ pub struct Excerpts {
 /// One rule.
 #[derive(Clone, Debug, Serialize)]
 pub struct Rule {
-    /// The function.
+    /// The name of the function.
     pub name: String,
     /// The heading of its group: `Elections`.
     pub topic: String,
@@ -36,7 +36,7 @@ pub struct Rule {
 /// What a mutant does instead.
 #[derive(Clone, Debug, Serialize)]
 pub struct Wrong {
-    /// Its id.
+    /// The mutant's id, e.g. `even_majority`.
     pub mutant: &'static str,
     /// The body: what it shares with the right one, and then its own lines.
     pub lines: Vec<String>,

@@ -1,4 +1,4 @@
-//! Whether a property has fallen: its first witness, which nothing later replaces.
+//! Records the first violation of a property, with its evidence. Later violations never replace it.
 
 use crate::base::{ArgType, Encoder, EventId, Level, NodeId, Note, NoteKind};
 use crate::contract::verdict::{Status, Verdict, Witness};
@@ -11,13 +11,13 @@ use std::sync::Arc;
 pub struct Fall(Option<Arc<(Note, Witness)>>);
 
 impl Fall {
-    /// Whether the property has fallen: then there is nothing left to check.
+    /// Whether the property is violated, in which case there is nothing left to check.
     #[inline]
     pub fn has_happened(&self) -> bool {
         self.0.is_some()
     }
 
-    /// Appends whether the property has fallen, and, if it still holds, what its checker remembers.
+    /// Appends whether the property is violated and, if it is not, its checker's state.
     pub fn encode_with(&self, to: &mut Encoder, memory: impl FnOnce(&mut Encoder)) {
         to.bool(self.has_happened());
         if !self.has_happened() {
@@ -25,7 +25,7 @@ impl Fall {
         }
     }
 
-    /// The property falls at `event`, unless it has before. The earlier events of the witness go first.
+    /// Records a violation at `event`, unless there already is one. The `earlier` events come first in the evidence.
     pub fn at(&mut self, event: &Event, note: Note, earlier: &[EventId], nodes: &[NodeId], indexes: &[u64]) {
         if self.has_happened() {
             return;
@@ -47,16 +47,16 @@ impl Fall {
 /// A property with its sentences.
 #[derive(Debug)]
 pub struct Property {
-    /// Its id.
+    /// The property's id, e.g. `election-safety`.
     pub id: &'static str,
-    /// What is said while it holds.
+    /// The sentence shown while the check passes.
     pub holds: &'static NoteKind,
-    /// What is said when events were not checked; its argument is their number.
+    /// The sentence shown when events were not checked; its argument is their number.
     pub unknown: &'static NoteKind,
 }
 
 impl Property {
-    /// What can be said of it: with `unchecked` events, only a fall is certain.
+    /// The current verdict. If there are `unchecked` events, only a violation is certain.
     pub fn verdict(&self, fall: &Fall, unchecked: u64) -> Verdict {
         let (status, note, witness) = match &fall.0 {
             Some(fallen) => (Status::Violated, fallen.0, Some(fallen.1.clone())),
@@ -68,7 +68,7 @@ impl Property {
 }
 
 impl Verdict {
-    /// The same, but *unknown* for this reason if it would be *holds*.
+    /// Turns a passing verdict into *unknown* if there is a reason.
     pub fn open_because(self, why: Option<Note>) -> Verdict {
         match why.filter(|_| self.status == Status::Holds) {
             Some(note) => Verdict { status: Status::Unknown, note, ..self },
@@ -77,7 +77,7 @@ impl Verdict {
     }
 }
 
-/// Which of `N` properties have fallen, and how; `P` numbers them.
+/// The violations of `N` properties, indexed by `P`.
 #[derive(Clone, Debug)]
 pub struct Falls<P, const N: usize>([Fall; N], PhantomData<P>);
 
@@ -88,45 +88,45 @@ impl<P, const N: usize> Default for Falls<P, N> {
 }
 
 impl<P: Into<usize>, const N: usize> Falls<P, N> {
-    /// Whether a property has fallen.
+    /// Whether a property is violated.
     pub fn has(&self, property: P) -> bool {
         self.0[property.into()].has_happened()
     }
 
-    /// Whether and how a property has fallen.
+    /// The record of a property's violation, which may be empty.
     pub fn of(&self, property: P) -> &Fall {
         &self.0[property.into()]
     }
 
-    /// A property falls at `event`, unless it has before.
+    /// Records a violation at `event`, unless the property already has one.
     pub fn at(&mut self, property: P, event: &Event, note: Note, earlier: &[EventId], nodes: &[NodeId]) {
         self.0[property.into()].at(event, note, earlier, nodes, &[]);
     }
 
-    /// How many have fallen.
+    /// The number of violated properties.
     pub fn count(&self) -> u32 {
         self.0.iter().filter(|fall| fall.has_happened()).count() as u32
     }
 
-    /// Appends which have fallen.
+    /// Appends which properties are violated.
     pub fn encode(&self, to: &mut Encoder) {
         self.0.iter().for_each(|fall| to.bool(fall.has_happened()));
     }
 
-    /// What can be said of each property of a table that is in the order of `P`: see [`Property::verdict`].
+    /// The verdict on each property in `table`, which is in the order of `P`. See [`Property::verdict`].
     pub fn verdicts<'a>(&'a self, table: &'a [Property; N], unchecked: u64) -> impl Iterator<Item = Verdict> + 'a {
         table.iter().zip(&self.0).map(move |(property, fall)| property.verdict(fall, unchecked))
     }
 }
 
-/// What is said of a property when events were not checked: how many. The words are the same for all properties.
+/// The note that says how many events were not checked. Its wording is the same for all properties.
 pub const fn unchecked(key: &'static str) -> NoteKind {
     NoteKind::new(key, Level::Story, None, &[("events", ArgType::Int)])
 }
 
-/// Declares the properties of a system: its name first, then a line for each property with its name in code, its id, the kind of
-/// note, in the module `notes` beside, that says that it holds, and a name for the kind that says that events were not checked.
-/// Makes of them the enum `P`, the ids `PROPERTIES`, their `TABLE`, and `Falls`.
+/// Declares a system's properties. Give the system's name, then one line per property: its name in code, its id, the note kind
+/// (in the sibling module `notes`) for a passing check, and a name for the note kind for unchecked events. Generates the enum
+/// `P`, the ids `PROPERTIES`, their `TABLE`, and `Falls`.
 #[macro_export]
 macro_rules! properties {
     ($system:literal; $($property:ident, $id:literal, $holds:ident, $unknown:ident;)*) => {
@@ -142,7 +142,7 @@ macro_rules! properties {
 
         $crate::contract::fall::property_table! { $system; $($id, $holds, $unknown;)* }
 
-        /// Which properties have fallen, and how.
+        /// The violations of this system's properties.
         type Falls = $crate::contract::fall::Falls<P, { PROPERTIES.len() }>;
     };
 }
@@ -162,7 +162,7 @@ macro_rules! property_table {
         #[allow(unreachable_pub)]
         mod unchecked {
             $(
-                #[doc = concat!("Not known of `", $id, "`: events were not checked.")]
+                #[doc = concat!("The verdict on `", $id, "` is unknown because some events were not checked.")]
                 pub static $unknown: $crate::base::NoteKind =
                     $crate::contract::fall::unchecked(concat!($system, ".", $id, ".unknown"));
             )*

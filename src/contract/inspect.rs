@@ -6,10 +6,10 @@ use crate::base::{EventId, Level, NodeId, NoteKind};
 use crate::contract::mutants::MutantInfo;
 pub use crate::contract::verdict::{Status, Verdict, Witness};
 
-/// The part a node plays.
+/// A node's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RoleView {
-    /// Key in the catalogue of words, e.g. `raft.role.leader`; the last part is the name predicates use: `leader`.
+    /// Key in the catalog of words, e.g. `raft.role.leader`; the last part is the name predicates use: `leader`.
     pub key: &'static str,
     /// The letter in the notch.
     pub letter: char,
@@ -27,20 +27,20 @@ impl RoleView {
 /// Whether the process runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeStatus {
-    /// It runs.
+    /// The process is running.
     Running,
-    /// It is down; what is shown is what it was.
+    /// The process is down. Its last state is shown.
     Crashed,
-    /// It stands still.
+    /// The process is paused.
     Paused,
     /// It was halted by a violation.
     Halted,
-    /// It has not had its first start: there was nothing of it yet.
+    /// The process has never started.
     NotStarted,
 }
 
 impl NodeStatus {
-    /// All of them.
+    /// Every status.
     pub const ALL: [NodeStatus; 5] =
         [NodeStatus::Running, NodeStatus::Crashed, NodeStatus::Paused, NodeStatus::Halted, NodeStatus::NotStarted];
 
@@ -69,7 +69,7 @@ pub enum FieldValue {
     Bool(bool),
     /// A duration in microseconds.
     DurationUs(u64),
-    /// Words from the catalogue.
+    /// Words from the catalog.
     Word(&'static str),
     /// Data: a key's value, an operation.
     Data(String),
@@ -88,27 +88,27 @@ pub enum FieldKind {
     Bool,
     /// A duration.
     Duration,
-    /// One of these words from the catalogue.
+    /// One of these words from the catalog.
     Word(&'static [&'static str]),
-    /// Data.
+    /// Free-form text, such as a stored value.
     Data,
 }
 
 /// One line of a node's or a message's description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
-    /// Key in the catalogue, e.g. `raft.field.term`; the last part is the name that predicates use.
+    /// Key in the catalog, e.g. `raft.field.term`; the last part is the name that predicates use.
     pub key: &'static str,
     /// The value now.
     pub value: FieldValue,
 }
 
-/// A line.
+/// Builds a field from its key and value.
 pub fn field(key: &'static str, value: FieldValue) -> Field {
     Field { key, value }
 }
 
-/// A number that may be too large for a line: then the largest.
+/// An integer field value, saturating at `i64::MAX`.
 pub fn int(value: u64) -> FieldValue {
     FieldValue::Int(i64::try_from(value).unwrap_or(i64::MAX))
 }
@@ -118,17 +118,17 @@ pub fn int(value: u64) -> FieldValue {
 pub struct TimerView {
     /// Its name in the system's table.
     pub name: &'static str,
-    /// Its item: `Choose` it to let it run out now.
+    /// Its item id. `Choose` it to fire the timer now.
     pub item: EventId,
     /// When it was set, microseconds.
     pub set_us: u64,
     /// When it runs out, microseconds.
     pub due_us: u64,
-    /// True of the one that the ring shows.
+    /// Whether this is the timer that the ring shows.
     pub main: bool,
 }
 
-/// How far an entry has come.
+/// The progress of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EntryState {
     /// In the log, not known to be committed.
@@ -154,7 +154,7 @@ pub struct EntryView {
     pub conflict: bool,
 }
 
-/// A log in figures; its entries are asked for by range.
+/// A summary of a log. Entries are fetched separately, by range.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LogSummary {
     /// First position that is there (1 without compaction).
@@ -178,11 +178,11 @@ pub struct PeerView {
     pub next: u64,
     /// The highest position known to match.
     pub matched: u64,
-    /// Messages in flight to it that are not answered.
+    /// The number of unacknowledged messages sent to it.
     pub inflight: u32,
 }
 
-/// How much of a node or of a message is told.
+/// How much detail to give about a node or a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
     /// All of it: for panels, predicates, screen readers.
@@ -194,11 +194,11 @@ pub enum Detail {
 /// A node as painters, panels, predicates and screen readers see it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeView {
-    /// Its number.
+    /// The node's number, from 0, servers first.
     pub id: NodeId,
-    /// True of clients: a rounded square outside the ring.
+    /// True for clients: a rounded square outside the ring.
     pub client: bool,
-    /// The part it plays.
+    /// The node's current role.
     pub role: RoleView,
     /// Term, ballot, view, if the system has one.
     pub epoch: Option<u64>,
@@ -206,9 +206,9 @@ pub struct NodeView {
     pub status: NodeStatus,
     /// Messages that wait for a slow node: how many, and of how many; `None` if it is not slow.
     pub queue: Option<(u32, u32)>,
-    /// Wall clock less true time, microseconds.
+    /// Wall clock minus true time, microseconds.
     pub wall_skew_us: i64,
-    /// How much faster than true its clocks run, parts per million.
+    /// Clock drift in parts per million; positive is faster than true time.
     pub rate_ppm: i64,
     /// Its state, in the order to be read.
     pub fields: Vec<Field>,
@@ -218,43 +218,43 @@ pub struct NodeView {
     pub log: Option<LogSummary>,
     /// What it knows of the others' logs, if it leads.
     pub peers: Vec<PeerView>,
-    /// Nodes that voted for it, while it stands for election.
+    /// Nodes that voted for it, while it is a candidate.
     pub votes: Vec<NodeId>,
     /// Records on its disk: intact, damaged, not yet synced.
     pub disk: (u32, u32, u32),
 }
 
-/// A node as it was just before something was done to it: its sentence tells what that means.
+/// A node just before an action, so that the action's sentence can explain the consequences.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeBefore {
     /// The node.
     pub node: NodeView,
     /// The servers on whose disks the last write of its log is; `None` if there is no such write.
     pub last_write: Option<Vec<NodeId>>,
-    /// Where the request went that it was given, if that is what was done to it.
+    /// Where the client sent the request, if the action was a request.
     pub request: Option<RequestWay>,
 }
 
-/// Where a request went that a client was given.
+/// What a client did with a new request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RequestWay {
     /// The client sent it to these servers.
     Sent {
-        /// All of them.
+        /// All recipients.
         to: Vec<NodeId>,
-        /// Those that no message from the client reaches, because the network is cut.
+        /// Recipients that a partition makes unreachable.
         cut: Vec<NodeId>,
-        /// Those that are down.
+        /// Recipients that are down.
         down: Vec<NodeId>,
     },
-    /// The client keeps it until so many earlier requests of its own are done.
+    /// The client queued it behind this many earlier requests.
     Queued(usize),
 }
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageView {
-    /// Its id: actions name it.
+    /// The id by which actions refer to the message.
     pub id: EventId,
     /// Sender.
     pub from: NodeId,
@@ -268,7 +268,7 @@ pub struct MessageView {
     pub due_us: Option<u64>,
     /// True if the link loses it on the way, at `due_us`.
     pub lost: bool,
-    /// True of a second copy.
+    /// True for a second copy.
     pub copy: bool,
     /// True while it is held, clogged, or waits in a paused or slow node's queue.
     pub waiting: bool,
@@ -278,11 +278,11 @@ pub struct MessageView {
     pub count: u32,
     /// Size on the wire, bytes.
     pub size_bytes: u32,
-    /// Term, ballot, view that it speaks for: its hue.
+    /// The term, ballot or view it belongs to, which determines its hue.
     pub epoch: Option<u64>,
-    /// True of routine traffic: drawn faint.
+    /// True for routine traffic: drawn faint.
     pub faint: bool,
-    /// For replies: what they say.
+    /// For replies: whether the answer is yes or no.
     pub answer: Option<bool>,
     /// What it carries, in the order to be read.
     pub fields: Vec<Field>,
@@ -297,7 +297,7 @@ pub struct LinkView {
     pub to: NodeId,
     /// Nothing passes.
     pub cut: bool,
-    /// Stands still until then, microseconds.
+    /// The end of the link's stall, microseconds.
     pub clogged_until_us: Option<u64>,
     /// Keeps everything until released.
     pub held: bool,
@@ -305,7 +305,7 @@ pub struct LinkView {
     pub loss_ppm: [u32; 3],
     /// Chance of duplication, greatest of all classes; parts per million.
     pub duplicate_ppm: u32,
-    /// Chance of leaving the link's order, greatest of all classes; parts per million.
+    /// Probability of reordering, highest of all classes; parts per million.
     pub reorder_ppm: u32,
     /// Delay range, if it is not the plan's, microseconds.
     pub delay_us: Option<(u64, u64)>,
@@ -322,7 +322,7 @@ pub struct OperationView {
     pub process: u32,
     /// What was asked: `put x 7`.
     pub request: String,
-    /// When, microseconds.
+    /// Invocation time, microseconds.
     pub invoked_us: u64,
     /// When it returned, microseconds.
     pub returned_us: Option<u64>,
@@ -332,12 +332,12 @@ pub struct OperationView {
     pub response: Option<String>,
 }
 
-/// What a system tells about itself once.
+/// The static description of the system.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct SystemInfo {
     /// Its name in plans, e.g. `raft`.
     pub id: &'static str,
-    /// Version of its behaviour: bumped whenever a pinned fingerprint changes.
+    /// Version of its behavior: bumped whenever a pinned fingerprint changes.
     pub behaviour: u32,
     /// Message kinds by number.
     pub messages: &'static [crate::contract::core::MessageKind],
@@ -345,13 +345,13 @@ pub struct SystemInfo {
     pub timers: &'static [&'static str],
     /// Ids of its properties, in the order to be shown.
     pub properties: &'static [&'static str],
-    /// Its wrong variants.
+    /// Its broken rules.
     pub mutants: &'static [Mutant],
     /// Its settings.
     pub settings: &'static [SettingInfo],
-    /// Settings that single nodes, or pairs of them, can have otherwise than all.
+    /// Settings that can be overridden per node or per pair of nodes.
     pub scopes: &'static [(&'static str, Scope)],
-    /// Settings whose values have names, with these, from 0.
+    /// Settings with named values, and those names in order from 0.
     pub choices: &'static [(&'static str, &'static [&'static str])],
     /// Verbs that its clients understand.
     pub verbs: &'static [&'static str],
@@ -363,18 +363,18 @@ pub struct SystemInfo {
     pub roles: &'static [RoleView],
     /// Fields that its nodes can have, by their keys; and `epoch`, `last`, `committed`, `applied` if they have epochs or logs.
     pub fields: &'static [(&'static str, FieldKind)],
-    /// What it promises while things go wrong.
+    /// The system's guarantees under faults.
     pub promises: Promises,
 }
 
 impl SystemInfo {
-    /// The properties that fall with these mutants, as far as checkers tell: whether a cluster gets on is none of them.
+    /// The checked properties that these mutants violate. No checker covers liveness.
     pub fn falls_with(&self, mutants: &[String]) -> Vec<&'static str> {
         let on = self.mutants.iter().filter(|known| mutants.iter().any(|id| id == known.id));
         on.filter(|known| self.checks(known)).map(|known| known.falls).collect()
     }
 
-    /// What a setting can be different for.
+    /// The level at which a setting can be overridden.
     pub fn scope(&self, setting: &str) -> Scope {
         self.scopes.iter().find(|(name, _)| *name == setting).map_or(Scope::All, |(_, scope)| *scope)
     }
@@ -384,25 +384,25 @@ impl SystemInfo {
         self.choices.iter().find(|(name, _)| *name == setting).map_or(&[], |(_, words)| words)
     }
 
-    /// Whether a check of every run reports what a wrong variant violates. None reports liveness or linearizability.
+    /// Whether a live checker covers the property that a broken rule violates. None covers liveness or linearizability.
     pub fn checks(&self, mutant: &Mutant) -> bool {
         self.properties.contains(&mutant.falls)
     }
 }
 
-/// A wrong variant of one rule.
+/// A broken version of one rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mutant {
     /// Its id, e.g. `no_persist_vote`.
     pub id: &'static str,
     /// The function in `rules.rs` that it replaces.
     pub rule: &'static str,
-    /// Id of the property that falls because of it.
+    /// Id of the property that it violates.
     pub falls: &'static str,
 }
 
 impl Mutant {
-    /// The wrong variants of a core. Made once for a system, and kept.
+    /// The broken rules of a core. Made once for a system, and kept.
     pub fn catalogue<M>(of: &'static [MutantInfo<M>]) -> &'static [Mutant] {
         let known = |info: &MutantInfo<M>| Mutant { id: info.id, rule: info.rule, falls: info.falls };
         Vec::leak(of.iter().map(known).collect())
@@ -416,16 +416,16 @@ pub struct SettingInfo {
     pub name: &'static str,
     /// Value if the plan does not name it.
     pub default: i64,
-    /// Least value.
+    /// Minimum value.
     pub min: i64,
-    /// Greatest value.
+    /// Maximum value.
     pub max: i64,
 }
 
-/// What a setting can be different for.
+/// The level at which a setting can be overridden.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Scope {
-    /// Nothing: it is the same everywhere.
+    /// One value applies to the whole cluster.
     #[default]
     All,
     /// Single nodes.
@@ -435,7 +435,7 @@ pub enum Scope {
 }
 
 impl Scope {
-    /// Its name.
+    /// The scope's name in the JavaScript API.
     pub fn name(self) -> &'static str {
         match self {
             Scope::All => "all",
@@ -444,12 +444,12 @@ impl Scope {
         }
     }
 
-    /// Where such a setting can stand in a plan.
+    /// A hint that says where such a setting belongs in a plan.
     pub fn place(self) -> &'static str {
         match self {
-            Scope::All => "it stands in `settings`",
-            Scope::Node => "it stands in `settings`, or in those of a node",
-            Scope::Pair => "it stands in `settings`, or in those of a pair",
+            Scope::All => "put it in the plan's `settings`",
+            Scope::Node => "put it in the `settings` of the plan or of a node",
+            Scope::Pair => "put it in the `settings` of the plan or of a pair",
         }
     }
 }

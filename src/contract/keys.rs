@@ -11,14 +11,14 @@ pub fn name(key: impl Into<u64>) -> String {
     FIRST.get(usize::try_from(key).unwrap_or(usize::MAX)).map_or_else(|| format!("k{key}"), |name| (*name).to_owned())
 }
 
-/// The key of a name; what a key is called in this system (`key`, `account`) stands in the answer if it is none.
+/// Parses a key name. The error uses `noun`, this system's word for a key (`key`, `account`).
 pub(crate) fn number(name: &str, noun: &str) -> Result<u32, String> {
     if let Some(known) = FIRST.iter().position(|key| *key == name) {
         return Ok(known as u32);
     }
     let number = name.strip_prefix('k').and_then(|digits| digits.parse::<u32>().ok());
     let number = number.filter(|number| *number >= LETTERS);
-    number.ok_or_else(|| format!("\"{name}\" is no {noun}; known: x, y, z, k3, k4, ..."))
+    number.ok_or_else(|| format!("\"{name}\" is not a valid {noun}; use x, y, z, k3, k4, ..."))
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! A system in motion: a world with its live checkers, behind the object-safe [`Run`].
+//! A running system: a world with its live checkers, behind the object-safe [`Run`].
 
 use super::inspect::{
     Detail, Enabled, EntryView, Field, LinkView, LogSummary, MessageView, NodeStatus, NodeView, OperationView, PeerView,
@@ -22,12 +22,12 @@ use crate::sim::{Deployment, World};
 use std::any::Any;
 use std::sync::Arc;
 
-/// What a catalogue entry adds to a deployment: its checkers, and how its state is shown.
+/// What a catalog entry adds to a deployment: its checkers, and how its state is shown.
 pub trait System: Deployment + 'static {
     /// Its live checkers.
     type Checks: Checker<Self> + 'static;
 
-    /// What it tells about itself.
+    /// The static description of the system.
     fn info() -> &'static SystemInfo;
 
     /// The deployment of a plan whose common parts have been checked.
@@ -70,7 +70,7 @@ pub trait System: Deployment + 'static {
         Self::describe(message)
     }
 
-    /// Whether each server asks the next one: they stand in a row.
+    /// Whether each server calls the next one, so that they are laid out in a row.
     fn is_chain(_: &World<Self>) -> bool {
         false
     }
@@ -82,16 +82,16 @@ pub trait System: Deployment + 'static {
     fn response_text(response: &<Self::Node as Core>::Response) -> String;
 }
 
-/// What only the system knows of how a node is shown.
+/// The system-specific part of a node's view.
 #[derive(Clone, Debug)]
 pub struct Portrait {
-    /// The part it plays.
+    /// The node's current role.
     pub role: RoleView,
     /// Term, ballot, view.
     pub epoch: Option<u64>,
     /// Its state, in the order to be read.
     pub fields: Vec<Field>,
-    /// Its log.
+    /// A summary of the node's log, if it keeps one.
     pub log: Option<LogSummary>,
     /// What it knows of the others' logs.
     pub peers: Vec<PeerView>,
@@ -102,21 +102,21 @@ pub struct Portrait {
 }
 
 impl Portrait {
-    /// Of a node without epochs, log and votes.
+    /// The portrait of a node without epochs, log or votes.
     pub fn plain(role: RoleView, fields: Vec<Field>, main_timer: Option<impl TimerName>) -> Portrait {
         let main_timer = main_timer.map(TimerName::index);
         Portrait { role, epoch: None, fields, log: None, peers: Vec::new(), votes: Vec::new(), main_timer }
     }
 }
 
-/// What only the system knows of how a message is shown.
+/// The system-specific part of a message's view.
 #[derive(Clone, Debug, Default)]
 pub struct Description {
-    /// Term, ballot, view that it speaks for.
+    /// The term, ballot or view that the message belongs to.
     pub epoch: Option<u64>,
     /// Routine traffic.
     pub faint: bool,
-    /// For replies: what they say.
+    /// For replies: whether the answer is yes or no.
     pub answer: Option<bool>,
     /// What it carries.
     pub fields: Vec<Field>,
@@ -128,7 +128,7 @@ pub struct Live<S: System> {
     world: World<S>,
     checks: S::Checks,
     checking: bool,
-    /// The last few actions by hand, so that their events can be told in words.
+    /// The viewer's most recent actions, kept so that their events can be described.
     hand: Vec<(u32, Action)>,
 }
 
@@ -150,22 +150,22 @@ impl<S: System> Live<S> {
         run.as_any()?.downcast_ref()
     }
 
-    /// The checkers, for those who know their types.
+    /// The checkers, with their concrete types.
     pub fn checks(&self) -> &S::Checks {
         &self.checks
     }
 
-    /// The world itself, for those who know its types.
+    /// The world, with its concrete types.
     pub fn world(&self) -> &World<S> {
         &self.world
     }
 
-    /// Turns the run into a state of a search: nothing is drawn from now on, faults are choices within `budgets`.
+    /// Switches to search mode: nothing is random from now on, and faults become choices within `budgets`.
     pub fn begin_search(&mut self, budgets: Budgets) {
         self.world.begin_search(budgets);
     }
 
-    /// Executes a choice, and checks what came of it.
+    /// Executes a choice and checks the result.
     pub fn take(&mut self, choice: Choice, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let event = self.world.take(choice, sink)?;
         self.check(&event);
@@ -239,7 +239,7 @@ impl<S: System> Live<S> {
     fn message_views(&self, detail: Detail) -> Vec<MessageView> {
         let flights = self.world.kernel().flights();
         let flights: Vec<(u32, &Flight)> = flights.collect();
-        // By id: ids above, positions below.
+        // Sort by id, with the id in the high bits and the position in the low bits.
         let ids = flights.iter().enumerate().map(|(at, (_, flight))| u128::from(flight.id.0) << 64 | at as u128);
         let mut order: Vec<u128> = ids.collect();
         sorted::sort_pairs(&mut order);
@@ -314,7 +314,7 @@ impl<S: System> Live<S> {
     }
 }
 
-/// How many actions by hand are remembered for their words; a timeline has them all.
+/// How many of the viewer's actions are kept for their descriptions. A timeline keeps all of them.
 const HAND_MEMORY: usize = 32;
 
 impl<S: System> Run for Live<S> {

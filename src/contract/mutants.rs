@@ -1,15 +1,15 @@
-//! Wrong versions of rules: what a core says of its own, and the set of those that are in force.
+//! Broken rules (mutants): how a core declares them, and the set of active ones.
 
-/// What the catalogue says about a mutant `M`.
+/// What the catalog says about a mutant `M`.
 #[derive(Debug)]
 pub struct MutantInfo<M: 'static> {
-    /// Which.
+    /// The mutant that this entry describes.
     pub mutant: M,
     /// Its name in scenarios and links.
     pub id: &'static str,
     /// The function of the core's rules that it replaces.
     pub rule: &'static str,
-    /// Id of the property that falls first.
+    /// Id of the property that it violates first.
     pub falls: &'static str,
     /// What it does instead, in a few words for the reader of the code.
     pub instead: &'static str,
@@ -17,11 +17,11 @@ pub struct MutantInfo<M: 'static> {
 
 /// Declares a core's mutants: the enum `Mutant`, their table `MUTANTS` in the same order, and `Rules`, the set of those in force,
 /// to which the core then gives its rules as methods. A line is a mutant: its name in code, its id, the rule that it replaces, the
-/// property that falls first, what it does instead. At most 64 of them. Attributes before the first line are those of `Rules`.
+/// property it violates first, what it does instead. At most 64 of them. Attributes before the first line are those of `Rules`.
 #[macro_export]
 macro_rules! mutants {
     ($(#[$attribute:meta])* $($mutant:ident, $id:literal, $rule:literal, $falls:expr, $instead:literal;)*) => {
-        /// A wrong version of one rule.
+        /// A broken version of one rule.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[repr(u8)]
         pub enum Mutant { $(#[doc = $instead] $mutant),* }
@@ -35,7 +35,7 @@ macro_rules! mutants {
         const _: () = assert!(MUTANTS.len() <= u64::BITS as usize);
 
         impl Mutant {
-            /// What the catalogue says about it.
+            /// What the catalog says about it.
             pub fn info(self) -> &'static $crate::contract::mutants::MutantInfo<Mutant> {
                 &MUTANTS[self as usize]
             }
@@ -46,7 +46,7 @@ macro_rules! mutants {
             }
         }
 
-        /// The rules in force: the right ones, but for a set of mutants.
+        /// The rules in force: the correct ones, except for a set of mutants.
         #[derive(Clone, Copy, Default, PartialEq, Eq)]
         $(#[$attribute])*
         pub struct Rules(u64);
@@ -76,7 +76,7 @@ macro_rules! mutants {
                 MUTANTS.iter().map(|info| info.mutant).filter(move |mutant| self.has(*mutant))
             }
 
-            /// The rules of a plan, which names its mutants; a name that is none of them changes nothing.
+            /// The rules with the named mutants switched on. Unknown names are ignored.
             pub fn named(ids: &[String]) -> Rules {
                 ids.iter().filter_map(|id| Mutant::from_id(id)).collect()
             }

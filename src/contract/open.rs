@@ -1,4 +1,4 @@
-//! Checks what is the same in the plans of all systems.
+//! Validates the parts of a plan that all systems share.
 
 use super::inspect::{Scope, SystemInfo};
 use crate::base::NodeId;
@@ -15,7 +15,7 @@ pub struct OpenError {
     pub code: &'static str,
     /// What is wrong.
     pub message: String,
-    /// What would be right.
+    /// How to fix it.
     pub hint: String,
 }
 
@@ -37,14 +37,13 @@ impl std::error::Error for OpenError {}
 /// The largest cluster that a plan may ask for.
 pub const MAX_NODES: usize = 1_000;
 
-/// Checks what a system is asked to do: planned operations by how it reads them, generated ones by their verbs, of which it
-/// understands these.
+/// Validates the workload: planned operations with `parse`, and generated ones against the supported `verbs`.
 pub fn check_operations<R>(
     plan: &Plan,
     verbs: &[&str],
     parse: impl Fn(&Operation) -> Result<R, String>,
 ) -> Result<(), OpenError> {
-    let hint = if verbs.is_empty() { "no operation".to_owned() } else { format!("one of {}", verbs.join(", ")) };
+    let hint = if verbs.is_empty() { "this system takes no operations".to_owned() } else { format!("one of {}", verbs.join(", ")) };
     for (n, planned) in plan.workload.operations.iter().enumerate() {
         if let Err(why) = parse(&planned.operation) {
             return Err(OpenError::new(format!("workload.operations[{n}]"), "bad-operation", why, hint));
@@ -54,7 +53,7 @@ pub fn check_operations<R>(
     match generated.map(|(verb, _)| verb).find(|verb| !verbs.contains(&verb.as_str())) {
         None => Ok(()),
         Some(verb) => {
-            let message = format!("\"{verb}\" means nothing to these nodes");
+            let message = format!("this system has no operation \"{verb}\"");
             Err(OpenError::new("workload.generator.mix", "bad-operation", message, hint))
         }
     }
@@ -83,12 +82,12 @@ pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
         check_settings(&pair.settings, &format!("pairs[{n}].settings"), Scope::Pair, info)?;
     }
     if let Some(problem) = NodeNames::problem(plan, |_| None) {
-        return error("nodes", &problem, "letters, digits, spaces and -, another name for each node");
+        return error("nodes", &problem, "give each node a unique name of letters, digits, spaces and hyphens");
     }
     for mutant in &plan.mutants {
         if !info.mutants.iter().any(|known| known.id == mutant) {
             let known: Vec<&str> = info.mutants.iter().map(|known| known.id).collect();
-            let message = format!("no wrong variant is called \"{mutant}\"");
+            let message = format!("unknown broken rule \"{mutant}\"");
             return Err(OpenError::new("mutants", "unknown-mutant", message, format!("known: {}", known.join(", "))));
         }
     }
@@ -104,10 +103,10 @@ pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
     }
     let disk = &plan.disk;
     if disk.fsync_us_min > disk.fsync_us_max {
-        return error("disk", "the least fsync time is above the greatest", "a range from least to greatest");
+        return error("disk", "the minimum fsync time exceeds the maximum", "put the minimum first");
     }
     if disk.lose_unsynced_ppm > 1_000_000 || disk.torn_tail_ppm > 1_000_000 {
-        return error("disk", "a chance is above 1,000,000 parts per million", "from 0 to 1,000,000");
+        return error("disk", "a probability is above 1,000,000 parts per million", "from 0 to 1,000,000");
     }
     for (n, planned) in plan.faults.iter().enumerate() {
         if let Some(node) = target(&planned.action)
@@ -144,13 +143,13 @@ fn check_network(plan: &Plan) -> Result<(), OpenError> {
     let default = &plan.network.default;
     for (min, max) in ranges.chain([(default.delay_us_min, default.delay_us_max)]) {
         if min > max || max > 3_600_000_000 {
-            return Err(OpenError::new("network", "bad-value", "not a delay range", "from least to greatest, at most one hour"));
+            return Err(OpenError::new("network", "bad-value", "invalid delay range", "put the minimum first; the maximum is at most one hour"));
         }
     }
     let chances = patches.flat_map(|set| [set.loss_ppm, set.duplicate_ppm, set.reorder_ppm]).flatten();
     for ppm in chances.chain([default.loss_ppm, default.duplicate_ppm, default.reorder_ppm]) {
         if ppm > 1_000_000 {
-            return Err(OpenError::new("network", "bad-value", "a chance is too great", "from 0 to 1,000,000 parts per million"));
+            return Err(OpenError::new("network", "bad-value", "a probability is too high", "from 0 to 1,000,000 parts per million"));
         }
     }
     Ok(())
@@ -166,7 +165,7 @@ fn check_workload(plan: &Plan) -> Result<(), OpenError> {
     if let Some(generator) = &plan.workload.generator {
         let place = "workload.generator";
         if generator.every_us_min == 0 || generator.every_us_min > generator.every_us_max {
-            return Err(OpenError::new(place, "bad-value", "not a range of times", "from least to greatest, at least 1 us"));
+            return Err(OpenError::new(place, "bad-value", "invalid time range", "put the minimum first; use at least 1 us"));
         }
         if generator.keys == 0 || generator.mix.iter().map(|(_, weight)| *weight as u64).sum::<u64>() == 0 {
             return Err(OpenError::new(place, "bad-value", "nothing to generate", "at least one key and one verb with a weight"));

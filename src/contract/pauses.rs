@@ -1,10 +1,10 @@
-//! Which nodes were paused, and when: what was due at a node meanwhile may be late until it goes on, and no longer.
+//! Tracks when nodes were paused. Work that came due during a pause may be late until the node resumes, but no longer.
 
 use crate::base::{Encoder, NodeId};
 use crate::sim::trace::EventKind;
 use std::collections::BTreeMap;
 
-/// What timers may be rounded by, microseconds.
+/// Tolerance for timer rounding, microseconds.
 pub(crate) const ROUNDING_US: u64 = 1_000;
 
 /// The last pause of each node, by its monotonic clock: from, to, microseconds.
@@ -31,7 +31,7 @@ impl Pauses {
         }
     }
 
-    /// By when something must have happened that was due at `due_us`, by the node's monotonic clock.
+    /// The deadline for work that was due at `due_us`, on the node's monotonic clock.
     pub(crate) fn latest_us(&self, node: NodeId, due_us: u64) -> u64 {
         let paused = self.0.get(&node).filter(|(from_us, to_us)| {
             let meanwhile = *from_us..=*to_us;

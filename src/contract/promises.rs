@@ -1,20 +1,20 @@
-//! What a system promises while things go wrong, and what that rests on: data for whoever makes things go wrong at random, so that
-//! a property counts only where it is promised.
+//! A system's guarantees under faults, and their assumptions. Random fault injection uses them to check a property only where it
+//! is promised.
 
 use crate::sim::plan::{Action, ClockAct, Plan};
 
-/// What a system promises while things go wrong.
+/// The system's guarantees under faults.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Promises {
     /// A minority of the servers may lose records of their disks.
     pub survives_damaged_disks: bool,
-    /// Properties that rest on more than the rules, each with what it rests on.
+    /// Properties that need more than correct rules, each with its assumption.
     pub premises: &'static [(&'static str, Premise)],
-    /// What works again when nothing is wrong any more.
+    /// The operation that succeeds again once all faults are over.
     pub recovery: Option<Recovery>,
 }
 
-/// What a property can rest on.
+/// An assumption that a property depends on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Premise {
     /// All clocks run at the same rate.
@@ -27,12 +27,12 @@ pub enum Premise {
     Defaults,
 }
 
-/// With default settings, a client that asks for this so long after the last fault gets it.
+/// An operation that must succeed a given time after the last fault, with default settings.
 #[derive(Clone, Copy, Debug)]
 pub struct Recovery {
-    /// What it asks for.
+    /// The operation's verb, e.g. `put`.
     pub verb: &'static str,
-    /// The numbers that belong to it.
+    /// The operation's arguments.
     pub args: &'static [u64],
     /// How long after the last fault, microseconds.
     pub after_us: u64,

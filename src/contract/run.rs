@@ -1,4 +1,4 @@
-//! The object-safe face of a running world: all that timeline, scenario, view and web know of it.
+//! The object-safe interface of a running world. The timeline, scenario, view and web modules see nothing else.
 
 use super::inspect::{
     Enabled, EntryView, LinkView, MessageView, NodeBefore, NodeStatus, NodeView, OperationView, SystemInfo, Verdict,
@@ -12,15 +12,15 @@ use std::any::Any;
 
 /// A running world with its checkers. Cloning one is cheap: checkpoints are clones.
 pub trait Run {
-    /// A copy that goes its own way.
+    /// An independent copy.
     fn boxed_clone(&self) -> Box<dyn Run>;
     /// The run with its types, for views that only its system has: see [`Live::of`](super::live::Live::of).
     fn as_any(&self) -> Option<&dyn Any> {
         None
     }
-    /// What the system tells about itself.
+    /// The static description of the system.
     fn info(&self) -> &'static SystemInfo;
-    /// Who takes part.
+    /// The numbers of servers and clients.
     fn cluster(&self) -> Cluster;
     /// What its nodes are called.
     fn naming(&self) -> NodeNames {
@@ -34,7 +34,7 @@ pub trait Run {
     fn next_due_us(&self) -> Option<u64>;
     /// Executes the earliest due item. Reports the event and its notes to `sink`. `None` if there is none.
     fn step(&mut self, sink: &mut dyn Sink) -> Option<Event>;
-    /// Executes an action by hand now; `n` is the intervention's number. A refusal changes nothing and executes nothing.
+    /// Executes a viewer's action now; `n` is the intervention's number. A refusal changes nothing and executes nothing.
     fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal>;
     /// Advances the time without executing anything; stops before the next due item.
     fn advance_to(&mut self, at_us: u64);
@@ -76,21 +76,21 @@ pub trait Run {
     fn message_sketches(&self) -> Vec<MessageView> {
         self.messages()
     }
-    /// Directed links on which nothing passes, in order: those that a cut took away.
+    /// The directed links that a partition has cut, in order.
     fn cut_links(&self) -> Vec<(NodeId, NodeId)> {
         self.links().iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect()
     }
-    /// Links with something wrong other than that nothing passes in either direction: of a cut in halves, none.
+    /// Faulty links, except those that are only cut in both directions. A clean split in half gives none.
     fn links_beside_cuts(&self) -> Vec<LinkView> {
         self.links()
     }
-    /// Links with something wrong.
+    /// Links that currently have a fault.
     fn links(&self) -> Vec<LinkView>;
-    /// Cuts that are open, in the order in which they were made.
+    /// Active partitions, oldest first.
     fn cuts(&self) -> Vec<Cut>;
     /// The history: the last `most` operations, oldest first.
     fn operations(&self, most: usize) -> Vec<OperationView>;
-    /// Whether each server asks the next one: they stand in a row.
+    /// Whether each server calls the next one, so that they are laid out in a row.
     fn is_chain(&self) -> bool {
         false
     }
@@ -98,7 +98,7 @@ pub trait Run {
     fn operations_with(&self, outcome: &str) -> usize;
     /// How many operations were invoked.
     fn operation_count(&self) -> usize;
-    /// Whether its clients can be asked for this.
+    /// Whether its clients support this operation.
     fn understands(&self, operation: &Operation) -> bool;
     /// Every property, in the system's order.
     fn verdicts(&self) -> Vec<Verdict>;
@@ -108,7 +108,7 @@ pub trait Run {
     fn fired(&self) -> Fired {
         Fired::default()
     }
-    /// The planned action with this number (the `item` of an event at the plan), or the last one by hand with it.
+    /// The planned action with this number (the `item` of an event at the plan), or the viewer's latest action with it.
     fn planned_action(&self, n: u32) -> Option<Action>;
     /// Rough number of bytes that this run holds and does not share with a clone of it.
     fn memory_bytes(&self) -> usize;

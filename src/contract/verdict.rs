@@ -1,13 +1,13 @@
-//! What a checker says: *holds*, *violated* with a witness, or *unknown* and why.
+//! A checker's verdict: *holds*, *violated* with evidence, or *unknown* with a reason.
 
 use crate::base::{EventId, NodeId};
 
 /// Whether a property holds in this run, so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// In everything that happened so far.
+    /// The check has passed so far.
     Holds,
-    /// Not: see the witness.
+    /// The check failed; the verdict has the evidence.
     Violated,
     /// Not decided.
     Unknown,
@@ -24,32 +24,32 @@ impl Status {
     }
 }
 
-/// What shows that a property fell.
+/// The evidence for a violation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Witness {
-    /// When, microseconds.
+    /// Time of the violation, microseconds.
     pub at_us: u64,
-    /// The event at which it fell.
+    /// The event that violated the property.
     pub event: Option<EventId>,
     /// The events that it points at, in order of time.
     pub events: Vec<EventId>,
-    /// The nodes.
+    /// The nodes involved.
     pub nodes: Vec<NodeId>,
-    /// Log positions.
+    /// The log positions involved.
     pub indexes: Vec<u64>,
-    /// Operations.
+    /// The client operations involved.
     pub operations: Vec<crate::base::OpId>,
 }
 
-/// A property and what can be said of it.
+/// A property and the result of its check.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Verdict {
-    /// Id of the property, e.g. `election-safety`; its name and sentences are in the catalogue of words.
+    /// Id of the property, e.g. `election-safety`; its name and sentences are in the catalog of words.
     pub property: &'static str,
     /// Holds, violated, unknown.
     pub status: Status,
-    /// The sentence: a catalogue key with arguments (why it fell, what holds, why it is not known).
+    /// The explanation of the status: a catalog key with arguments.
     pub note: crate::base::Note,
-    /// What shows it, if it is violated.
+    /// The evidence, if the property is violated.
     pub witness: Option<Witness>,
 }

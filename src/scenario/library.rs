@@ -8,7 +8,7 @@ use super::schema::{Action, Level, Network, Scenario};
 use crate::systems::{entry, info};
 use std::sync::LazyLock;
 
-/// All of them, in the order to be offered: real rules before broken ones, then by what one should know before.
+/// All scenarios in display order: correct rules before broken ones, then by level.
 pub fn all() -> &'static [Scenario] {
     static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
         // The blob was written by this crate's own build with the same types: it cannot fail to decode.
@@ -17,7 +17,7 @@ pub fn all() -> &'static [Scenario] {
     &ALL
 }
 
-/// Scenarios that were released under another id: that one, by which links and addresses still name them, and the present one.
+/// Renamed scenarios: the released id, which links and URLs still use, and the current id.
 const RENAMED: &[(&str, &str)] = &[];
 
 /// The present id of a scenario.
@@ -31,7 +31,7 @@ pub fn find(id: &str) -> Option<&'static Scenario> {
     all().iter().find(|scenario| scenario.id == id)
 }
 
-/// The scenario with this id as it is run and told, or what is wrong with it. None if there is no such scenario or system.
+/// Compiles the scenario with this id. `None` if there is no such scenario or system.
 pub fn compiled(id: &str) -> Option<Result<Compiled, Vec<Diagnostic>>> {
     let scenario = find(id)?;
     Some(compile(scenario, info(&scenario.system)?))
@@ -40,7 +40,7 @@ pub fn compiled(id: &str) -> Option<Result<Compiled, Vec<Diagnostic>>> {
 /// Does nothing, for crates that still call it.
 pub fn prepare() {}
 
-/// The scenario that shows what comes of this mutant of a system: the one in which nothing else is broken, if there is one.
+/// The scenario that demonstrates this mutant, preferably one with no other broken rule.
 pub fn of_mutant(system: &str, mutant: &str) -> Option<&'static Scenario> {
     let alone = |scenario: &&Scenario| scenario.system == system && scenario.twin.is_some() && scenario.plan.mutants == [mutant];
     let beside_others = || entry(system)?.beside_others.iter().find(|known| known.0 == mutant);
@@ -50,7 +50,7 @@ pub fn of_mutant(system: &str, mutant: &str) -> Option<&'static Scenario> {
 /// What lists show of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct Card {
-    /// Its address in words.
+    /// The scenario's id, e.g. `raft/leader-crash`.
     pub id: &'static str,
     /// The system it runs.
     pub system: &'static str,
@@ -64,15 +64,15 @@ pub struct Card {
     pub looks_for: &'static str,
     /// Phrases that people type to find it, in English.
     pub keywords: &'static [String],
-    /// How much the reader should know before.
+    /// The difficulty: beginner, intermediate or advanced.
     pub level: Level,
     /// How long it takes a newcomer.
     pub minutes: u32,
-    /// Its place among those with which newcomers start, from 1.
+    /// Its position among the scenarios recommended to newcomers, from 1.
     pub start: Option<u32>,
     /// Broken rules.
     pub mutants: &'static [String],
-    /// Ids of the properties that fall because of them.
+    /// Ids of the properties that they violate.
     pub falls: Vec<&'static str>,
     /// Their names, in the same order.
     pub falls_names: Vec<&'static str>,
@@ -82,7 +82,7 @@ pub struct Card {
 
 /// A card for each scenario, in the order of [`all`].
 pub fn cards() -> Vec<Card> {
-    // Names are the catalogue of words' business; until it is asked, ids will do.
+    // Ids serve as names until they are looked up in the catalog of words.
     let card = |scenario: &'static Scenario| Card {
         id: &scenario.id,
         system: &scenario.system,

@@ -1,4 +1,4 @@
-//! The text form of a scenario: plain data, as somebody writes it down.
+//! The text form of a scenario: plain data, as its author writes it.
 //!
 //! This file knows nothing of the rest of the crate. The build script includes it, reads every `src/systems/*/scenarios/*.toml` with
 //! it, and leaves one compact blob for the crate to embed, so that the page needs no TOML parser. Names are texts here;
@@ -11,11 +11,11 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
-/// One scenario: what it asks, what it does, what must come of it.
+/// One scenario: its question, its plan and its expectations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
-    /// Its address in words: `raft/leader-crash`.
+    /// The scenario's id, e.g. `raft/leader-crash`.
     pub id: String,
     /// The system it runs, e.g. `raft`.
     pub system: String,
@@ -30,11 +30,11 @@ pub struct Scenario {
     /// Phrases that people type to find it: `split brain`.
     #[serde(default)]
     pub keywords: Vec<String>,
-    /// How much the reader should know before.
+    /// The difficulty: beginner, intermediate or advanced.
     pub level: Level,
     /// How long it takes a newcomer.
     pub minutes: u32,
-    /// Its place among those with which newcomers start, from 1.
+    /// Its position among the scenarios recommended to newcomers, from 1.
     #[serde(default)]
     pub start: Option<u32>,
     /// The view that the stage opens with: `cluster`, `log`, ...
@@ -48,37 +48,37 @@ pub struct Scenario {
     pub steps: Vec<Step>,
     /// The predicate that says when the question is answered.
     pub goal: String,
-    /// Ids of properties whose fall is part of the way to the goal: it does not pause what plays.
+    /// Ids of properties that are violated on the way to the goal. These violations do not pause playback.
     #[serde(default)]
     pub plays_on: Vec<String>,
-    /// A guess to make before.
+    /// A prediction that the reader makes before the run.
     #[serde(default)]
     pub prediction: Option<Prediction>,
     /// What happened, in at most 60 words.
     pub happened: String,
-    /// Ids of scenarios to go on with.
+    /// Ids of scenarios to try next.
     #[serde(default)]
     pub next: Vec<String>,
-    /// Where it comes from: papers, sections, reports.
+    /// References: papers, sections, reports.
     pub sources: Vec<String>,
     /// The input of the run.
     pub plan: Plan,
-    /// What must come of it.
+    /// The expectations that the run must meet.
     pub expect: Vec<Expect>,
-    /// The same with a broken rule put right.
+    /// The same run with broken rules fixed.
     #[serde(default)]
     pub twin: Option<Twin>,
 }
 
-/// How much the reader should know before.
+/// The difficulty: beginner, intermediate or advanced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Level {
-    /// Nothing.
+    /// Beginner: needs no prior knowledge.
     First,
-    /// How elections and replication go when all is well.
+    /// Intermediate: assumes that the reader knows how the system works without faults.
     Second,
-    /// The paper.
+    /// Advanced: assumes that the reader knows the paper.
     Deep,
 }
 
@@ -91,15 +91,15 @@ pub struct Step {
     /// The action that a button offers.
     #[serde(default, rename = "do")]
     pub action: Option<Action>,
-    /// The predicate that ticks it.
+    /// The predicate that marks the step as done.
     pub until: String,
 }
 
-/// A guess to make before the run shows it.
+/// A prediction that the reader makes before the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Prediction {
-    /// What is to be guessed.
+    /// The question that the reader is asked.
     pub question: String,
     /// Two to four answers.
     pub answers: Vec<String>,
@@ -107,26 +107,26 @@ pub struct Prediction {
     pub right: u32,
 }
 
-/// Something that must be so.
+/// An assertion about the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Expect {
-    /// When it is looked at: a time, a predicate (the first moment at which it holds), or `end`.
+    /// When to check: a time, a predicate (the first moment at which it is true), or `end`.
     pub when: String,
     /// The predicate that must hold then.
     pub that: String,
-    /// What it shows.
+    /// What the expectation demonstrates; `netsplit verify` prints it on failure.
     pub why: String,
 }
 
-/// The same run with rules put right: what must hold then.
+/// The same run with broken rules fixed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Twin {
     /// Which mutants are switched off; all of them if it is left out.
     #[serde(default)]
     pub without: Vec<String>,
-    /// What must come of it.
+    /// The expectations that the run must meet.
     #[serde(default)]
     pub expect: Vec<Expect>,
 }
@@ -135,9 +135,9 @@ pub struct Twin {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Plan {
-    /// Seed of every draw.
+    /// The seed for all random choices.
     pub seed: u64,
-    /// Who takes part.
+    /// The numbers of servers and clients.
     pub cluster: Cluster,
     /// How long it runs without a viewer.
     pub end: Time,
@@ -156,13 +156,13 @@ pub struct Plan {
     /// Broken rules.
     #[serde(default)]
     pub mutants: Vec<String>,
-    /// What links do.
+    /// Message delay, loss, duplication and reordering.
     #[serde(default)]
     pub network: Network,
-    /// Clocks that are not true.
+    /// Clocks with skew or drift.
     #[serde(default)]
     pub clocks: Vec<Clock>,
-    /// What disks do.
+    /// Disk latency and behavior in a crash.
     #[serde(default)]
     pub disk: Disk,
     /// Operations at fixed times.
@@ -176,7 +176,7 @@ pub struct Plan {
     pub faults: Vec<Fault>,
 }
 
-/// Who takes part.
+/// The numbers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Cluster {
@@ -191,7 +191,7 @@ pub struct Cluster {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Node {
-    /// Which: `S1`, `client 2`.
+    /// The node's default name: `S1`, `client 2`.
     pub node: String,
     /// What it is called everywhere: `Ireland`.
     #[serde(default)]
@@ -208,9 +208,9 @@ pub struct Node {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Pair {
-    /// From this node.
+    /// The source node.
     pub from: String,
-    /// To that one.
+    /// The destination node.
     pub to: String,
     /// In both directions.
     #[serde(default)]
@@ -223,20 +223,20 @@ pub struct Pair {
     pub choices: BTreeMap<String, String>,
 }
 
-/// What links do.
+/// Message delay, loss, duplication and reordering.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Network {
     /// Delay of a message: `1 ms to 5 ms` if it is left out.
     #[serde(default)]
     pub delay: Option<Span>,
-    /// Chance of loss.
+    /// Probability of loss.
     #[serde(default)]
     pub loss: Option<Chance>,
-    /// Chance of arriving twice.
+    /// Probability of duplication.
     #[serde(default)]
     pub duplicate: Option<Chance>,
-    /// Chance of leaving the order of the link.
+    /// Probability of reordering.
     #[serde(default)]
     pub reorder: Option<Chance>,
     /// How much later a reordered message may come.
@@ -247,7 +247,7 @@ pub struct Network {
     pub rules: Vec<Rule>,
 }
 
-/// Another behaviour for some messages.
+/// Overrides the network's behavior for some messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rule {
@@ -266,13 +266,13 @@ pub struct Rule {
     /// Delay of a message.
     #[serde(default)]
     pub delay: Option<Span>,
-    /// Chance of loss.
+    /// Probability of loss.
     #[serde(default)]
     pub loss: Option<Chance>,
-    /// Chance of arriving twice.
+    /// Probability of duplication.
     #[serde(default)]
     pub duplicate: Option<Chance>,
-    /// Chance of leaving the order of the link.
+    /// Probability of reordering.
     #[serde(default)]
     pub reorder: Option<Chance>,
     /// How much later a reordered message may come.
@@ -280,7 +280,7 @@ pub struct Rule {
     pub reorder_by: Option<Time>,
 }
 
-/// Which half of a conversation a message is.
+/// Whether a message is a request, a reply or one-way. Faults can target each class.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Class {
@@ -288,7 +288,7 @@ pub enum Class {
     Request,
     /// Answers a request.
     Reply,
-    /// Neither.
+    /// Neither expects nor gives a reply.
     OneWay,
 }
 
@@ -296,17 +296,17 @@ pub enum Class {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Clock {
-    /// Whose.
+    /// The node whose clock is affected.
     pub node: String,
     /// How far its wall clock is ahead: `400 ms`, `-2 s`.
     #[serde(default)]
     pub ahead: Shift,
-    /// How much faster than true it runs, parts per million.
+    /// Clock drift in parts per million; positive is faster than true time.
     #[serde(default)]
     pub rate_ppm: i64,
 }
 
-/// What disks do.
+/// Disk latency and behavior in a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Disk {
@@ -328,13 +328,13 @@ pub const EACH_CLIENT: &str = "each client";
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PlannedOperation {
-    /// When.
+    /// The time at which the client invokes it.
     pub at: Time,
     /// Which client invokes it; [`EACH_CLIENT`] for all of them.
     pub client: String,
     /// Verb, key and numbers: `put x 7`, `get x`, `cas x 7 8`.
     pub ask: String,
-    /// The server that is asked first, whoever leads.
+    /// The server to contact first, whether or not it is the leader.
     #[serde(default)]
     pub of: Option<String>,
 }
@@ -359,9 +359,9 @@ pub struct Generator {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Fault {
-    /// When.
+    /// The time at which the action happens.
     pub at: Time,
-    /// What.
+    /// The action, written as `do` in TOML.
     #[serde(rename = "do")]
     pub action: Action,
 }
@@ -371,43 +371,43 @@ pub struct Fault {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Action {
-    /// The process stops; volatile state is lost.
+    /// The process crashes and loses its volatile state.
     Crash(String),
     /// The process starts again with its disk.
     Restart(String),
     /// The process starts again with an empty disk.
     RestartEmpty(String),
-    /// The process stands still.
+    /// The process is paused.
     Pause(String),
-    /// It goes on.
+    /// The paused process resumes.
     Resume(String),
-    /// Each message takes a service time, and only so many wait.
+    /// The node needs a service time per message and has a bounded queue.
     Slow {
-        /// Which node.
+        /// The node to slow down.
         node: String,
         /// Time per message.
         service: Time,
         /// How many messages may wait.
         queue: u32,
     },
-    /// Cut links.
+    /// Partition the network.
     Cut(Cut),
-    /// Mend these links; everything, if the list is empty.
+    /// Heal these links, or all links if the list is empty.
     Heal(Vec<String>),
-    /// Change what links do.
+    /// Change the delay, loss, duplication or reordering of links.
     Channel(Rule),
-    /// Take back every such change.
+    /// Reset all such changes.
     ResetChannels,
-    /// Links stand still for a while.
+    /// Stall links for a while.
     Clog {
-        /// Which.
+        /// The links to stall, e.g. `S1 -> S2`.
         links: Vec<String>,
-        /// How long.
+        /// The duration of the stall.
         lasts: Time,
     },
-    /// Clog all links of several nodes one after the other, and free them in another order.
+    /// Stall the links of several nodes one by one, then free them in a different order.
     SwizzleClog {
-        /// The nodes, in the order of clogging.
+        /// The nodes, in the order in which they stall.
         nodes: Vec<String>,
         /// Time between two steps.
         step: Time,
@@ -426,37 +426,37 @@ pub enum Action {
     Duplicate(String),
     /// This message arrives later.
     Delay {
-        /// Which.
+        /// The message to delay, e.g. `message 3 from S1 to S2`.
         message: String,
-        /// By how much.
+        /// The extra delay.
         by: Time,
     },
-    /// Two messages change their times of arrival.
+    /// Two messages swap their arrival times.
     Swap(String, String),
     /// A node's wall clock jumps.
     ClockJump {
-        /// Whose.
+        /// The node whose clock is affected.
         node: String,
         /// How far forward: `400 ms`, `-2 s`.
         by: Shift,
     },
     /// A node's clocks run at another rate.
     ClockRate {
-        /// Whose.
+        /// The node whose clock is affected.
         node: String,
-        /// How much faster than true, parts per million.
+        /// Clock drift in parts per million; positive is faster than true time.
         ppm: i64,
     },
     /// Do something to a node's disk.
     Disk {
-        /// Whose.
+        /// The node whose disk is affected.
         node: String,
-        /// What.
+        /// The fault or setting to apply.
         act: DiskAct,
     },
     /// A client asks for an operation.
     Request {
-        /// Which client.
+        /// The client that sends the request, e.g. `client 1`.
         client: String,
         /// Verb, key and numbers: `put x 7`.
         ask: String,
@@ -468,13 +468,13 @@ pub enum Action {
     Choose(String),
 }
 
-/// Which directed links a cut takes away.
+/// The shape of a partition: which directed links it cuts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Cut {
-    /// No link between nodes of different islands; nodes in no island form one more.
+    /// No links between different sides. Unlisted nodes form one more side.
     Islands(Vec<Vec<String>>),
-    /// Two islands, and one node that sees both.
+    /// Two sides, and one node that reaches both.
     Bridge {
         /// The node in the middle.
         bridge: String,
@@ -483,13 +483,13 @@ pub enum Cut {
         /// The other side.
         right: Vec<String>,
     },
-    /// Each node sees only its two neighbours.
+    /// Each node sees only its two neighbors.
     Ring(Vec<String>),
     /// No messages in one direction.
     OneWay {
         /// Senders that are not heard.
         from: Vec<String>,
-        /// By these.
+        /// Receivers that do not hear them.
         to: Vec<String>,
     },
     /// A node on its own.
@@ -502,7 +502,7 @@ pub enum Cut {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DiskAct {
-    /// Writes take so long from now on.
+    /// Sets how long a write takes from now on.
     Fsync(Span),
     /// Chance that a crash loses unsynced writes.
     LoseUnsynced(Chance),
@@ -533,9 +533,9 @@ pub struct Shift {
 /// A range of lengths of time, written `1 ms to 5 ms`, or `3 ms` if it has one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
-    /// The least.
+    /// The lower bound.
     pub min: Time,
-    /// The greatest.
+    /// The upper bound.
     pub max: Time,
 }
 
@@ -549,9 +549,9 @@ pub struct Chance {
 /// Speed of playback, written `30 x slower`, `real time`, `10 x faster`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pace {
-    /// One virtual second takes so many real ones.
+    /// One virtual second takes this many real seconds.
     Slower(u32),
-    /// So many virtual seconds take a real one; 1 is real time.
+    /// This many virtual seconds pass per real second; 1 is real time.
     Faster(u32),
 }
 
@@ -653,8 +653,8 @@ impl FromStr for Chance {
         };
         match ppm {
             Some(ppm @ 0..=1_000_000) => Ok(Chance { ppm: ppm as u32 }),
-            Some(_) => Err(format!("`{text}` is more than always: the greatest chance is 100 %")),
-            None => Err(format!("`{text}` is not a chance such as 30 % or 250 ppm")),
+            Some(_) => Err(format!("`{text}` is too high: a probability is at most 100 %")),
+            None => Err(format!("`{text}` is not a probability such as 30 % or 250 ppm")),
         }
     }
 }
@@ -772,8 +772,8 @@ mod tests {
     fn chances_and_speeds_are_written_in_words() {
         check::<Chance>("30 %", Ok("30 %"));
         check::<Chance>("250 ppm", Ok("0.025 %"));
-        check::<Chance>("101 %", Err("more than always"));
-        check::<Chance>("0.3", Err("not a chance"));
+        check::<Chance>("101 %", Err("too high"));
+        check::<Chance>("0.3", Err("not a probability"));
         check::<Pace>("30 x slower", Ok("30 x slower"));
         check::<Pace>("1 x faster", Ok("real time"));
         check::<Pace>("0 x slower", Err("not a speed"));

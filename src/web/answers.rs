@@ -1,4 +1,4 @@
-//! Rust values as JavaScript values: rows, and answers that are a value or an error.
+//! Converts Rust values to JavaScript: rows, and results that hold a value or an error.
 
 use crate::base::plain::to_json;
 use crate::drawing::scene::Target;
@@ -7,7 +7,7 @@ use js_sys::{Array, JSON, Object, Reflect};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
-/// What a call that can fail answers.
+/// The result of a call that can fail.
 pub(super) type Fallible<T> = Result<T, Problem>;
 
 /// A row or a list of rows. What a number cannot hold becomes text, as seeds do; nothing is ever lost or thrown.

@@ -1,4 +1,4 @@
-//! JavaScript values as Rust values, whatever they are. Nothing here throws, and nothing here touches a lab.
+//! Converts arbitrary JavaScript values to Rust. Nothing here throws, and nothing here touches a lab.
 
 use super::answers::Fallible;
 use crate::base::plain::{Plain, Wrong};
@@ -21,7 +21,7 @@ const DEPTH_MAX: usize = 64;
 /// Longest text that is read, UTF-16 units.
 const TEXT_MAX: u32 = 1 << 16;
 
-/// Reads arguments; errors speak its language.
+/// Reads arguments and reports errors in the given language.
 #[derive(Clone, Copy)]
 pub(super) struct Arguments {
     pub(super) lang: Lang,
@@ -69,7 +69,7 @@ impl Arguments {
         let wrong = |why: &str| self.problem("bad-data", place, &[("why", why)]);
         let list = ArrayBuffer::is_view(value).then(|| value.dyn_ref::<Uint8Array>()).flatten();
         let list = list.ok_or_else(|| wrong("not a Uint8Array"))?;
-        // What it says of its length may be anything; its copy knows better.
+        // The `length` property can be overridden; the copy has the true length.
         let length = Reflect::get(list, &"length".into()).ok().and_then(|length| length.as_f64());
         if length.is_none_or(|length| length > PACKED_MAX as f64) {
             return Err(wrong("too long"));
@@ -108,7 +108,7 @@ impl Arguments {
         if is_absent(value) { Ok(false) } else { self.flag(value, place) }
     }
 
-    /// Plain data, as JSON would carry it. Getters run, proxies answer and cycles end before anything of it is looked at.
+    /// Reads plain data through JSON, so getters, proxies and cycles are dealt with before the data is inspected.
     pub(super) fn data<T: DeserializeOwned>(self, value: &JsValue, place: &str) -> Fallible<T> {
         self.plain(value, place)?.read().map_err(|wrong| self.bad_data(place, &wrong))
     }
@@ -134,7 +134,7 @@ impl Arguments {
         }
         let text = String::from(&json);
         if depth(&text) > DEPTH_MAX {
-            return Err(wrong("nested too deep"));
+            return Err(wrong("nested too deeply"));
         }
         JSON::parse(&text).map(|value| tree(&value)).map_err(|thrown| wrong(&reason(&thrown)))
     }

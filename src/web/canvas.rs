@@ -24,7 +24,7 @@ pub fn paint(context: &CanvasRenderingContext2d, scene: &Scene, palette: &Palett
     Ok(())
 }
 
-/// A context, and what it was last told: a setting crosses from wasm to the browser only if it is another one.
+/// A context and its cached settings. A setting crosses from wasm to the browser only when it changes.
 struct Brush<'a> {
     context: &'a CanvasRenderingContext2d,
     palette: &'a Palette,

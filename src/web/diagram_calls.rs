@@ -22,7 +22,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 /// Longest work within one call, milliseconds.
 pub(super) const SLICE_MS: f64 = 6.0;
 
-/// How a diagram is wanted.
+/// Display options for a diagram.
 #[derive(Deserialize)]
 struct LookRow {
     width: f64,
@@ -369,7 +369,7 @@ macro_rules! diagram_calls {
                 found.unwrap_or(JsValue::NULL)
             }
 
-            /// How an event stands to another, and the chain with the fewest messages between them.
+            /// The causal relation between two events, and the chain with the fewest messages between them.
             #[wasm_bindgen(js_name = spaceTimeBetween, unchecked_return_type = "Result<SpaceTimeBetween>")]
             pub fn space_time_between(
                 &self,
@@ -407,7 +407,7 @@ macro_rules! diagram_calls {
                 }))
             }
 
-            /// Searches on, a few milliseconds: to be called until `done`.
+            /// Continues the search for a few milliseconds. Call it until `done`.
             #[wasm_bindgen(js_name = spaceTimeSearchOn, unchecked_return_type = "Result<SpaceTimeSearch>")]
             pub fn space_time_search_on(&self) -> JsValue {
                 answer(self.diagram(|_, graph, diagram, _, texts| {
@@ -421,7 +421,7 @@ macro_rules! diagram_calls {
                 }))
             }
 
-            /// The occurrence after an event (or the first), or before it; round the ends; null if nothing was found.
+            /// The next or previous match from an event (or the first match), wrapping around; null if nothing was found.
             #[wasm_bindgen(js_name = spaceTimeFound, unchecked_return_type = "SpaceTimeFound | null")]
             pub fn space_time_found(
                 &self,
@@ -454,7 +454,7 @@ fn sought_of(read: Arguments, sought: &JsValue) -> Fallible<Sought> {
         return Ok(Sought::words(&words));
     }
     let motif = Motif::new(sought.lanes, sought.messages);
-    motif.map(Sought::pattern).map_err(|why| read.problem("bad-data", "sought", &[("why", &format!("no pattern: {why:?}"))]))
+    motif.map(Sought::pattern).map_err(|why| read.problem("bad-data", "sought", &[("why", &format!("invalid pattern: {why:?}"))]))
 }
 
 fn look_of(read: Arguments, look: &JsValue) -> Fallible<(Look, Theme, f64)> {

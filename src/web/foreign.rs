@@ -1,4 +1,4 @@
-//! Files of other programs: read in slices, and looked at.
+//! Imports trace files from other programs incrementally and gives access to their events.
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
@@ -16,12 +16,12 @@ use wasm_bindgen::{JsCast, JsValue};
 
 /// Largest piece of a file that is taken at once, bytes.
 const PIECE_MAX: u32 = 4 << 20;
-/// Most events that are told at once.
+/// Maximum number of events returned per call.
 const ROWS_MAX: u64 = 1_000;
 /// Longest work within a call that is not a promise, milliseconds.
 const CALL_MS: f64 = 8.0;
 
-/// What is wrong with a parser or a delimiter as somebody types it; nothing, if it can be used.
+/// Validates a parser or a delimiter as the user types it.
 #[wasm_bindgen(js_name = checkPattern, unchecked_return_type = "FindingRow[]")]
 pub fn check_pattern(
     #[wasm_bindgen(unchecked_param_type = "\"parser\" | \"delimiter\"")] which: JsValue,
@@ -163,7 +163,7 @@ impl TraceFile {
         row(&rows.unwrap_or_default())
     }
 
-    /// Numbers of events from one on whose host, text or fields contain a text; as far as a few milliseconds reach.
+    /// Indexes of events, from a given one onward, whose host, text or fields contain a string. Searches for a few milliseconds.
     #[wasm_bindgen(unchecked_return_type = "{ found: number[], next: number }")]
     pub fn search(
         &self,
@@ -184,7 +184,7 @@ impl TraceFile {
         row(&found.unwrap_or(SearchRow { found: Vec::new(), next: u32::MAX }))
     }
 
-    /// The file once more, in one of the formats: all executions.
+    /// Exports all executions in the given format.
     #[wasm_bindgen(unchecked_return_type = "Result<string>")]
     pub fn text(&self, #[wasm_bindgen(unchecked_param_type = "TraceFormat")] format: JsValue) -> JsValue {
         answer(self.with(|state, read| {
@@ -202,7 +202,7 @@ impl TraceFile {
         self.handle()
     }
 
-    /// Gives its memory back.
+    /// Frees the file's memory.
     pub fn free(&self) {
         if let Ok(mut state) = self.state.try_borrow_mut() {
             *state = None;

@@ -20,7 +20,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::convert::TryFromJsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Steps between two looks at the clock.
+/// Steps between checks of the time budget.
 const SLICE: u32 = 2_048;
 
 /// The diagram of one execution of a file, or of two. It ends with the file.
@@ -38,7 +38,7 @@ enum Drawn {
     Two(Box<Pair>),
 }
 
-/// What stands beside the execution.
+/// The second execution of a comparison.
 struct Pair {
     file: TraceFile,
     execution: u32,
@@ -109,7 +109,7 @@ impl TraceFile {
 }
 
 fn no_graph(read: Arguments, _: NoGraph) -> Problem {
-    read.problem("bad-data", "execution", &[("why", "it has too many hosts or events, or an order that goes in a circle")])
+    read.problem("bad-data", "execution", &[("why", "it has too many hosts or events, or a causal cycle")])
 }
 
 impl Pair {
@@ -162,7 +162,7 @@ impl TraceDiagram {
 
 #[wasm_bindgen]
 impl TraceDiagram {
-    /// Builds on, a few milliseconds: to be called until `read` is `all`.
+    /// Continues building for a few milliseconds. Call it until `read` equals `all`.
     #[wasm_bindgen(js_name = spaceTimeRead, unchecked_return_type = "Result<SpaceTimeRead>")]
     pub fn space_time_read(&self) -> JsValue {
         let read = Arguments { lang: self.lang };
@@ -197,7 +197,7 @@ impl TraceDiagram {
         answer(go_on().map(|progress| row(&progress)))
     }
 
-    /// Whose an event of the diagram is, and its place in that trace; null if there is none.
+    /// The execution that a diagram event belongs to, and its index in that trace; null if there is no such event.
     #[wasm_bindgen(js_name = traceEvent, unchecked_return_type = "TraceOrigin | null")]
     pub fn trace_event(&self, #[wasm_bindgen(unchecked_param_type = "number")] event: JsValue) -> JsValue {
         let origin = || {
@@ -233,7 +233,7 @@ impl TraceDiagram {
         self.compared(|pair, traces, sentences| row(&TraceDiffRow::new(pair.graph.comparison(), traces, sentences)))
     }
 
-    /// One of the differences, by its number from 0: the first one first; null if there is none.
+    /// A difference by its index, earliest first; null if there is none.
     #[wasm_bindgen(js_name = traceDifference, unchecked_return_type = "TraceDifference | null")]
     pub fn trace_difference(&self, #[wasm_bindgen(unchecked_param_type = "number")] number: JsValue) -> JsValue {
         let number = number.as_f64().map_or(usize::MAX, |number| number as usize);

@@ -30,14 +30,14 @@ pub fn scenarios(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: J
     row(&report::cards(lang))
 }
 
-/// The shelves on which the catalogue offers them, a system's or those of several.
+/// The sections of the scenario catalog. Each covers one or more systems.
 #[wasm_bindgen(unchecked_return_type = "Shelf[]")]
 pub fn shelves(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
     let lang = Arguments { lang: Lang::En }.lang(&lang, "lang").unwrap_or_default();
     row(&report::shelves(lang))
 }
 
-/// Teaches every lab a language: the part `lab` of its file, `data/words/<code>.json`. Until then, it is English.
+/// Adds a language to every lab, given the `lab` part of `data/words/<code>.json`. Until then its texts are in English.
 #[wasm_bindgen(js_name = addLanguage, unchecked_return_type = "Result<null>")]
 pub fn add_language(
     #[wasm_bindgen(unchecked_param_type = "Lang")] lang: JsValue,
@@ -50,7 +50,7 @@ pub fn add_language(
     }))
 }
 
-/// A fresh seed, as digits: the one place where chance enters. Show it; a run is known by it.
+/// A fresh seed as a string of digits, the only source of true randomness. Show it to the user: it identifies the run.
 #[wasm_bindgen(js_name = freshSeed)]
 pub fn fresh_seed() -> String {
     entropy::fresh_seed().unwrap_or_default().to_string()
@@ -62,8 +62,8 @@ pub fn prepare() {}
 
 /// A laboratory: one run with its past and its forks.
 ///
-/// Each call answers `{ok: true, value}` or `{ok: false, error}`, and changes nothing in the second case. Reads of a lab that
-/// was freed, or that stopped by a panic, are empty.
+/// Each call returns `{ok: true, value}` or `{ok: false, error}`, and changes nothing on error. Reads return empty values after
+/// the lab is freed or has panicked.
 #[wasm_bindgen]
 pub struct Lab {
     pub(super) opened: Rc<RefCell<Option<OpenLab>>>,
@@ -80,9 +80,9 @@ pub(super) struct OpenLab {
 
 #[wasm_bindgen]
 impl Lab {
-    /// Opens a built-in scenario, or a plan: one that `plan()` gave, or one made by hand. With both, the plan is run and the
-    /// scenario tells its story. Or opens a link, as `link()` gave it, at its cursor; a long way there goes on in `tick`, and
-    /// `arrive` waits for it.
+    /// Opens a built-in scenario or a plan, either from `plan()` or your own. Given both, it runs the plan with the scenario's
+    /// texts and steps. It also opens a link from `link()` at the link's cursor; a long replay continues in `tick`, and `arrive`
+    /// waits for it.
     #[wasm_bindgen(unchecked_return_type = "Result<Lab>")]
     pub fn open(
         #[wasm_bindgen(unchecked_param_type = "LabSource")] source: JsValue,
@@ -125,7 +125,7 @@ impl Lab {
         OpenLab::open(lang, Plan { seed, ..plan }, lesson).map(Lab::from)
     }
 
-    /// Gives its memory back. Whatever is called on it afterwards answers with the error `freed`.
+    /// Frees the lab's memory. Later calls return the error `freed`.
     pub fn free(&self) {
         if let Ok(mut opened) = self.opened.try_borrow_mut() {
             *opened = None;
@@ -183,7 +183,7 @@ impl OpenLab {
         Ok(opened)
     }
 
-    /// Keeps the plan for the last words: after whatever changes the script of interventions.
+    /// Saves the plan for the panic report. Call it after every change to the interventions.
     pub(super) fn remember_plan(&self) {
         self.panic_context.plan.replace(row(&SavedRun::new(self.playback.session().plan())));
     }
@@ -210,7 +210,7 @@ impl Lab {
         with(&self.opened, work)
     }
 
-    /// Reads something; what is `empty` if it cannot.
+    /// Reads from the lab, or returns `empty` if the lab is unavailable.
     pub(super) fn get<T: Serialize>(&self, empty: JsValue, read: impl FnOnce(&mut OpenLab) -> T) -> JsValue {
         self.with(|opened, _| Ok(row(&read(opened)))).unwrap_or(empty)
     }
@@ -242,13 +242,13 @@ pub(super) fn empty_list() -> JsValue {
 
 #[wasm_bindgen]
 impl Lab {
-    /// What the scenario tells and asks; null if a bare plan was opened.
+    /// The scenario's texts; null if a bare plan was opened.
     #[wasm_bindgen(unchecked_return_type = "ScenarioText | null")]
     pub fn scenario(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.lesson.as_ref().map(|lesson| ScenarioText::new(opened.read().lang, lesson)))
     }
 
-    /// Speaks another language from now on; `addLanguage` has taught it.
+    /// Switches to a language that was added with `addLanguage`.
     #[wasm_bindgen(js_name = setLanguage, unchecked_return_type = "Result<null>")]
     pub fn set_language(&self, #[wasm_bindgen(unchecked_param_type = "Lang")] lang: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
@@ -257,25 +257,25 @@ impl Lab {
         }))
     }
 
-    /// What the system tells of itself.
+    /// The static description of the system.
     #[wasm_bindgen(unchecked_return_type = "SystemText")]
     pub fn system(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.playback.system())
     }
 
-    /// What clients can be asked for in this run, and how.
+    /// The operations that clients support in this run, with their arguments.
     #[wasm_bindgen(unchecked_return_type = "Ask[]")]
     pub fn asks(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.asks())
     }
 
-    /// What can be broken and set in the system, and what must hold.
+    /// The system's breakable rules, settings and properties.
     #[wasm_bindgen(unchecked_return_type = "RulesText")]
     pub fn rules(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.playback.rules())
     }
 
-    /// The plan of this run for another number of servers and clients; null if these are no numbers of nodes.
+    /// This run's plan for a different number of servers and clients; null if the numbers are invalid.
     #[wasm_bindgen(js_name = planFor, unchecked_return_type = "object | null")]
     pub fn plan_for(
         &self,
@@ -307,16 +307,16 @@ impl Lab {
         self.with(|opened, _| Ok(opened.playback.session().fingerprint().to_string())).unwrap_or_default()
     }
 
-    /// The whole input of the run, with everything done by hand on this branch: `open({plan})` gives it again, also in later
-    /// versions: `behaviour` says with which rules it was made. Without that field a plan keeps the rules of the first release;
-    /// with `behaviour: "latest"` it takes those of this lab.
+    /// The whole input of the run, including your actions on this branch. `open({plan})` reproduces the run, even in later
+    /// versions, because `behaviour` records the version of the rules. A plan without that field uses the rules of the first
+    /// release; `behaviour: "latest"` selects the current ones.
     #[wasm_bindgen(unchecked_return_type = "object")]
     pub fn plan(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| SavedRun::new(opened.playback.session().plan()))
     }
 
-    /// This run at this moment, packed: `open({link})` opens it there and looks whether it is the same. Compressed and as text
-    /// (`www/lab/link.js`) it is what addresses carry. An error, `link-too-long`, of a run with more in it than a link carries.
+    /// Packs this run and the cursor. `open({link})` replays it to that point and checks that it matches. URLs carry it
+    /// compressed and as text (`www/lab/link.js`). Fails with `link-too-long` if the run does not fit in a link.
     #[wasm_bindgen(unchecked_return_type = "Result<Uint8Array>")]
     pub fn link(&self) -> JsValue {
         answer(self.with(|opened, _| {
@@ -325,13 +325,13 @@ impl Lab {
         }))
     }
 
-    /// Whether this is the run that its link promised; null if it was not opened from one.
+    /// Whether this run matches the link it was opened from; null if it was not opened from a link.
     #[wasm_bindgen(unchecked_return_type = "Provenance | null")]
     pub fn provenance(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.playback.provenance())
     }
 
-    /// Waits until a lab that was opened from a link stands at its cursor. Answers at once if it does, or was not.
+    /// Waits until the lab reaches its link's cursor. Resolves at once if it is already there or was not opened from a link.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<null>>")]
     pub fn arrive(&self, #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue) -> Promise {
         match self.with(|opened, _| Ok(opened.playback.following())) {

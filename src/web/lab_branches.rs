@@ -1,4 +1,4 @@
-//! What the Lab does to a run: branches, interventions, undo, another set of rules.
+//! Lab calls that change a run: branches, interventions, undo and broken rules.
 
 use super::answers::{Fallible, answer, row};
 use super::lab::{OpenLab, Lab, built_in, empty_list};
@@ -10,7 +10,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// What acting did.
+/// The result of an action.
 #[derive(Serialize)]
 pub(super) struct ActedRow {
     done: usize,
@@ -21,7 +21,7 @@ pub(super) struct ActedRow {
     there: Option<ThereRow>,
 }
 
-/// What the same did on the branch that is compared with.
+/// The result of the same action on the compared branch.
 #[derive(Serialize)]
 struct ThereRow {
     branched: bool,
@@ -73,8 +73,8 @@ impl Lab {
         }))
     }
 
-    /// Takes back the last thing done by hand before the cursor, on a new branch; while branches are compared, on both. An error
-    /// while the other branch has not come to this moment (`compared().there`): a few ticks later it has.
+    /// Undoes your last action before the cursor, on a new branch. During a comparison it applies to both branches, and fails
+    /// until the other branch has caught up (`compared().there`), which takes a few ticks.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn undo(&self) -> JsValue {
         answer(self.with(|opened, _| {
@@ -110,7 +110,7 @@ impl Lab {
         }))
     }
 
-    /// Opens the run again with a rule broken, or put right. What was done by hand is done again at its moment.
+    /// Reopens the run with a rule broken or fixed. Your actions are replayed at their original times.
     #[wasm_bindgen(js_name = setMutant, unchecked_return_type = "Result<null>")]
     pub fn set_mutant(
         &self,
@@ -143,7 +143,7 @@ impl Lab {
 }
 
 impl OpenLab {
-    /// Acts on the current branch, and on the one that is compared with. What is done on one of them is done.
+    /// Acts on the current and the compared branch. Success on either one counts as success.
     pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Fallible<ActedRow> {
         let (here, there) = if self.playback.session().compared().is_some() {
             let acted = self.playback.act_in_both(actions);

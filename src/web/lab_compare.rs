@@ -1,4 +1,4 @@
-//! What the Lab does with two branches: compares them, and looks at one that has not got the cursor.
+//! Lab calls that compare two branches or show a branch other than the current one.
 
 use super::answers::{answer, row};
 use super::arguments::{WHOLE_MAX, is_absent};
@@ -30,8 +30,8 @@ struct GraftedRow {
 
 #[wasm_bindgen]
 impl Lab {
-    /// Compares with another branch from now on, or with none any more: a second cursor follows the one of the current branch, and
-    /// `there: true` among the options of a picture asks for the picture there. What is done by hand is done on both.
+    /// Starts comparing with another branch, or stops comparing. A second cursor follows the current one, and the picture option
+    /// `there: true` draws the other branch. Your actions apply to both.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn compare(&self, #[wasm_bindgen(unchecked_param_type = "number | null")] branch: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
@@ -42,14 +42,13 @@ impl Lab {
         }))
     }
 
-    /// The branch that is compared with, where its cursor stands; null if there is none.
+    /// The compared branch and its cursor; null if there is none.
     #[wasm_bindgen(unchecked_return_type = "Compared | null")]
     pub fn compared(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.playback.compared())
     }
 
-    /// The branch that is compared with at the same moment, packed as `link()` packs the current one; null if there is none, or
-    /// no link can carry it.
+    /// Like `link()`, for the compared branch; null if there is none or it does not fit in a link.
     #[wasm_bindgen(js_name = linkThere, unchecked_return_type = "Uint8Array | null")]
     pub fn link_there(&self) -> JsValue {
         let link = self.with(|opened, _| {
@@ -59,8 +58,7 @@ impl Lab {
         link.ok().flatten().unwrap_or(JsValue::NULL)
     }
 
-    /// A new branch with what was done by hand in the run that a link carries. An error if that is a run of something else, or parts
-    /// from the current one too far ahead.
+    /// Creates a branch from the actions in a link. Fails if the link belongs to a different run or diverges too far ahead.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Grafted>>")]
     pub fn graft(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] link: JsValue) -> Promise {
         let begun = self.with(|opened, read| {
@@ -87,7 +85,7 @@ impl Lab {
         })
     }
 
-    /// Where two branches first differ; null as far as they are played equal.
+    /// Where two branches first differ; null if they are equal as far as they have been played.
     #[wasm_bindgen(unchecked_return_type = "Result<Divergence | null>")]
     pub fn divergence(
         &self,

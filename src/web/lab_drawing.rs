@@ -1,4 +1,4 @@
-//! Pictures of the Lab: painted, as SVG, and what is where in them.
+//! Lab calls for pictures: canvas painting, SVG and hit testing.
 
 use super::answers::{Fallible, answer, targets};
 use super::arguments::{Arguments, is_absent};
@@ -19,7 +19,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 /// Largest canvas, pixels a side.
 pub(super) const SIDE_MAX: f64 = 16_384.0;
 
-/// How a picture is wanted.
+/// Display options for a picture.
 #[derive(Deserialize)]
 struct PaintOptions {
     width: f64,
@@ -118,7 +118,7 @@ impl Lab {
     }
 }
 
-/// No run lasts so long, microseconds: thirty years.
+/// Longer than any run: about thirty years, in microseconds.
 const NEVER_US: f64 = 1e15;
 
 /// The option `span`: the part of the time that is in view; `None` if it is left out, empty, or where no run comes to.

@@ -60,13 +60,13 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.messages())
     }
 
-    /// Links with something wrong.
+    /// Links that currently have a fault.
     #[wasm_bindgen(unchecked_return_type = "LinkRow[]")]
     pub fn links(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.links())
     }
 
-    /// Cuts that are open.
+    /// Active partitions.
     #[wasm_bindgen(unchecked_return_type = "CutRow[]")]
     pub fn cuts(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.cuts())
@@ -102,7 +102,7 @@ impl Lab {
         })
     }
 
-    /// What became of a message before the cursor, by its id; null if it has not arrived or vanished by then.
+    /// What happened to the message with this id; null if it has not been delivered or lost before the cursor.
     #[wasm_bindgen(unchecked_return_type = "Fate | null")]
     pub fn fate(&self, #[wasm_bindgen(unchecked_param_type = "Id")] message: JsValue) -> JsValue {
         let fate = self.with(|opened, read| {
@@ -148,13 +148,13 @@ impl Lab {
         })
     }
 
-    /// Every property, as things stand at the cursor.
+    /// Every property, in the current state at the cursor.
     #[wasm_bindgen(unchecked_return_type = "VerdictRow[]")]
     pub fn verdicts(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.verdicts())
     }
 
-    /// The scenario's steps: done or not, and the action that does them as things stand.
+    /// The scenario's steps: done or not, and the action that does them in the current state.
     #[wasm_bindgen(unchecked_return_type = "StepState[]")]
     pub fn steps(&self) -> JsValue {
         self.get(empty_list(), |opened| {

@@ -1,4 +1,4 @@
-//! What the Lab does with failures: searches for one, and makes one shorter.
+//! Lab calls that search for a failure and minimize one.
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, WHOLE_MAX, is_absent};
@@ -13,21 +13,21 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Events between two looks at the clock: some take milliseconds.
+/// Events between checks of the time budget. It is small because some events take milliseconds.
 const SLICE: u64 = 4;
-/// How many more futures a call tries if it is not told.
+/// Default number of additional timelines that a call tries.
 const RUNS: u64 = 2_000;
-/// How many more events a call executes if it is not told.
+/// Default number of additional events that a call executes.
 const EVENTS: u64 = 2_000_000;
 
-/// A search that goes on while the page looks how far it has got.
+/// A running search, shared so that the page can poll its progress.
 pub(super) type Searching = Rc<RefCell<Option<Box<Futures>>>>;
 
 #[wasm_bindgen]
 impl Lab {
-    /// Searches the futures of the cursor for one in which a property falls: as many more as the options say. A search from the same
-    /// cursor goes on where the last one ended. What it finds is a branch, to which the cursor does not move by itself. Meanwhile
-    /// the lab can be used, and `searched` says how far it has got.
+    /// Searches timelines that continue from the cursor for one that violates a property, within the limits in the options.
+    /// Another search from the same cursor continues where the last one ended. A failure becomes a new branch; the cursor does
+    /// not move. The lab stays usable during the search, and `searched` reports progress.
     #[wasm_bindgen(js_name = searchFailure, unchecked_return_type = "Promise<Result<Searched>>")]
     pub fn search_failure(&self, #[wasm_bindgen(unchecked_optional_param_type = "SearchOptions")] options: JsValue) -> Promise {
         let searching = Rc::clone(&self.searching);
@@ -72,8 +72,8 @@ impl Lab {
         row(&searched)
     }
 
-    /// Makes shorter what led to the fall of a property on the current branch: leaves out whatever was done by hand that it falls
-    /// without, no later. The result is a branch of its own if anything could be left out; the cursor does not move.
+    /// Minimizes a failure on the current branch: drops each of your actions without which the property is still violated, and no
+    /// later. If any action was dropped, the result is a new branch. The cursor does not move.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Shortest>>")]
     pub fn shortest(
         &self,

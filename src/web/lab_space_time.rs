@@ -1,4 +1,4 @@
-//! What only the Lab can do with its space-time diagram: read on, compare branches.
+//! Space-time diagram calls that only a Lab has: reading new events and comparing branches.
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
@@ -13,7 +13,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Events between two looks at the clock.
+/// Events processed between checks of the time budget.
 const SLICE: u32 = 256;
 
 #[derive(Serialize)]
@@ -36,7 +36,7 @@ impl Lab {
 
 #[wasm_bindgen]
 impl Lab {
-    /// Reads on for the diagram and compares on, a few milliseconds: to be called until `read` is `all` and `compared` is 1000.
+    /// Continues reading and comparing for a few milliseconds. Call it until `read` equals `all` and `compared` is 1000.
     #[wasm_bindgen(js_name = spaceTimeRead, unchecked_return_type = "Result<SpaceTimeRead>")]
     pub fn space_time_read(&self) -> JsValue {
         answer(self.with(|opened, _| {

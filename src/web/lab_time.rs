@@ -1,4 +1,4 @@
-//! What the Lab does with time: plays, steps, seeks, runs until something holds.
+//! Lab calls that move through time: play, step, seek and run until a condition is true.
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, WHOLE_MAX, is_absent};
@@ -17,9 +17,9 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Longest work within one frame, milliseconds.
 const TICK_MS: f64 = 6.0;
-/// How far *run until* goes if it is not told, microseconds.
+/// Default limit of *run until*, microseconds.
 const LIMIT_US: u64 = 600_000_000;
-/// How far a step to the next story event goes if it is not told, microseconds.
+/// Default limit of a step to the next story event, microseconds.
 const STORY_LIMIT_US: u64 = 60_000_000;
 
 #[derive(Serialize)]
@@ -38,18 +38,18 @@ impl Lab {
 
 #[wasm_bindgen]
 impl Lab {
-    /// Where the lab stands.
+    /// The current position and playback state.
     #[wasm_bindgen(unchecked_return_type = "Cursor")]
     pub fn cursor(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.playback.cursor())
     }
 
-    /// From now on, `tick` moves the cursor.
+    /// Starts playback: `tick` now moves the cursor.
     pub fn play(&self) {
         self.set_playing(true);
     }
 
-    /// From now on, it does not.
+    /// Pauses playback.
     pub fn pause(&self) {
         self.set_playing(false);
     }
@@ -73,8 +73,7 @@ impl Lab {
         }))
     }
 
-    /// What pauses playing: a property that falls (does at first), a step that is first done, the goal when it is first reached
-    /// (do not).
+    /// Sets whether playback pauses at a violation (on by default), or when a step or the goal is first reached (off by default).
     #[wasm_bindgen(js_name = pauseOn, unchecked_return_type = "Result<null>")]
     pub fn pause_on(
         &self,
@@ -92,7 +91,7 @@ impl Lab {
         }))
     }
 
-    /// Goes on for one frame: so many milliseconds of real time have gone since the last. Works for about 6 ms at most.
+    /// Advances one frame, given the real milliseconds since the previous one. Works for about 6 ms at most.
     #[wasm_bindgen(unchecked_return_type = "TickResult")]
     pub fn tick(&self, #[wasm_bindgen(unchecked_param_type = "number")] elapsed_ms: JsValue) -> JsValue {
         self.get(row(&TickRow::default()), |opened| {
@@ -133,7 +132,7 @@ impl Lab {
         }))
     }
 
-    /// Goes to a time; beyond the end, the future is played up to there.
+    /// Seeks to a time, simulating further if it lies beyond the end.
     #[wasm_bindgen(js_name = seekTime, unchecked_return_type = "Promise<Result<null>>")]
     pub fn seek_time(
         &self,
@@ -146,7 +145,7 @@ impl Lab {
         })
     }
 
-    /// Goes to just after `n` events; beyond the end, the future is played up to there.
+    /// Seeks to just after `n` events, simulating further if that lies beyond the end.
     #[wasm_bindgen(js_name = seekEvent, unchecked_return_type = "Promise<Result<null>>")]
     pub fn seek_event(
         &self,

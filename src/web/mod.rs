@@ -1,8 +1,8 @@
 #![cfg(target_arch = "wasm32")]
 //! The public JavaScript API, and the only place that knows wasm-bindgen, web-sys, js-sys and getrandom.
 //!
-//! [`lab::Lab`] is the handle; what it knows and does is in [`view::playback`](crate::view::playback), natively tested. Here
-//! values change their language, and nothing else happens. The types that JavaScript sees are in `types.d.ts`.
+//! [`lab::Lab`] is the handle. Its logic is in [`view::playback`](crate::view::playback), which is tested natively; this module
+//! only converts values. The types that JavaScript sees are in `types.d.ts`.
 //!
 //! - **Every call is total.** Arguments arrive as bare JavaScript values and are read by [`arguments`]; what cannot be read
 //!   is an error as a value, and nothing has changed. All of an argument is read before the lab is touched.

@@ -1,4 +1,4 @@
-//! Last words: what the page needs to know before a panic ends the instance.
+//! The panic report: what the page needs to know before a panic ends the instance.
 
 use super::answers::set;
 use js_sys::{Function, Object};
@@ -19,7 +19,7 @@ pub(super) struct PanicContext {
     pub(super) event: Cell<u64>,
     /// Time of the cursor, microseconds.
     pub(super) at_us: Cell<u64>,
-    /// The plan with everything done by hand, as a JavaScript object.
+    /// The plan, including the viewer's actions, as a JavaScript object.
     pub(super) plan: RefCell<JsValue>,
 }
 
@@ -40,20 +40,20 @@ fn start() {
     std::panic::set_hook(Box::new(last_words));
 }
 
-/// Registers who is told of a panic: `callback({message, scenario, seed, event, at_us, plan})`, before the call that panicked
-/// throws. Anything but a function means nobody.
+/// Registers `callback({message, scenario, seed, event, at_us, plan})`, which runs before a panicking call throws. Any value
+/// other than a function removes the callback.
 #[wasm_bindgen(js_name = onPanic)]
 pub fn on_panic(#[wasm_bindgen(unchecked_param_type = "((report: PanicReport) => void) | null")] callback: JsValue) {
     CALLBACK.set(wasm_bindgen::JsCast::dyn_into(callback).ok());
 }
 
-/// Panics. For whoever tests what a page does then.
+/// Panics on purpose, to test how a page handles it.
 #[wasm_bindgen(js_name = panicForTest)]
 pub fn panic_for_test() {
-    panic!("asked to, by panicForTest()");
+    panic!("triggered by panicForTest()");
 }
 
-/// Names the lab that works from now on.
+/// Sets the lab that a panic report describes.
 pub(super) fn working(panic_context: &Rc<PanicContext>) {
     CURRENT.with_borrow_mut(|current| {
         if !Rc::ptr_eq(current, panic_context) {

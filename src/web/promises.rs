@@ -1,4 +1,4 @@
-//! Promises for long work, done in slices between which the browser paints and answers.
+//! Promises for long work, done in slices so that the browser can paint and handle input in between.
 
 use js_sys::{Function, Promise};
 use std::cell::{OnceCell, RefCell};
@@ -23,8 +23,8 @@ pub(super) fn stopwatch(ms: f64) -> impl FnMut() -> bool {
     move || now_ms() >= end
 }
 
-/// A promise of what `slice` answers. It is asked at once, and again in a task of its own for as long as it answers `None`;
-/// the clock it is given runs out after 7 ms.
+/// A promise of the result of `slice`, which is called at once and then in a new task for as long as it returns `None`. Each call
+/// has a time budget of 7 ms.
 pub(super) fn promise(mut slice: impl FnMut(&mut dyn FnMut() -> bool) -> Option<JsValue> + 'static) -> Promise {
     if let Some(answer) = slice(&mut stopwatch(SLICE_MS)) {
         return Promise::resolve(&answer);
@@ -35,7 +35,7 @@ pub(super) fn promise(mut slice: impl FnMut(&mut dyn FnMut() -> bool) -> Option<
         let resolve: Function = resolve;
         later(Box::new(move || match slice(&mut stopwatch(SLICE_MS)) {
             Some(answer) => {
-                // Whoever waits runs in a task of the browser's: nothing that it throws comes back here.
+                // The promise's handlers run later, so their exceptions cannot reach this code.
                 let _ = resolve.call1(&JsValue::UNDEFINED, &answer);
                 false
             }
@@ -44,7 +44,7 @@ pub(super) fn promise(mut slice: impl FnMut(&mut dyn FnMut() -> bool) -> Option<
     })
 }
 
-/// Something to be done, again and again while it answers true.
+/// A task that is repeated for as long as it returns true.
 type Task = Box<dyn FnMut() -> bool>;
 
 /// A queue whose tasks run one by one, each in a task of the browser's: a message to oneself, which unlike a timeout is not

@@ -1,4 +1,4 @@
-//! A run of the lab as a trace, as other programs open it.
+//! Exports a run as a trace that other programs can open.
 
 use super::answers::answer;
 use super::foreign::{aborted, written};
@@ -13,7 +13,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 impl Lab {
-    /// All events before the cursor as a trace: in the layout of GoVector with virtual times, or one JSON object a line.
+    /// All events before the cursor as a trace: in the layout of GoVector with virtual times, or one JSON object per line.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<string>>")]
     pub fn trace(
         &self,

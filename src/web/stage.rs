@@ -1,5 +1,5 @@
-//! The Lab handle for what stands around a picture: its twin for keyboards and screen readers, who is up and who is down, which
-//! part of the logs is in view, and one thing done to several nodes.
+//! Lab calls for the controls around a picture: its equivalent for keyboards and screen readers, node counts by status, the
+//! visible part of the logs, and actions on several nodes.
 
 use super::answers::{answer, row, targets};
 use super::lab::Lab;
@@ -12,7 +12,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 impl Lab {
-    /// What a view shows, in reading order: nodes, messages, all else; of very much, the `most` things around one of them.
+    /// A view's items in reading order: nodes, messages, then the rest. If there are more than `most`, only those around a given
+    /// item.
     #[wasm_bindgen(unchecked_return_type = "Target[]")]
     pub fn twin(
         &self,
@@ -39,7 +40,7 @@ impl Lab {
         node.unwrap_or(JsValue::NULL)
     }
 
-    /// How many nodes run, are down, stand still, and whether anything of the network is cut.
+    /// How many nodes are running, down or paused, and whether the network is partitioned.
     #[wasm_bindgen(unchecked_return_type = "Census")]
     pub fn census(&self) -> JsValue {
         self.get(row(&Census::default()), |opened| opened.playback.census())
@@ -58,8 +59,8 @@ impl Lab {
         part.unwrap_or(JsValue::NULL)
     }
 
-    /// Does several things to the world at the cursor, as one: `undo` takes them back together. What cannot be done is left out;
-    /// an error means that nothing could.
+    /// Applies several actions at the cursor as one step for `undo`. Impossible actions are skipped; the call fails only if all
+    /// are.
     #[wasm_bindgen(js_name = actAll, unchecked_return_type = "Result<Acted>")]
     pub fn act_all(&self, #[wasm_bindgen(unchecked_param_type = "Action[]")] actions: JsValue) -> JsValue {
         answer(self.with(|opened, read| {

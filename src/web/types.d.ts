@@ -4,25 +4,25 @@ export type Microseconds = number;
 export type NodeId = number;
 /** Id of an event, a message in flight or an item that can happen next: `n0#12`, `n0>n1#3`, `n0.timer#1`. */
 export type Id = string;
-/** Who wants to read something; `protocol` holds `story`, `everything` holds both. */
+/** Level of detail. `protocol` includes `story`, and `everything` includes both. */
 export type Level = "story" | "protocol" | "everything";
 export type StepKind = "event" | "story";
 /** Every system has `cluster` and `space-time`; others are what `SystemText.views` lists. */
 export type ViewName = "cluster" | "log" | "leases" | "requests" | "plot" | "space-time" | string;
 
-/** What every call that can fail answers. An error means that nothing has changed. */
+/** The result of every call that can fail. After an error, nothing has changed. */
 export type Result<T> = { ok: true; value: T } | { ok: false; error: LabError };
 export interface LabError {
   /** For programs: does not change with the language. */
   code: string;
-  /** Name of an argument, or the way to a value; may be empty. */
+  /** The name of an argument or the path to a value; may be empty. */
   place: string;
   message: string;
   /** May be empty. */
   hint: string;
 }
 
-/** Told by `onPanic` before the instance stops. */
+/** Passed to the `onPanic` callback before the instance stops. */
 export interface PanicReport {
   message: string;
   scenario: string;
@@ -36,12 +36,12 @@ export type LabSource =
   | { scenario: string; seed?: number | bigint | string; plan?: object }
   | { plan: object; seed?: number | bigint | string }
   | { link: Uint8Array };
-/** Code of a language; all but English are taught by `addLanguage`. */
+/** A language code. Languages other than English must be added with `addLanguage`. */
 export type Lang = "en" | "de";
 export interface LabOptions { lang?: Lang }
 export interface JobOptions { signal?: AbortSignal }
 export interface RunUntilOptions extends JobOptions { limit_us?: Microseconds }
-/** How many more futures are tried, and events executed. */
+/** Limits on how many more timelines to try and how many more events to execute. */
 export interface SearchOptions extends JobOptions { runs?: number; events?: number }
 
 export type FaultKind = "crash" | "pause" | "cut" | "messages" | "clock" | "disk";
@@ -56,17 +56,17 @@ export interface ScenarioCard {
   keywords: string[];
   level: "first" | "second" | "deep";
   minutes: number;
-  /** Its place among those with which newcomers start, from 1. */
+  /** Its position among the scenarios recommended to newcomers, from 1. */
   start: number | null;
   mutants: string[];
-  /** Ids of the properties that fall because of them. */
+  /** Ids of the properties that its broken rules violate. */
   falls: string[];
   /** Their names, in the same order. */
   falls_names: string[];
-  /** What goes wrong in it, or can be made to by its steps. */
+  /** The kinds of faults in its plan and steps. */
   faults: FaultKind[];
 }
-/** A shelf of the catalogue: the ids of its scenarios, in their order. */
+/** A section of the catalog, with the ids of its scenarios in order. */
 export interface Shelf { id: string; name: string; scenarios: string[] }
 export interface ScenarioText {
   id: string;
@@ -76,7 +76,7 @@ export interface ScenarioText {
   question: string;
   sentences: string;
   looks_for: string;
-  /** Commands; `steps()` tells which are done. */
+  /** Instructions for the reader; `steps()` reports which are done. */
   steps: string[];
   /** `right` is a position in `answers`, from 0. */
   prediction: { question: string; answers: string[]; right: number } | null;
@@ -90,7 +90,7 @@ export interface ScenarioText {
   pace: number;
   start_us: Microseconds;
   end_us: Microseconds;
-  /** The run has other broken rules than the scenario: `happened` is not what happens in it. */
+  /** The run's broken rules differ from the scenario's, so `happened` does not describe it. */
   other_rules: boolean;
 }
 export interface SystemText {
@@ -98,26 +98,26 @@ export interface SystemText {
   name: string;
   /** What it calls its epochs: `term`. */
   epoch_name: string;
-  /** Who gets a request for which no server is named. */
+  /** The recipient of a request that names no server. */
   asked: string;
   behaviour: number;
   messages: { name: string; class: "request" | "reply" | "oneway"; shape: "data" | "control" | "election" }[];
   timers: string[];
-  /** The wrong variants that are on. */
+  /** The active broken rules. */
   broken: MutantRow[];
   verbs: string[];
   views: ViewName[];
-  /** What can be said of them, in the same order. */
+  /** Descriptions of the views, in the same order. */
   view_texts: ViewText[];
   nodes: { id: NodeId; name: string; client: boolean }[];
 }
 /**
- * A view of the stage. `axis`: what it shows a part of, the stage under a camera, positions of logs, time, or time ahead of the cursor unless
- * a span is asked for; `least_us`: the least span of time that it shows.
+ * A view of the stage. `axis` is what it pans along: the stage, log positions, time, or time ahead of the cursor (unless
+ * a span is given). `least_us` is the shortest time span that it can show.
  */
 export interface ViewText { id: ViewName; name: string; axis: "stage" | "positions" | "time" | "ahead" | null; least_us: Microseconds }
 
-/** What can be broken and set in a system, and what must hold. */
+/** A system's breakable rules, settings and properties. */
 export interface RulesText {
   properties: { id: string; name: string; about: string }[];
   mutants: MutantRow[];
@@ -135,20 +135,20 @@ export interface RulesText {
 }
 
 /**
- * A setting of the system. The end of its `name` is its unit: `_us`, `_ppm`, `_percent`; from 0 to 1 it is a switch. `scope` says what
- * can have another value than all; `choices` are the names of its values, from 0, if it has names.
+ * A setting of the system. Its `name` ends in its unit: `_us`, `_ppm`, `_percent`. A range of 0 to 1 makes it a switch. `scope` says
+ * where it can be overridden. `choices` names its values, from 0, if they have names.
  */
 export type SettingRow = RulesText["settings"][number];
 
-/** The rules of a core, cut out of the source that runs. */
+/** The rules of a core, extracted from the source code that actually runs. */
 export interface Excerpts {
   source: string;
   rules: RuleSource[];
 }
 
 /**
- * A rule in words and code. In `about`, names of the code stand between backticks, what is stressed between asterisks. `line` is that
- * of the signature, `head`; `right` is the body, and `wrong` that of each wrong variant.
+ * A rule in words and code. `about` marks code with backticks and emphasis with asterisks. `line` is the line number
+ * of the signature, `head`. `right` is the correct body, and `wrong` has the body of each broken version.
  */
 export interface RuleSource {
   name: string;
@@ -162,8 +162,8 @@ export interface RuleSource {
 }
 
 /**
- * A wrong variant: `rule` is the function that is replaced, `name` what is broken in a few words, `about` what it does instead.
- * `checked` tells whether a check reports what `falls` while the system runs: none reports liveness or linearizability.
+ * A broken rule. `rule` is the function it replaces, `name` is a short label, and `about` says what it does instead.
+ * `falls` is the property it violates, and `checked` says whether a live check covers it. None covers liveness or linearizability.
  */
 export interface MutantRow {
   id: string;
@@ -176,21 +176,21 @@ export interface MutantRow {
   on: boolean;
 }
 
-/** Whether a run is the one that its link promised. */
+/** Whether a run matches the link it was opened from. */
 export interface Provenance {
-  /** Version of the system's behaviour with which the link was made. */
+  /** The version of the system's behavior that made the link. */
   behaviour: number;
   behaviour_here: number;
   expected: string;
-  /** null until the run has got to the link's cursor. */
+  /** null until the run reaches the link's cursor. */
   actual: string | null;
   matches: boolean | null;
-  /** If it is another run: events up to which it is the same, and before which it differs; null if the link does not tell. */
+  /** On a mismatch, the event counts between which the runs start to differ; null if the link lacks that information. */
   same_until: number | null;
   differs_before: number | null;
-  /** In words, if it is another run. */
+  /** A description of the mismatch, if there is one. */
   text: string | null;
-  /** In words, the corrected rules that this run keeps as they were when its link was made; null if there are none. */
+  /** A description of the rules that were corrected since the link was made, and that this run keeps in their old form; null if none. */
   keeps: string | null;
 }
 
@@ -204,7 +204,7 @@ export interface Cursor {
   playing: boolean;
   /** Virtual microseconds for each real millisecond. */
   speed: number;
-  /** Playing goes event by event, at no speed. */
+  /** Playback advances event by event instead of at a fixed speed. */
   by_event: boolean;
   /** Acting here continues the branch. */
   at_end: boolean;
@@ -216,24 +216,24 @@ export interface Cursor {
 /** A failure, and where it is. */
 export interface Failure {
   branch: number;
-  /** Seeking there shows it. */
+  /** Seek to this event to see the failure. */
   event: number;
   at_us: Microseconds;
   /** The property's id, and its name. */
   property: string;
   name: string;
 }
-/** How far a search for a failure has got. */
+/** The progress of a search for a failure. */
 export interface Searched {
-  /** Futures that were tried to their end. */
+  /** The number of timelines tried to their end. */
   runs: number;
   events: number;
   found: Failure | null;
 }
-/** A failure that was made shorter. */
+/** A minimized failure. */
 export interface Shortest {
   failure: Failure;
-  /** What is still done by hand up to it, and what was left out. */
+  /** Your actions that the failure needs, and those that were dropped. */
   kept: string[];
   left_out: string[];
   runs: number;
@@ -241,7 +241,7 @@ export interface Shortest {
 }
 /** A step to the next story event. */
 export interface StoryStep {
-  /** quiet: nothing will ever happen again by itself; limit: things happen, but none of the story. */
+  /** quiet: no more events are pending; limit: the limit was reached without a story event. */
   ended: "reached" | "quiet" | "limit";
   /** The event that was reached. */
   event: EventRow | null;
@@ -251,11 +251,11 @@ export interface TickResult {
   moved: boolean;
   events: number;
   paused_by: "violation" | "step" | "goal" | "quiet" | null;
-  /** It was on the branch that is compared with. */
+  /** The pause was triggered on the compared branch. */
   paused_there: boolean;
-  /** The time for this tick was spent before the cursor got where it should be. */
+  /** This tick ran out of time before the cursor reached its target. */
   behind: boolean;
-  /** The newest story event before the cursor, if it is another one than after the last tick. */
+  /** The newest story event before the cursor, if it changed since the last tick. */
   story: EventRow | null;
 }
 
@@ -272,14 +272,14 @@ export interface EventRow {
   level: Level;
   text: string;
   rule: string | null;
-  /** It is what a reader waits for: a caption tells it before other events of its level. */
+  /** A key event, which captions prefer over others of its level. */
   weighty: boolean;
-  /** It is part of choosing who leads. */
+  /** The event is part of a leader election. */
   elects: boolean;
   notes: { key: string; level: Level; text: string; rule: string | null }[];
   cause_n: number | null;
 }
-/** What became of a message: delivered or lost, where and when, and the event in which that happened. */
+/** What happened to a message: whether it was delivered or lost, where, when and in which event. */
 export interface Fate { text: string; event: EventRow }
 export type EventKind =
   | "started" | "delivered" | "timer-fired" | "persisted" | "write-failed" | "invoked"
@@ -295,20 +295,19 @@ export interface Branch {
   events: number;
   end_us: Microseconds;
   current: boolean;
-  /** What was done by hand on it, in order; `missed`: its target was not there. */
+  /** Your actions on this branch, in order. `missed` means that the action's target did not exist. */
   interventions: { n: number; at_us: Microseconds; action: Action; text: string; missed: boolean }[];
 }
-/** They share `position` events. */
+/** Where two branches diverge. They share their first `position` events. */
 export interface Divergence { position: number; event_a: EventRow | null; event_b: EventRow | null; at_us: Microseconds; text: string }
-/** Where the cursor on the branch stands that is compared with; `there`: at the time of the other cursor. */
-/** `at_us` is how far it has come, as long as it is not at the cursor's time, `there`. */
+/** The cursor on the compared branch. `there` is true once it has caught up with the current one; until then `at_us` is its progress. */
 export interface Compared { branch: number; name: string; there: boolean; at_us: number; event: number; latest: EventRow | null }
-/** A branch from a link, and the event at which that one stands. */
+/** A branch created from a link, and the event at the link's cursor. */
 export interface Grafted { branch: number; event: number }
 export interface Glance { latest: EventRow | null }
 /**
- * `done` of the actions were done; `event` is the last one's. While branches are compared: `refused` is why nothing was done on the
- * current one, and `there` what became of the same on the other.
+ * `done` counts the actions applied, and `event` belongs to the last one. During a comparison, `refused` says why nothing was done
+ * on the current branch, and `there` is the result on the other.
  */
 export interface Acted {
   done: number;
@@ -327,7 +326,7 @@ export interface NodeRow {
   role: { key: string; name: string; letter: string };
   epoch: number | null;
   status: "running" | "crashed" | "paused" | "halted" | "not-started";
-  /** Waiting, and of how many; null if it is not slow. */
+  /** Queue length and capacity; null if the node is not slow. */
   queue: [number, number] | null;
   wall_skew_us: number;
   rate_ppm: number;
@@ -408,13 +407,13 @@ export interface VerdictRow {
   witness: { at_us: Microseconds; event_n: number | null; events: number[]; nodes: NodeId[]; indexes: number[] } | null;
 }
 /**
- * `until` is the predicate that makes the step done, as `runUntil` takes it. `action` is what does the step as things stand;
- * null if nothing can, or if the step is to watch.
+ * `until` is the predicate that completes the step, as `runUntil` takes it. `action` performs the step in the current state;
+ * it is null if no action can, or if the step is only to watch.
  */
 export interface StepState { done: boolean; text: string; until: string; action: Action | null }
 export interface EnabledRow { item: Id; due_us: Microseconds; kind: EventKind; node: NodeId; text: string }
 
-/** How a picture is wanted; logical pixels. */
+/** Display options for a picture. Sizes are in logical pixels. */
 export interface PaintOptions {
   width: number;
   height: number;
@@ -424,32 +423,32 @@ export interface PaintOptions {
   selected?: string | null;
   hover?: string | null;
   focus?: string | null;
-  /** Islands that are being drawn and are not yet applied. */
+  /** The sides of a partition that the user is drawing and has not yet applied. */
   islands?: NodeId[][] | null;
   layout?: "ring" | "row" | "two-sites";
-  /** Nodes that were moved by hand: parts (0 to 1) of width and height. */
+  /** Positions of nodes that the user dragged, as fractions (0 to 1) of width and height. */
   moved?: [NodeId, number, number][];
   /** Nodes that are selected together. */
   chosen?: NodeId[];
-  /** Zoom from 1, and which point is in the middle: parts (0 to 1) of width and height. */
+  /** The zoom (from 1) and the center point, as fractions (0 to 1) of width and height. */
   camera?: [number, number, number] | null;
   /** The first position of the log grid; the newest ones if it is null. */
   log_first?: number | null;
-  /** How many rows of the log grid lie above. */
+  /** How many rows of the log grid are scrolled off the top. */
   log_row?: number;
-  /** From when to when the views show that have a time axis (leases, plot); what each shows by itself if it is null or empty. */
+  /** The visible range in views with a time axis (leases, plot). If null or empty, each view chooses its own. */
   span?: [Microseconds, Microseconds] | null;
   reduced_motion?: boolean;
-  /** The page says elsewhere which properties fell: no chip repeats it. Broken rules are always said. */
+  /** Hides the chips for violated properties because the page shows them elsewhere. Broken rules are always shown. */
   verdicts_elsewhere?: boolean;
-  /** The picture is of the branch that is compared with. */
+  /** Draws the compared branch. */
   there?: boolean;
 }
 export interface Target { id: string; label: string; x: number; y: number; width: number; height: number }
 
-/** How many nodes run, stand still, are crashed or halted, have not started; and whether a cut is open. */
+/** How many nodes are running, paused, down (crashed or halted) or not started, and whether there is a partition. */
 export interface Census { running: number; paused: number; down: number; not_started: number; cut: boolean }
-/** Which part of the logs is in view: positions, and rows. `newest` is the first position if one looks at the newest. */
+/** The visible log positions and rows. `newest` is the value of `first` when the view shows the newest entries. */
 export interface LogPart { first: number; last: number; newest: number; row: number; rows: number; of: number }
 
 /** A directed link: sender, receiver. */
@@ -462,11 +461,11 @@ export type Cut =
   | { isolate: NodeId }
   | { links: Link[] };
 /**
- * What clients can be asked for: with `least` to `most` numbers; on a key, or naming a server; `target`: one can say which server is asked.
- * A form for requests begins with the `usual` one, and asks for its `numbers`.
+ * An operation that clients support. It takes `least` to `most` numbers and names a key or a server. With `target`, you can choose the recipient.
+ * A request form starts with the `usual` operation and asks for its `numbers`.
  */
 export interface Ask { verb: string; least: number; most: number; names_server: boolean; target: boolean; usual: boolean; numbers: AskedNumber[] }
-/** `usual`: what stands there first; `new`: one that no request has written yet; `last`: the last one that was sent. */
+/** `usual` is the initial value: a number, `new` (a value that no request has written yet) or `last` (the last value sent). */
 export interface AskedNumber { name: string; usual: number | "new" | "last" }
 export interface Operation { verb: string; key: string; args: number[]; target?: NodeId | null }
 export interface ChannelRule {
@@ -510,25 +509,25 @@ export type Action =
     }
   | { request: { client: NodeId; operation: Operation } }
   | { choose: Id }
-  /** Everything drawn from now on is drawn anew: a whole number below 2^32 says how. */
+  /** Reseeds all later random choices with a whole number below 2^32. */
   | { redraw: number };
 
-/** The format of ShiViz and GoVector, or one JSON object a line. */
+/** The format of ShiViz and GoVector, or one JSON object per line. */
 export type TraceFormat = "shiviz" | "jsonl";
 export interface TraceOptions {
-  /** Without it: what the first line of the file looks like, whatever its encoding; if there is a parser, `shiviz`. */
+  /** Defaults to `shiviz` if a parser is given. Otherwise it is detected from the first line, in any encoding. */
   format?: TraceFormat | null;
-  /** The parser, if the file does not begin with it; the delimiter then, too. */
+  /** The parser, if the file does not begin with one. In that case, pass the delimiter too. */
   parser?: string | null;
   delimiter?: string | null;
-  /** Bytes of the file, if they are known. */
+  /** The file's size in bytes, if known. */
   size?: number;
 }
-/** What a file of another program holds. */
+/** A summary of an imported trace file. */
 export interface TraceText {
-  /** Something of it is missing, or cannot be true. */
+  /** Part of the file was unusable or inconsistent. */
   partial: boolean;
-  /** Those with most events first; hosts with their number of events. */
+  /** Largest execution first. Each host comes with its number of events. */
   executions: { name: string; events: number; left_out: number; hosts: [string, number][]; partial: boolean }[];
   findings: FindingRow[];
   unlisted: number;
@@ -536,7 +535,7 @@ export interface TraceText {
 export interface FindingRow {
   code: string;
   weight: "error" | "notice";
-  /** From 1; 0 if it concerns the whole file, or a pattern that does not stand in it. */
+  /** From 1; 0 if the finding concerns the whole file or a pattern that was passed separately. */
   line: number;
   column: number;
   excerpt: string;
@@ -553,14 +552,14 @@ export interface TraceEventRow {
   text: string;
   clock: [string, number][];
   fields: [string, string][];
-  /** Events that it knows of directly, at other hosts. */
+  /** Its direct causes on other hosts. */
   parents: number[];
   before: number | null;
 }
 
-/** Whose an event of a diagram is: of the execution (0) or of the one beside it (1); and its place in that trace. */
+/** The execution that a diagram event belongs to (0 is the first, 1 the compared one), and its index in that trace. */
 export interface TraceOrigin { side: 0 | 1; n: number }
-/** How two executions differ. Events that are in both may have heard of other events. */
+/** How two executions differ. Events that are in both may still have different causes. */
 export interface TraceDiff {
   names: [string, string];
   /** Where they differ first, or that they do not. */
@@ -571,10 +570,10 @@ export interface TraceDiff {
   otherwise: number;
   /** Hosts that only one has. */
   hosts: [string[], string[]];
-  /** A host differs so much that more of its events may be in both. */
+  /** A host differs so much that some matching events may have been missed. */
   rough: boolean;
 }
-/** A stretch of a host in which they differ: the places of its events in each trace, and its first event in the diagram. */
+/** A stretch of a host where the executions differ: its event indexes in each trace, and its first event in the diagram. */
 export interface TraceDifference {
   n: number;
   text: string;
@@ -586,13 +585,13 @@ export interface TraceDifference {
 
 // ---- the space-time diagram
 
-/** How the diagram is wanted. Events are named by their index on the branch, lanes by number. */
+/** Display options for the diagram. Events are identified by their index on the branch, lanes by number. */
 export interface SpaceTimeLook {
   width: number;
   height: number;
   dpr?: number;
   theme?: "light" | "dark" | "forced";
-  /** What lies along it: time in microseconds, or the order of events. */
+  /** The axis shows time in microseconds or the order of events. */
   axis?: "time" | "order";
   /** The window, in units of the axis; all if `to` is not greater than `from`. */
   from?: number;
@@ -610,14 +609,14 @@ export interface SpaceTimeLook {
   lane?: number | null;
   found?: number[];
   minimap?: boolean;
-  /** What no picture may be without (a broken rule, a foreign trace) is in it; false only where it stands beside it. */
+  /** Draws the mandatory labels (broken rule, imported trace). Set it to false only if the page shows them next to the picture. */
   chips?: boolean;
 }
-/** `drawn`: how many events can be drawn so far. `compared`: how far the run is compared with another branch, in thousandths; 1000 if with none. */
+/** `drawn`: how many events can be drawn so far. `compared`: progress of the branch comparison in thousandths; 1000 if there is none. */
 export interface SpaceTimeRead { read: number; all: number; drawn: number; compared: number }
 export interface SpaceTimeLane { name: string; kind: "server" | "client" | "process"; events: number }
 export interface SpaceTimePainted {
-  /** All of the axis. */
+  /** The full range of the axis. */
   from: number;
   to: number;
   /** Where the window lies in the picture, pixels. */
@@ -625,17 +624,17 @@ export interface SpaceTimePainted {
   right: number;
   by_time: boolean;
   detail: "single" | "marks" | "density";
-  /** False while what went through hidden lanes is still being looked for: paint again. */
+  /** False while paths through hidden lanes are still being computed; paint again. */
   whole: boolean;
 }
 export interface SpaceTimeHit {
   kind: "event" | "message" | "lane" | "minimap" | "place";
-  /** Of a message, the event in which it ends. */
+  /** For a message, the event in which it ends. */
   event: number | null;
   lane: number | null;
-  /** Along the axis. */
+  /** The position along the axis. */
   place: number | null;
-  /** Events before the place. */
+  /** The number of events before that position. */
   n: number | null;
   text: string;
 }
@@ -645,29 +644,29 @@ export interface SpaceTimeEvent {
   lane: number | null;
   text: string;
   place: number;
-  /** For each lane, how many of its events happened before it or are it; empty if it is on no lane. */
+  /** The vector timestamp: per lane, how many events happened before this one, counting itself. Empty if it is on no lane. */
   stamp: number[];
   past: number;
   future: number;
   heard: number[];
   sent: number[];
 }
-/** Along the axis, and in the picture: null if its lane is not drawn. */
+/** An event's position along the axis and in the picture; `x` and `y` are null if its lane is not drawn. */
 export interface SpaceTimeWhere { place: number; x: number | null; y: number | null }
 export interface SpaceTimeBetween {
-  /** How the first stands to the second. */
+  /** The causal relation of the first event to the second. */
   relation: "same" | "before" | "after" | "concurrent";
   chain: number[];
   messages: number;
 }
 /** A pattern: for each event its lane, in order; messages from one event of the list to a later one. */
 export type SpaceTimeSought = { words: string } | { lanes: number[]; messages: [number, number][] };
-/** `undecided`: at how many events the search for a pattern gave up, because too much had to be tried. */
+/** `undecided` counts the events at which the pattern search gave up because it was too expensive. */
 export interface SpaceTimeSearch { read: number; all: number; found: number; undecided: number; done: boolean }
 export interface SpaceTimeFound { index: number; events: number[]; text: string }
 export interface SpaceTimeDiff { first: number | null; only_here: number; only_there: number }
 
-/** What can show a diagram: a run, or an execution of a trace of another program. */
+/** The source of a diagram: a run, or an execution from an imported trace. */
 export type SpaceTimeSource = Pick<
   Lab,
   | "spaceTimeRead" | "spaceTimeLanes" | "spaceTimePaint" | "spaceTimeSvg" | "spaceTimeTargets" | "spaceTimeHit" | "spaceTimeWalk"

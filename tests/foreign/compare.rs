@@ -64,7 +64,7 @@ fn who_has_heard_of_somebody_else_differs_with_the_same_text() {
     let one = [r#"a {"a":1} asks"#, r#"b {"b":1} asks"#, r#"c {"c":1, "a":1} grants"#];
     let other = [r#"a {"a":1} asks"#, r#"b {"b":1} asks"#, r#"c {"c":1, "b":1} grants"#];
     let imported = two(&one, &other);
-    assert_eq!(told(&imported), ["at c, \u{201c}grants\u{201d} (event 1) has heard of a 1 in A, and of b 1 in B."]);
+    assert_eq!(told(&imported), ["at c, \u{201c}grants\u{201d} (event 1) depends on a 1 in A, but on b 1 in B."]);
     let traces = [named(&imported, "one"), named(&imported, "two")];
     let comparison = Comparison::new(traces[0], traces[1]);
     assert_eq!((comparison.shared(), comparison.only(Side::A), comparison.only(Side::B)), ((3, 1), 0, 0));
@@ -82,7 +82,7 @@ fn what_follows_from_a_difference_does_not_differ_by_itself() {
 fn a_host_that_only_one_has_is_named() {
     let one = [r#"a {"a":1} x"#];
     let other = [r#"a {"a":1} x"#, r#"b {"b":1} comes"#, r#"b {"b":2} goes"#];
-    assert_eq!(told(&two(&one, &other)), ["only B has events of b: \u{201c}comes\u{201d} and 1 more (event 1)."]);
+    assert_eq!(told(&two(&one, &other)), ["only B has events at b: \u{201c}comes\u{201d} and 1 more (event 1)."]);
 }
 
 #[test]

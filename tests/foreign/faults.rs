@@ -74,12 +74,12 @@ fn vectors_that_contradict_each_other_are_told_with_both_lines() {
     let imported = go(&[r#"c {"c":1}"#, r#"a {"a":1}"#, r#"a {"a":2, "c":1}"#, r#"b {"b":1, "a":2}"#]);
     check(&imported, &[("clock-merge", 9, 3)]);
     let (message, _) = findings::finding(Lang::En, imported.all_findings().next().unwrap());
-    assert_eq!(message, "This knows event 2 of a (line 7), which knows 1 of c; here it is 0.");
+    assert_eq!(message, "This event follows event 2 of a (line 7), whose entry for c is 1, but here it is 0.");
     // What a knew of b gets less.
     let imported = go(&[r#"b {"b":1}"#, r#"b {"b":2}"#, r#"a {"a":1, "b":2}"#, r#"a {"a":2, "b":1}"#]);
     check(&imported, &[("clock-back", 9, 11)]);
     let (message, _) = findings::finding(Lang::En, imported.all_findings().next().unwrap());
-    assert_eq!(message, "a knew 2 of b in line 7, and here only 1.");
+    assert_eq!(message, "a's clock entry for b drops from 2 on line 7 to 1 here.");
     assert_eq!(events(&imported), 4, "contradictions are told; nothing is left out");
 }
 
@@ -149,7 +149,7 @@ fn lines_that_match_nothing_are_counted_and_do_not_matter() {
     assert!(!imported.partial() && events(&imported) == 2);
     assert_eq!(
         findings::finding(Lang::En, imported.all_findings().next().unwrap()).0,
-        "2 lines say something and match nothing; the first is line 3."
+        "2 non-empty lines do not match the parser; the first is line 3."
     );
 }
 

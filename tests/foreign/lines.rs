@@ -1,4 +1,4 @@
-//! JSON Lines: what a line may say besides its event, and what becomes of one that cannot be used.
+//! JSON Lines: what a line may say besides its event, and what happens to one that cannot be used.
 
 use crate::{found, jsonl};
 use netsplit::drawing::words::Lang;
@@ -52,7 +52,7 @@ fn times_that_contradict_the_order_are_kept_and_told_with_both_lines() {
         "{\"host\":\"c\",\"event\":\"receives\",\"at_us\":20,\"after\":{\"a\":1,\"b\":1}}\n",
     ));
     assert_eq!((found(&imported), imported.partial()), (vec![("time-back", 2, 51)], false));
-    assert!(sentence(&imported).contains("2 events are before what they know of, the first before a in line 1"));
+    assert!(sentence(&imported).contains("2 events predate their causes (first cause: a, line 1)"));
     let trace = only(&imported);
     assert_eq!((times(trace), trace.timed), (vec![Some(50), Some(40), Some(45), Some(20)], false));
 }

@@ -1,4 +1,4 @@
-//! Files that somebody might open all the same: each is told what is wrong, where, and what was expected; what can be read is.
+//! Malformed files: each error has a position and a hint, and everything readable is still read.
 
 use crate::{found, read, shiviz};
 use netsplit::drawing::words::Lang;
@@ -57,7 +57,7 @@ fn clocks_that_are_none() {
     log(&format!("a {deep}\nx\n{WHOLE}"), &wrong(8), 2);
     let range = shiviz(&format!("{PARSER}\n\na {{\"a\":99999999999999999999}}\nx\n"));
     let text = range.all_findings().map(|finding| findings::finding(Lang::En, finding).0).collect::<String>();
-    assert!(text.contains("0-4294967294 is expected here"), "{text}");
+    assert!(text.contains("expected 0-4294967294 here"), "{text}");
 }
 
 #[test]

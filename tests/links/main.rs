@@ -1,4 +1,4 @@
-//! Links: what goes in comes out, old ones open for ever, and nothing that pretends to be one does harm.
+//! Links: they round-trip, old ones always open, and malformed ones do no harm.
 
 #![cfg(feature = "cli")]
 
@@ -89,7 +89,7 @@ fn actions() -> Vec<Action> {
     ]
 }
 
-/// A run of the first scenario in which `many` things were done by hand.
+/// A run of the first scenario with `many` actions by the viewer.
 fn played(many: usize) -> Playback {
     let mut lab = playback(plan_of(SCENARIO));
     seek(&mut lab, 1_000_000);
@@ -366,7 +366,7 @@ fn a_link_of_a_newer_lab_says_so_instead_of_giving_another_run() {
 
 #[test]
 fn what_follows_a_link_is_not_read() {
-    // Whoever read on would find what no link has.
+    // Reading further would hit an invalid character.
     let text = link_text::write(&links()[0]).expect("short enough") + &"A".repeat(1 << 20) + "!";
     let error = link_text::read(&text).expect_err("it is too long");
     assert_eq!(error.code, "link-damaged");
@@ -402,12 +402,12 @@ fn a_run_unlike_its_link_is_told_where_it_parts() {
         "{same}, {acted_at}, {differs} of {events}"
     );
     let text = provenance.text.expect("it is said");
-    assert!(text.contains(&format!("the same until event {same}, it differs before event {differs}")), "{text}");
+    assert!(text.contains(&format!("between events {same} and {differs}")), "{text}");
     // A link of version 1 says only that it differs.
     let first = Link { marks: Default::default(), ..other };
     let provenance = follow(&first).provenance().expect("from a link");
     assert_eq!((provenance.matches, provenance.same_until), (Some(false), None));
-    // What was cut short by hand is told as far as it goes.
+    // A truncated list of marks is used as far as it goes.
     let mut short = sent.clone();
     short.marks.prints.truncate(3);
     short.fingerprint.0 ^= 1;

@@ -44,7 +44,7 @@ const HEAD: usize = 4;
 const NAME_MAX: usize = 200;
 /// The furthest moment that a link may name, microseconds: what a number in JavaScript holds.
 const MOMENT_MAX_US: u64 = (1 << 53) - 1;
-const ASK_AGAIN: &str = "Ask the sender for the link again, or open the original scenario.";
+const ASK_AGAIN: &str = "Ask for the link again, or open the scenario without the sender's actions.";
 
 /// What a link carries.
 #[derive(Clone, Debug, PartialEq, Eq)]
