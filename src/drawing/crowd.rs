@@ -1,16 +1,16 @@
-//! Where very many nodes stand: rings within rings, or rows beneath rows.
+//! Layouts for large clusters: concentric rings or a grid.
 //!
-//! Numbers follow the angle on rings and the columns of grids, so that neighbours by number are neighbours on the stage, and the
+//! Numbers follow the angle on rings and the columns of grids, so that neighbors by number are neighbors on the stage, and the
 //! halves of a cluster are halves of the picture.
 
 use super::geometry::{Point, direction_at};
 use super::layout::Spot;
 
-/// Clusters of more servers than this stand in rings within rings.
+/// Clusters with more servers than this use concentric rings.
 pub(crate) const MANY: u16 = 40;
-/// Nodes of a crowd are not larger than this: names come with the zoom.
+/// Maximum node radius in a large cluster. Names appear on zooming in.
 const LARGEST: f64 = Spot::NAMED - 0.5;
-/// Nor smaller than this.
+/// Minimum node radius, pixels.
 const SMALLEST: f64 = 3.0;
 
 /// An area of the stage.
@@ -30,11 +30,11 @@ impl Area {
 
 /// Nodes of one size.
 pub(crate) struct Crowd {
-    /// Where they stand, by number.
+    /// Positions, indexed by node number.
     pub(crate) places: Vec<Point>,
     /// Half of a node's extent.
     pub(crate) radius: f64,
-    /// Distance between neighbours, about.
+    /// Distance between neighbors, about.
     pub(crate) pitch: f64,
 }
 
@@ -44,7 +44,7 @@ impl Crowd {
     }
 }
 
-/// The distance between neighbours of this radius.
+/// The distance between neighbors of this radius.
 fn pitch(radius: f64) -> f64 {
     2.0 * radius + (radius * 0.8).max(2.0)
 }
@@ -58,7 +58,7 @@ fn largest(fits: impl Fn(f64) -> bool) -> f64 {
     radius
 }
 
-/// Rings within rings, as wide as the area.
+/// Concentric rings as wide as the area.
 pub(crate) fn rings(count: u16, area: Area) -> Crowd {
     let radius = largest(|radius| ring_sizes(area, radius).iter().map(|ring| ring.room).sum::<usize>() >= count as usize);
     let rings = ring_sizes(area, radius);
@@ -84,7 +84,7 @@ struct Ring {
     bend: f64,
     /// The straights run up and down.
     upright: bool,
-    /// So many nodes have room on it.
+    /// How many nodes fit on the track.
     room: usize,
 }
 
@@ -109,7 +109,7 @@ impl Ring {
         2.0 * self.straight + std::f64::consts::TAU * self.bend
     }
 
-    /// So many places, evenly along its line.
+    /// Evenly spaced positions along the track.
     fn places(&self, count: usize) -> Vec<Point> {
         let place = |i: usize| match self.bend {
             0.0 if count > 1 => Point::new(self.straight * (i as f64 / (count - 1) as f64 - 0.5), 0.0),
@@ -120,7 +120,7 @@ impl Ring {
         (0..count).map(|i| turned(place(i))).collect()
     }
 
-    /// The point so far along a lying track, from the middle of its upper straight, clockwise.
+    /// The point at this distance along a horizontal track, clockwise from the middle of its upper straight.
     fn at(&self, along: f64) -> Point {
         let (half, bow) = (self.straight / 2.0, std::f64::consts::PI * self.bend);
         let end = |x: f64, turns: f64| Point::new(x, 0.0).along(direction_at(turns), self.bend);
@@ -162,7 +162,7 @@ pub(crate) enum Order {
     Columns,
 }
 
-/// Rows beneath rows.
+/// Lays out `count` nodes in a grid.
 pub(crate) fn grid(count: u16, area: Area, order: Order) -> Crowd {
     let room = |extent: f64, radius: f64| ((extent - 2.0 * radius) / pitch(radius)).floor().max(0.0) as usize + 1;
     let radius = largest(|radius| room(area.width, radius) * room(area.height, radius) >= count as usize);

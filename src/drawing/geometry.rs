@@ -5,9 +5,9 @@ use crate::base::sorted::sort_few;
 /// A point in logical pixels: x to the right, y down.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
-    /// To the right.
+    /// Distance from the left edge.
     pub x: f64,
-    /// Down.
+    /// Distance from the top edge.
     pub y: f64,
 }
 
@@ -228,7 +228,7 @@ pub(crate) fn hatching(polygon: &[Point], slope: Point, gap: f64) -> Vec<(Point,
     let (low, high) =
         polygon.iter().fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), p| (low.min(offset(*p)), high.max(offset(*p))));
     let mut lines = Vec::new();
-    // Lines lie on a grid that belongs to the picture, not to the polygon: they stand still while islands change.
+    // The grid is anchored to the picture, not the polygon, so the hatching does not move when the partition changes.
     let mut step = (low / gap).ceil();
     while step * gap < high {
         let at = step * gap;

@@ -1,4 +1,4 @@
-//! Where nodes stand: on a ring, in a row, at two sites; servers inside, clients outside.
+//! Node layouts: a ring, a row or two sites, with servers inside and clients outside.
 
 use super::crowd::{self, Area, Crowd, MANY, Order};
 use super::geometry::{Point, direction_at, segment_distance};
@@ -30,15 +30,15 @@ impl LayoutKind {
     }
 }
 
-/// What the shapes of a picture are called.
+/// Whether shapes get ids and labels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Naming {
-    /// By ids and in words: for twins of the picture, and for SVG.
+    /// Ids and labels, for the accessible DOM mirror and for SVG.
     #[default]
     Full,
-    /// By ids: for finding out what is at a point.
+    /// Ids only, for hit testing.
     Ids,
-    /// Not at all: for a canvas, frame by frame.
+    /// Neither, for painting canvas frames.
     None,
 }
 
@@ -54,8 +54,8 @@ impl Camera {
     /// The greatest zoom.
     pub const ZOOM_MAX: f64 = 24.0;
 
-    /// `zoom` times as large, with the point (`x`, `y`) in the middle: parts (0 to 1) of width and height. Nothing beyond the edges
-    /// comes into view; what is no number is as if it were not said.
+    /// Zooms in on (`x`, `y`), given as fractions (0 to 1) of width and height. The view is clamped to the edges of the stage. An
+    /// argument that is not a number is ignored.
     pub fn new(zoom: f64, x: f64, y: f64) -> Camera {
         let zoom = if zoom.is_finite() { zoom.clamp(1.0, Camera::ZOOM_MAX) } else { 1.0 };
         let half = 0.5 / zoom;
@@ -63,7 +63,7 @@ impl Camera {
         Camera { zoom, x: inside(x), y: inside(y) }
     }
 
-    /// How large: 1 if all is in view.
+    /// The zoom factor: 1 shows the whole stage.
     pub fn zoom(&self) -> f64 {
         self.zoom
     }
@@ -92,7 +92,7 @@ pub struct LogPart {
     pub row: usize,
 }
 
-/// How the viewer wants a picture.
+/// The viewer's display options.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ViewOptions {
     /// Width in logical pixels.
@@ -105,11 +105,11 @@ pub struct ViewOptions {
     pub hover: Option<String>,
     /// Id of the shape that has the keyboard's focus.
     pub focus: Option<String>,
-    /// Islands that are being drawn and are not yet applied.
+    /// The sides of a partition that the user is still drawing.
     pub draft: Option<Vec<Vec<NodeId>>>,
     /// Nodes that are selected together.
     pub chosen: Vec<NodeId>,
-    /// There is one colour for all epochs, as where the system prescribes the colours: which hue is which is not told.
+    /// All epochs share one color, as in forced-colors mode, so the legend of hues is omitted.
     pub hueless: bool,
     /// How nodes are arranged.
     pub layout: LayoutKind,
@@ -117,31 +117,31 @@ pub struct ViewOptions {
     pub camera: Camera,
     /// Which part of the logs is in view.
     pub log: LogPart,
-    /// Which part of the time is in view, microseconds, where it runs to the right; `None` for what the view shows by itself.
+    /// The visible time range in microseconds, for views with a time axis; `None` for the view's default.
     pub span: Option<(f64, f64)>,
-    /// What shapes are called.
+    /// Whether shapes get ids and labels.
     pub naming: Naming,
-    /// Nodes that were moved by hand: parts (0 to 1) of width and height.
+    /// Positions of nodes that the user moved, as fractions (0 to 1) of width and height.
     pub moved: Vec<(NodeId, f64, f64)>,
     /// Messages are arrows that hop from event to event.
     pub reduced_motion: bool,
-    /// The viewer says elsewhere which properties fell: no chip repeats it.
+    /// The host shows violations elsewhere, so no chip repeats them.
     pub verdicts_elsewhere: bool,
     /// The language of all words in the picture.
     pub lang: Lang,
 }
 
 impl ViewOptions {
-    /// Everything as usual, in this size.
+    /// Default options at this size.
     pub fn sized(width: f64, height: f64) -> ViewOptions {
         ViewOptions { width, height, ..ViewOptions::default() }
     }
 }
 
-/// Where a node stands, and how large.
+/// A node's position and size.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
-    /// Its middle.
+    /// In logical pixels.
     pub center: Point,
     /// Half of its extent.
     pub radius: f64,
@@ -162,7 +162,7 @@ impl Spot {
 /// Room that a node needs beside its circle: timer ring and gap above, log bar and a line of text beneath.
 const ABOVE: f64 = 22.0;
 const BENEATH: f64 = 38.0;
-/// Least gap between the circles of neighbours, for messages to pass and be seen.
+/// Least gap between the circles of neighbors, for messages to pass and be seen.
 const GAP: f64 = 44.0;
 /// Where nodes could not have their names otherwise: the least gap, and how much wider than high a ring may be.
 const CLOSE: f64 = 22.0;
@@ -177,7 +177,7 @@ pub(crate) const STRIP: f64 = 30.0;
 /// On lower stages nodes have neither names nor log bars, and the ring is as wide as there is room.
 const LOW: f64 = 170.0;
 
-/// Where every node of the cluster stands, by number. `head` pixels at the top are kept free.
+/// Every node's position, indexed by node number. `head` pixels at the top are kept free.
 pub fn place(cluster: Cluster, options: &ViewOptions, head: f64) -> Vec<Spot> {
     let foot = if options.width < NARROW { STRIP } else { 0.0 };
     let (width, height) = (options.width, options.height - head - foot);
@@ -208,7 +208,7 @@ pub fn place(cluster: Cluster, options: &ViewOptions, head: f64) -> Vec<Spot> {
 }
 
 /// The radius of a node that is looked at more closely. It grows to full size, and beyond what has a name only where there is
-/// room for ring, log bar and words between neighbours that are `pitch` apart.
+/// room for ring, log bar and words between neighbors that are `pitch` apart.
 fn grown(radius: f64, zoom: f64, pitch: Option<f64>) -> f64 {
     let full = (radius * zoom).min(radius.max(Spot::FULL));
     match pitch {
@@ -227,7 +227,7 @@ fn crowded(cluster: Cluster, layout: LayoutKind, width: f64, height: f64) -> (Ve
     const STEP: f64 = 2.0 * CLIENT + 8.0;
     let (right, left) = (cluster.clients.div_ceil(2), cluster.clients / 2);
     let rows = ((height - 2.0 * MARGIN) / STEP).floor().max(1.0) as u16;
-    // A little apart from the servers, so that islands keep apart, too.
+    // A little apart from the servers, so that sides keep apart, too.
     let strip = |clients: u16| if clients > 0 { f64::from(clients.div_ceil(rows)) * STEP + 10.0 } else { 0.0 };
     let inner = Area {
         left: MARGIN + strip(left),
@@ -349,7 +349,7 @@ fn ring(cluster: Cluster, width: f64, height: f64) -> Vec<Spot> {
     spots
 }
 
-/// The least distance between neighbours on a flat ring.
+/// The least distance between neighbors on a flat ring.
 fn least_chord(servers: u16, rx: f64, ry: f64) -> f64 {
     let at = |i: u16| {
         let unit = direction_at(f64::from(i) / f64::from(servers.max(1)));

@@ -1,4 +1,4 @@
-//! What marks stand for, at the foot of a view: in as many lines as they take.
+//! The legend at the bottom of a view, wrapped over as many lines as it needs.
 
 use super::geometry::Point;
 use super::layout::ViewOptions;
@@ -9,7 +9,7 @@ use super::words;
 const FOOT: f64 = 30.0;
 const LINE: f64 = 18.0;
 const SIZE: f64 = 12.0;
-/// Lower pictures need their lines for what they show.
+/// Below this height, a picture has no room for extra legend lines.
 const LOW: f64 = 220.0;
 /// From the left end of a mark to its text.
 const MARK: f64 = 20.0;
@@ -23,7 +23,7 @@ pub(crate) struct Legend {
     lines: Vec<Vec<(f64, Item)>>,
 }
 
-/// The mark of hues that say whose something is, where they do not say which epoch.
+/// The legend symbol for views in which hue shows the owner rather than the epoch.
 pub(crate) fn hues() -> Vec<Shape> {
     let part = |n: u64| Shape::rect(Point::new(3.5 * n as f64, -6.0), 3.5, 12.0, 0.0).filled(Role::epoch(n + 1));
     (0..4).map(part).collect()
@@ -82,7 +82,7 @@ impl Legend {
     }
 }
 
-/// How many rows there is no room for, at the right end of the foot. Returns where that begins.
+/// Draws the number of rows that do not fit, at the bottom right. Returns the label's left edge.
 pub(crate) fn draw_left_out(scene: &mut Scene, options: &ViewOptions, left_out: usize) -> f64 {
     let right = options.width - 8.0;
     if left_out == 0 {

@@ -1,12 +1,12 @@
-//! What every view is drawn with.
+//! Drawing primitives shared by all views.
 //!
-//! A [`Scene`](scene::Scene) is a flat list of shapes in logical pixels whose colours are *roles*; a [`Palette`](palette::Palette)
-//! turns roles into colours when a painter needs them. There are two painters: [`svg`] here, and the canvas painter of the page.
-//! Hit-testing is on the scene, never on pixels. [`words`] is the one catalogue of sentences that page, screen reader and command
+//! A [`Scene`](scene::Scene) is a flat list of shapes in logical pixels whose colors are *roles*; a [`Palette`](palette::Palette)
+//! turns roles into colors when a painter needs them. There are two painters: [`svg`] here, and the canvas painter of the page.
+//! Hit-testing is on the scene, never on pixels. [`words`] is the one catalog of sentences that page, screen reader and command
 //! line render.
 //!
-//! Floats live here and in the views, and nowhere below, and only with operations that are exact to the bit everywhere:
-//! `+ - * /`, `sqrt`, rounding. So a picture is the same text natively and in wasm.
+//! Floats are allowed only here and in the views, and only with operations that are bit-exact everywhere: `+ - * /`, `sqrt`,
+//! rounding. A picture is therefore identical natively and in wasm.
 
 mod crowd;
 pub mod geometry;

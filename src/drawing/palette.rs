@@ -1,19 +1,19 @@
-//! Palettes: which colour a role is.
+//! Palettes map roles to colors.
 //!
-//! Text has a contrast of 4.5 to 1 on its ground, marks 3 to 1, and every two hues stay apart for protan, deutan and tritan
-//! sight. There is no green for "holds" and no amber for "fault": hue says which epoch, red says violated.
+//! Text has a contrast of 4.5:1 against its background, and marks 3:1. All hues stay distinguishable with protan, deutan and
+//! tritan vision. There is no green for a passed check and no amber for a fault: hue shows the epoch, and red shows a violation.
 
 use super::scene::Role;
 
-/// The looks that a picture can have.
+/// A color theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// Ink on paper.
+    /// Dark on a light background.
     #[default]
     Light,
-    /// The reverse.
+    /// Light on a dark background.
     Dark,
-    /// System colours: pattern, shape and letters say everything.
+    /// System colors: pattern, shape and letters say everything.
     Forced,
 }
 
@@ -38,29 +38,29 @@ impl Theme {
     }
 }
 
-/// Colours by role, each as CSS writes it.
+/// Colors by role, each as CSS writes it.
 #[derive(Debug)]
 pub struct Palette {
-    /// The ground.
+    /// The background.
     pub paper: &'static str,
-    /// Raised ground.
+    /// The background of clients, bars and labels.
     pub raised: &'static str,
     /// Text and outlines.
     pub ink: &'static str,
-    /// Text of second rank.
+    /// Secondary text.
     pub muted: &'static str,
     /// Hairlines.
     pub line: &'static str,
     /// The hues of four epochs in turn.
     pub epochs: [&'static str; 4],
-    /// Text on them.
+    /// Text on an epoch's hue.
     pub on_epoch: &'static str,
     /// A violated property.
     pub violated: &'static str,
 }
 
 impl Palette {
-    /// The colour of a role.
+    /// The color of a role.
     pub fn color(&self, role: Role) -> &'static str {
         match role {
             Role::Paper => self.paper,

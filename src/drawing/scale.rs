@@ -1,8 +1,8 @@
-//! The marks of an axis.
+//! Axis ticks.
 
 use super::words::{self, Lang};
 
-/// What stands at a mark of a time axis: as short as it differs from the next one's.
+/// The label of a tick on a time axis, with just enough digits to differ from the next.
 pub(crate) fn mark_text(lang: Lang, at_us: f64, step_us: f64) -> String {
     let told_in_tenths = step_us >= 1e5 && at_us < 1e8;
     match at_us as u64 {

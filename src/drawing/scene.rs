@@ -1,21 +1,21 @@
 //! A scene: a flat list of shapes in logical pixels, first one lowest.
 //!
-//! Whatever can be pointed at has an id (`node:0`, `message:...`, `link:0:1`, `entry:0:5`) and a spoken label. What has none is
-//! decoration: it neither catches the pointer nor is it read aloud.
+//! Interactive shapes have an id (`node:0`, `message:...`, `link:0:1`, `entry:0:5`) and an accessible label. All other shapes are
+//! decoration, which the pointer and screen readers ignore.
 
 use super::geometry::{self, Point};
 use std::collections::BTreeSet;
 
-/// What a colour stands for. A palette says which colour that is.
+/// What a color stands for. A palette says which color that is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// The ground.
+    /// The background.
     Paper,
-    /// Ground that is raised a little: clients, bars, labels.
+    /// The background of clients, bars and labels.
     Raised,
     /// Text and outlines.
     Ink,
-    /// Text of second rank.
+    /// Secondary text.
     Muted,
     /// Hairlines and inactive outlines.
     Line,
@@ -34,7 +34,7 @@ impl Role {
     }
 }
 
-/// How a line is broken.
+/// A line's dash pattern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dash {
     /// Unbroken.
@@ -60,22 +60,22 @@ impl Dash {
 /// An outline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stroke {
-    /// Its colour.
+    /// The color, resolved by the palette.
     pub role: Role,
     /// Its width in pixels.
     pub width: f64,
-    /// How it is broken.
+    /// The dash pattern.
     pub dash: Dash,
 }
 
-/// Where a text stands relative to its point.
+/// Horizontal alignment of text relative to its anchor point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
-    /// It begins there.
+    /// Left-aligned.
     Start,
-    /// Its middle is there.
+    /// Centered.
     Middle,
-    /// It ends there.
+    /// Right-aligned.
     End,
 }
 
@@ -84,17 +84,17 @@ pub enum Anchor {
 pub struct Text {
     /// Where its base line is anchored.
     pub at: Point,
-    /// What it says.
+    /// Plain, unescaped text.
     pub content: String,
     /// Font size in pixels; at least [`Text::LEAST`].
     pub size: f64,
-    /// How it stands.
+    /// Horizontal alignment.
     pub anchor: Anchor,
     /// In the heavier of the two weights.
     pub bold: bool,
     /// In the monospaced font.
     pub mono: bool,
-    /// With a rim of paper, so that lines behind it do not disturb.
+    /// Adds a halo in the background color, to keep the text legible over lines.
     pub rim: bool,
 }
 
@@ -115,16 +115,16 @@ impl Text {
 pub enum Form {
     /// A circle.
     Circle {
-        /// Its centre.
+        /// In logical pixels.
         center: Point,
-        /// Its radius.
+        /// In logical pixels.
         radius: f64,
     },
     /// A part of a circle's line. Turns are clockwise from twelve o'clock; `to` is greater than `from` and less than `from + 1`.
     Arc {
-        /// The circle's centre.
+        /// The circle's center.
         center: Point,
-        /// Its radius.
+        /// In logical pixels.
         radius: f64,
         /// Where the arc begins, turns.
         from: f64,
@@ -133,11 +133,11 @@ pub enum Form {
     },
     /// A rectangle.
     Rect {
-        /// Left upper corner.
+        /// Top left corner.
         at: Point,
-        /// Width.
+        /// In logical pixels.
         width: f64,
-        /// Height.
+        /// In logical pixels.
         height: f64,
         /// Radius of its corners.
         radius: f64,
@@ -154,7 +154,7 @@ pub enum Form {
     },
     /// Many separate circles that look alike.
     Dots {
-        /// Their centres.
+        /// Their centers.
         at: Vec<Point>,
         /// The radius of each.
         radius: f64,
@@ -171,17 +171,17 @@ pub enum Form {
 /// One shape.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
-    /// What it is.
+    /// The geometry.
     pub form: Form,
-    /// The colour of its area, or of its text.
+    /// The color of its area, or of its text.
     pub fill: Option<Role>,
     /// Its outline.
     pub stroke: Option<Stroke>,
-    /// From 0, not seen, to 1.
+    /// From 0 (invisible) to 1 (opaque).
     pub opacity: f64,
-    /// What it is called, if it can be pointed at.
+    /// Set if the shape is interactive.
     pub id: Option<String>,
-    /// What is said of it.
+    /// The accessible label.
     pub label: Option<String>,
 }
 
@@ -237,7 +237,7 @@ impl Shape {
         Shape::new(Form::Text(text)).filled(Role::Ink)
     }
 
-    /// With its area in this colour.
+    /// Sets the fill color.
     pub fn filled(mut self, role: Role) -> Shape {
         self.fill = Some(role);
         self
@@ -254,20 +254,20 @@ impl Shape {
         self
     }
 
-    /// Fainter.
+    /// Makes the shape translucent; `opacity` is 0 to 1.
     pub fn faded(mut self, opacity: f64) -> Shape {
         self.opacity *= opacity;
         self
     }
 
-    /// To be pointed at, and what is said of it.
+    /// Makes the shape interactive by giving it an id and an accessible label.
     pub fn named(mut self, id: impl Into<String>, label: impl Into<String>) -> Shape {
         self.id = Some(id.into());
         self.label = Some(label.into());
         self
     }
 
-    /// If it is a text: anchored so.
+    /// Sets the alignment. Affects only text.
     pub fn anchored(mut self, anchor: Anchor) -> Shape {
         if let Form::Text(text) = &mut self.form {
             text.anchor = anchor;
@@ -275,7 +275,7 @@ impl Shape {
         self
     }
 
-    /// If it is a text: in the heavier weight.
+    /// Uses the heavier font weight. Affects only text.
     pub fn bold(mut self) -> Shape {
         if let Form::Text(text) = &mut self.form {
             text.bold = true;
@@ -283,7 +283,7 @@ impl Shape {
         self
     }
 
-    /// If it is a text: in the monospaced font.
+    /// Uses the monospaced font. Affects only text.
     pub fn mono(mut self) -> Shape {
         if let Form::Text(text) = &mut self.form {
             text.mono = true;
@@ -291,7 +291,7 @@ impl Shape {
         self
     }
 
-    /// If it is a text: with a rim of paper.
+    /// Adds a halo in the background color. Affects only text.
     pub fn rimmed(mut self) -> Shape {
         if let Form::Text(text) = &mut self.form {
             text.rim = true;
@@ -324,7 +324,7 @@ impl Shape {
         }
     }
 
-    /// Elsewhere: to the right and down by so much.
+    /// Translates the shape right and down.
     pub fn moved(mut self, right: f64, down: f64) -> Shape {
         let shift = |point: &mut Point| *point = point.by(right, down);
         match &mut self.form {
@@ -362,20 +362,20 @@ impl Shape {
     }
 }
 
-/// Something that can be pointed at, with its box: for a twin in the document that the keyboard and screen readers use.
+/// An interactive shape and its bounding box, mirrored in the DOM for keyboards and screen readers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Target {
-    /// Its id.
+    /// The shape's id, such as `node:0`.
     pub id: String,
-    /// What is said of it.
+    /// The accessible label.
     pub label: String,
     /// Left edge.
     pub x: f64,
     /// Upper edge.
     pub y: f64,
-    /// Width.
+    /// In logical pixels.
     pub width: f64,
-    /// Height.
+    /// In logical pixels.
     pub height: f64,
 }
 
@@ -393,7 +393,7 @@ pub struct Scene {
 }
 
 impl Scene {
-    /// The least extent of a target, pixels: what is smaller can be hit within this square around it.
+    /// Minimum target size, pixels. Smaller shapes get a square hit area of this size.
     pub const LEAST_TARGET: f64 = 24.0;
 
     /// An empty scene.
@@ -458,8 +458,8 @@ impl Scene {
         targets
     }
 
-    /// What can be pointed at in the order in which it is read: nodes, messages, all else. Of more than `most`, those around the
-    /// one with the id `around`, or the first.
+    /// The targets in reading order: nodes, messages, then the rest. If there are more than `most`, returns those near the id
+    /// `around`, or else the first ones.
     pub fn reading_order(&self, around: Option<&str>, most: usize) -> Vec<Target> {
         let mut targets = self.targets();
         let rank = |target: &Target| match target.id.split(':').next() {

@@ -10,7 +10,7 @@ pub const SANS: &str = "system-ui, sans-serif";
 /// The fonts of data.
 pub const MONO: &str = "ui-monospace, monospace";
 
-/// Where colours come from.
+/// Where colors come from.
 #[derive(Clone, Copy)]
 enum Paints<'a> {
     /// From a palette: the picture stands alone.

@@ -1,4 +1,4 @@
-//! What can be pointed at on the stage, and what it is called.
+//! Selectable objects on the stage and their ids.
 
 use crate::base::{EventId, NodeId};
 use crate::drawing::words;
@@ -15,7 +15,7 @@ pub(crate) enum Thing {
 }
 
 impl Thing {
-    /// What an id names; `None` if that is nothing of a cluster.
+    /// Parses a shape id; `None` if it is not a node, message or link.
     pub(crate) fn parse(id: &str) -> Option<Thing> {
         let (kind, name) = id.split_once(':')?;
         match kind {
@@ -29,7 +29,7 @@ impl Thing {
         }
     }
 
-    /// Its id.
+    /// The id of the shape that shows this object.
     pub(crate) fn id(self) -> String {
         match self {
             Thing::Node(node) => format!("node:{}", node.0),

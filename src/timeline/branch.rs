@@ -1,4 +1,4 @@
-//! Branches: the tree of futures.
+//! The tree of branches.
 
 use super::player::{Player, Stepped};
 use super::predicate::Predicate;
@@ -17,18 +17,18 @@ pub struct BranchId(pub u32);
 /// What a branch is called: structure, not a sentence. `drawing/words` renders it ("S1 crashed at 1.204 s").
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchName {
-    /// The first one.
+    /// The branch that the session started with.
     Original,
     /// Made by acting in the past.
     Acted {
-        /// What was done.
+        /// The action that created the branch.
         action: Action,
-        /// When, microseconds.
+        /// Virtual time, microseconds.
         at_us: u64,
     },
     /// Made by forking without acting.
     Forked {
-        /// Where, microseconds.
+        /// Time of the fork, microseconds.
         at_us: u64,
     },
     /// Made by undoing.
@@ -40,28 +40,28 @@ pub enum BranchName {
     },
     /// Found by a search.
     Found {
-        /// The property that falls on it.
+        /// The property that is violated on it.
         property: &'static str,
-        /// When, microseconds.
+        /// Time of the violation, microseconds.
         at_us: u64,
     },
-    /// Made shorter: without what the fall did not need.
+    /// Made by shrinking: only the actions that the violation needs remain.
     Shortest {
-        /// The property that falls on it.
+        /// The property that is violated on it.
         property: &'static str,
-        /// When, microseconds.
+        /// Time of the violation, microseconds.
         at_us: u64,
     },
-    /// Given by the person who plays.
+    /// Named by the user.
     Custom(String),
 }
 
 /// A branch as lists show it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchInfo {
-    /// Its number.
+    /// Unique within the session.
     pub id: BranchId,
-    /// What it is called.
+    /// The display name.
     pub name: BranchName,
     /// The branch it left; `None` of the original.
     pub parent: Option<BranchId>,
@@ -73,9 +73,9 @@ pub struct BranchInfo {
     pub events: u64,
     /// The furthest time played, microseconds.
     pub end_us: u64,
-    /// True of the branch with the cursor.
+    /// True for the branch with the cursor.
     pub current: bool,
-    /// Everything done by hand on it, the inherited included, in the order of their moments.
+    /// All user actions on the branch, including inherited ones, in time order.
     pub interventions: Vec<Intervention>,
     /// The interventions whose target was missing when their moment came.
     pub missed: Vec<Missed>,
@@ -84,11 +84,11 @@ pub struct BranchInfo {
 /// An intervention that could not be carried out: a reported no-op.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Missed {
-    /// Its number.
+    /// The intervention's number.
     pub n: u32,
     /// The position at which its moment came.
     pub position: u64,
-    /// Why.
+    /// Why the simulator refused it.
     pub refusal: Refusal,
 }
 
@@ -111,7 +111,7 @@ pub(super) struct Branch {
     pub(super) parent: Option<BranchId>,
     pub(super) from: u64,
     pub(super) from_us: u64,
-    /// Everything by hand, carried out in this order, each at its moment or as soon as the run is past it.
+    /// The user's actions in execution order. Each runs at its moment, or as soon as the run is past it.
     pub(super) script: Vec<Intervention>,
     /// For each intervention that was carried out or missed, the position at which it was.
     pub(super) done: Vec<u64>,
@@ -121,7 +121,7 @@ pub(super) struct Branch {
     pub(super) end_us: u64,
     /// For each goal, where it was first reached.
     pub(super) goals: Vec<Option<u64>>,
-    /// Properties that fell, and the index of the event at which they did.
+    /// Violated properties, each with the index of the violating event.
     pub(super) violations: Vec<(&'static str, u64)>,
 }
 
@@ -146,7 +146,7 @@ pub(super) struct News {
     pub(super) goal: Option<usize>,
 }
 
-/// All branches of a session, and everything that may be forgotten and had again.
+/// All branches of a session, and the caches that replay can rebuild.
 pub(super) struct Tree {
     pub(super) branches: Vec<Branch>,
     pub(super) kinds: Kinds,
@@ -157,7 +157,7 @@ pub(super) struct Tree {
     trace_budget: usize,
     stamp: u64,
     pub(super) goals: Vec<Predicate>,
-    /// Of the branches that were played last: two that are compared take turns.
+    /// Kept for the most recently played branches, because compared branches take turns.
     watching: Vec<GoalWatch>,
 }
 
@@ -310,7 +310,7 @@ impl Tree {
         Ok((event, news))
     }
 
-    /// What is to be kept of a step at the furthest moment of a branch.
+    /// Records a step executed at the end of a branch.
     fn record(&mut self, id: BranchId, player: &Player, stepped: &Stepped) -> News {
         let mut news = News::default();
         let branch = &mut self.branches[id.0 as usize];
@@ -348,7 +348,7 @@ impl Tree {
         news
     }
 
-    /// Marks the event just executed if properties fell in it.
+    /// Marks the event just executed if properties were violated in it.
     fn record_violations(&mut self, id: BranchId, player: &Player, event: &Event) {
         let branch = &mut self.branches[id.0 as usize];
         if player.run().fallen() as usize <= branch.violations.len() {
@@ -393,7 +393,7 @@ impl Tree {
         self.watching.insert(0, GoalWatch { branch: id, position, watches });
     }
 
-    /// Looks at the goals at the furthest moment of a branch: the first one that was reached just now.
+    /// Evaluates the goals at the end of a branch. Returns the first newly reached goal.
     pub(super) fn check_goals(&mut self, id: BranchId, player: &Player) -> Option<usize> {
         if self.goals.is_empty() || player.position() != self.end(id) {
             return None;
@@ -422,7 +422,7 @@ impl Tree {
         self.check_goals(id, player)
     }
 
-    /// When time alone may bring a goal, at the furthest moment of a branch.
+    /// The next time at which a goal may be reached without an event, at the end of a branch.
     pub(super) fn alarm_us(&self, id: BranchId, now_us: u64) -> Option<u64> {
         let watching = self.watching.iter().find(|watching| watching.branch == id)?;
         watching.watches.iter().flatten().filter_map(|watch| watch.next_time(now_us)).min()
@@ -435,7 +435,7 @@ impl Tree {
 
     // ---- checkpoints
 
-    /// Another world for the beginning of the original branch, while nothing has been played.
+    /// Replaces the initial world of the original branch, before anything has been played.
     pub(super) fn restart(&mut self, start: &Player) {
         if self.branches.len() == 1 && self.end(BranchId(0)) == start.position() {
             self.checkpoint_bytes = 0;
@@ -593,7 +593,7 @@ impl Tree {
             let all = self.branches.iter().enumerate();
             let oldest =
                 all.filter_map(|(branch, known)| known.trace.oldest().map(|(stamp, index)| (stamp, branch, index))).min();
-            // What was asked for just now stays, whatever the budget says.
+            // Keep the range that was just requested, even over budget.
             let Some((_, branch, index)) = oldest.filter(|(stamp, ..)| *stamp < self.stamp) else { break };
             self.branches[branch].trace.drop_body(index, &self.kinds);
         }
@@ -691,7 +691,7 @@ impl Sink for Ear<'_> {
     }
 }
 
-/// Records what is new, and tells everybody who watches.
+/// Records new events and notifies the watches.
 struct Ears<'a> {
     record: Recorder<'a>,
     watches: Vec<&'a mut Watch>,

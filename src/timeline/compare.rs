@@ -1,12 +1,12 @@
-//! Two futures beside each other: a second cursor on another branch, always at the time of the first; and short looks elsewhere.
+//! Comparing two branches with a second cursor that keeps to the time of the first, and peeking at other branches.
 //!
-//! One of the two cursors is *here*: everything that a session does and answers concerns that one. The other follows it.
+//! One cursor is *here*: all of the session's methods apply to it. The other cursor follows it.
 
 use super::branch::{Branch, BranchId, BranchName, Divergence};
 use super::session::{Error, Job, Place, Progress, Session, Stop, Target};
 use crate::sim::plan::Intervention;
 
-/// As many events as are played for a graft, at most: about a second.
+/// Maximum number of events played for a graft: about a second of work.
 const GRAFT_EVENTS_MAX: u64 = 2_000_000;
 
 /// A branch that is on its way into the tree: see [`Session::graft_begin`].
@@ -15,16 +15,15 @@ pub struct Graft {
     name: Option<BranchName>,
     /// The script of the branch that it leaves, as it was when that was looked at.
     ours: Vec<Intervention>,
-    /// How much of the two is the same.
+    /// Length of the common prefix of both scripts.
     common: usize,
-    /// Goes to where they part.
+    /// Advances to the point where the scripts diverge.
     place: Place,
     events: u64,
 }
 
 impl Session {
-    /// Compares with another branch from now on, or with none any more. The second cursor is at the first one's time after
-    /// [`follow`](Session::follow) says so.
+    /// Sets or clears the branch to compare with. The second cursor has caught up once [`follow`](Session::follow) reports so.
     pub fn compare(&mut self, branch: Option<BranchId>) -> Result<(), Error> {
         self.there = match branch {
             None => None,
@@ -40,7 +39,7 @@ impl Session {
         Ok(())
     }
 
-    /// The branch that is compared with.
+    /// The compared branch.
     pub fn compared(&self) -> Option<BranchId> {
         self.there.as_ref().map(|place| place.branch)
     }
@@ -58,7 +57,7 @@ impl Session {
             let target = self.target_on(there.branch, u64::MAX);
             let (ours, theirs) = (self.here.player.moment(), there.player.moment());
             let script = &self.tree.branch(there.branch).script;
-            // What never does anything again does not get there, and need not.
+            // A run with no pending events never reaches that time and does not need to.
             let quiet = || there.player.next_us(script).is_none() && theirs.at_us <= ours.at_us;
             (target.is_ahead_of(&there.player) && !target.wants_step(&there.player, script) && theirs.at_us == ours.at_us)
                 || quiet()
@@ -74,7 +73,7 @@ impl Session {
     }
 
     /// Brings the second cursor to the time of the first, where need be by playing its branch further: at most `budget` executed
-    /// events. `Violation` if a property fell there on the way: then the next call goes on.
+    /// events. `Violation` if a property was violated there on the way: then the next call goes on.
     pub fn follow(&mut self, budget: u64) -> Progress {
         let reached = |events| Progress { events, stop: Some(Stop::Reached) };
         let Some(branch) = self.compared() else { return reached(0) };
@@ -128,7 +127,8 @@ impl Session {
         Ok(Graft { script, name, ours, common, place, events: 0 })
     }
 
-    /// Goes on with a graft, for at most `budget` executed events: the branch, once it is there. An error if that is too far away.
+    /// Continues with a graft, for at most `budget` executed events: the branch, once it is there. An error if that is too far
+    /// away.
     pub fn graft_slice(&mut self, graft: &mut Graft, budget: u64) -> Result<Option<BranchId>, Error> {
         let parent = graft.place.branch;
         if self.tree.branch(parent).script != graft.ours {
@@ -157,7 +157,7 @@ impl Session {
         if original { BranchName::Forked { at_us } } else { BranchName::Original }
     }
 
-    /// Takes back on the branch that is compared with what was taken back here, if it was the last thing done by hand there, too.
+    /// Repeats an undo on the compared branch, if the undone action was the last user action there too.
     pub fn undo_there(&mut self, undone: &[Intervention]) -> bool {
         if !self.change_places() {
             return false;
@@ -182,7 +182,7 @@ impl Session {
         Ok(elsewhere)
     }
 
-    /// Takes both cursors back to where they were, with what they were about.
+    /// Restores both cursors and their jobs.
     pub fn look_back(&mut self, elsewhere: Elsewhere) {
         self.here = elsewhere.here;
         self.there = elsewhere.there;

@@ -1,7 +1,7 @@
 //! Causal cones: what an intervention can have changed, and the proof that nothing else did.
 //!
-//! Happens-before has two edges: an event comes after the one before it at the same node, and after its cause. Events at
-//! links, disks and the plan order nothing between nodes. [`Cone::after`] follows these edges in one trace.
+//! Happens-before has two edges: an event comes after its predecessor at the same node, and after its cause. Events at links,
+//! disks and the plan order nothing between nodes. [`Cone::after`] follows these edges in one trace.
 //!
 //! [`Change`] compares two futures of one moment, the original and the one after an intervention. An event that one future
 //! lacks (a message that was dropped) has no edges there, so the cone is computed for both futures together, as the time
@@ -83,7 +83,7 @@ impl Aim {
                 }
             }
             Action::Cut(Cut::Islands(islands)) => {
-                // Nodes in no island form one more together.
+                // Nodes in no side form one more together.
                 let island = |node: &NodeId| islands.iter().position(|island| island.contains(node));
                 for a in &all {
                     all.iter().filter(|b| island(a) != island(b)).for_each(|b| aim.link(*a, *b));

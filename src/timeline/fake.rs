@@ -1,5 +1,5 @@
-//! A small run for tests: nodes that pass tokens on, with delays and routes drawn statelessly. Token `t` goes from node to
-//! node for ever; each arrival is an event, and many share a time.
+//! A small run for tests: nodes that pass tokens on, with delays and routes drawn statelessly. Token `t` goes from node to node
+//! forever; each arrival is an event, and many share a time.
 
 use crate::base::draw::{Purpose, in_range, mix};
 use crate::base::ids::PlaceKind;
@@ -55,7 +55,7 @@ pub(super) struct Fake {
     hash: RunHash,
 }
 
-/// Opens a fake; setting `limit`: the sum beyond which its property falls; `tokens`: how many go round.
+/// Opens a fake; setting `limit`: the sum beyond which its property is violated; `tokens`: how many go round.
 pub(super) fn open(plan: &Plan) -> Result<Box<dyn Run>, String> {
     let servers = plan.cluster.servers;
     let mut fake = Fake {

@@ -1,18 +1,18 @@
-//! Searches the futures of a moment for one in which a property falls.
+//! Searches the possible continuations of a run for a property violation.
 //!
-//! A future is what a [`Plan`] can say: interventions after the moment, so that whoever finds one can hand it on, play it, and
-//! make it shorter. They are tried in a fixed order, and each depends on nothing but what happened up to the moment and its own
-//! number: the same moment gives the same search, wherever and in however small slices it is done.
+//! A continuation, or *future*, is a list of interventions that a [`Plan`] can express, so it can be shared, replayed and shrunk.
+//! Futures are tried in a fixed order, and each depends only on its number and the run so far. The same moment therefore gives
+//! the same search on any machine and with any slice size.
 //!
-//! - Future 0 is the one that the branch has anyway.
-//! - Every odd one [draws anew](Action::Redraw): other delays, timeouts and losses, and nothing else.
-//! - Every even one draws anew and has faults of the [nemesis]: in turn all of a schedule, and only the first few, which are easier
-//!   to understand.
+//! - Future 0 is the branch's own continuation.
+//! - Odd futures only [redraw](Action::Redraw) the random delays, timeouts and losses.
+//! - Even futures also add faults from the [nemesis], alternating between a whole schedule and just its first few faults, which
+//!   are easier to understand.
 //!
-//! The faults are those that whoever asks a network has to live with: nodes that crash and come back with their disk, stand still
-//! or are slow; messages lost, late, twice, out of order, held; cuts. Disks misbehave only if the plan has something of the kind
-//! itself, and clocks are left alone: how wrong they may be is a promise that each system makes differently. Nothing is ever
-//! damaged that no protocol claims to survive.
+//! The faults are those that any networked system must tolerate: nodes that crash and restart with their disk, pause or slow
+//! down; lost, delayed, duplicated, reordered or held messages; and partitions. Disk faults occur only if the plan already has
+//! some. Clocks are left alone, because each system assumes different bounds. No fault is injected that no protocol claims to
+//! survive.
 
 use super::player::{Player, Stepped};
 use super::session::Session;
@@ -23,11 +23,11 @@ use crate::sim::nemesis;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::sim::trace::NoTrace;
 
-/// Most events of one future.
+/// Maximum number of events of one future.
 const EVENTS_MAX: u64 = 3_000;
 /// How far one future goes, microseconds.
 const FAR_US: u64 = 20 * SECOND;
-/// Most faults of a future that has only a few.
+/// Maximum number of faults of a future that has only a few.
 const FEW: u64 = 4;
 
 /// How much a search may do in all.
@@ -39,25 +39,25 @@ pub struct Limits {
     pub events: u64,
 }
 
-/// A future in which a property falls.
+/// A future in which a property is violated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// Everything done by hand up to the fall, from the start of the run on.
+    /// All interventions from the start of the run to the violation.
     pub script: Vec<Intervention>,
     /// The property's id.
     pub property: &'static str,
-    /// Number of events up to the fall, the one at which it falls included.
+    /// Number of events up to and including the violating event.
     pub position: u64,
-    /// When it falls, microseconds.
+    /// Time of the violation, microseconds.
     pub at_us: u64,
 }
 
 /// How a search ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// With a failure.
+    /// A violation was found.
     Failure(Failure),
-    /// It has done what it may, and found nothing. With higher limits it goes on.
+    /// The limits were reached without a violation. The search can continue with higher limits.
     Exhausted,
 }
 
@@ -65,11 +65,11 @@ pub enum Outcome {
 pub struct Futures {
     start: Player,
     plan: Plan,
-    /// What was done by hand before the moment.
+    /// The user's actions before the starting moment.
     past: Vec<Intervention>,
-    /// What draws are keyed with.
+    /// The key for random draws.
     seed: u64,
-    /// Properties whose fall is no news.
+    /// Properties whose violations the search ignores.
     known: Vec<String>,
     runs: u64,
     events: u64,
@@ -85,8 +85,8 @@ struct Future {
 }
 
 impl Session {
-    /// Begins to search the futures of the cursor. The fall of properties that have fallen, and of those that playing
-    /// [does not stop at](Session::play_on), is no news.
+    /// Starts a search from the cursor. It ignores properties that are already violated and those that playback [does not stop
+    /// at](Session::play_on).
     pub fn futures(&self) -> Futures {
         let start = self.player().clone();
         let plan = self.plan();
@@ -97,7 +97,7 @@ impl Session {
         Futures { start, plan, past, seed, known, runs: 0, events: 0, under_way: None }
     }
 
-    /// Whether a search is one of the futures of the cursor.
+    /// Whether a search started from the current cursor.
     pub fn is_at(&self, futures: &Futures) -> bool {
         let (here, there) = (self.player(), &futures.start);
         (here.position(), here.moment(), here.fingerprint()) == (there.position(), there.moment(), there.fingerprint())
@@ -116,12 +116,12 @@ impl Futures {
         self.events
     }
 
-    /// What is done by hand in the future that is under way, from the start of the run on.
+    /// All interventions of the future being tried, from the start of the run.
     pub fn script(&self) -> &[Intervention] {
         self.under_way.as_ref().map_or(&[], |future| &future.script)
     }
 
-    /// Goes on for at most `budget` executed events; `None` while there is more to do.
+    /// Continues for at most `budget` executed events; `None` while there is more to do.
     pub fn slice(&mut self, limits: Limits, budget: u64) -> Option<Outcome> {
         let mut left = budget.max(1);
         loop {
@@ -133,7 +133,7 @@ impl Futures {
                     return None;
                 }
                 self.under_way = Some(self.future(self.runs));
-                // Also one that ends at once takes some time.
+                // Even a future that ends immediately uses up some budget.
                 left -= 1;
                 continue;
             };
@@ -167,7 +167,7 @@ impl Futures {
         }
     }
 
-    /// What is done by hand in a future.
+    /// The interventions of a future.
     fn changed(&self, n: u64) -> Vec<Intervention> {
         let now = self.start.moment();
         let seed = mix(self.seed, Purpose::Search, n, 0);
@@ -208,7 +208,7 @@ impl Future {
         self.player.position() >= self.last_event || next_us.is_none_or(|next_us| next_us > self.last_us)
     }
 
-    /// The failure, if a property fell in the last step whose fall is news.
+    /// The failure, if the last step violated a property that is not ignored.
     fn fell(&mut self, known: &[String]) -> Option<Failure> {
         let fallen = self.player.run().fallen();
         if fallen == self.fallen {
@@ -220,7 +220,7 @@ impl Future {
     }
 }
 
-/// A property that has fallen and is not among these.
+/// A property that is violated and is not among these.
 pub(super) fn news(player: &Player, known: &[String]) -> Option<&'static str> {
     let verdicts = player.run().verdicts();
     let mut fallen = verdicts.iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property);

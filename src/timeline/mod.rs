@@ -1,8 +1,8 @@
 //! The timeline: a session with one run, its past, its forks.
 //!
-//! A run is determined by its [`Plan`](crate::sim::plan::Plan), so the past need not be stored to be had again: the session
-//! keeps *checkpoints* (clones of the world, evenly spaced) and replays from the nearest one. What it does store of the past
-//! is a cache for the reader: the trace, in segments that may be dropped and come back by replay.
+//! A run is determined by its [`Plan`](crate::sim::plan::Plan), so its past can be recomputed. The session keeps *checkpoints*
+//! (evenly spaced clones of the world) and replays from the nearest one. The stored trace is only a cache: its segments can be
+//! evicted and restored by replay.
 //!
 //! - A *position* counts the events executed on a branch: position 0 is the start, and the event with index `i` leads from
 //!   position `i` to `i + 1`. A *moment* is (time, number of events executed at exactly that time); the cursor may also stand
@@ -12,7 +12,7 @@
 //! - Long work (a seek, playing, *run until*) is a job that callers cut into slices of as many events as they have time for:
 //!   [`Session::slice`]. A job may be dropped at any time; the session is then at a moment of its run like any other.
 //!
-//! Nothing here knows a protocol, a clock on the wall, or a screen. Nothing here panics, whatever the order of calls.
+//! This module knows nothing about protocols, wall clocks or screens. It never panics, whatever the order of calls.
 
 pub mod branch;
 pub mod causal_graph;

@@ -1,11 +1,11 @@
-//! A run with the script of interventions laid over it: what a checkpoint is a clone of.
+//! A run together with its script of interventions. A checkpoint is a clone of a player.
 
 use crate::base::Fingerprint;
 use crate::contract::run::Run;
 use crate::sim::plan::{Intervention, Moment, Refusal};
 use crate::sim::trace::{Event, Sink};
 
-/// What a factory of runs answers: a world at its beginning, or why the plan cannot be run.
+/// The result of opening a run: the initial world, or why the plan cannot run.
 pub type Opened<E> = Result<Box<dyn Run>, E>;
 
 /// A run at a moment, and how much of its branch's script it has carried out.
@@ -31,7 +31,7 @@ pub enum Stepped {
         /// Why it could not be done.
         refusal: Refusal,
     },
-    /// Nothing will ever happen again by itself.
+    /// No more events are pending.
     Quiet,
 }
 
@@ -78,8 +78,8 @@ impl Player {
         self.run.set_checking(on);
     }
 
-    /// When the next step will execute something, microseconds: an event, or an intervention of the script. `None` if
-    /// nothing will ever happen again by itself.
+    /// When the next step will execute something, microseconds: an event, or an intervention of the script. `None` if no more
+    /// events are pending.
     pub fn next_us(&self, script: &[Intervention]) -> Option<u64> {
         let due = self.due_us();
         match script.get(self.next) {

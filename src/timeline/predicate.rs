@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 /// Something that is true or false at a moment of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Predicate {
-    /// All of them.
+    /// True if all operands are true.
     And(Vec<Predicate>),
-    /// At least one of them.
+    /// True if at least one operand is true.
     Or(Vec<Predicate>),
-    /// Not so.
+    /// True if the operand is false.
     Not(Box<Predicate>),
-    /// So many of these nodes pass every test.
+    /// The required number of these nodes pass every test.
     Nodes {
         /// Which nodes are asked; empty means all servers.
         of: Vec<NodeId>,
@@ -23,13 +23,13 @@ pub enum Predicate {
         /// The tests that one node must pass, all of them.
         tests: Vec<Test>,
     },
-    /// An event or a note with this catalogue key happened, so far, that many times.
+    /// An event or a note with this catalog key happened, so far, that many times.
     Event {
-        /// Catalogue key, e.g. `raft.becomes-leader` or `world.crashed`.
+        /// Catalog key, e.g. `raft.becomes-leader` or `world.crashed`.
         key: String,
         /// Only at this node.
         node: Option<NodeId>,
-        /// How often.
+        /// The required number of occurrences.
         times: Count,
     },
     /// A property has this verdict: `holds`, `violated`, `unknown`.
@@ -39,14 +39,14 @@ pub enum Predicate {
         /// Name of the status.
         status: String,
     },
-    /// So many operations of clients have this outcome: `ok`, `fail`, `unknown`, `pending`.
+    /// The required number of client operations have this outcome: `ok`, `fail`, `unknown`, `pending`.
     Operations {
         /// Name of the outcome.
         outcome: String,
-        /// How many.
+        /// The required number of operations.
         count: Count,
     },
-    /// The time has come.
+    /// The run has reached this time.
     Time {
         /// Microseconds of virtual time.
         at_us: u64,
@@ -56,13 +56,13 @@ pub enum Predicate {
 /// A number to compare with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Count {
-    /// At least so many.
+    /// At least this many.
     AtLeast(u32),
-    /// At most so many.
+    /// At most this many.
     AtMost(u32),
-    /// Exactly so many.
+    /// Exactly this many.
     Exactly(u32),
-    /// All that are asked.
+    /// All candidates.
     All,
 }
 
@@ -83,13 +83,13 @@ impl Count {
 pub struct Test {
     /// `role`, `status`, `epoch`, `committed`, `last`, `applied`, or the last part of a field's key, e.g. `term`.
     pub field: String,
-    /// How to compare.
+    /// The operator.
     pub compare: Compare,
-    /// With what.
+    /// The right-hand side.
     pub with: Operand,
 }
 
-/// How to compare.
+/// A comparison operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Compare {
     /// `=`

@@ -1,4 +1,4 @@
-//! A branch that is executed once more, beside the cursors, for what its trace does not keep: digests of what events carry.
+//! Replays a branch, independently of the cursors, to compute the payload digests that the trace does not store.
 
 use super::branch::BranchId;
 use super::player::{Player, Stepped};
@@ -7,7 +7,7 @@ use crate::base::{Note, digest};
 use crate::sim::trace::{Event, Sink};
 use std::fmt;
 
-/// How far a branch was executed once more: one run, which goes on from where it stands when the branch has grown.
+/// A replay in progress. It continues where it stopped when the branch grows.
 #[derive(Clone)]
 pub struct Replay {
     branch: BranchId,
@@ -16,12 +16,12 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// Of a branch, from a position on; see [`Session::replay`].
+    /// Prepares to replay a branch from a position; see [`Session::replay`].
     pub fn new(branch: BranchId, from: u64) -> Replay {
         Replay { branch, from, player: None }
     }
 
-    /// The branch.
+    /// The branch being replayed.
     pub fn branch(&self) -> BranchId {
         self.branch
     }

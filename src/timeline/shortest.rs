@@ -1,10 +1,9 @@
-//! Makes what led to a failure as short as it gets: leaves out what was done by hand, as long as the same property still falls,
-//! and no later than it did.
+//! Shrinks a failure: removes interventions as long as the same property is still violated, and no later than before.
 //!
-//! First all of it is left out, then halves, quarters, and so on down to single interventions, again and again until none can be
-//! missed: the greedy form of delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE
-//! TSE 28(2), 2002). Every try is a run of its own. The result is the least in that no *single* intervention can be left out
-//! of it; another way may be shorter still.
+//! It first tries removing everything, then halves, quarters and so on down to single interventions, and repeats until none can
+//! be removed. This is the greedy form of delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
+//! Input", IEEE TSE 28(2), 2002). Each attempt is a separate run. The result is 1-minimal: no *single* intervention can be
+//! removed, but a shorter sequence may exist.
 
 use super::futures::{Failure, failure};
 use super::player::{Player, Stepped};
@@ -13,7 +12,7 @@ use crate::contract::inspect::Status;
 use crate::sim::plan::Intervention;
 use crate::sim::trace::NoTrace;
 
-/// Most events of all tries together.
+/// Maximum number of events across all attempts.
 const EVENTS_MAX: u64 = 20_000_000;
 
 /// A failure that is being made shorter.
@@ -22,10 +21,10 @@ pub struct Shortest {
     start: Player,
     best: Failure,
     left_out: Vec<Intervention>,
-    /// The try that is under way leaves out so many, from here on.
+    /// The range of interventions that the current attempt removes.
     from: usize,
     many: usize,
-    /// Something was left out since single ones were tried from the first on.
+    /// Whether the current pass over single interventions has removed any.
     shrunk: bool,
     under_way: Option<(Player, Vec<Intervention>)>,
     runs: u64,
@@ -33,7 +32,7 @@ pub struct Shortest {
 }
 
 impl Session {
-    /// Begins to make shorter what led to the fall of a property on the current branch. `None` if it has not fallen there.
+    /// Starts shrinking the violation of a property on the current branch. `None` if it is not violated there.
     pub fn shortest(&mut self, property: &str) -> Option<Shortest> {
         let (property, index) = self.fall_of(property)?;
         let end = self.player_after(index)?;
@@ -68,7 +67,7 @@ impl Shortest {
         self.events
     }
 
-    /// Goes on for at most `budget` executed events; true when there is nothing more to try.
+    /// Continues for at most `budget` executed events; true when there is nothing more to try.
     pub fn slice(&mut self, budget: u64) -> bool {
         let mut left = budget.max(1);
         while left > 0 {

@@ -385,7 +385,7 @@ fn playing_stops_at_a_violation_and_at_a_goal() {
 }
 
 #[test]
-fn playing_stops_at_the_very_event_in_which_a_property_falls() {
+fn playing_stops_at_the_event_that_violates_a_property() {
     for limit in (700_000..1_000_000).step_by(15_000) {
         let mut plan = plan(4);
         plan.settings = vec![Setting { name: "limit".into(), value: limit }];

@@ -22,9 +22,9 @@ pub enum MarkShape {
     Commit,
     /// Cross: a fault of the plan.
     Fault,
-    /// Octagon: a property fell.
+    /// Octagon: a property was violated.
     Violation,
-    /// Flag: something done by hand.
+    /// Flag: a user action.
     Intervention,
 }
 
@@ -33,11 +33,11 @@ pub enum MarkShape {
 pub struct Mark {
     /// Index of its event.
     pub position: u64,
-    /// When, microseconds.
+    /// Virtual time, microseconds.
     pub at_us: u64,
-    /// Its shape.
+    /// The symbol on the time bar.
     pub shape: MarkShape,
-    /// The event.
+    /// A copy of the event, which outlives its segment.
     pub event: Event,
     /// The note that made it a mark, if one did.
     pub note: Option<Note>,
@@ -78,7 +78,7 @@ impl Kinds {
     }
 }
 
-/// What the catalogue says of events and notes.
+/// What the catalog says of events and notes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reading {
     pub(super) mark: fn(&Note) -> Option<MarkShape>,
@@ -185,7 +185,7 @@ fn take(bytes: &mut &[u8]) -> Option<u64> {
     None
 }
 
-/// Consecutive events of one branch: a body that may go and come back, and a summary that stays.
+/// Consecutive events of one branch: an evictable body and a permanent summary.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Segment {
     first: u64,
@@ -198,7 +198,7 @@ pub(super) struct Segment {
     places: Vec<(Place, u32, u32)>,
     /// Made when the body is dropped.
     tally: Vec<Tally>,
-    /// Of the run at its end; set when the segment is full.
+    /// The run's fingerprint at the end of the segment; set when the segment is full.
     fingerprint: Option<Fingerprint>,
     body: Option<Body>,
     /// When it was last asked for, in calls.
@@ -358,7 +358,7 @@ impl Trace {
         })
     }
 
-    /// The last event below `below` with this level or a weightier one.
+    /// The last event below `below` with this level or a more important one.
     pub(super) fn last_at(&self, level: Level, below: u64) -> Option<u64> {
         let mut below = below.min(self.end());
         while below > self.base {
@@ -373,7 +373,7 @@ impl Trace {
         None
     }
 
-    /// The first event at or after `from` with this level or a weightier one.
+    /// The first event at or after `from` with this level or a more important one.
     pub(super) fn first_at(&self, level: Level, from: u64) -> Option<u64> {
         let mut from = from.max(self.base);
         while from < self.end() {
@@ -434,7 +434,7 @@ impl Trace {
         self.segments.iter().filter_map(|segment| Some((segment.end(), segment.fingerprint?)))
     }
 
-    /// The droppable segment that was not asked for for longest: its stamp and index.
+    /// The least recently used evictable segment: its stamp and index.
     pub(super) fn oldest(&self) -> Option<(u64, usize)> {
         let there = self.segments.iter().enumerate().filter(|(_, segment)| segment.full() && segment.body.is_some());
         there.map(|(index, segment)| (segment.touched, index)).min()
@@ -473,7 +473,7 @@ impl Trace {
     }
 }
 
-/// The mark that an event makes by itself. What is done by hand is marked by the session.
+/// The mark that an event produces by itself. The session marks user actions.
 fn mark_of(event: &Event) -> Option<MarkShape> {
     let by_plan = event.id.place().kind() == PlaceKind::Plan || event.item.place().kind() == PlaceKind::Plan;
     (by_plan && event.kind != EventKind::Missed && event.item != EventId::NONE).then_some(MarkShape::Fault)

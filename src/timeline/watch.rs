@@ -48,7 +48,7 @@ impl Watch {
         &self.predicate
     }
 
-    /// Takes an event and its own catalogue key.
+    /// Takes an event and its own catalog key.
     pub fn event(&mut self, event: &Event, key: &str) {
         self.at = event.node();
         match (&mut self.look, self.at) {
@@ -157,7 +157,7 @@ impl State {
             State::Nodes { of, count, pass, .. } => count.holds(pass.iter().filter(|pass| **pass).count(), of.len()),
             State::Event { times, seen, .. } => times.holds(*seen as usize, *seen as usize),
             State::Verdict { property, status } => {
-                // Mostly one waits for a fall, and nothing has fallen.
+                // Fast path: the predicate usually waits for a violation, and there is none yet.
                 (run.fallen() > 0 || status != Status::Violated.name())
                     && run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status.name() == status)
             }

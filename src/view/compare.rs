@@ -1,4 +1,4 @@
-//! Two branches beside each other, and a short look at one: what a lab does with its second cursor.
+//! Uses of the second cursor: comparing two branches and peeking at one.
 
 use super::playback::{Playback, Spent, TickRow};
 use super::report::{About, EventRow};
@@ -8,19 +8,19 @@ use crate::sim::plan::{Action, Intervention};
 use crate::timeline::{Acted, BranchId, BranchName, Error, Graft, Progress, Stop};
 use serde::Serialize;
 
-/// Events between two looks at the clock.
+/// Number of events between checks of the time budget.
 const SLICE: u64 = 64;
-/// So many of them are played at one go before something is done by hand: about a hundredth of a second on a telephone.
+/// Maximum number of events played to catch up before a user action: about 10 ms on a phone.
 const NEAR_SLICES: u32 = 64;
 /// Characters of the longest sentence.
 const SENTENCE_MAX: usize = 110;
 
-/// The branch that is compared with, where its cursor stands.
+/// The compared branch, where its cursor stands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ComparedRow {
-    /// Its number.
+    /// The branch's id.
     pub branch: u32,
-    /// What it is called.
+    /// The display name.
     pub name: String,
     /// It is at the time of the cursor.
     pub there: bool,
@@ -50,9 +50,9 @@ pub struct DivergenceRow {
 /// What acting did on both branches that are compared.
 #[derive(Clone, Debug)]
 pub struct ActedInBoth {
-    /// On the current one, or why nothing.
+    /// The result on the current branch.
     pub here: Result<Vec<Acted>, Error>,
-    /// On the other one, or why nothing.
+    /// The result on the compared branch.
     pub there: Result<Vec<Acted>, Error>,
 }
 
@@ -62,13 +62,13 @@ fn letter(BranchId(id): BranchId) -> String {
     format!("{before}{}", char::from(b'A' + (id % 26) as u8))
 }
 
-/// A sentence up to its reason: what happens, and not why.
+/// Shortens a sentence by dropping its reason.
 fn without_reason(sentence: &str) -> String {
     sentence.split_once(": ").map_or(sentence.to_owned(), |(happens, _)| format!("{happens}."))
 }
 
 impl Playback {
-    /// Compares with another branch from now on, or with none any more: it gets a cursor that follows this one.
+    /// Compares with another branch from now on, or ends the comparison: it gets a cursor that follows this one.
     pub fn compare(&mut self, branch: Option<u32>) -> Result<(), Error> {
         self.session.compare(branch.map(BranchId))?;
         self.interventions_there.clear();
@@ -79,7 +79,7 @@ impl Playback {
         Ok(())
     }
 
-    /// The branch that is compared with, where its cursor stands.
+    /// The compared branch, where its cursor stands.
     pub fn compared(&mut self) -> Option<ComparedRow> {
         let branch = self.session.compared()?;
         let there = self.session.follows();
@@ -91,7 +91,7 @@ impl Playback {
         Some(ComparedRow { branch: branch.0, name: self.name_of(branch), there, at_us, event, latest })
     }
 
-    /// Reads something of the branch that is compared with, as if its cursor were the only one. `None` if there is none.
+    /// Reads something of the compared branch, as if its cursor were the only one. `None` if there is none.
     pub fn on_other<T>(&mut self, read: impl FnOnce(&mut Playback) -> T) -> Option<T> {
         if !self.change_places() {
             return None;
@@ -132,8 +132,8 @@ impl Playback {
         }
     }
 
-    /// Brings the other cursor along if it is a few frames behind: then what is done by hand is done on both at the same time. An
-    /// error if it has further to go, which nobody should wait for within one call: ticks take it there.
+    /// Catches the other cursor up if it is a few frames behind, so that a user action applies to both branches at the same time.
+    /// Fails if it is too far behind for one call; later ticks will catch it up.
     pub(super) fn catch_up(&mut self) -> Result<(), Error> {
         let mut slices = 0;
         self.bring_along(&mut TickRow::default(), &mut |_| {
@@ -143,8 +143,8 @@ impl Playback {
         if self.session.follows() { Ok(()) } else { Err(Error::Behind) }
     }
 
-    /// Does something to the world at the cursor, and the same on the branch that is compared with. What is refused on one of them is
-    /// done on the other all the same. An error, and nothing is done, while the other one is far behind.
+    /// Does something to the world at the cursor, and the same on the compared branch. What is refused on one of them is done on
+    /// the other all the same. An error, and nothing is done, while the other one is far behind.
     pub fn act_in_both(&mut self, actions: Vec<Action>) -> Result<ActedInBoth, Error> {
         self.settle();
         self.catch_up()?;
@@ -155,7 +155,7 @@ impl Playback {
         Ok(ActedInBoth { here, there })
     }
 
-    /// Takes back on the branch that is compared with what was taken back here.
+    /// Undoes on the compared branch what was undone here.
     pub(super) fn undo_there(&mut self, undone: &[Intervention]) {
         let Some(parent) = self.session.compared() else { return };
         if self.session.undo_there(undone) && self.change_places() {
@@ -171,7 +171,7 @@ impl Playback {
         self.session.graft_begin(script, name.map(BranchName::Custom))
     }
 
-    /// The same at one go: the branch's number.
+    /// The same in one call: the branch's number.
     pub fn graft(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<u32, Error> {
         let mut graft = self.graft_begin(script, name)?;
         loop {
@@ -181,7 +181,7 @@ impl Playback {
         }
     }
 
-    /// Goes on with a graft until the time for that is spent: the branch's number, once it is there.
+    /// Continues with a graft until the time for that is spent: the branch's number, once it is there.
     pub fn graft_work(&mut self, graft: &mut Graft, spent: Spent<'_>) -> Result<Option<u32>, Error> {
         loop {
             if let Some(branch) = self.session.graft_slice(graft, SLICE)? {
@@ -202,8 +202,8 @@ impl Playback {
         Ok(Some(DivergenceRow { position: found.position, event_a, event_b, at_us: found.at_us, text }))
     }
 
-    /// What was done by hand on one of them only is the difference; else both events are told. If that gets too long, their reasons
-    /// are left out, and then what they are.
+    /// A user action on only one branch is the difference; otherwise describe both events. If the sentence gets too long, drop
+    /// the reasons first, then the descriptions.
     fn difference_text(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
         let short = |text: &String| text.chars().count() <= SENTENCE_MAX;
         let told = [str::to_owned, without_reason].map(|shorten| self.difference_told(at_us, position, both, shorten));

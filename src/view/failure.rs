@@ -1,4 +1,4 @@
-//! Failures that were searched for or made shorter, as rows and as branches.
+//! Turns the failures from searching and shrinking into rows and branches.
 
 use super::playback::{Playback, Spent};
 use crate::drawing::words;
@@ -22,9 +22,9 @@ pub struct SearchRow {
 pub struct FailureRow {
     /// The branch on which it is.
     pub branch: u32,
-    /// Number of events up to the fall, that at which it falls included: seeking there shows it.
+    /// Number of events up to and including the violating event. Seek here to show it.
     pub event: u64,
-    /// When, microseconds.
+    /// Virtual time, microseconds.
     pub at_us: u64,
     /// The property's id.
     pub property: &'static str,
@@ -37,7 +37,7 @@ pub struct FailureRow {
 pub struct ShortestRow {
     /// The failure.
     pub failure: FailureRow,
-    /// What is still done by hand up to it.
+    /// The interventions that remain.
     pub kept: Vec<String>,
     /// What was left out.
     pub left_out: Vec<String>,
@@ -60,7 +60,7 @@ impl Playback {
         self.session.futures()
     }
 
-    /// Begins to make shorter what led to the fall of a property on the current branch; `None` if it has not fallen there.
+    /// Starts shrinking the violation of a property on the current branch; `None` if it is not violated there.
     pub fn shortest(&mut self, property: &str) -> Option<Shortest> {
         self.halt();
         self.session.shortest(property)
@@ -90,7 +90,7 @@ impl Playback {
         Ok(Arriving { failure, graft })
     }
 
-    /// Goes on with that until the time is spent: the row, once the branch is there.
+    /// Continues with that until the time is spent: the row, once the branch is there.
     pub fn arrive(&mut self, arriving: &mut Arriving, spent: Spent<'_>) -> Result<Option<FailureRow>, Error> {
         let branch = match &mut arriving.graft {
             None => Some(self.session.cursor().branch.0),

@@ -1,4 +1,4 @@
-//! What was done by hand as one: undoing takes it back together.
+//! Groups of user actions that are undone together.
 
 use crate::sim::plan::Intervention;
 use crate::timeline::BranchId;
@@ -11,12 +11,12 @@ pub(super) struct Groups {
 }
 
 impl Groups {
-    /// Those of a branch.
+    /// The groups on a branch.
     pub(super) fn on(&self, branch: BranchId) -> &[Vec<u32>] {
         self.of.get(&branch).map_or(&[], Vec::as_slice)
     }
 
-    /// Notes what was done as one on a branch. One thing alone is no group.
+    /// Records a group on a branch. A single action does not form a group.
     pub(super) fn add(&mut self, branch: BranchId, numbers: Vec<u32>) {
         if numbers.len() > 1 {
             self.of.entry(branch).or_default().push(numbers);

@@ -1,5 +1,5 @@
-//! Cuts as islands: who still reaches whom; and in a crowd of nodes their outlines, and the broken line between them. Among few
-//! nodes the whole stage belongs to islands ([`super::territory`]).
+//! The sides of a partition: which nodes still reach each other and, for large clusters, their outlines and the dashed line
+//! between them. In small clusters the sides divide up the whole stage ([`super::territory`]).
 
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::LinkView;
@@ -11,10 +11,10 @@ use crate::sim::plan::{Cluster, Cut};
 /// No line runs between more areas than this.
 const PARTED: usize = 6;
 
-/// The islands that open cuts have made: parts of the cluster between which nothing passes, in either direction.
+/// The sides of the current partition: groups of nodes with no traffic between them in either direction.
 ///
-/// They follow from the links, not from how the cut was made: two cuts add up, and a mended link joins islands. Only a bridge,
-/// which leaves everybody connected through one node, is shown as it was made. Empty if all is one.
+/// Sides are derived from the links, so two partitions combine and a healed link joins two sides. The exception is a bridge,
+/// which keeps all nodes connected through one node and is shown as it was created. Empty if the cluster is not split.
 pub(crate) fn islands(nodes: usize, links: &[LinkView], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
     let cut: Vec<(NodeId, NodeId)> = links.iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect();
     islands_of(nodes, &cut, cuts)
@@ -70,13 +70,13 @@ fn components(nodes: usize, cut: &[(NodeId, NodeId)]) -> Vec<Vec<NodeId>> {
     islands
 }
 
-/// The outline of an island: one convex area, or several if one would take in somebody else's node.
+/// The outline of a side: one convex area, or several if one would enclose a node of another side.
 pub(crate) struct Outline {
     /// Convex areas.
     pub(crate) parts: Vec<Vec<Point>>,
 }
 
-/// Outlines of islands, in order. Around nodes on the stage they keep to it.
+/// Outlines of sides, in order. Around nodes on the stage they keep to it.
 pub(crate) fn outlines(islands: &[Vec<NodeId>], cluster: Cluster, spots: &[Spot], stage: Stage) -> Vec<Outline> {
     let clash = |a: &Outline, b: &Outline| a.parts.iter().any(|p| b.parts.iter().any(|q| geometry::overlap(p, q)));
     let mut loose = vec![0; islands.len()];
@@ -129,7 +129,7 @@ fn around(nodes: &[NodeId], (spots, stage): (&[Spot], Stage)) -> Vec<Point> {
     )
 }
 
-/// Where the broken line between islands runs: straight between their areas. Between many scattered ones it would be a maze:
+/// Where the dashed line between sides runs: straight between their areas. Between many scattered ones it would be a maze:
 /// hatching says whose they are.
 pub(crate) fn borders(outlines: &[Outline], stage: Stage) -> Vec<(Point, Point)> {
     let parts = outlines.iter().map(|outline| outline.parts.len()).sum::<usize>();
@@ -178,7 +178,7 @@ impl Stage {
     }
 }
 
-/// For every two areas of different islands: that part of the line between them which no third area is nearer to.
+/// For every two areas of different sides: that part of the line between them which no third area is nearer to.
 fn between_areas(outlines: &[Outline], stage: Stage) -> Vec<(Point, Point)> {
     const STEP: f64 = 6.0;
     let areas: Vec<(usize, &[Point])> =
@@ -214,7 +214,7 @@ fn between_areas(outlines: &[Outline], stage: Stage) -> Vec<(Point, Point)> {
     borders
 }
 
-/// The direction of an island's hatching, of length 1.
+/// The direction of a side's hatching, of length 1.
 pub(crate) fn slope(island: usize) -> Point {
     direction_at([0.125, 0.375, 0.25, 0.0][island % 4])
 }

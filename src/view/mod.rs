@@ -1,7 +1,7 @@
-//! The views that every system has, and what page and command line tell of a run: rows, sentences, pictures.
+//! The views common to all systems, and the rows, sentences and pictures that the page and the command line show.
 //!
-//! A view is a pure function from plain data to a scene (see [`drawing`](crate::drawing)), and knows no protocol. What only one system
-//! shows stands in that system's folder.
+//! A view is a pure function from plain data to a scene (see [`drawing`](crate::drawing)) and knows no protocol. System-specific
+//! views live in that system's folder.
 
 pub mod cluster;
 pub mod compare;

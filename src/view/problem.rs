@@ -8,7 +8,7 @@ use crate::sim::plan::Refusal;
 use crate::timeline;
 use serde::Serialize;
 
-/// An error as a value. Whoever gets one knows that nothing has changed.
+/// An error as a value. A call that returns one has changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Problem {
     /// What kind of error: does not change with the language.
@@ -22,7 +22,7 @@ pub struct Problem {
 }
 
 impl Problem {
-    /// An error of the catalogue: `error.` and the code name its sentences.
+    /// An error of the catalog: `error.` and the code name its sentences.
     pub fn new(lang: Lang, code: &'static str, place: &str, args: &[(&str, &str)]) -> Problem {
         let (message, hint) = words::error(lang, code, args);
         Problem { code, place: place.to_owned(), message, hint }

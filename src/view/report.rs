@@ -1,4 +1,4 @@
-//! A run as plain rows: names resolved, words chosen, ready to be serialised.
+//! A run as plain rows: names resolved, words chosen, ready to be serialized.
 //!
 //! The Lab handle gives these rows to the page and the command line prints them as JSON, so both tell the same of the same
 //! moment, in the same words. Times are virtual microseconds. Nodes are numbers, with their names beside them where a row is
@@ -19,10 +19,10 @@ use crate::sim::trace::{Event, EventKind};
 use crate::systems::{Axis, SYSTEMS, Shelf, Usual, entry};
 use serde::Serialize;
 
-/// In which language rows speak, and by which names.
+/// The language and names used to render rows.
 #[derive(Clone, Copy, Debug)]
 pub struct Speech {
-    /// The language.
+    /// The language of all rendered text.
     pub lang: Lang,
     /// The names of this run.
     pub names: Names,
@@ -33,9 +33,9 @@ pub struct Speech {
 pub struct EventRow {
     /// Its index on the branch, from 0.
     pub n: u64,
-    /// Its id.
+    /// Serialized as text.
     pub id: EventId,
-    /// When.
+    /// Virtual time, microseconds.
     pub at_us: u64,
     /// What was executed: the message, the timer, the write, the operation, the action; `None` where there is none.
     pub item: Option<EventId>,
@@ -43,17 +43,17 @@ pub struct EventRow {
     pub node: Option<NodeId>,
     /// What kind of event, e.g. `delivered`.
     pub kind: &'static str,
-    /// Key of the headline in the catalogue, e.g. `raft.becomes-leader`.
+    /// Key of the headline in the catalog, e.g. `raft.becomes-leader`.
     pub key: &'static str,
-    /// Who wants to read it.
+    /// The level of detail at which it is shown.
     pub level: Level,
     /// The headline.
     pub text: String,
     /// The rule that decided, if one did.
     pub rule: Option<&'static str>,
-    /// It is what a reader waits for: a caption tells it before other events of its level.
+    /// A key event, which captions prefer to others of the same level.
     pub weighty: bool,
-    /// It is part of choosing who leads.
+    /// Whether the event is part of a leader election.
     pub elects: bool,
     /// What was noted in the event.
     pub notes: Vec<NoteRow>,
@@ -61,7 +61,7 @@ pub struct EventRow {
     pub cause_n: Option<u64>,
 }
 
-/// What became of a message that is no longer in flight.
+/// What happened to a message that is no longer in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FateRow {
     /// Delivered or lost, where and when.
@@ -73,11 +73,11 @@ pub struct FateRow {
 /// A remark made in an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct NoteRow {
-    /// Key in the catalogue.
+    /// Key in the catalog.
     pub key: &'static str,
-    /// Who wants to read it.
+    /// The level of detail at which it is shown.
     pub level: Level,
-    /// The sentence.
+    /// The rendered, translated sentence.
     pub text: String,
     /// The rule that decided, if one did.
     pub rule: Option<&'static str>,
@@ -86,25 +86,25 @@ pub struct NoteRow {
 /// A node at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct NodeRow {
-    /// Its number.
+    /// Node number, from 0.
     pub id: NodeId,
-    /// Its name.
+    /// Display name, such as `S1`.
     pub name: String,
-    /// True of clients.
+    /// True for clients.
     pub client: bool,
-    /// The part it plays.
+    /// A node's role in the protocol.
     pub role: RoleRow,
     /// Term, ballot, view, if the system has one.
     pub epoch: Option<u64>,
     /// `running`, `crashed`, `paused`, `halted`.
     pub status: &'static str,
-    /// Messages that wait for a slow node, and of how many; `None` if it is not slow.
+    /// A slow node's queue length and capacity; `None` if the node is not slow.
     pub queue: Option<(u32, u32)>,
-    /// Wall clock less true time.
+    /// Clock skew: wall clock minus true time, microseconds.
     pub wall_skew_us: i64,
-    /// How much faster than true its clocks run.
+    /// Clock drift, parts per million; positive is fast.
     pub rate_ppm: i64,
-    /// Its state.
+    /// Protocol state, as panels show it.
     pub fields: Vec<FieldRow>,
     /// Its armed timers.
     pub timers: Vec<TimerRow>,
@@ -116,16 +116,16 @@ pub struct NodeRow {
     pub votes: Vec<NodeId>,
     /// Records on its disk.
     pub disk: DiskRow,
-    /// What is said of it.
+    /// The accessible label.
     pub spoken: String,
 }
 
-/// The part a node plays.
+/// A node's role in the protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct RoleRow {
-    /// Key in the catalogue.
+    /// Key in the catalog.
     pub key: &'static str,
-    /// The word.
+    /// The translated role name.
     pub name: String,
     /// The letter in the notch.
     pub letter: char,
@@ -134,7 +134,7 @@ pub struct RoleRow {
 /// A line of a description.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FieldRow {
-    /// Key in the catalogue.
+    /// Key in the catalog.
     pub key: &'static str,
     /// The label.
     pub label: String,
@@ -145,7 +145,7 @@ pub struct FieldRow {
 /// An armed timer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct TimerRow {
-    /// Its name.
+    /// The display name.
     pub name: &'static str,
     /// What `{choose: item}` takes, to let it run out now.
     pub item: EventId,
@@ -153,11 +153,11 @@ pub struct TimerRow {
     pub due_us: u64,
     /// When it was set.
     pub set_us: u64,
-    /// True of the one that the ring shows.
+    /// True for the one that the ring shows.
     pub main: bool,
 }
 
-/// A log in figures.
+/// Summary of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct LogRow {
     /// First position.
@@ -175,17 +175,17 @@ pub struct LogRow {
 /// What a leader knows of another's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct PeerRow {
-    /// The other.
+    /// The follower.
     pub node: NodeId,
     /// The next position to send.
     pub next: u64,
     /// The highest position known to match.
     pub matched: u64,
-    /// Messages in flight to it that are not answered.
+    /// Unacknowledged messages in flight to the follower.
     pub inflight: u32,
 }
 
-/// A disk in figures.
+/// Summary of a disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct DiskRow {
     /// Records that are whole.
@@ -207,7 +207,7 @@ pub struct MessageRow {
     pub to: NodeId,
     /// Number of its kind in the system's table.
     pub kind: u8,
-    /// The field's name for it.
+    /// The protocol's name for this kind of message.
     pub kind_name: &'static str,
     /// When it was sent.
     pub sent_us: u64,
@@ -217,7 +217,7 @@ pub struct MessageRow {
     pub lost: bool,
     /// A second copy.
     pub copy: bool,
-    /// Held, clogged, or in a node's queue.
+    /// Held, stalled, or in a node's queue.
     pub waiting: bool,
     /// Delayed beyond what its link does by itself.
     pub delayed: bool,
@@ -233,7 +233,7 @@ pub struct MessageRow {
     pub answer: Option<bool>,
     /// What it carries.
     pub fields: Vec<FieldRow>,
-    /// What is said of it.
+    /// The accessible label.
     pub spoken: String,
 }
 
@@ -246,28 +246,28 @@ pub struct LinkRow {
     pub to: NodeId,
     /// Nothing passes.
     pub cut: bool,
-    /// Stands still until then.
+    /// The link is stalled until this time.
     pub clogged_until_us: Option<u64>,
     /// Keeps everything until released.
     pub held: bool,
     /// Chance of loss: requests, replies, one-way messages.
     pub loss_ppm: [u32; 3],
-    /// Chance of duplication.
+    /// Probability of duplication, parts per million.
     pub duplicate_ppm: u32,
-    /// Chance of leaving the link's order.
+    /// Probability of reordering, parts per million.
     pub reorder_ppm: u32,
     /// Delay range, if it is not the plan's.
     pub delay_us: Option<(u64, u64)>,
-    /// What is said of it.
+    /// The accessible label.
     pub spoken: String,
 }
 
-/// An open cut.
+/// An active partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct CutRow {
-    /// The cut as actions write it.
+    /// The partition as actions write it.
     pub cut: Cut,
-    /// What is said of it.
+    /// The accessible label.
     pub spoken: String,
 }
 
@@ -284,7 +284,7 @@ pub struct EntryRow {
     pub state: &'static str,
     /// Another running node holds a different entry here.
     pub conflict: bool,
-    /// What is said of it.
+    /// The accessible label.
     pub spoken: String,
 }
 
@@ -293,25 +293,25 @@ pub struct EntryRow {
 pub struct OperationRow {
     /// The client.
     pub client: NodeId,
-    /// Its name.
+    /// The client's display name.
     pub name: String,
     /// Its number among the client's operations.
     pub n: u32,
     /// The process under which it was invoked.
     pub process: u32,
-    /// What was asked.
+    /// The request as text.
     pub request: String,
-    /// When.
+    /// Invocation time, microseconds.
     pub invoked_us: u64,
     /// When it returned.
     pub returned_us: Option<u64>,
     /// `ok`, `fail`, `unknown`, `pending`.
     pub outcome: &'static str,
-    /// The answer.
+    /// The response as text, if there is one.
     pub response: Option<String>,
 }
 
-/// A property and what can be said of it at the cursor.
+/// A property and its verdict at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct VerdictRow {
     /// Id of the property.
@@ -320,22 +320,22 @@ pub struct VerdictRow {
     pub name: String,
     /// `holds`, `violated`, `unknown`.
     pub status: &'static str,
-    /// The sentence.
+    /// The rendered, translated sentence.
     pub text: String,
-    /// What shows that it fell.
+    /// The evidence, if the property is violated.
     pub witness: Option<WitnessRow>,
 }
 
-/// What shows that a property fell.
+/// The evidence for a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct WitnessRow {
-    /// When.
+    /// Time of the violation, microseconds.
     pub at_us: u64,
-    /// Index of the event at which it fell.
+    /// Index of the violating event.
     pub event_n: Option<u64>,
     /// Indexes of the events that it points at.
     pub events: Vec<u64>,
-    /// The nodes.
+    /// The nodes involved.
     pub nodes: Vec<NodeId>,
     /// Log positions.
     pub indexes: Vec<u64>,
@@ -352,34 +352,34 @@ pub struct EnabledRow {
     pub kind: &'static str,
     /// The node at which it happens.
     pub node: NodeId,
-    /// What it is.
+    /// Describes the pending event.
     pub text: String,
 }
 
-/// What a system tells of itself.
+/// The system's description.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SystemText {
     /// Its name in plans.
     pub id: &'static str,
-    /// Its name.
+    /// The display name.
     pub name: &'static str,
     /// What it calls its epochs: `term`.
     pub epoch_name: &'static str,
     /// Who gets a request for which no server is named.
     pub asked: &'static str,
-    /// Version of its behaviour.
+    /// Version of its behavior.
     pub behaviour: u32,
     /// Message kinds by number.
     pub messages: Vec<MessageKindRow>,
     /// Timer names by number.
     pub timers: &'static [&'static str],
-    /// The wrong variants that are on in this run.
+    /// The broken rules that are on in this run.
     pub broken: Vec<MutantRow>,
     /// Verbs that its clients understand.
     pub verbs: &'static [&'static str],
     /// Views of the stage, by id.
     pub views: &'static [&'static str],
-    /// What can be said of them, in the same order.
+    /// Descriptions of those views, in the same order.
     pub view_texts: Vec<ViewText>,
     /// The nodes of this run.
     pub nodes: Vec<NameRow>,
@@ -388,9 +388,9 @@ pub struct SystemText {
 /// A view of the stage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ViewText {
-    /// Its id.
+    /// Such as `cluster` or `log`.
     pub id: &'static str,
-    /// Its name.
+    /// The display name.
     pub name: &'static str,
     /// What it shows a part of: the `stage`, `positions` of logs, `time`, or time `ahead` of the cursor unless a span is asked for.
     pub axis: Option<&'static str>,
@@ -398,12 +398,12 @@ pub struct ViewText {
     pub least_us: u64,
 }
 
-/// What can be broken and set in a system, and what must hold.
+/// The system's broken rules, settings and properties.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct RulesText {
     /// Its properties.
     pub properties: Vec<PropertyRow>,
-    /// Its wrong variants.
+    /// Its broken rules.
     pub mutants: Vec<MutantRow>,
     /// Its settings.
     pub settings: Vec<SettingRow>,
@@ -412,7 +412,7 @@ pub struct RulesText {
 /// A kind of message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MessageKindRow {
-    /// The field's name for it.
+    /// The protocol's name for this kind of message.
     pub name: &'static str,
     /// `request`, `reply`, `oneway`.
     pub class: Class,
@@ -423,22 +423,22 @@ pub struct MessageKindRow {
 /// A property of a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PropertyRow {
-    /// Its id.
+    /// The id that predicates and verdicts use.
     pub id: &'static str,
     /// Its published name.
     pub name: String,
-    /// What it says.
+    /// A one-sentence definition.
     pub about: &'static str,
 }
 
-/// A wrong variant of a rule.
+/// A broken rule (mutant).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MutantRow {
-    /// Its id.
+    /// The id that plans use to enable it.
     pub id: &'static str,
     /// The rule that it replaces.
     pub rule: &'static str,
-    /// Id of the property that falls.
+    /// Id of the property that it violates.
     pub falls: &'static str,
     /// Whether a check reports that while the system runs.
     pub checked: bool,
@@ -446,7 +446,7 @@ pub struct MutantRow {
     pub name: &'static str,
     /// What it does instead, in a sentence.
     pub about: &'static str,
-    /// The scenario that shows it fall; empty while there is none.
+    /// The scenario that shows the violation; empty if there is none.
     pub scenario: &'static str,
     /// Whether it is on in this run.
     pub on: bool,
@@ -463,59 +463,59 @@ pub struct SettingRow {
     pub min: i64,
     /// Greatest value.
     pub max: i64,
-    /// What it is called.
+    /// The display name.
     pub label: &'static str,
     /// What it means; empty if its name says it.
     pub about: &'static str,
-    /// What single nodes (`node`) or pairs of them (`pair`) can have otherwise than `all`.
+    /// The scope: `all`, or overridable per `node` or per `pair` of nodes.
     pub scope: &'static str,
     /// What its values are called, from 0; empty if they are numbers.
     pub choices: Vec<&'static str>,
 }
 
-/// What clients can be asked for in a run, and how.
+/// A kind of request that clients accept.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct AskRow {
-    /// What to do.
+    /// The operation, such as `put`.
     pub verb: &'static str,
-    /// The fewest numbers that belong to it.
+    /// Minimum number of numeric arguments.
     pub least: usize,
-    /// The most.
+    /// Maximum number of numeric arguments.
     pub most: usize,
     /// Whether its key names a server.
     pub names_server: bool,
-    /// Whether somebody can say which server is asked.
+    /// Whether the user can choose the target server.
     pub target: bool,
-    /// A form for requests begins with it.
+    /// Whether the request form preselects it.
     pub usual: bool,
     /// The numbers that such a form asks for.
     pub numbers: Vec<NumberRow>,
 }
 
-/// A number that belongs to a request.
+/// A numeric argument of a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct NumberRow {
-    /// Its label.
+    /// The label in the request form.
     pub name: String,
-    /// What stands there before somebody changes it.
+    /// The default value.
     pub usual: Usual,
 }
 
 /// A node's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct NameRow {
-    /// Its number.
+    /// Node number, from 0.
     pub id: NodeId,
-    /// Its name.
+    /// Display name, such as `S1`.
     pub name: String,
-    /// True of clients.
+    /// True for clients.
     pub client: bool,
 }
 
-/// What a scenario tells and asks.
+/// A scenario's texts and presentation settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ScenarioText {
-    /// Its address in words.
+    /// The scenario's id, as used in URLs.
     pub id: String,
     /// The system it runs.
     pub system: String,
@@ -531,13 +531,13 @@ pub struct ScenarioText {
     pub looks_for: String,
     /// One to three things to do, as commands.
     pub steps: Vec<String>,
-    /// A guess to make before; `right` is a position from 0.
+    /// A prediction question; `right` is the index of the correct answer, from 0.
     pub prediction: Option<Prediction>,
-    /// What happened.
+    /// The explanation of what happened.
     pub happened: String,
     /// Ids of scenarios to go on with.
     pub next: Vec<String>,
-    /// Where it comes from.
+    /// The cited sources.
     pub sources: Vec<String>,
     /// How much the reader should know before.
     pub level: schema::Level,
@@ -547,7 +547,7 @@ pub struct ScenarioText {
     pub view: String,
     /// Speed of playback: virtual microseconds for each real millisecond.
     pub pace: u64,
-    /// Where it opens.
+    /// Initial cursor time, microseconds.
     pub start_us: u64,
     /// How long it runs without a viewer.
     pub end_us: u64,
@@ -571,18 +571,18 @@ pub fn cards(lang: Lang) -> Vec<Card> {
     library::cards().into_iter().map(translated).collect()
 }
 
-/// A shelf of the catalogue.
+/// A shelf of the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ShelfRow {
     /// Its id, as addresses name it.
     pub id: &'static str,
-    /// Its name.
+    /// The display name.
     pub name: &'static str,
     /// Ids of the scenarios that stand on it, in their order.
     pub scenarios: Vec<&'static str>,
 }
 
-/// The shelves of all systems, in the order of the catalogue.
+/// The shelves of all systems, in the order of the catalog.
 pub fn shelves(lang: Lang) -> Vec<ShelfRow> {
     let mut shelves: Vec<ShelfRow> = Vec::new();
     for Shelf { id, .. } in SYSTEMS.iter().map(|entry| entry.shelf) {
@@ -662,7 +662,7 @@ pub fn kind_name(kind: EventKind) -> &'static str {
     }
 }
 
-/// True if the event carries out an action of the plan (or of the hand): its `item` names the action.
+/// True if the event executes a planned action or a user action; its `item` identifies the action.
 pub fn is_action(event: &Event) -> bool {
     matches!(event.item.place().kind(), PlaceKind::Plan | PlaceKind::Hand) && event.item != EventId::NONE
 }
@@ -777,7 +777,7 @@ impl Speech {
         }
     }
 
-    /// The row of an open cut.
+    /// The row of an active partition.
     pub fn cut(&self, cut: &Cut) -> CutRow {
         CutRow { cut: cut.clone(), spoken: words::cut_label(self.lang, cut, &self.names) }
     }
@@ -842,7 +842,7 @@ impl Speech {
         EnabledRow { item: enabled.item, due_us: enabled.due_us, kind, node: enabled.node, text }
     }
 
-    /// What the system tells of itself in a run with these mutants.
+    /// The system's description in a run with these mutants.
     pub fn system(&self, info: &SystemInfo, mutants_on: &[String]) -> SystemText {
         let broken = if mutants_on.is_empty() { Vec::new() } else { self.mutants(info, mutants_on) };
         SystemText {
@@ -885,7 +885,7 @@ impl Speech {
         ViewText { id, name: words::name(self.lang, &format!("view.{id}.name"), id), axis, least_us }
     }
 
-    /// What can be broken and set in the system, and what must hold.
+    /// The system's broken rules, settings and properties.
     pub fn rules(&self, info: &SystemInfo, mutants_on: &[String]) -> RulesText {
         let property = |id: &&'static str| PropertyRow {
             id,

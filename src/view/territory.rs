@@ -1,5 +1,5 @@
-//! A cut among few nodes, as a map: every point of the stage belongs to the island of its nearest node. The broken line runs where
-//! two islands meet and nowhere else, so that nothing of one island ever lies apart from it behind a line.
+//! Draws a partition of a small cluster as a Voronoi map: each point belongs to the side of its nearest node. The dashed line
+//! runs only where two sides meet, so it never separates parts of the same side.
 
 use super::islands::Stage;
 use crate::base::NodeId;
@@ -8,23 +8,23 @@ use crate::drawing::geometry::{Point, direction_at};
 use crate::drawing::layout::Spot;
 use crate::drawing::scene::Text;
 
-/// Shorter parts of a border are two corners that meet, not neighbours.
+/// Shorter parts of a border are two corners that meet, not neighbors.
 const TOUCH: f64 = 6.0;
 
-/// Which part of the stage is whose.
+/// The division of the stage among the sides.
 pub(crate) struct Territory<'a> {
     spots: &'a [Spot],
-    /// The island of each node. A bridge between two has none: the line is open there.
+    /// The side of each node. A bridge between two has none: the line is open there.
     island_of: Vec<Option<usize>>,
-    /// Where two islands meet.
+    /// Where two sides meet.
     pub(crate) borders: Vec<(Point, Point)>,
-    /// Nodes of one island whose parts of the stage lie together, lowest number first: most islands are one such patch.
+    /// Nodes of one side whose parts of the stage lie together, lowest number first: most sides are one such patch.
     pub(crate) patches: Vec<Vec<usize>>,
     stage: Stage,
 }
 
 impl<'a> Territory<'a> {
-    /// The islands of a cut on this stage.
+    /// The sides of a partition on this stage.
     pub(crate) fn new(islands: &[Vec<NodeId>], spots: &'a [Spot], stage: Stage) -> Territory<'a> {
         let island_of = |node: usize| islands.iter().position(|nodes| nodes.iter().any(|other| other.index() == node));
         let island_of: Vec<Option<usize>> = (0..spots.len()).map(island_of).collect();
@@ -50,12 +50,12 @@ impl<'a> Territory<'a> {
         territory
     }
 
-    /// The island that a patch is of.
+    /// The side that a patch is of.
     pub(crate) fn island(&self, patch: &[usize]) -> usize {
         patch.first().and_then(|node| self.island_of[*node]).unwrap_or_default()
     }
 
-    /// Where the parts of two nodes meet: what no third one is nearer to of the line halfway between them.
+    /// The border between two nodes: the part of their bisector that is not closer to a third node.
     fn meet(&self, a: usize, b: usize) -> Option<(Point, Point)> {
         let (p, q) = (self.spots[a].center, self.spots[b].center);
         let mut others = self.spots.iter().enumerate().filter(|(i, _)| *i != a && *i != b);
@@ -65,7 +65,7 @@ impl<'a> Territory<'a> {
         line.filter(|(from, to)| from.distance(*to) > TOUCH)
     }
 
-    /// Hatching of an island, all its patches together.
+    /// Hatching of a side, all its patches together.
     pub(crate) fn hatching(&self, island: usize, slope: Point, gap: f64) -> Vec<(Point, Point)> {
         let own = (0..self.spots.len()).filter(|node| self.island_of[*node] == Some(island));
         own.flat_map(|node| geometry::hatching(&self.cell(node), slope, gap)).collect()
@@ -110,7 +110,7 @@ impl<'a> Territory<'a> {
         places.into_iter().map(|(.., at)| at).collect()
     }
 
-    /// Whose a point is.
+    /// Finds the owner of a point.
     fn owner(&self, at: Point) -> Option<usize> {
         let distance = |node: &usize| square(at, self.spots[*node].center);
         (0..self.spots.len()).min_by(|a, b| distance(a).total_cmp(&distance(b))).and_then(|node| self.island_of[node])
@@ -140,7 +140,7 @@ mod tests {
         [one, rest].map(|island| island.into_iter().map(NodeId).collect()).to_vec()
     }
 
-    /// The stages of telephones, of comparisons, of a page with its panel open, and of a desktop.
+    /// The stages of phones, of comparisons, of a page with its panel open, and of a desktop.
     const STAGES: [(f64, f64); 6] =
         [(320.0, 280.0), (360.0, 280.0), (384.0, 527.0), (574.0, 540.0), (810.0, 685.0), (1_140.0, 600.0)];
 
@@ -149,7 +149,7 @@ mod tests {
         for (width, height) in STAGES {
             let spots = place(Cluster { servers: 5, clients: 1 }, &ViewOptions::sized(width, height), 0.0);
             let stage = Stage { width, top: 0.0, bottom: height };
-            // Who is beside the client on the ring, and who is not: neighbours on a ring are one patch.
+            // Who is beside the client on the ring, and who is not: neighbors on a ring are one patch.
             for one in [&[0u16, 1][..], &[0, 4], &[2, 3], &[0], &[1]] {
                 let territory = Territory::new(&islands(6, one), &spots, stage);
                 let sizes = territory.patches.iter().map(Vec::len).collect::<Vec<_>>();

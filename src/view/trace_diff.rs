@@ -1,4 +1,4 @@
-//! What is said of two executions that are compared: sentences for page, screen reader and command line.
+//! Sentences that compare two executions, for the page, screen readers and the command line.
 
 use super::findings;
 use crate::drawing::words::Lang;
@@ -12,9 +12,9 @@ const TEXT_MAX: usize = 40;
 /// What two executions are called, and the language in which it is told.
 #[derive(Clone, Copy, Debug)]
 pub struct Sentences<'a> {
-    /// Of both.
+    /// The names of executions A and B.
     pub names: [&'a str; 2],
-    /// The language.
+    /// The language of all rendered text.
     pub lang: Lang,
 }
 
@@ -31,7 +31,7 @@ pub struct TraceDiffRow {
     pub same: u64,
     /// Events in one only, by side.
     pub only: [u64; 2],
-    /// Events in both that heard of other events.
+    /// Events in both that depended on different events.
     pub otherwise: u64,
     /// Hosts with events in one only, by side.
     pub hosts: [Vec<String>; 2],
@@ -44,21 +44,21 @@ pub struct TraceDiffRow {
 pub struct DifferenceRow {
     /// Its number, from 0.
     pub n: usize,
-    /// In a sentence.
+    /// A one-sentence description.
     pub text: String,
-    /// The host.
+    /// The host at which the executions differ.
     pub host: String,
-    /// It is in both, and heard of other events.
+    /// It is in both, and depended on different events.
     pub otherwise: bool,
     /// The events of each side: their places in the trace.
     pub events: [Vec<u32>; 2],
 }
 
-/// Most events of a difference that are listed for each side.
+/// Maximum number of events of a difference that are listed for each side.
 const LISTED_MAX: usize = 200;
 
 impl TraceDiffRow {
-    /// Of two traces.
+    /// Summarizes the comparison of two traces.
     pub fn new(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>) -> TraceDiffRow {
         let (same, otherwise) = comparison.shared();
         let alone = |side: Side| {
@@ -108,7 +108,7 @@ impl Sentences<'_> {
         Some(self.say(key, &[("number", &(number + 1).to_string()), ("n", &all.len().to_string()), ("what", &what)]))
     }
 
-    /// A difference, in a sentence that begins small.
+    /// Describes a difference, starting in lower case.
     pub fn difference(&self, traces: [&Trace; 2], difference: &Difference) -> String {
         let host = shortened(host(traces, difference));
         let number = |side: Side| (difference.events[side as usize].start + 1).to_string();
@@ -169,7 +169,7 @@ impl Sentences<'_> {
         }
     }
 
-    /// What an event heard of directly.
+    /// An event's direct predecessors at other hosts.
     fn heard(&self, trace: &Trace, event: u32) -> String {
         let Some(event) = trace.events.get(event as usize) else { return String::new() };
         let of: Vec<String> = heard(trace, event).take(3).map(|(host, n)| format!("{} {n}", shortened(host))).collect();

@@ -13,7 +13,7 @@ use std::sync::Arc;
 /// What a file holds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FileRow {
-    /// Something of it is missing, or cannot be true.
+    /// Some of the data is missing or inconsistent.
     pub partial: bool,
     /// Its executions, those with most events first.
     pub executions: Vec<ExecutionRow>,
@@ -34,11 +34,11 @@ pub struct ExecutionRow {
     pub left_out: u64,
     /// Its hosts: names and numbers of events.
     pub hosts: Vec<(String, usize)>,
-    /// Something of it is missing, or cannot be true.
+    /// Some of the data is missing or inconsistent.
     pub partial: bool,
 }
 
-/// Something that is not as it should be.
+/// An error or notice about a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FindingRow {
     /// For programs: `clock-gap`.
@@ -62,7 +62,7 @@ pub struct FindingRow {
 pub struct TraceEventRow {
     /// Its place in the trace, from 0.
     pub n: u32,
-    /// Its host.
+    /// Name of the host that logged the event.
     pub host: String,
     /// Its number among its host's events, from 1.
     pub host_n: u32,
@@ -150,8 +150,8 @@ pub fn search(trace: &Trace, sought: &str, from: u32, looked_at: u32) -> Vec<u32
         .collect()
 }
 
-/// Makes a trace of a run of the lab, in slices: the events at its nodes, each with its sentence and its time, and who knew
-/// of whom by the run's own two edges, the event before at the same node and the cause.
+/// Exports a run as a trace, in slices. Each node event gets its sentence, its time, and its two causal edges: the previous event
+/// at the same node, and the cause.
 #[derive(Debug)]
 pub struct Recorder {
     stage: Stage,
@@ -179,7 +179,7 @@ impl Recorder {
         Recorder { stage: Stage::Reading { draft, texts: Box::default(), names, from: 0, to: playback.cursor().event } }
     }
 
-    /// Goes on until it is done, or until `spent` says so. True when it is done.
+    /// Continues until it is done, or until `spent` says so. True when it is done.
     pub fn work(&mut self, playback: &mut Playback, spent: &mut dyn FnMut() -> bool) -> bool {
         loop {
             match &mut self.stage {

@@ -352,7 +352,7 @@ fn a_calm_cluster_on_a_phone_and_in_a_small_frame() {
 }
 
 #[test]
-fn a_cut_makes_islands() {
+fn a_partition_has_sides() {
     golden("cluster-cut", &cut().picture(&ViewOptions::sized(1140.0, 600.0)), Theme::Light);
     golden("cluster-cut-dark", &cut().picture(&ViewOptions::sized(768.0, 420.0)), Theme::Dark);
     golden("cluster-cut-360", &cut().picture(&ViewOptions::sized(360.0, 280.0)), Theme::Light);
@@ -381,7 +381,7 @@ fn links_that_are_not_well() {
 }
 
 #[test]
-fn a_witness_keeps_its_strength_and_the_rest_dims() {
+fn the_evidence_stays_opaque_and_the_rest_dims() {
     let mut moment = calm();
     moment.witness = Some(Witness { nodes: vec![NodeId(0), NodeId(2)], ..Witness::default() });
     moment.chips = vec![Chip { text: "Election Safety is violated".to_owned(), violated: true }];
@@ -437,9 +437,9 @@ fn a_new_role_pulses_once() {
     golden("cluster-pulse", &moment.picture(&ViewOptions::sized(720.0, 520.0)), Theme::Light);
 }
 
-/// Names of islands stand on their own ground, and neither on a node nor on each other; a part that lies apart has its own.
+/// Names of sides stand on their own ground, and neither on a node nor on each other; a part that lies apart has its own.
 #[test]
-fn names_of_islands_stand_on_their_islands() {
+fn each_side_has_its_label_on_it() {
     let middle = |(left, top, right, bottom): (f64, f64, f64, f64)| ((left + right) / 2.0, (top + bottom) / 2.0);
     let apart = |a: (f64, f64, f64, f64), b: (f64, f64, f64, f64)| a.0 >= b.2 || b.0 >= a.2 || a.1 >= b.3 || b.1 >= a.3;
     for (width, height) in [(1140.0, 615.0), (980.0, 435.0), (1620.0, 795.0), (768.0, 426.0), (574.0, 540.0), (384.0, 527.0)] {
@@ -453,8 +453,8 @@ fn names_of_islands_stand_on_their_islands() {
                 .shapes
                 .iter()
                 .filter_map(|shape| match &shape.form {
-                    Form::Text(text) if text.content.starts_with("Island") => {
-                        Some((text.content.starts_with("Island A"), shape.bounds()))
+                    Form::Text(text) if text.content.starts_with("Side") => {
+                        Some((text.content.starts_with("Side A"), shape.bounds()))
                     }
                     _ => None,
                 })
@@ -530,7 +530,7 @@ fn many_nodes_show_less_each() {
     golden("cluster-21", &moment.picture(&ViewOptions::sized(720.0, 460.0)), Theme::Light);
 }
 
-/// A large cluster in the middle of a heartbeat round: some have answered, one is down, one stands still, one stands for election.
+/// A large cluster in the middle of a heartbeat round: some have answered, one is down, one is paused, one stands for election.
 fn crowd(servers: u16) -> Moment {
     let mut moment = Moment::new(servers, 3);
     moment.lead(7, 2);
@@ -718,7 +718,7 @@ fn goodput_and_how_long_calls_took() {
     for width in [320.0, 360.0, 768.0, 1140.0] {
         for height in [150.0, 300.0] {
             let named = |lang, name: &str| to_svg(&picture(width, height, lang), Theme::Light.palette()).matches(name).count();
-            for name in [">per second<", ">calls<", ">attempts<", ">done in time<", ">trouble<"] {
+            for name in [">per second<", ">calls<", ">attempts<", ">done in time<", ">fault<"] {
                 assert_eq!(named(Lang::En, name), 1, "{name} at {width} x {height}");
             }
             assert_eq!(named(Lang::De, ">Störung<"), 1, "{width} x {height}");
@@ -726,7 +726,7 @@ fn goodput_and_how_long_calls_took() {
     }
     let label = picture(360.0, 300.0, Lang::En).label;
     assert!(
-        label.ends_with("Half of them took at most 25.2 ms, 95 of 100 at most 75.6 ms, 99 of 100 at most 176 ms."),
+        label.ends_with("Half of the calls took at most 25.2 ms, 95% at most 75.6 ms, and 99% at most 176 ms."),
         "{label}"
     );
 }

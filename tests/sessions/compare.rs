@@ -150,7 +150,7 @@ fn one_far_behind() -> Playback {
 }
 
 #[test]
-fn nothing_is_done_by_hand_until_a_branch_far_behind_has_come_and_nothing_is_played_at_one_go() {
+fn actions_are_refused_until_the_other_branch_has_caught_up_in_slices() {
     let mut lab = one_far_behind();
     let before = (lab.cursor().event, lab.branches(), lab.session().fingerprint());
     let refused = lab.act_in_both(vec![Action::Crash(NodeId(1))]).map(|_| ());
@@ -279,7 +279,7 @@ fn a_branch_that_was_played_past_an_event_without_it_differs_there() {
 }
 
 #[test]
-fn the_first_difference_fits_into_a_sentence_whoever_made_it() {
+fn the_first_difference_fits_into_a_sentence_whatever_caused_it() {
     let mut lab = lab(plan(7));
     seek(&mut lab, 1_000_000);
     let branches = [1, 2].map(|number| {
@@ -339,7 +339,7 @@ fn a_branch_from_a_link_is_the_same_as_the_one_that_it_was() {
 }
 
 #[test]
-fn a_branch_from_a_link_shares_what_was_done_by_hand_on_both() {
+fn a_branch_from_a_link_shares_the_actions_common_to_both() {
     let mut source = lab(plan(7));
     seek(&mut source, 600_000);
     source.act(Action::Crash(NodeId(2))).expect("it runs");

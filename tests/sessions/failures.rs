@@ -61,7 +61,7 @@ fn shorten(lab: &mut Playback, property: &str, budget: u64) -> timeline::Shortes
     shortest
 }
 
-/// Whether the property falls in a run of its own no later than at a time.
+/// Whether the property is violated in a run of its own no later than at a time.
 fn falls(plan: Plan, script: Vec<Intervention>, property: &str, at_us: u64) -> bool {
     let plan = Plan { interventions: script, ..plan };
     let mut session = Session::open(plan, timeline::Config::default(), open).expect("the plan opens");
@@ -85,7 +85,7 @@ fn a_broken_rule_is_found_and_the_same_whatever_the_slices() {
 }
 
 #[test]
-fn what_is_found_is_a_branch_on_which_it_falls() {
+fn a_search_yields_a_branch_with_the_violation() {
     let mut lab = lab(plan(&[BROKEN]));
     let before = lab.cursor();
     let failure = found(&lab);

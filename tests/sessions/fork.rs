@@ -1,4 +1,4 @@
-//! A fork changes only what was changed (DESIGN, promise 3), on the real systems: over seeds, plans, and kinds of intervention.
+//! A fork changes only what was changed, on the real systems: over seeds, plans, and kinds of intervention.
 
 use netsplit::base::{EventId, NodeId, Note};
 use netsplit::scenario::{compile, library};

@@ -1,4 +1,4 @@
-//! Sessions: playing and going back, branches, searches for a failure, and what somebody who watches is told.
+//! Sessions: playing and going back, branches, searches for a failure, and the texts shown during playback.
 
 mod compare;
 mod failures;

@@ -1,4 +1,4 @@
-//! A session as somebody watches it: the Lab handle without its JavaScript.
+//! Interactive playback of a session: the Lab handle without its JavaScript.
 
 use netsplit::base::{Level, NodeId};
 use netsplit::contract::inspect::EntryState;
@@ -82,10 +82,10 @@ fn of_a_leader_that_crashes_it_is_told_who_has_its_last_write() {
         (0..5).map(NodeId).for_each(|node| _ = lab.act(Action::Restart { node, empty: false }).expect("it is down"));
         let copies = (0..5).filter(|node| entry(&lab, NodeId(*node)) == written).count();
         let write = match copies {
-            0 => "Its last write is on no disk yet.".to_owned(),
+            0 => "Its last write is not on any disk yet.".to_owned(),
             5 => "Its last write is on all 5 servers.".to_owned(),
             3.. => format!("Its last write is on {copies} of 5 servers ("),
-            _ => "So far its last write is on S".to_owned(),
+            _ => "So far, its last write is only on S".to_owned(),
         };
         let crash = format!("You crash S{}, the leader of term 1. {write}", leader.0 + 1);
         assert!(sentence.starts_with(&crash) && sentence.ends_with(" only.") == (1..3).contains(&copies), "{copies}: {sentence}");
@@ -136,21 +136,21 @@ fn of_a_request_it_is_told_whom_it_goes_to_and_what_keeps_it() {
     };
     let mut lab = quiet();
     assert_eq!(ask(&mut lab), "You sent \"put x 1001\" from client 1 to S1.");
-    let queued = "You gave client 1 the request \"put x 1001\". Client 1 sends it later: 1 earlier request has no response yet.";
+    let queued = "You queued \"put x 1001\" at client 1. Client 1 will send it later: 1 earlier request has no response yet.";
     assert_eq!(ask(&mut lab), queued);
     let targets = lab.scene("cluster", &ViewOptions::sized(800.0, 600.0)).expect("a picture").targets();
     let client = targets.into_iter().find(|target| target.id == "node:5").expect("the client").label;
-    assert!(client.ends_with("1 request waits"), "{client}");
+    assert!(client.ends_with("1 request queued"), "{client}");
     let scene = lab.scene("cluster", &ViewOptions::sized(800.0, 600.0)).expect("a picture");
-    let waits = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.content == "1 request waits");
+    let waits = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.content == "1 request queued");
     assert!(scene.shapes.iter().any(waits), "it is seen beneath the client");
     for (fault, why) in [
-        (Action::Cut(Cut::Isolate(NodeId(5))), "the network is cut in between."),
+        (Action::Cut(Cut::Isolate(NodeId(5))), "of the partition."),
         (Action::Crash(NodeId(0)), "the process is down."),
     ] {
         let mut lab = quiet();
         lab.act(fault).expect("it can be done");
-        let told = format!("You sent \"put x 1001\" from client 1 to S1. It will not arrive at S1: {why}");
+        let told = format!("You sent \"put x 1001\" from client 1 to S1. It will not reach S1 because {why}");
         assert_eq!(ask(&mut lab), told);
     }
 }
@@ -382,7 +382,7 @@ fn a_new_leader_pulses_while_it_plays_and_motion_is_wanted() {
 }
 
 #[test]
-fn broken_rules_are_always_said_and_fallen_properties_unless_the_page_says_them() {
+fn broken_rules_are_always_shown_and_violations_unless_the_page_shows_them() {
     let mut plan = plan(7);
     plan.mutants = ["even_majority", "fig8", "commit_regress"].map(str::to_owned).to_vec();
     let said = |plan: &Plan| {
@@ -394,7 +394,7 @@ fn broken_rules_are_always_said_and_fallen_properties_unless_the_page_says_them(
     plan.mutants.truncate(2);
     assert!(
         said(&plan).contains(">Rule broken: Half is a majority<")
-            && said(&plan).contains(">Rule broken: Old terms committed by counting<")
+            && said(&plan).contains(">Rule broken: Old entries committed by counting<")
     );
 }
 
@@ -643,7 +643,7 @@ fn every_view_has_a_picture_at_every_width() {
     }
 }
 
-/// Whoever presses Undo twice, while the first is on its way, is where they were.
+/// A second undo while the first is still seeking keeps the cursor's time.
 #[test]
 fn two_quick_undos_keep_the_place_in_time() {
     let mut lab = lab();

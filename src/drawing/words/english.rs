@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 /// The text with this key.
 pub(super) fn text(key: &str) -> Option<&'static str> {
-    /// All of them in the order of their keys.
+    /// All texts, sorted by key.
     static INDEX: LazyLock<Vec<(&'static str, &'static str)>> = LazyLock::new(|| {
         let mut texts: Vec<_> = all().collect();
         texts.sort_unstable();
@@ -15,7 +15,7 @@ pub(super) fn text(key: &str) -> Option<&'static str> {
     INDEX.binary_search_by_key(&key, |(each, _)| each).ok().map(|n| INDEX[n].1)
 }
 
-/// All of them: the general ones, then those of each system.
+/// The common texts, followed by each system's.
 pub(super) fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
     en::TEXTS.iter().chain(SYSTEMS.iter().flat_map(|entry| entry.words)).copied()
 }

@@ -1,7 +1,7 @@
-//! The sentences of what happens most and decides nothing: a message arrives or is lost, a timer runs out, a write is on disk.
+//! Sentences for routine events: a message arrives or is lost, a timer fires, a write reaches the disk.
 //!
-//! Each kind has a sentence of its own, `raft.hears.Heartbeat`, made of the event's own numbers; and some kinds of messages have
-//! another one, ending in `.none`, for those whose figure is 0: that say no, or name nothing.
+//! Each kind has its own template, such as `raft.hears.Heartbeat`, filled from the event's numbers. Some message kinds have a
+//! second template ending in `.none`, used when the event's detail is 0: a rejection or an empty reply.
 
 use super::render::{Arg, capital, fill, node};
 use super::{Lang, Names, text};
@@ -42,13 +42,13 @@ pub(super) fn sentence(lang: Lang, event: &Event, names: &Names) -> String {
     capital(fill(template, &args))
 }
 
-/// The system's text about one of its kinds; about what it has from another system, that one's.
+/// The system's text for a kind, falling back to the system it is built on.
 fn of_kind(lang: Lang, names: &Names, happens: &str, kind: &str, variant: &str) -> Option<&'static str> {
     let of = |system| text(lang, &format!("{system}.{happens}.{kind}{variant}"));
     of(names.system).or_else(|| entry(names.system)?.rests_on.and_then(of))
 }
 
-/// Of a kind that has no sentence: a rule decides each time what comes of it, and that is told.
+/// The generic sentence for kinds without a template. Their events are normally described by a rule's note.
 fn plain(lang: Lang, event: &Event, names: &Names) -> String {
     let key = match event.kind {
         EventKind::Delivered => "world.delivered",
@@ -64,7 +64,7 @@ fn plain(lang: Lang, event: &Event, names: &Names) -> String {
     capital(fill(text(lang, key).unwrap_or(key), &args))
 }
 
-/// Who does not get what, and why.
+/// Says which message was lost, and why.
 fn lost(lang: Lang, event: &Event, names: &Names) -> String {
     let key = match Loss::ALL.get(event.detail as usize) {
         None | Some(Loss::Chance) => "world.lost",

@@ -3,12 +3,11 @@
 use std::collections::HashMap;
 use std::sync::OnceLock;
 
-/// A language of the catalogue.
+/// A language of the catalog.
 ///
-/// English is compiled in. Every other language has a file for the page, `www/data/words/<code>.json`, and one in the folder of each
-/// system, `words.<code>.json`. The page's build makes one of them, which is loaded when somebody reads that language, and its part
-/// `lab` handed on to [`learn`]; the command line carries all of them. What a language does not
-/// say, or before it is learnt, is said in English.
+/// English is compiled in. Every other language has a file for the page, `www/data/words/<code>.json`, and one in each system's
+/// folder, `words.<code>.json`. The build merges them. The page loads the result on demand and passes its `lab` part to
+/// [`learn`]; the command line embeds all languages. Texts that are missing or not yet loaded fall back to English.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Lang {
@@ -25,7 +24,7 @@ type Texts = HashMap<String, String>;
 static LEARNT: [OnceLock<Texts>; Lang::ALL.len()] = [const { OnceLock::new() }; Lang::ALL.len()];
 
 impl Lang {
-    /// All of them.
+    /// Every supported language.
     pub const ALL: [Lang; 2] = [Lang::En, Lang::De];
 
     /// The language with this code: `en`.
@@ -67,7 +66,7 @@ impl Lang {
     }
 }
 
-/// Teaches a language. It is learnt once: later texts for the same language are not looked at.
+/// Registers a language's texts. Later calls for the same language are ignored.
 pub fn learn(lang: Lang, texts: HashMap<String, String>) {
     let _ = LEARNT[lang as usize].set(texts);
 }

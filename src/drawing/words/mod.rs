@@ -1,4 +1,4 @@
-//! The one catalogue of sentences: page, spoken status and command line render the same text from it.
+//! The one catalog of sentences: page, spoken status and command line render the same text from it.
 //!
 //! A language is a table from keys to templates. `{name}` stands for an argument, rendered by its declared type; `{n|entry|entries}`
 //! for a word that follows a number. No sentence is built anywhere else. English is part of the program; see [`Lang`] for others.
@@ -31,7 +31,7 @@ pub use world::{action_sentence, action_title, cut_label, event_sentence};
 /// The names that a run's sentences need.
 #[derive(Clone, Copy, Debug)]
 pub struct Names {
-    /// Who takes part.
+    /// The number of servers and clients.
     pub cluster: Cluster,
     /// Id of the system, e.g. `raft`.
     pub system: &'static str,
@@ -58,7 +58,7 @@ impl Names {
 /// What is known around an event when its sentence is made. All of it is optional; the sentence says less without it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Context<'a> {
-    /// The action that was executed, for events of the plan and the hand.
+    /// The action that was executed, for planned actions and user actions.
     pub action: Option<&'a Action>,
     /// The node of the event as it was just before: "S1, the leader of term 3".
     pub before: Option<&'a NodeBefore>,
@@ -67,20 +67,20 @@ pub struct Context<'a> {
 /// A finished sentence with what filters and panels need to know of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
-    /// Key in the catalogue, e.g. `raft.becomes-leader`, `world.crashed`.
+    /// Key in the catalog, e.g. `raft.becomes-leader`, `world.crashed`.
     pub key: &'static str,
-    /// Who wants to read it.
+    /// The level of detail at which it is shown.
     pub level: Level,
     /// The rule that decided, if one did.
     pub rule: Option<&'static str>,
-    /// It is what a reader waits for.
+    /// A key event, which captions prefer to others of the same level.
     pub weighty: bool,
-    /// The sentence.
+    /// The rendered, translated sentence.
     pub text: String,
 }
 
-/// The sentence of a note that was made at `node`. Of one entry, `first` to `last`, a sentence of its own is said if there is one,
-/// and of what has no fence, which is 0.
+/// The sentence for a note made at `node`. Prefers the `.one` template when `first` equals `last`, and the `.unfenced` template
+/// when the fencing token is 0.
 pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) -> String {
     let Some(template) = template(lang, note) else { return format!("{note:?}") };
     let mut args: Vec<(&str, Arg)> =
@@ -98,8 +98,8 @@ fn template(lang: Lang, note: &Note) -> Option<&'static str> {
     variant.and_then(|variant| text(lang, &format!("{}.{variant}", note.kind.key))).or_else(|| text(lang, note.kind.key))
 }
 
-/// The sentence for everybody: the weightiest of what the event's notes say and what the event itself is. Of equals, a note
-/// says more than the event, and a later note more than an earlier one; but what somebody does by hand is told as that.
+/// The main sentence for an event: the most important of its notes and the event itself. On a tie, a note beats the event and a
+/// later note beats an earlier one, except that a user action is described as such.
 pub fn headline(lang: Lang, event: &Event, context: Context<'_>, notes: &[Note], names: &Names) -> Headline {
     let EventClass { key, level } = event.class();
     let own = || Headline { key, level, rule: None, weighty: false, text: event_sentence(lang, event, context, names) };
@@ -113,7 +113,7 @@ pub fn headline(lang: Lang, event: &Event, context: Context<'_>, notes: &[Note],
     Headline { key, level, rule, weighty, text }
 }
 
-/// The sentence of a verdict. A note of an unknown one that has no sentence of its own counts the events that were not checked.
+/// The sentence for a verdict. If the verdict is unknown and its note has no template, reports the number of unchecked events.
 pub fn verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String {
     if verdict.status == Status::Unknown && text(lang, verdict.note.kind.key).is_none() {
         let events = verdict.note.args[0].to_string();
@@ -123,8 +123,7 @@ pub fn verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String 
     sentence(lang, &verdict.note, node, names)
 }
 
-/// The text with this key as it stands, without arguments: in English, where the language has none. `None` if the catalogue
-/// has none either.
+/// The unfilled template for this key, falling back to English. `None` if the key is unknown.
 pub fn text(lang: Lang, key: &str) -> Option<&'static str> {
     lang::text(lang, key).or_else(|| english::text(key))
 }
@@ -137,8 +136,7 @@ pub fn scenario_text(lang: Lang, scenario: &str, part: &str) -> Option<&'static 
     lang::text(lang, &format!("{scenario}.{part}"))
 }
 
-/// A source, as scenarios write it: `Ongaro and Ousterhout 2014, section 5.3 and figure 2`. Titles stay as they are; who and where
-/// is said in the language.
+/// Translates a citation such as `Ongaro and Ousterhout 2014, section 5.3 and figure 2`. Titles are left as they are.
 pub fn source(lang: Lang, written: &str) -> String {
     if lang == Lang::En {
         return written.to_owned();
@@ -156,7 +154,7 @@ pub fn source(lang: Lang, written: &str) -> String {
     written.split(", ").map(part).collect::<Vec<_>>().join(", ")
 }
 
-/// The key of the words of sources, one after the other.
+/// Key of the space-separated list of words to translate in citations.
 const SOURCE_WORDS: &str = "source.words";
 
 /// The name of one of a system's timers. English has the system's own, and other languages a text for each: `timer.heartbeat`.
@@ -169,19 +167,19 @@ pub fn timer_name(lang: Lang, own: &'static str) -> &'static str {
     lang::text(lang, &format!("timer.{own}")).unwrap_or(own)
 }
 
-/// The text with this key, and its places filled with texts.
+/// The text with this key, and its placeholders filled with texts.
 pub fn filled(lang: Lang, key: &str, args: &[(&str, &str)]) -> String {
     let args: Vec<(&str, Arg)> =
         args.iter().map(|&(name, value)| (name, value.parse().map_or_else(|_| Arg::from(value), Arg::Number))).collect();
     fill(text(lang, key).unwrap_or(key), &args)
 }
 
-/// A sentence with this key, and its places filled with texts.
+/// A sentence with this key, and its placeholders filled with texts.
 pub fn told(lang: Lang, key: &str, args: &[(&str, &str)]) -> String {
     capital(filled(lang, key, args))
 }
 
-/// The word with this key: a role, a status, a label. The last part of the key if the catalogue has none.
+/// The word with this key: a role, a status, a label. The last part of the key if the catalog has none.
 pub fn word(lang: Lang, key: &str) -> &str {
     text(lang, key).unwrap_or_else(|| key.rsplit('.').next().unwrap_or(key))
 }
@@ -196,17 +194,17 @@ pub fn property_about(lang: Lang, property: &str) -> &'static str {
     text(lang, &format!("{property}.about")).unwrap_or("")
 }
 
-/// What is broken by a wrong variant, in a few words.
+/// The short name of a broken rule.
 pub fn mutant_name<'a>(lang: Lang, system: &str, mutant: &'a str) -> &'a str {
     text(lang, &format!("{system}.mutant.{mutant}.name")).unwrap_or(mutant)
 }
 
-/// What a wrong variant does, in a sentence.
+/// What a broken rule does, in a sentence.
 pub fn mutant_about(lang: Lang, system: &str, mutant: &str) -> &'static str {
     text(lang, &format!("{system}.mutant.{mutant}")).unwrap_or("")
 }
 
-/// The chip of a wrong variant: `Rule broken: Half is a majority`.
+/// The chip of a broken rule: `Rule broken: Half is a majority`.
 pub fn broken_rule(lang: Lang, system: &str, mutant: &str) -> String {
     fill(text(lang, "chip.rule-broken").unwrap_or("{mutant}"), &[("mutant", mutant_name(lang, system, mutant).into())])
 }
@@ -216,7 +214,7 @@ pub fn broken_rules(lang: Lang, n: usize) -> String {
     fill(text(lang, "chip.rules-broken").unwrap_or("{n}"), &[("n", Arg::Number(n as u64))])
 }
 
-/// The chip of properties that fell: `Election Safety violated`, `2 properties violated`.
+/// The chip of violated properties: `Election Safety violated`, `2 properties violated`.
 pub fn violated_properties(lang: Lang, properties: &[&str]) -> String {
     match properties {
         [one] => fill(text(lang, "chip.violated").unwrap_or("{property}"), &[("property", property_name(lang, one).into())]),
@@ -224,7 +222,7 @@ pub fn violated_properties(lang: Lang, properties: &[&str]) -> String {
     }
 }
 
-/// What became of a message, where and when: `AppendEntries from S1, delivered to S3 at 1.204 s.` `None` for other events.
+/// What happened to a message, where and when: `AppendEntries from S1, delivered to S3 at 1.204 s.` `None` for other events.
 pub fn fate(lang: Lang, event: &Event, names: &Names) -> Option<String> {
     let place = event.item.place();
     let key = match event.kind {
@@ -248,13 +246,13 @@ pub fn epoch(lang: Lang, system: &str, epoch: u64) -> String {
     fill(template, &[("n", Arg::Number(epoch))])
 }
 
-/// What a system says under this key, or the one that it rests on, or else what all say: `raft.epoch.name`, `epoch.name`.
+/// Looks up a key in the system, then in the system it is built on, then in the common texts: `raft.epoch.name`, `epoch.name`.
 pub fn own(lang: Lang, system: &str, key: &str) -> &'static str {
     let of = |system: &str| text(lang, &format!("{system}.{key}"));
     of(system).or_else(|| entry(system)?.rests_on.and_then(of)).or_else(|| text(lang, key)).unwrap_or_default()
 }
 
-/// The name of a system, a shelf or a view by its key; its id if the catalogue has none.
+/// The name of a system, a shelf or a view by its key; its id if the catalog has none.
 pub fn name<'a>(lang: Lang, key: &str, id: &'a str) -> &'a str {
     text(lang, key).unwrap_or(id)
 }
@@ -339,7 +337,7 @@ pub fn message_id(id: EventId) -> String {
     format!("message:{id}")
 }
 
-/// What is said of the whole cluster view.
+/// The accessible label of the whole cluster view.
 pub fn cluster_label(lang: Lang, nodes: &[NodeView], messages: usize, now_us: u64, names: &Names) -> String {
     let leaders: Vec<String> = nodes
         .iter()
@@ -359,7 +357,7 @@ pub fn cluster_label(lang: Lang, nodes: &[NodeView], messages: usize, now_us: u6
     fill(text(lang, "view.cluster").unwrap_or_default(), &args)
 }
 
-/// What is said of the whole log grid.
+/// The accessible label of the whole log grid.
 pub fn log_label(lang: Lang, rows: usize, first: u64, last: u64) -> String {
     let args = [("rows", Arg::Number(rows as u64)), ("first", Arg::Number(first)), ("last", Arg::Number(last))];
     fill(text(lang, "view.log").unwrap_or_default(), &args)
@@ -380,12 +378,12 @@ pub fn log_part(lang: Lang, positions: (u64, u64, u64), rows: (usize, usize, usi
     fill(text(lang, key).unwrap_or_default(), &args)
 }
 
-/// What is said of a node: `S3: leader, term 4, running, log to 12, committed to 10`.
+/// A node's accessible label: `S3: leader, term 4, running, log up to 12, committed up to 10`.
 pub fn node_label(lang: Lang, node: &NodeView, names: &Names) -> String {
     if node.status == NodeStatus::NotStarted {
         return capital(format!("{}: {}", render::node(lang, names.nodes, node.id), word(lang, status_key(node.status))));
     }
-    // Who is down leads nobody.
+    // A crashed node has no role.
     let mut parts: Vec<String> =
         (node.status != NodeStatus::Crashed).then(|| word(lang, node.role.key).to_owned()).into_iter().collect();
     if !node.client {
@@ -418,7 +416,7 @@ pub fn node_in_short(lang: Lang, node: &NodeView, names: &Names) -> String {
     parts.join(", ")
 }
 
-/// What needs words beneath a node: its status unless it runs, votes, its queue, its clock.
+/// The remarks beneath a node: its status (unless running), votes, queue and clock.
 pub fn node_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
     let words = |key: &str, args: &[(&str, Arg)]| fill(text(lang, key).unwrap_or(key), args);
     let mut remarks = Vec::new();
@@ -447,7 +445,7 @@ pub fn node_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
     remarks
 }
 
-/// Of a client that has asked in vain, whom; and how many requests wait behind that one.
+/// Says which server has not responded to a client, and how many more requests are queued.
 fn client_remark(lang: Lang, node: &NodeView, names: &Names) -> Option<String> {
     let field =
         |name: &str| node.fields.iter().find(|field| field.key.rsplit('.').next() == Some(name)).map(|field| &field.value);
@@ -486,7 +484,7 @@ fn kind_name(message: &MessageView, names: &Names) -> &'static str {
     names.messages.get(message.kind as usize).map_or("?", |kind| kind.name)
 }
 
-/// What stands beside a message on the stage: its kind, and its epoch's number.
+/// A message's label on the stage: its kind and epoch.
 pub fn message_short(lang: Lang, message: &MessageView, names: &Names) -> String {
     let name = kind_name(message, names);
     let name = text(lang, &format!("{}.message.{name}", names.system)).unwrap_or(name);
@@ -503,7 +501,7 @@ pub fn message_short(lang: Lang, message: &MessageView, names: &Names) -> String
     short
 }
 
-/// What stands beneath a node, or beside a message, in short: the field named `stamp`, as far as it is short.
+/// The `stamp` field of a node or message, if it is short enough for a label.
 fn stamp(fields: &[Field]) -> Option<String> {
     const LONGEST: usize = 44;
     let stamp = fields.iter().find(|field| field.key.ends_with(".stamp"))?;
@@ -513,8 +511,8 @@ fn stamp(fields: &[Field]) -> Option<String> {
     }
 }
 
-/// What is said of a message: `AppendEntries from S3 to S1, term 4, arrives at 1.204 s`. Whether it will be lost is not said:
-/// the future is not told before it is played.
+/// A message's accessible label: `AppendEntries from S3 to S1, term 4, arrives at 1.204 s`. It does not give away whether the
+/// message will be lost.
 pub fn message_label(lang: Lang, message: &MessageView, names: &Names) -> String {
     let args = [
         ("message", kind_name(message, names).into()),
@@ -544,19 +542,19 @@ pub fn link_label(lang: Lang, link: &LinkView, names: &Names) -> String {
     link_words(lang, &link_fault(lang, link, names), link.from, link.to, names)
 }
 
-/// A fault and its way: `30 % lost, S1 to S2`.
+/// A fault and its direction: `30 % lost, S1 to S2`.
 pub fn link_words(lang: Lang, fault: &str, from: NodeId, to: NodeId, names: &Names) -> String {
     let args = [("from", render::node(lang, names.nodes, from).into()), ("to", render::node(lang, names.nodes, to).into())];
     let way = fill(text(lang, "links.one").unwrap_or_default(), &args);
     if fault.is_empty() { way } else { capital(format!("{fault}, {way}")) }
 }
 
-/// The same fault on many links: `30 % lost on 20 links`.
+/// The same fault on many links: `20 links: 30 % lost`.
 pub fn links_summary(lang: Lang, fault: &str, count: usize) -> String {
     fill(text(lang, "link.summary").unwrap_or_default(), &[("fault", fault.into()), ("n", Arg::Number(count as u64))])
 }
 
-/// What is wrong with a link, without its way: `30 % lost`.
+/// A link's fault without the direction: `30 % lost`.
 pub fn link_fault(lang: Lang, link: &LinkView, _names: &Names) -> String {
     let words = |key: &str, args: &[(&str, Arg)]| fill(text(lang, key).unwrap_or(key), args);
     let mut parts = Vec::new();
@@ -600,23 +598,23 @@ fn delay(lang: Lang, min: u64, max: u64) -> String {
     fill(text(lang, key).unwrap_or(key), &ends)
 }
 
-/// An island of a cut: `Island A: S1, S2, client 1`.
+/// One side of a partition: `Side A: S1, S2, client 1`.
 pub fn island(lang: Lang, number: usize, nodes: &[NodeId], names: &Names) -> String {
     let letter = char::from(b'A' + (number % 26) as u8).to_string();
     let all: Vec<String> = nodes.iter().map(|node| render::node(lang, names.nodes, *node)).collect();
     let args = [("letter", letter.into()), ("nodes", all.join(", ").into()), ("n", Arg::Number(all.len() as u64))];
-    // Large islands are counted, not listed.
+    // Large sides are counted, not listed.
     let key = if all.len() <= 7 { "view.island" } else { "view.island.large" };
     fill(text(lang, key).unwrap_or_default(), &args)
 }
 
-/// The short form: `Island A`.
+/// The short form: `Side A`.
 pub fn island_letter(lang: Lang, number: usize) -> String {
     let letter = char::from(b'A' + (number % 26) as u8).to_string();
     fill(text(lang, "view.island.letter").unwrap_or_default(), &[("letter", letter.into())])
 }
 
-/// What is said of an entry: `S3, entry 5, term 2: x=7, committed`.
+/// The accessible label of an entry: `S3, entry 5, term 2: x=7, committed`.
 pub fn entry_label(lang: Lang, node: NodeId, entry: &EntryView, names: &Names) -> String {
     let state = match entry.state {
         EntryState::Appended => "entry.appended",

@@ -1,15 +1,15 @@
-//! Templates and the things that stand in them. Numbers are written from integers: the same digits everywhere.
+//! Templates and their arguments. Numbers are formatted from integers, so every platform prints the same digits.
 
 use super::{Lang, Names, text};
 use crate::base::{ArgType, NodeId, NodesArg};
 use crate::sim::naming::NodeNames;
 
-/// What stands in the place of `{name}`.
+/// The value of a `{name}` placeholder.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Arg {
     /// A number, after which words may follow: `{n|entry|entries}`.
     Number(u64),
-    /// Words.
+    /// Text that is inserted as is.
     Words(String),
 }
 
@@ -25,7 +25,7 @@ impl From<String> for Arg {
     }
 }
 
-/// A template with its places filled. A place that no argument fills stays as it is written.
+/// Fills a template. Placeholders without an argument are left as written.
 pub(crate) fn fill(template: &str, args: &[(&str, Arg)]) -> String {
     let mut out = String::with_capacity(template.len() + 32);
     let mut rest = template;
@@ -81,9 +81,9 @@ pub(crate) fn node(lang: Lang, naming: NodeNames, node: NodeId) -> String {
     fill(text(lang, "name.client").unwrap_or("{n}"), &[("n", Arg::Number(n))])
 }
 
-/// So many nodes are told by name, however many there are.
+/// Lists of up to this many nodes name every node.
 const NAMED_UP_TO: usize = 9;
-/// If there are more, so many of them are.
+/// Longer lists name only this many.
 const NAMED_OF_MANY: usize = 3;
 
 /// `S1, S2 and S4`; of many nodes, `S1, S2, S3 and 97 others`.
@@ -102,7 +102,7 @@ fn some_nodes(lang: Lang, nodes: &NodesArg, naming: NodeNames) -> String {
     listed(lang, &names)
 }
 
-/// `a, b and c`; the word for nothing if there is none.
+/// `a, b and c`, or `none` for an empty list.
 pub(crate) fn listed(lang: Lang, names: &[String]) -> String {
     match names {
         [] => text(lang, "list.none").unwrap_or_default().to_owned(),
@@ -111,7 +111,7 @@ pub(crate) fn listed(lang: Lang, names: &[String]) -> String {
     }
 }
 
-/// The same, but nothing for nothing.
+/// The same, but an empty list gives an empty string.
 pub(crate) fn listed_or_empty(lang: Lang, names: &[String]) -> String {
     if names.is_empty() { String::new() } else { listed(lang, names) }
 }
@@ -121,7 +121,7 @@ pub(crate) fn time(lang: Lang, at_us: u64) -> String {
     format!("{}{}{:03} s", at_us / 1_000_000, point(lang), at_us / 1_000 % 1_000)
 }
 
-/// What stands before the decimals.
+/// The decimal separator.
 fn point(lang: Lang) -> &'static str {
     text(lang, "number.point").unwrap_or(".")
 }

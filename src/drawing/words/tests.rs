@@ -1,5 +1,4 @@
-//! The catalogue is complete in every language: every key that is used has a sentence, every place an argument, every sentence
-//! its length.
+//! Checks the catalog in every language: every key has a text, every placeholder has an argument, and no sentence is too long.
 
 use super::*;
 use crate::base::{ArgType, NodeId, NoteKind, Place};
@@ -18,7 +17,7 @@ fn names() -> Names {
     Names { cluster, system: "raft", messages: KINDS, timers: &["check quorum"], nodes: cluster.into() }
 }
 
-/// Everything that is said, in English.
+/// All English texts.
 fn texts() -> impl Iterator<Item = (&'static str, &'static str)> {
     english::all().chain(findings::TEXTS.iter().copied())
 }
@@ -35,12 +34,12 @@ fn kinds() -> impl Iterator<Item = &'static NoteKind> {
     SYSTEMS.iter().flat_map(|entry| (entry.info)().notes.iter().chain(entry.says)).copied()
 }
 
-/// The names of a template's places.
+/// The names of a template's placeholders.
 fn places(template: &str) -> BTreeSet<&str> {
     template.split('{').skip(1).filter_map(|rest| rest.split(['}', '|']).next()).collect()
 }
 
-/// An argument as runs have it.
+/// A typical value for an argument of this type.
 fn typical(ty: ArgType) -> u64 {
     match ty {
         ArgType::Node => 2,
@@ -157,7 +156,7 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
             *value = typical(*ty);
         }
         check_sentence(lang, kind.key, &sentence(lang, &Note { kind, args }, Some(NodeId(0)), &names()));
-        // Of several entries, where one has a sentence of its own.
+        // Also check a range of entries, since a single entry may have its own template.
         if let Some(last) = kind.args.iter().position(|(name, _)| *name == "last") {
             args[last] += 1;
             check_sentence(lang, kind.key, &sentence(lang, &Note { kind, args }, Some(NodeId(0)), &names()));
@@ -168,12 +167,12 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
 #[test]
 fn one_entry_is_not_told_as_a_range() {
     let accepts = |first, last| sentence(Lang::En, &Note::new(&notes::ACCEPTS, [0, first, last]), Some(NodeId(1)), &names());
-    assert_eq!(accepts(5, 5), "S2 takes entry 5 from S1 into its log.");
-    assert_eq!(accepts(5, 7), "S2 takes entries 5 to 7 from S1 into its log.");
+    assert_eq!(accepts(5, 5), "S2 appends entry 5 from S1 to its log.");
+    assert_eq!(accepts(5, 7), "S2 appends entries 5 to 7 from S1 to its log.");
 }
 
 #[test]
-fn every_wrong_variant_has_a_short_name_and_a_sentence() {
+fn every_broken_rule_has_a_short_name_and_a_sentence() {
     for (lang, info) in Lang::ALL.into_iter().flat_map(|lang| crate::systems::systems().into_iter().map(move |info| (lang, info)))
     {
         for mutant in info.mutants {
@@ -330,12 +329,12 @@ fn a_heartbeat_says_what_it_is_for() {
         let info = crate::systems::info(system).expect("it exists");
         let sub = info.messages.iter().position(|kind| kind.name == "Heartbeat").expect("it has heartbeats") as u8;
         let told = event_sentence(Lang::En, &Event { sub, ..heartbeat }, Context::default(), &Names::new(info, names().cluster));
-        assert_eq!(told, "S1 hears S3's heartbeat: S3 still leads term 3, so no election is needed.");
+        assert_eq!(told, "S1 receives a heartbeat: S3 is still leader of term 3, so no election is needed.");
     }
 }
 
 #[test]
-fn what_is_done_by_hand_is_told_as_that() {
+fn user_actions_are_described_in_the_second_person() {
     let crash = event(Place::of_node(PlaceKind::Node, NodeId(0)), EventKind::Crashed, EventId::new(Place::hand(), 2));
     let action = Action::Crash(NodeId(0));
     let context = Context { action: Some(&action), before: None };
@@ -356,7 +355,7 @@ fn the_weightiest_note_is_the_sentence_for_everybody() {
     assert_eq!(german, "S3 wird Leader von Term 4 mit 3 von 5 Stimmen (S3, S4 und S5).");
     assert_eq!(told(&[leads, counts]).key, "raft.becomes-leader");
     assert_eq!(told(&[counts]).rule, Some("tally"));
-    assert_eq!(told(&[]).text, "S3 hears that S3 takes it for the leader.");
+    assert_eq!(told(&[]).text, "S3 learns that S3 accepts it as leader.");
 }
 
 #[test]

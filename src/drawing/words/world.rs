@@ -1,7 +1,7 @@
 //! The sentences of the world's own events, and of actions.
 //!
-//! What is done by hand is told in the second person ("You crash S1, the leader of term 3."), what the plan does in the third.
-//! Keys of events are what predicates name (`world.crashed`); some have several sentences, under longer keys
+//! User actions are described in the second person ("You crash S1, the leader of term 3."), planned actions in the third.
+//! Predicates refer to events by key (`world.crashed`). Some events have several sentences, under longer keys
 //! (`world.crashed.itself`, `world.crashed.you`).
 
 use super::render::{Arg, capital, duration, fill, listed, node, nodes, per_cent, signed_duration};
@@ -72,7 +72,7 @@ fn described(lang: Lang, key: &str, id: NodeId, before: Option<&NodeView>, names
     fill(text(lang, key).unwrap_or("{name}"), &[("name", name.into()), ("role", role.into()), ("epoch", epoch.into())]).into()
 }
 
-/// The key of an action's words, without its ending, and what stands in them.
+/// An action's template key, without its suffix, and the arguments.
 fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &Names) -> (&'static str, Args) {
     let name = |id: &NodeId| Arg::from(node(lang, names.nodes, *id));
     let group = |ids: &[NodeId]| Arg::from(nodes(lang, ids, names.nodes));
@@ -219,7 +219,7 @@ fn choose_words(lang: Lang, item: EventId, names: &Names) -> (&'static str, Args
     }
 }
 
-/// What was done, as a sentence: in the second person if by hand.
+/// Describes an action, in the second person if the user performed it.
 pub fn action_sentence(lang: Lang, action: &Action, by_hand: bool, before: Option<&NodeBefore>, names: &Names) -> String {
     let (key, args) = action_words(lang, action, before.map(|before| &before.node), names);
     let told = ended(lang, key, if by_hand { ".you" } else { "" }, &args);
@@ -232,7 +232,7 @@ pub fn action_sentence(lang: Lang, action: &Action, by_hand: bool, before: Optio
     }
 }
 
-/// What somebody has a client ask for, and whom; and if that will not come there soon, why.
+/// Describes a request that the user made: where it was sent, and why it is delayed or will not arrive.
 fn request_way(lang: Lang, client: NodeId, operation: &Operation, way: &RequestWay, names: &Names) -> String {
     let group = |ids: &[NodeId]| Arg::from(nodes(lang, ids, names.nodes));
     let mut args = vec![("node", node(lang, names.nodes, client).into()), ("operation", operation_words(operation).into())];
@@ -252,7 +252,7 @@ fn request_way(lang: Lang, client: NodeId, operation: &Operation, way: &RequestW
     [key].into_iter().chain(more).map(sentence).collect::<Vec<_>>().join(" ")
 }
 
-/// Of a leader that crashes: who has the last write in its log. Whether that survives depends on it.
+/// Says which servers hold a crashing leader's last write, which determines whether the write survives.
 fn last_write(lang: Lang, before: &NodeBefore, names: &Names) -> Option<String> {
     let leads = before.node.role.fill == Fill::Solid && names.cluster.servers > 1;
     let last_write = before.last_write.as_ref().filter(|_| leads)?;
@@ -281,7 +281,7 @@ fn ended(lang: Lang, key: &str, ending: &str, args: &Args) -> String {
     capital(fill(text(lang, &format!("{key}{ending}")).or_else(|| text(lang, key)).unwrap_or(key), args))
 }
 
-/// What a cut is, without saying who made it.
+/// Describes a partition without saying who created it.
 pub fn cut_label(lang: Lang, cut: &Cut, names: &Names) -> String {
     let (key, args) = cut_words(lang, cut, names);
     ended(lang, key, "", &args)

@@ -1,4 +1,4 @@
-//! Graphs of foreign traces: events in any order, with any number of parents.
+//! Graphs of imported traces: events in any order, with any number of parents.
 
 use super::building::Building;
 use super::{CausalGraph, EVENTS_MAX, LANES_MAX, NONE};
@@ -6,14 +6,14 @@ use super::{CausalGraph, EVENTS_MAX, LANES_MAX, NONE};
 /// Where an event of a graph came from: its number as it was given to [`Foreign::event`].
 pub type Origin = u32;
 
-/// The given edges go in a circle: no execution has this order.
+/// The given edges form a cycle, so no execution can have this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cycle {
     /// An event in it, as it was given.
     pub event: Origin,
 }
 
-/// Collects a foreign trace: lanes, then events lane by lane or mixed, then [`build`](Foreign::build) or
+/// Collects an imported trace: lanes, then events lane by lane or mixed, then [`build`](Foreign::build) or
 /// [`finish`](Foreign::finish).
 #[derive(Clone, Debug, Default)]
 pub struct Foreign {
@@ -28,12 +28,12 @@ pub struct Foreign {
     pub(super) host: Vec<u32>,
     /// Events of each lane.
     hosts: Vec<u32>,
-    /// Of each event, the one that it is to stand beside; empty if there are none.
+    /// For each event, the partner to align it with; empty if there are no pairs.
     pub(super) beside: Vec<u32>,
 }
 
 impl Foreign {
-    /// Nothing yet.
+    /// An empty builder.
     pub fn new() -> Foreign {
         Foreign::default()
     }
@@ -67,12 +67,12 @@ impl Foreign {
         Some(number)
     }
 
-    /// A further parent of an event that was given: a message from there. For whoever learns of it later.
+    /// Adds a parent to an existing event, for messages that are discovered later.
     pub fn parent(&mut self, event: Origin, parent: Origin) {
         self.parents.push((event, parent));
     }
 
-    /// Two events, both given, are to stand in one column, as far as the order lets them; each beside one other at most.
+    /// Aligns two existing events in one column if the causal order allows it. An event has at most one partner.
     pub fn align(&mut self, a: Origin, b: Origin) {
         self.beside.resize(self.lane.len(), NONE);
         if let Ok([of_a, of_b]) = self.beside.get_disjoint_mut([a as usize, b as usize])
@@ -87,13 +87,13 @@ impl Foreign {
         self.lane.len()
     }
 
-    /// True without events.
+    /// True if there are no events.
     pub fn is_empty(&self) -> bool {
         self.lane.is_empty()
     }
 
-    /// Builds the graph in slices. Parents that are not there, that stand earlier on the same lane, or that are given twice,
-    /// are no messages. All slices together take time proportional to the trace, but for the logarithm of the number of lanes.
+    /// Builds the graph in slices. Parents that are missing, repeated or earlier on the same lane do not become messages. The
+    /// total time is linear in the trace, times the logarithm of the number of lanes.
     pub fn build(self) -> Building {
         Building::new(self)
     }

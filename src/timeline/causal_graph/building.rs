@@ -1,11 +1,10 @@
-//! The graph of a foreign trace, built in slices: whoever waits for it can do something else between two of them, and draw what
-//! is there so far.
+//! Builds the graph of an imported trace in slices, so the caller stays responsive and can draw the partial graph.
 //!
-//! Each phase goes over the events once; none sorts all of them. A lane is in order by itself (its times do not fall, its causal
-//! depths rise), so that the order of the graph is a merge of the lanes, and events enter the graph as they leave the merge.
+//! Each phase makes one pass over the events, and none sorts them all. Each lane is already ordered by time and causal depth, so
+//! the graph's order is a merge of the lanes. Events enter the graph as they leave the merge.
 //!
-//! Two events that are to stand beside each other have a depth together, greater than that of all that both wait for. If a
-//! circle of such pairs waits for itself, its first pair is taken apart: what it was to show is in no order anyway.
+//! Two aligned events share a depth, greater than that of all their predecessors. If such pairs form a cycle, no alignment can
+//! satisfy them all, and the first pair is split.
 
 use super::build::{Cycle, Foreign, Origin};
 use super::{CausalGraph, Fate, Kind, Lane, LaneKind, NONE, NewEvent};
@@ -18,7 +17,7 @@ use std::collections::BinaryHeap;
 pub struct Building {
     given: Foreign,
     phase: Phase,
-    /// The next one of what the phase goes over.
+    /// Index of the next item in the current phase.
     at: usize,
     parents: Lists,
     children: Lists,
@@ -32,7 +31,7 @@ pub struct Building {
     waits: Vec<u32>,
     depth: Vec<u32>,
     ready: Vec<u32>,
-    /// Events that wait for nothing but the one beside them; some of them do not wait any more.
+    /// Events that wait only for their partner. Some entries may be stale.
     half: BinaryHeap<Reverse<Origin>>,
     /// The next event of each lane.
     merge: BinaryHeap<Reverse<(u64, u32, u16, Origin)>>,
@@ -98,10 +97,10 @@ impl Building {
         }
     }
 
-    /// Builds on, about `budget` steps; at least one. True when the graph is whole.
+    /// Does about `budget` steps of work, and at least one. True when the graph is complete.
     ///
     /// # Errors
-    /// If the order goes in a circle. Then there is nothing more to build.
+    /// If the order has a cycle. Building cannot continue after that.
     pub fn work(&mut self, budget: u32) -> Result<bool, Cycle> {
         let mut left = u64::from(budget.max(1));
         while left > 0 && self.phase != Phase::Done {
@@ -114,7 +113,7 @@ impl Building {
         Ok(self.phase == Phase::Done)
     }
 
-    /// How far it is, in events: as many as there are when it is whole.
+    /// Progress in events; equals the total when the graph is complete.
     pub fn read(&self) -> u64 {
         let count = self.all();
         // How many will be ready is not known; all events are in the end.
@@ -133,7 +132,7 @@ impl Building {
         &self.built
     }
 
-    /// What was built; nothing is left behind.
+    /// Takes the result out of the builder.
     pub fn take(&mut self) -> Built {
         std::mem::take(&mut self.built)
     }
@@ -176,7 +175,7 @@ impl Building {
         Ok(())
     }
 
-    /// One step of the phase. Returns how much it was.
+    /// Runs one step of the phase and returns its cost.
     fn step(&mut self) -> u64 {
         let at = self.at;
         self.at += 1;
@@ -213,8 +212,8 @@ impl Building {
         }
     }
 
-    /// A given parent, if it is a message: it is there, and not earlier on the same lane. A later place of the event's own lane
-    /// stays: it is a circle, and to be reported.
+    /// Keeps a parent if it is a message: it exists and is not earlier on the same lane. A later event on the same lane is kept
+    /// too, so that the cycle gets reported.
     fn message(&self, at: usize) -> Option<(u32, u32)> {
         let (event, parent) = self.given.parents[at];
         let Foreign { lane, seat, .. } = &self.given;
@@ -244,7 +243,7 @@ impl Building {
         1 + parents.len() as u64
     }
 
-    /// The next event whose depth is known, and what it lets those after it know.
+    /// Takes the next event whose depth is known and propagates the depth to its successors.
     fn deepen(&mut self) -> u64 {
         let Some(event) = self.ready.pop() else { return 1 };
         let below = self.depth[event as usize] + 1;
@@ -263,7 +262,7 @@ impl Building {
         cost
     }
 
-    /// An event waits for nothing any more but, perhaps, the one beside it.
+    /// Handles an event that waits for nothing except possibly its partner.
     fn is_ready(&mut self, event: u32) {
         let Some(beside) = self.beside(event) else { return self.ready.push(event) };
         if self.waits[beside as usize] > 0 || self.phase == Phase::Roots && beside > event {
@@ -280,7 +279,7 @@ impl Building {
         self.given.beside.get(event as usize).copied().filter(|beside| *beside != NONE)
     }
 
-    /// Nothing is ready: the first of those that wait for the one beside them stands alone. False if there is none.
+    /// Breaks a deadlock by unpairing the first event that waits for its partner. False if there is none.
     fn take_apart(&mut self) -> bool {
         while let Some(Reverse(event)) = self.half.pop() {
             let Some(beside) = self.beside(event).filter(|beside| self.waits[*beside as usize] > 0) else { continue };
@@ -366,14 +365,15 @@ impl Lists {
         &self.items[range.start as usize..range.end as usize]
     }
 
-    /// Ascending, and each only once; to be called for each event in turn, then [`end`](Lists::end). Where it is then.
+    /// Sorts and deduplicates an event's list, and returns its new location. Call for each event in turn, then call
+    /// [`end`](Lists::end).
     fn settle(&mut self, event: u32) -> std::ops::Range<u32> {
         let (from, to) = (self.begins[event as usize] as usize, self.begins[event as usize + 1] as usize);
         self.items[from..to].sort_unstable();
         let begin = self.settled;
         for at in from..to {
             if at == from || self.items[at] != self.items[at - 1] {
-                // Never further on than what is read.
+                // The write position never passes the read position.
                 self.items[self.settled as usize] = self.items[at];
                 self.settled += 1;
             }

@@ -1,15 +1,15 @@
 //! Past, future and vector stamp of an event, on demand.
 //!
-//! The past of an event is a prefix of every lane, its future a suffix: one number for each lane says all. Either is found in
-//! one pass over the messages, away from the event, which ends as soon as no lane can change any more: where all lanes talk,
-//! soon.
+//! An event's past is a prefix of every lane and its future a suffix, so one number per lane describes each. Either takes one
+//! pass over the messages, moving away from the event. The pass ends once no lane can change, which is soon if all lanes
+//! communicate.
 
 use super::{CausalGraph, NONE};
 
 /// An event with everything that may have influenced it, and everything that it may have influenced.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cones {
-    /// The event.
+    /// The event at the tip of both cones.
     pub event: u32,
     /// For each lane, how many of its events happened before the event or are it: its vector stamp.
     pub past: Vec<u32>,
@@ -17,21 +17,21 @@ pub struct Cones {
     pub future: Vec<u32>,
 }
 
-/// How an event stands to another.
+/// The causal relation of one event to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relation {
-    /// It is the other.
+    /// They are the same event.
     Same,
     /// It happened before.
     Before,
     /// It happened after.
     After,
-    /// Neither.
+    /// Neither happened before the other.
     Concurrent,
 }
 
 impl Cones {
-    /// Of an event; `None` if it is on no lane.
+    /// The cones of an event; `None` if it is on no lane.
     pub fn of(graph: &CausalGraph, event: u32) -> Option<Cones> {
         Some(Cones { event, past: past(graph, event)?, future: future(graph, event)? })
     }
@@ -77,7 +77,7 @@ pub fn past(graph: &CausalGraph, event: u32) -> Option<Vec<u32>> {
     Some(past)
 }
 
-/// Messages between two looks whether the past is known.
+/// Number of messages between checks for early termination.
 const LOOK: usize = 64;
 
 /// The least of the last known events of all lanes; `None` if nothing is known of one of them.

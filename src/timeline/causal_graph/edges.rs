@@ -2,7 +2,7 @@
 
 use super::NONE;
 
-/// What became of a message.
+/// What happened to a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Fate {
@@ -23,9 +23,9 @@ pub struct Edge {
     pub to: u32,
     /// The lane that it was for.
     pub to_lane: u16,
-    /// What became of it.
+    /// What happened to it.
     pub fate: Fate,
-    /// For whoever built the graph: its kind.
+    /// The message kind, as defined by the graph's builder.
     pub label: u16,
 }
 
@@ -98,7 +98,7 @@ impl Edges {
         self.from.len()
     }
 
-    /// True without messages.
+    /// True if there are no messages.
     pub fn is_empty(&self) -> bool {
         self.from.is_empty()
     }

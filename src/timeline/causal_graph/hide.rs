@@ -1,4 +1,4 @@
-//! Lanes that are hidden, and the order between the others that went through them.
+//! Preserves causal order that passes through hidden lanes.
 
 use super::{CausalGraph, Edge, Edges, Fate};
 use std::collections::BTreeMap;
@@ -33,12 +33,12 @@ pub struct Through {
 }
 
 impl Through {
-    /// Nothing is found yet.
+    /// Starts a search with no edges found.
     pub fn new(graph: &CausalGraph, hidden: Vec<bool>) -> Through {
         Through { hidden, lanes: graph.lanes().len(), end: graph.len(), ..Through::default() }
     }
 
-    /// Looks on, at most so many events; at least one. True when all of the graph is looked at as it was at the beginning.
+    /// Processes a limited number of events, and at least one. True once all events that existed at the start are processed.
     pub fn work(&mut self, graph: &CausalGraph, events: u32) -> bool {
         if !self.hidden.contains(&true) {
             self.event = self.end;

@@ -1,11 +1,11 @@
-//! What a space-time diagram is drawn from: lanes, events in columns, messages between them.
+//! The data behind a space-time diagram: lanes, events in columns, and messages between them.
 //!
 //! Events are numbered from 0 in an order that extends happens-before: the order of execution for a run, the order of causal
-//! depth for a foreign trace without times. Along every [`Axis`] the place of events never decreases with their number, so
-//! that a window of the axis is a range of numbers, and per lane a range of the lane's list.
+//! depth for an imported trace without times. Along every [`Axis`] the place of events never decreases with their number, so that
+//! a window of the axis is a range of numbers, and per lane a range of the lane's list.
 //!
-//! A graph holds no text. Whoever draws asks for the sentence of an event when it is shown; `label` is a small number whose
-//! meaning belongs to whoever built the graph (message kinds and timers for runs).
+//! A graph holds no text. The view asks for an event's sentence when it shows the event. `label` is a small number defined by the
+//! graph's builder (for runs, the message kind or timer).
 //!
 //! About 40 bytes an event with its message: a million events stay near 45 MB.
 
@@ -33,18 +33,18 @@ use std::ops::Range;
 
 /// No event.
 pub const NONE: u32 = u32::MAX;
-/// No lane: what happened on the network, by the plan or by hand, and orders nothing between nodes.
+/// The lane of events that order nothing between nodes: network events, planned actions and user actions.
 pub const NO_LANE: u16 = u16::MAX;
-/// The most lanes that a graph can have.
+/// Maximum number of lanes that a graph can have.
 pub const LANES_MAX: usize = NO_LANE as usize;
-/// The most events that a graph can have.
+/// Maximum number of events that a graph can have.
 pub const EVENTS_MAX: usize = (NONE - 1) as usize;
 
 /// What kind of event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Kind {
-    /// Of a foreign trace: only its text says what it is.
+    /// An event of an imported trace, described only by its text.
     #[default]
     Foreign,
     /// A node starts.
@@ -59,13 +59,13 @@ pub enum Kind {
     Invoked,
     /// A node crashes.
     Crashed,
-    /// A node stands still.
+    /// A node is paused.
     Paused,
-    /// A node goes on.
+    /// A node resumes.
     Resumed,
     /// A message is lost. On no lane.
     Lost,
-    /// The plan or the hand acts on the network. On no lane.
+    /// The plan or the user acts on the network. On no lane.
     Acted,
 }
 
@@ -87,11 +87,11 @@ pub enum LaneKind {
     Server,
     /// A client.
     Client,
-    /// A process of a foreign trace.
+    /// A process of an imported trace.
     Process,
 }
 
-/// What a lane's node is from some event on: a band.
+/// A node's state from some event onward, drawn as a band.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LaneState {
     /// Whether it runs.
@@ -113,7 +113,7 @@ impl Default for LaneState {
 /// One line of the diagram.
 #[derive(Clone, Debug)]
 pub struct Lane {
-    /// What it is called.
+    /// The display name.
     pub name: String,
     /// Who it belongs to.
     pub kind: LaneKind,
@@ -127,7 +127,7 @@ impl Lane {
         &self.events
     }
 
-    /// From which event on it is what.
+    /// The lane's state changes, each with the event at which it starts.
     pub fn states(&self) -> &[(u32, LaneState)] {
         &self.states
     }
@@ -139,7 +139,7 @@ impl Lane {
         from..to
     }
 
-    /// What it is just after an event.
+    /// The lane's state just after an event.
     pub fn state_at(&self, event: u32) -> LaneState {
         let after = self.states.partition_point(|(from, _)| *from <= event);
         after.checked_sub(1).and_then(|at| self.states.get(at)).map_or_else(LaneState::default, |(_, state)| *state)
@@ -153,11 +153,11 @@ pub struct NewEvent {
     pub lane: u16,
     /// When, microseconds. Ignored by graphs without times.
     pub at_us: u64,
-    /// What kind.
+    /// The kind of event.
     pub kind: Kind,
-    /// For whoever built the graph.
+    /// A number defined by the graph's builder.
     pub label: u16,
-    /// Who wants to read of it.
+    /// The level of detail at which it is shown.
     pub level: Level,
 }
 
@@ -221,7 +221,7 @@ impl CausalGraph {
         true
     }
 
-    /// The last event's lane is this from now on.
+    /// Sets the state of the last event's lane from that event onward.
     pub fn set_state(&mut self, state: LaneState) {
         let Some(number) = (self.lane.len() as u32).checked_sub(1) else { return };
         let Some(lane) = self.lanes.get_mut(self.lane[number as usize] as usize) else { return };
@@ -264,7 +264,7 @@ impl CausalGraph {
         self.lane.len() as u32
     }
 
-    /// True without events.
+    /// True if there are no events.
     pub fn is_empty(&self) -> bool {
         self.lane.is_empty()
     }
@@ -309,7 +309,7 @@ impl CausalGraph {
         self.label.get(event as usize).copied().unwrap_or_default()
     }
 
-    /// Who wants to read of an event.
+    /// The level of detail at which an event is shown.
     pub fn level_of(&self, event: u32) -> Level {
         match self.level.get(event as usize) {
             Some(0) => Level::Story,

@@ -1,23 +1,23 @@
 //! Small patterns of events, and where they occur.
 //!
 //! A pattern has a few events on a few lanes, and messages between them. It occurs where its lanes are different lanes of the
-//! graph, each of its messages is one that arrived, and along each lane every event is at or after the one before it, at most
+//! graph, each of its messages is one that arrived, and along each lane every event is at or after its predecessor, at most
 //! [`GAP`] events later. So "receives, then answers" also holds where one event does both.
 //!
-//! Only events with messages are searched for, and the first one, which is given. The others take what room their neighbours
-//! leave: it only counts how many they are. What has failed once is not tried again, and a search ends after so many steps.
+//! The first event is given, and only events with messages are searched for. The others just need enough room between their
+//! neighbors. Failed attempts are memoized, and a search has a step limit.
 
 use super::{CausalGraph, Fate};
 use std::collections::BTreeSet;
 
-/// The most events of a pattern.
+/// Maximum number of events of a pattern.
 pub const EVENTS_MAX: usize = 12;
-/// How many events of a lane may lie between two neighbours of a pattern.
+/// How many events of a lane may lie between two neighbors of a pattern.
 pub const GAP: u32 = 32;
-/// So many events are tried for one occurrence, as a rule: a few milliseconds.
+/// The usual step limit for one occurrence: a few milliseconds of work.
 pub const STEPS_MAX: u32 = 50_000;
 
-/// A pattern.
+/// A small pattern of events and messages to search for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Motif {
     /// For each event its lane; the order in the list is the order along the lane.
@@ -32,13 +32,13 @@ pub struct Motif {
 struct Step {
     event: usize,
     reach: Reach,
-    /// Placed events that what is placed from here on has to fit.
+    /// Placed events that constrain the remaining steps.
     open: Vec<usize>,
-    /// Whether lanes are still to be found, which then must not be those that are.
+    /// Whether lanes remain to be assigned. They must differ from those already assigned.
     lanes_follow: bool,
 }
 
-/// Why a drawing is no pattern.
+/// Why a drawing is not a valid pattern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoMotif {
     /// It has no event.
@@ -47,7 +47,7 @@ pub enum NoMotif {
     TooLarge,
     /// A message names no event, or goes back, or stays on its lane.
     BadMessage,
-    /// It falls into parts that nothing connects.
+    /// The pattern is not connected.
     Apart,
 }
 
@@ -58,9 +58,9 @@ enum Reach {
     From(usize),
     /// By a message to a placed event.
     To(usize),
-    /// Along the lane, at most so many events after a placed event.
+    /// Along the lane, at most this many events after a placed event.
     After(usize, u32),
-    /// Along the lane, at most so many events before a placed event.
+    /// Along the lane, at most this many events before a placed event.
     Before(usize, u32),
 }
 
@@ -106,7 +106,7 @@ impl Motif {
         }
     }
 
-    /// Whether an event is searched for; the others follow from their neighbours.
+    /// Whether an event is searched for; the others follow from their neighbors.
     fn is_searched(&self, event: usize) -> bool {
         event == 0 || self.messages.iter().any(|&(from, to)| from == event || to == event)
     }
@@ -131,7 +131,7 @@ impl Motif {
         self.lanes.len()
     }
 
-    /// True without events.
+    /// True if there are no events.
     pub fn is_empty(&self) -> bool {
         self.lanes.is_empty()
     }
@@ -163,8 +163,8 @@ impl Motif {
         })
     }
 
-    /// Where the pattern occurs with its first event at `event`: the events in the pattern's order. `None` if it does not, or if
-    /// `steps` is 0 then: it counts down with every event that is tried, and nobody knows.
+    /// Matches the pattern with its first event at `event`, and returns the events in pattern order, or `None`. Each attempt
+    /// decrements `steps`. If that reaches 0, `None` means that the search gave up.
     pub fn at(&self, graph: &CausalGraph, event: u32, steps: &mut u32) -> Option<Vec<u32>> {
         let mut search = Search { motif: self, graph, found: vec![None; self.lanes.len()], failed: BTreeSet::new(), steps };
         if !search.place(0, event) {
@@ -201,7 +201,7 @@ struct Search<'a> {
     motif: &'a Motif,
     graph: &'a CausalGraph,
     found: Vec<Option<u32>>,
-    /// From which step on nothing fits, with what it would have to fit.
+    /// Known dead ends: a step and its constraints.
     failed: BTreeSet<(usize, Vec<u32>)>,
     steps: &'a mut u32,
 }

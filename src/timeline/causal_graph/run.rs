@@ -42,7 +42,7 @@ impl RunGraph {
         self.read(session, branch, budget)
     }
 
-    /// The same of what is in memory; stops before the first part of the trace that was dropped.
+    /// The same, but reads only what is in memory and stops at the first dropped part of the trace.
     pub fn read(&mut self, session: &Session, branch: BranchId, budget: u32) -> bool {
         let from = self.begin(session, branch);
         let end = session.event_count_on(branch).min(super::EVENTS_MAX as u64);

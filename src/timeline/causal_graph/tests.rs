@@ -19,7 +19,7 @@ fn traces() -> impl Strategy<Value = (usize, Vec<(u16, Vec<u16>)>)> {
 /// An event as it is given: its lane, its parents, its time.
 type Given = (u16, Vec<u32>, Option<u64>);
 
-/// A foreign trace as a careless program may write it: parents given twice, of the same lane, that come later or are not there.
+/// An imported trace as a careless program may write it: parents given twice, of the same lane, that come later or are not there.
 fn given() -> impl Strategy<Value = (usize, Vec<Given>)> {
     (2usize..6, any::<bool>()).prop_flat_map(|(lanes, timed)| {
         let late = prop_oneof![9 => Just(0i64), 1 => 1i64..3];
@@ -49,7 +49,7 @@ fn foreign_of(lanes: usize, events: &[Given]) -> Foreign {
 /// Whether times are used, the order of the events, and the messages as (to, from).
 type OnePiece = (bool, Vec<u32>, Vec<(u32, u32)>);
 
-/// By sorting all of it. `None` if it goes in a circle.
+/// By sorting all of it. `None` if it has a cycle.
 fn in_one_piece(lanes: usize, events: &[Given]) -> Option<OnePiece> {
     let lane = |event: u32| events[event as usize].0;
     let mut parents: Vec<BTreeSet<u32>> = Vec::new();

@@ -1,4 +1,4 @@
-//! Jobs of a session, cut into slices: going somewhere, playing, running until something holds.
+//! A session's jobs, executed in slices: seeking, playing and running until a predicate holds.
 
 use super::{Job, Progress, RECENT, RECENT_GAP, Session, Stop, Target};
 use crate::base::Level;
@@ -92,8 +92,8 @@ impl Session {
                 }
                 next_us => next_us.is_none(),
             };
-            // A goal may be reached by time alone. While one waits for that, nothing is over though nothing happens; and who
-            // plays event by event, without a limit, lets no more time pass than that.
+            // A goal may be reached by time alone. While such a goal is pending, an idle run is not over, and event-by-event
+            // playback without a limit advances no further than that time.
             let met = self.tree.look_at_goals(self.here.branch, &self.here.player);
             let alarm_us = self.tree.alarm_us(self.here.branch, self.here.player.moment().at_us);
             self.let_time_pass(if until_us == u64::MAX { alarm_us.unwrap_or_default() } else { until_us });
@@ -167,7 +167,7 @@ impl Session {
         *end_us = (*end_us).max(self.here.player.moment().at_us);
     }
 
-    /// Why playing stops after a step, if it does: played again, the past stops where it stopped the first time.
+    /// Why playback stops after a step, if it does. Replaying the past stops at the same points as the first time.
     pub(super) fn stop_for(&self, news: News) -> Option<Stop> {
         let branch = self.tree.branch(self.here.branch);
         let position = self.here.player.position();

@@ -17,7 +17,7 @@ use crate::sim::trace::{Event, NoTrace};
 use std::fmt;
 use std::ops::Range;
 
-/// How much a session may keep, and what it takes events for.
+/// A session's memory limits, and how it classifies events.
 #[derive(Clone, Copy, Debug)]
 pub struct Config {
     /// Distance of checkpoints at the start, in events: a power of two. Smaller: faster seeks, more memory.
@@ -30,10 +30,10 @@ pub struct Config {
     pub mark: fn(&Note) -> Option<super::MarkShape>,
 }
 
-/// Where the session stands.
+/// The cursor's position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cursor {
-    /// The branch.
+    /// The current branch.
     pub branch: BranchId,
     /// Number of events executed before the cursor.
     pub position: u64,
@@ -54,20 +54,20 @@ pub struct Cursor {
 pub enum StepKind {
     /// One event.
     Event,
-    /// As far as an event that somebody who follows the story wants to read of.
+    /// To an event at the story level.
     Story,
 }
 
 /// Why a job ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stop {
-    /// It got where it was to go.
+    /// The job reached its target.
     Reached,
     /// The limit of *run until*, or of a step to the next story event, came first.
     Limit,
-    /// Nothing will ever happen again by itself.
+    /// No more events are pending.
     Quiet,
-    /// A property fell; the cursor stands just after the event, and nothing beyond it has been played.
+    /// A property was violated; the cursor stands just after the event, and nothing beyond it has been played.
     Violation,
     /// A goal was reached for the first time: its number.
     Goal(usize),
@@ -84,22 +84,22 @@ pub struct Progress {
     pub stop: Option<Stop>,
 }
 
-/// What acting did.
+/// The result of an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Acted {
     /// True if a new branch was made.
     pub branched: bool,
     /// The branch on which it happened: now the current one.
     pub branch: BranchId,
-    /// The event.
+    /// The event that executed the action.
     pub event: Event,
-    /// Its index.
+    /// That event's index on the branch.
     pub position: u64,
     /// The intervention's number.
     pub n: u32,
 }
 
-/// What undoing did.
+/// The result of an undo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Undone {
     /// The new branch: now the current one. A seek to the old cursor's time is under way.
@@ -115,11 +115,11 @@ pub enum Error {
     Refused(Refusal),
     /// No branch has this number.
     NoSuchBranch(BranchId),
-    /// Nothing was done by hand on this branch (or nothing with this number).
+    /// This branch has no user action, or none with this number.
     NothingToUndo,
     /// The position is beyond the end of what was played.
     NotPlayed(u64),
-    /// The branch that is compared with has not come to the cursor's time yet.
+    /// The compared branch has not come to the cursor's time yet.
     Behind,
 }
 
@@ -141,10 +141,10 @@ pub struct Session {
     plan: Plan,
     pub(super) tree: Tree,
     pub(super) here: Place,
-    /// The second cursor, on the branch that is compared with.
+    /// The second cursor, on the compared branch.
     pub(super) there: Option<Place>,
     pause_on_violation: bool,
-    /// Properties whose fall does not pause.
+    /// Properties whose violation does not pause playback.
     plays_on: Vec<String>,
 }
 
@@ -204,7 +204,7 @@ impl Target {
     }
 }
 
-/// Worlds kept near the cursor: so many, so many events apart.
+/// The number of worlds kept near the cursor, and their spacing in events.
 const RECENT: usize = 16;
 const RECENT_GAP: u64 = 32;
 
@@ -229,7 +229,7 @@ impl Session {
 
     // ---- where it stands
 
-    /// Where the session stands.
+    /// The cursor's position.
     pub fn cursor(&self) -> Cursor {
         let branch = self.tree.branch(self.here.branch);
         Cursor {
@@ -253,17 +253,18 @@ impl Session {
         self.here.player.fingerprint()
     }
 
-    /// Fingerprint of the first events of the current branch, so many; `None` if they have not been executed.
+    /// Fingerprint of a prefix of the current branch; `None` if those events have not been executed.
     pub fn fingerprint_at(&mut self, events: u64) -> Option<Fingerprint> {
         self.tree.player_at(self.here.branch, events).map(|player| player.fingerprint())
     }
 
-    /// The branch on which the last of the first events of the current one happened, so many: the same for all that share them.
+    /// The branch that executed the last event of a prefix of the current branch. It is the same for all branches that share the
+    /// prefix.
     pub fn owner_of(&self, events: u64) -> BranchId {
         self.tree.owner(self.here.branch, events.saturating_sub(1))
     }
 
-    /// The plan of the current branch, with everything done by hand on it: what a link carries.
+    /// The current branch's plan, including all user actions. A shared link carries this plan.
     pub fn plan(&self) -> Plan {
         Plan { interventions: self.tree.branch(self.here.branch).script.clone(), ..self.plan.clone() }
     }
@@ -316,7 +317,7 @@ impl Session {
         }
     }
 
-    /// Goes on to the next story event, at one go.
+    /// Goes on to the next story event, in one call.
     pub fn step_story(&mut self, limit_us: u64) -> Stop {
         self.step_story_begin(limit_us);
         self.finish()
@@ -365,7 +366,7 @@ impl Session {
         self.here.job = Some(Job::Until { watch, limit_us });
     }
 
-    /// Goes on with the job, for at most `budget` executed events (at least one). A seek moves the cursor only when it is done.
+    /// Continues with the job, for at most `budget` executed events (at least one). A seek moves the cursor only when it is done.
     pub fn slice(&mut self, budget: u64) -> Progress {
         let budget = budget.max(1);
         match self.here.job.take() {
@@ -405,7 +406,7 @@ impl Session {
         self.here.job.is_some()
     }
 
-    /// Goes on with the job until it ends.
+    /// Continues with the job until it ends.
     pub fn finish(&mut self) -> Stop {
         loop {
             if let Some(stop) = self.slice(u64::MAX).stop {
@@ -414,19 +415,19 @@ impl Session {
         }
     }
 
-    /// Seeks to a position, at one go.
+    /// Seeks to a position, in one call.
     pub fn seek(&mut self, position: u64) -> Stop {
         self.seek_begin(position);
         self.finish()
     }
 
-    /// Seeks to a time in microseconds, at one go.
+    /// Seeks to a time in microseconds, in one call.
     pub fn seek_time(&mut self, at_us: u64) -> Stop {
         self.seek_time_begin(at_us);
         self.finish()
     }
 
-    /// Runs until the predicate holds, at one go.
+    /// Runs until the predicate holds, in one call.
     pub fn run_until(&mut self, predicate: Predicate, limit_us: u64) -> Stop {
         self.run_until_begin(predicate, limit_us);
         self.finish()
@@ -437,12 +438,12 @@ impl Session {
         self.here.fraction_ppm = ppm.min(999_999);
     }
 
-    /// Whether playing stops when a property falls. It does at the start.
+    /// Whether playing stops when a property is violated. It does at the start.
     pub fn pause_on_violation(&mut self, on: bool) {
         self.pause_on_violation = on;
     }
 
-    /// Properties, by id, whose fall does not stop playing, whatever else does: they are known to fall on the way.
+    /// Sets the ids of properties that are expected to be violated, so that playback does not stop for them.
     pub fn play_on(&mut self, properties: Vec<String>) {
         self.plays_on = properties;
     }
@@ -468,8 +469,8 @@ impl Session {
 
     // ---- acting and branches
 
-    /// Acts on the world at the cursor. At the end of a branch that continues the run, before it makes a new branch. A
-    /// refusal changes nothing.
+    /// Applies an action at the cursor. At the end of a branch this continues the run; earlier, it forks a new branch. A refused
+    /// action changes nothing.
     pub fn act(&mut self, action: Action) -> Result<Acted, Error> {
         self.drop_job();
         let at = self.here.player.moment();
@@ -491,8 +492,8 @@ impl Session {
         Ok(Acted { branched: true, branch, event, position, n })
     }
 
-    /// A new branch from the cursor without an intervention, named `name` or [`BranchName::Forked`]; its future is the
-    /// original's, until somebody acts.
+    /// Forks at the cursor without an intervention. The branch is named `name` or [`BranchName::Forked`], and runs like its
+    /// parent until the user acts.
     pub fn fork(&mut self, name: Option<String>) -> BranchId {
         self.drop_job();
         let name = match name {
@@ -505,8 +506,8 @@ impl Session {
         branch
     }
 
-    /// Takes back the last intervention before the cursor (or the last of all, if none is before it): makes a branch without
-    /// it, keeps the later ones, and begins a seek to the cursor's time there.
+    /// Undoes the last intervention before the cursor (or the last of all, if none is before it): makes a branch without it,
+    /// keeps the later ones, and begins a seek to the cursor's time there.
     pub fn undo(&mut self) -> Result<Undone, Error> {
         self.undo_among(&[])
     }
@@ -524,7 +525,7 @@ impl Session {
         self.undo_range(last - before..index)
     }
 
-    /// Takes back the intervention with this number.
+    /// Undoes the intervention with this number.
     pub fn undo_number(&mut self, n: u32) -> Result<Undone, Error> {
         let script = &self.tree.branch(self.here.branch).script;
         let index = script.iter().position(|intervention| intervention.n == n).ok_or(Error::NothingToUndo)?;
@@ -544,7 +545,7 @@ impl Session {
         let position = branch.done.get(index).copied();
         let all: Vec<Intervention> = script.drain(range).collect();
         let missed = |gone: &Intervention| branch.missed.iter().any(|missed| missed.n == gone.n);
-        // Each was an event at its time: there are so many less before the later ones.
+        // Each removed intervention was an event, so later ones at the same time have that many fewer events before them.
         let executed: Vec<Moment> = all.iter().filter(|gone| !missed(gone)).map(|gone| gone.at).collect();
         let less = |at: Moment| {
             let before = |gone: &&Moment| gone.at_us == at.at_us && gone.executed < at.executed;
@@ -623,8 +624,8 @@ impl Session {
         self.tree.branches.iter().enumerate().map(info).collect()
     }
 
-    /// Where two branches first differ; `None` as far as they are played equal. They differ, too, where one has an event that the other
-    /// has been played past without.
+    /// Where two branches first differ; `None` if they are equal as far as both were played. An event on one branch also counts
+    /// as a difference if the other was played past its time without it.
     pub fn divergence(&mut self, a: BranchId, b: BranchId) -> Result<Option<Divergence>, Error> {
         for branch in [a, b] {
             self.tree.get(branch).ok_or(Error::NoSuchBranch(branch))?;
@@ -644,12 +645,12 @@ impl Session {
         &self.here.player
     }
 
-    /// Properties whose fall does not stop playing.
+    /// Properties whose violation does not pause playback.
     pub(super) fn played_on(&self) -> &[String] {
         &self.plays_on
     }
 
-    /// The property with this id, and the index of the event at which it fell on the current branch.
+    /// The property with this id, and the index of the event that violated it on the current branch.
     pub(super) fn fall_of(&self, property: &str) -> Option<(&'static str, u64)> {
         let violations = &self.tree.branch(self.here.branch).violations;
         violations.iter().find(|(fallen, _)| *fallen == property).copied()
@@ -660,7 +661,7 @@ impl Session {
         self.tree.player_at(self.here.branch, index + 1)
     }
 
-    /// The last checkpoint of the current branch before anything was done by hand.
+    /// The current branch's last checkpoint before the first user action.
     pub(super) fn checkpoint_before_hand(&self) -> Option<Player> {
         self.tree.checkpoint(self.here.branch, |player| player.next_intervention() == 0).cloned()
     }
@@ -723,10 +724,10 @@ impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Error::Refused(refusal) => refusal.fmt(f),
-            Error::NoSuchBranch(id) => write!(f, "no branch has the number {}", id.0),
-            Error::NothingToUndo => f.write_str("nothing was done by hand here"),
+            Error::NoSuchBranch(id) => write!(f, "there is no branch {}", id.0),
+            Error::NothingToUndo => f.write_str("there is no action to undo on this branch"),
             Error::NotPlayed(position) => write!(f, "event {position} has not been played"),
-            Error::Behind => f.write_str("the branch that is compared with has not come to this time yet"),
+            Error::Behind => f.write_str("the other branch has not reached this time yet"),
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::timeline::player::{Player, Stepped};
 use crate::timeline::trace::Mark;
 use std::ops::Range;
 
-/// On the way to just before an event.
+/// A replay to the state just before an event.
 pub struct Before {
     player: Player,
     script: Vec<Intervention>,
@@ -18,7 +18,7 @@ pub struct Before {
 }
 
 impl Before {
-    /// Goes on for at most `budget` executed events: the run just before the event, once it is there.
+    /// Continues for at most `budget` executed events: the run just before the event, once it is there.
     pub fn slice(&mut self, budget: u64) -> Option<&dyn Run> {
         for _ in 0..budget.max(1) {
             if self.player.position() >= self.index || self.player.step(&self.script, &mut NoTrace) == Stepped::Quiet {

@@ -1,4 +1,4 @@
-//! Cuts: hatched islands with their names, and the broken line between them.
+//! Partitions: hatched, labeled sides with a dashed line between them.
 
 use super::frame::Frame;
 use super::label::Labels;
@@ -12,18 +12,18 @@ use crate::drawing::words;
 use crate::view::islands::{self, Outline};
 use crate::view::territory::Territory;
 
-/// How a cut stands.
+/// The display state of a partition.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Cutting {
-    /// It is open.
+    /// In effect.
     Done,
-    /// It is open while another one is drawn: without names.
+    /// In effect while the user draws another one; shown without labels.
     Past,
     /// It is being drawn.
     Draft,
 }
 
-/// Draws the islands of a cut.
+/// Draws the sides of a partition.
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, islands: &[Vec<NodeId>], cutting: Cutting) {
     if islands.is_empty() {
         return;
@@ -35,7 +35,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, is
     }
 }
 
-/// Few nodes: the whole stage belongs to islands.
+/// With few nodes, the sides divide up the whole stage.
 fn draw_map(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, islands: &[Vec<NodeId>], cutting: Cutting) {
     let territory = Territory::new(islands, &frame.spots, stage(frame.input));
     for island in 0..islands.len() {
@@ -45,7 +45,7 @@ fn draw_map(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, islands: 
     if cutting == Cutting::Past {
         return;
     }
-    // What lies apart from the rest of its island has a name of its own: nobody has to guess by the hatching.
+    // A detached part of a side gets its own label, so the reader need not rely on the hatching.
     for patch in &territory.patches {
         let island = territory.island(patch);
         name_island(labels, frame, islands, island, |text| {
@@ -54,7 +54,7 @@ fn draw_map(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, islands: 
     }
 }
 
-/// A crowd: an area around the nodes of each island.
+/// A crowd: an area around the nodes of each side.
 fn draw_outlined(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, islands: &[Vec<NodeId>], cutting: Cutting) {
     let stage = stage(frame.input);
     let outlines = islands::outlines(islands, frame.cluster(), &frame.spots, stage);
@@ -93,7 +93,7 @@ fn draw_borders(scene: &mut Scene, labels: &mut Labels, borders: &[(Point, Point
     }
 }
 
-/// The name of an island with those of its nodes; where there is no room for all of them, the letter will do.
+/// The name of a side with those of its nodes; where there is no room for all of them, the letter will do.
 fn name_island(
     labels: &mut Labels,
     frame: &Frame<'_>,
@@ -110,8 +110,8 @@ fn name_island(
     }
 }
 
-/// Where the label of an island in a crowd may stand: all around its area, outside of it and of every other area, first on the
-/// side that faces away from the rest of the cluster.
+/// Where the label of a side in a crowd may stand: all around its area, outside of it and of every other area, first on the side
+/// that faces away from the rest of the cluster.
 fn island_label_places(all: &[Outline], island: usize, spots: &[Spot], text: &str) -> Vec<(Point, Anchor)> {
     const AROUND: u32 = 32;
     let Some(outline) = all.get(island) else { return Vec::new() };

@@ -1,4 +1,4 @@
-//! What all parts of one picture of the cluster need to know, found out once.
+//! State shared by all parts of one cluster picture, computed once.
 
 use super::{ClusterInput, FEW};
 use crate::base::NodeId;
@@ -73,7 +73,7 @@ impl<'a> Frame<'a> {
         self.focused == Some(thing)
     }
 
-    /// Whether this alone is what one looks at: not one of several that are selected together.
+    /// Whether this object is highlighted on its own, rather than as part of a multiple selection.
     pub(super) fn looks_at(&self, thing: Thing) -> bool {
         [self.selected, self.hovered, self.focused].contains(&Some(thing))
     }
@@ -83,7 +83,7 @@ impl<'a> Frame<'a> {
         self.looks_at(thing) || self.is_selected(thing)
     }
 
-    /// The shape as what shows this thing, with an id and in words as far as somebody wants to know.
+    /// Gives the shape this object's id and label, if the options ask for them.
     pub(super) fn named(&self, shape: Shape, thing: Thing, label: impl FnOnce() -> String) -> Shape {
         match self.options.naming {
             Naming::Full => shape.named(thing.id(), label()),

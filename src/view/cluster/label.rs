@@ -1,4 +1,4 @@
-//! Labels that look for a free place.
+//! Label placement that avoids overlaps.
 
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::Spot;

@@ -31,7 +31,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, is
         for a in 0..spots.len() as u16 {
             for b in a + 1..spots.len() as u16 {
                 let (a, b) = (NodeId(a), NodeId(b));
-                // What clients may say to whom is not drawn before it is said: their lines would cross the ring.
+                // Healthy client links are not drawn, because they would cross the ring.
                 let client = input.cluster().is_client(a) || input.cluster().is_client(b);
                 let spoken = input.messages.iter().any(|m| (m.from, m.to) == (a, b) || (m.from, m.to) == (b, a));
                 if (cut(a, b) && cut(b, a)) || (client && !spoken) {
@@ -77,7 +77,7 @@ fn draw_faults(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, hidden
         if all_drawn || pointed {
             draw_fault(scene, input, link, pointed);
         }
-        // Of thousands of links with one fault, words are made once.
+        // Thousands of links may share a fault, so its label is built only once.
         match remarks.iter_mut().find(|(_, links)| same_fault(links[0], link)) {
             Some((_, links)) => links.push(link),
             None => {
@@ -125,14 +125,14 @@ fn draw_fault(scene: &mut Scene, input: &Frame<'_>, link: &LinkView, pointed: bo
     let line = Shape::line(from, to).stroked(role, width, Dash::Dashed);
     scene.push(input.named(line, Thing::Link(link.from, link.to), label).faded(strength));
     if link.cut {
-        // The bar stands on the blocked side: just before who is not reached.
+        // The bar is drawn just in front of the unreachable node.
         let way = from.direction(to);
         let at = to.along(way, -6.0);
         scene.push(Shape::line(at.along(way.right(), -9.0), at.along(way.right(), 9.0)).outlined(Role::Ink, 3.0).faded(strength));
     }
 }
 
-/// Whether the same is wrong with two links.
+/// Whether two links have the same faults.
 fn same_fault(a: &LinkView, b: &LinkView) -> bool {
     let ends = |link: &LinkView| LinkView { from: a.from, to: a.to, ..link.clone() };
     ends(a) == ends(b)

@@ -1,7 +1,7 @@
 //! Messages in flight: each glides along the right-hand lane of its link, so that those going the other way pass beside it.
 //!
-//! What is routine in a large cluster, or too much to be told apart, is dots; many on one link lie on a band that is the wider the
-//! more of them there are.
+//! Messages become dots if they are routine traffic in a large cluster, or too many to tell apart. Many messages on one link form
+//! a band whose width grows with their number.
 
 use super::frame::Frame;
 use super::label::Labels;
@@ -17,11 +17,11 @@ use crate::drawing::words;
 const WRITTEN_UP_TO: usize = 12;
 /// More messages than this on one way from node to node are a band.
 const BAND_FROM: usize = 6;
-/// Of more messages than this, the routine ones are dots.
+/// Above this many messages, routine ones are drawn as dots.
 const GLYPHS_UP_TO: usize = 150;
-/// Of more messages than this, all are.
+/// Above this many messages, all are drawn as dots.
 const DOTS_FROM: usize = 400;
-/// Among up to this many messages, those that may be at one place are looked for everywhere; among more, next to each other.
+/// Up to this many messages, all pairs are checked for overlap; above it, only neighbors.
 const APART_UP_TO: usize = 64;
 /// How far to the right of the middle of the link a message travels.
 const LANE: f64 = 9.0;
@@ -89,7 +89,7 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
 fn progress(input: &Frame<'_>, message: &MessageView, length: f64, waiting_before: usize) -> (f64, f64) {
     let receiver = input.nodes.get(message.to.index());
     if message.waiting || message.due_us.is_none() {
-        // In the queue of a node that stands still or is slow it waits at the door, else in the middle of the link.
+        // A message queued at a paused or slow node waits next to that node; others wait in the middle of the link.
         let at_door = receiver.is_some_and(|node| node.status == NodeStatus::Paused || node.queue.is_some());
         let back = waiting_before as f64 * (2.0 * HALF + 6.0) / length.max(1.0);
         let way = if at_door { 1.0 - 12.0 / length.max(12.0) - back } else { 0.5 - back };
@@ -114,7 +114,7 @@ fn in_view(input: &Frame<'_>, at: Point) -> bool {
     inside(at.x, input.options.width) && inside(at.y, input.options.height)
 }
 
-/// The width of a line on which there are so many.
+/// The width of a band with this many messages.
 fn band_width(count: u32) -> f64 {
     (2.0 * (count.max(1).ilog2() + 1) as f64).min(16.0)
 }

@@ -1,7 +1,7 @@
-//! The cluster view: nodes, links, cuts and messages in flight at one moment.
+//! The cluster view: nodes, links, partitions and messages in flight at one moment.
 //!
-//! Drawn from below: islands, links, bands and tails, nodes, messages, labels, chips. Labels come last and look for a free
-//! place; one that finds none is left out unless something points at its owner.
+//! Drawn from below: sides, links, bands and tails, nodes, messages, labels, chips. Labels come last and look for a free place;
+//! one that finds none is left out unless something points at its owner.
 //!
 //! Large clusters show less of each node and of each message ([`crate::drawing::layout::Spot`], [`message`]), and what is out of view is not
 //! drawn at all.
@@ -31,10 +31,10 @@ use label::Labels;
 
 /// In larger clusters names come on focus and with the zoom, and routine traffic is dots.
 const FEW: usize = 60;
-/// What does not belong to a witness keeps this much of its strength.
+/// Opacity of everything that is not part of the evidence.
 const DIMMED: f64 = 0.35;
 
-/// A remark on the stage: a broken rule, which cannot be hidden, or properties that fell. At most three are drawn.
+/// A badge on the stage for a broken rule (which cannot be hidden) or for violated properties. At most three are drawn.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chip {
     /// What it says, in a few words.
@@ -52,21 +52,21 @@ pub struct ClusterInput<'a> {
     pub messages: &'a [MessageView],
     /// Links with something wrong.
     pub links: &'a [LinkView],
-    /// Cuts that are open.
+    /// Active partitions.
     pub cuts: &'a [Cut],
-    /// The islands that they make, if they do not follow from `links`: of a large cluster these leave out what is cut.
+    /// The sides of the partition, if they cannot be derived from `links`, which omits cut links in a large cluster.
     pub islands: Option<&'a [Vec<NodeId>]>,
     /// The names of nodes, messages and timers.
     pub names: Names,
     /// The cursor in microseconds, with its fraction: messages glide with it.
     pub now_us: f64,
-    /// Broken rules and fallen properties.
+    /// Broken rules and violated properties.
     pub chips: &'a [Chip],
     /// Nodes whose role is new, and how much of its pulse has passed, 0 to 1.
     pub pulses: &'a [(NodeId, f64)],
-    /// If a violation is shown: what does not belong to it dims.
+    /// The evidence being shown, if any. Everything else is dimmed.
     pub witness: Option<&'a Witness>,
-    /// How the viewer wants it.
+    /// The display options.
     pub options: &'a ViewOptions,
 }
 
@@ -79,7 +79,7 @@ impl ClusterInput<'_> {
         self.names.messages.get(message.kind as usize)
     }
 
-    /// 1, or less if a witness is shown that this node has no part in.
+    /// A node's opacity: below 1 if evidence is shown that does not involve it.
     pub(super) fn strength(&self, node: NodeId) -> f64 {
         match self.witness {
             Some(witness) if !witness.nodes.contains(&node) => DIMMED,

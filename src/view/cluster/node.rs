@@ -52,17 +52,17 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: 
     draw_pointed(scene, input, node, spot);
 }
 
-/// Crashed, or not there yet: what it is is what it was, or nothing.
+/// Crashed or not yet started, so the node's state is stale or empty.
 fn is_down(node: &NodeView) -> bool {
     matches!(node.status, NodeStatus::Crashed | NodeStatus::NotStarted)
 }
 
-/// What is legible on a node's area.
+/// The text color that is legible on a node's fill.
 fn role_ink(node: &NodeView) -> Role {
     if node.role.fill == Fill::Solid && !is_down(node) { Role::OnEpoch } else { Role::Ink }
 }
 
-/// The colour of what shows a node's epoch; `Line` where there is none.
+/// The color of what shows a node's epoch; `Line` where there is none.
 fn hue(node: &NodeView) -> Role {
     node.epoch.filter(|&epoch| epoch > 0).map_or(Role::Line, Role::epoch)
 }
@@ -80,7 +80,7 @@ fn body(node: &NodeView, spot: Spot, radius: f64) -> Shape {
     }
 }
 
-/// The corners of an upright octagon whose flat sides are `radius` from its centre.
+/// The corners of an upright octagon whose flat sides are `radius` from its center.
 pub(super) fn octagon(center: Point, radius: f64) -> Vec<Point> {
     let corner = radius * 1.0824;
     (0..8).map(|i| center.along(direction_at((i as f64 + 0.5) / 8.0), corner)).collect()
@@ -125,7 +125,7 @@ fn draw_inscription(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView,
         if crashed { text.rimmed() } else { text }
     };
     let c = spot.center;
-    // What has not started has neither epoch nor role.
+    // A node that has not started has no epoch or role.
     let started = node.status != NodeStatus::NotStarted;
     let epoch = node.epoch.filter(|_| !node.client && started).map(|epoch| epoch.to_string());
     // In a smaller one the notch would cover the name.
@@ -154,7 +154,7 @@ fn draw_inscription(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView,
     if let Some(epoch) = epoch {
         shapes.push(text(c.by(0.0, 9.0), epoch, 12.0));
     }
-    // Who is down plays no part, and a letter says only what not all nodes are.
+    // A crashed node has no role, and a role that all nodes share needs no letter.
     if is_down(node) || node.role.letter == ' ' {
         return;
     }
@@ -293,7 +293,7 @@ fn draw_conflict(shapes: &mut Vec<Shape>, at: Point, (from, committed, appended)
     shapes.push(Shape::polygon(vec![tip, tip.by(4.0, -5.0), tip.by(-4.0, -5.0)]).filled(Role::Ink));
 }
 
-/// What the node's state needs words for, beneath it, as far as there is room.
+/// Draws the remarks beneath a node, as far as they fit.
 pub(super) fn remark(labels: &mut Labels, input: &Frame<'_>, node: &NodeView, spot: Spot) {
     if spot.radius < Spot::NAMED {
         return remark_small(labels, input, node, spot);
@@ -301,7 +301,7 @@ pub(super) fn remark(labels: &mut Labels, input: &Frame<'_>, node: &NodeView, sp
     // Beneath a client there is no log.
     let from = spot.center.by(0.0, spot.radius + if node.client { 14.0 } else { 29.0 });
     for (i, remark) in words::node_remarks(input.options.lang, node, &input.names).into_iter().enumerate() {
-        // That it does not run must be said, and that a client waits; the rest is said where there is room.
+        // Always show that a node is not running or that a client is waiting. Show other remarks if they fit.
         let must = (node.client || node.status != NodeStatus::Running) && i == 0;
         let halted = node.status == NodeStatus::Halted && i == 0;
         let place = (from.by(0.0, 14.0 * i as f64), Anchor::Middle);

@@ -52,7 +52,7 @@ impl Playback {
         if self.stage_chips(options).is_empty() { 0.0 } else { STRIP }
     }
 
-    /// What stands on the stage whatever the view: a run unlike its link, what fell, rules that are broken.
+    /// The chips shown in every view: a run that differs from its link, violations and broken rules.
     pub(in crate::view) fn stage_chips(&self, options: &ViewOptions) -> Vec<Chip> {
         let Speech { lang, names } = self.speech;
         let mut chips = Vec::new();
@@ -83,9 +83,9 @@ impl Playback {
         let cursor = self.session.cursor();
         let verdicts = if run.fallen() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
         let chips = self.stage_chips(options);
-        // Of several that fell the newest, as the caption tells it.
+        // Show the most recent violation, as the caption does.
         let witness = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).max_by_key(|witness| witness.at_us);
-        // Of a large cluster a cut has more links than a frame has time for.
+        // In a large cluster, a partition has too many links to process in one frame.
         let cuts = run.cuts();
         let large = run.cluster().nodes() > LISTED_LINKS;
         let islands = large.then(|| islands_of(run.cluster().nodes(), &run.cut_links(), &cuts));

@@ -1,4 +1,4 @@
-//! What a link of this run carries, and whether this run is the one that its link promised.
+//! Creates shareable links, and checks that a run matches the link it was opened from.
 
 use super::rows::ProvenanceRow;
 use super::{JobId, Playback};
@@ -9,7 +9,7 @@ use crate::systems::corrections;
 use crate::timeline::{BranchId, BranchName};
 use std::collections::BTreeMap;
 
-/// What the link promised that this run was opened from.
+/// The run that the opened link describes.
 pub(super) struct Promised {
     behaviour: u32,
     expected: Fingerprint,
@@ -21,9 +21,9 @@ pub(super) struct Promised {
     parted: Option<(u64, u64)>,
 }
 
-/// Marks that were taken of branches, each of the one that owns the place: their past does not change, and is that of their forks.
+/// Cached fingerprint marks, keyed by the branch that owns the position. The past never changes, and forks share it.
 pub(super) type Taken = BTreeMap<(BranchId, u64), u32>;
-/// Most of them that are kept.
+/// Maximum number of cached marks.
 const TAKEN_MAX: usize = 4_096;
 
 impl Playback {
@@ -94,7 +94,7 @@ impl Playback {
             return None;
         }
         let placed: Vec<(u64, u32)> = marks.placed().collect();
-        // What differs once differs for ever: a run's fingerprint is of all its events.
+        // A fingerprint covers all events so far, so once two runs differ they never match again.
         let (mut same, mut differs) = (0, placed.len());
         while same < differs {
             let middle = same + (differs - same) / 2;
@@ -123,7 +123,7 @@ impl Playback {
         })
     }
 
-    /// The rules and settings that were corrected since this version of the behaviour: a run of then keeps them as they were.
+    /// The rules and settings fixed since this behavior version. A run from that version keeps the old ones.
     fn kept(&self, behaviour: u32) -> Option<String> {
         let (lang, system) = (self.speech().lang, self.session.run().info().id);
         let plan = self.session.plan();
@@ -138,7 +138,7 @@ impl Playback {
         (!names.is_empty()).then(|| words::filled(lang, "link.keeps", &[("rules", &names.join(", "))]))
     }
 
-    /// That it is another run: where it parts from the one that was sent, and why that may be.
+    /// Says where this run diverges from the shared run, and the likely reason.
     fn not_sent(&self, promise: &Promised, here: u32) -> String {
         let lang = self.speech().lang;
         let what = match promise.parted {

@@ -1,7 +1,7 @@
-//! A session as somebody watches it: playing at a pace, one job at a time, rows and pictures of the moment at the cursor.
+//! Interactive playback of a session: speed, one job at a time, and rows and pictures at the cursor.
 //!
-//! This is the Lab handle without its JavaScript. It owns no clock: whoever calls says when the time for one piece of work is
-//! spent. Every call is total, whatever the arguments and whatever came before.
+//! This is the Lab handle without its JavaScript. It has no clock: the caller says when a time slice is used up. Every call is
+//! total, whatever its arguments and whatever came before.
 
 mod drawing;
 mod links;
@@ -30,7 +30,7 @@ pub type Spent<'a> = &'a mut dyn FnMut(u64) -> bool;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct JobId(u64);
 
-/// How a long piece of work stands.
+/// The state of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum JobState {
     /// There is more to do.
@@ -43,20 +43,20 @@ pub enum JobState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum PausedBy {
-    /// A property fell.
+    /// A property was violated.
     Violation,
     /// A step of the scenario was done for the first time.
     Step,
     /// The goal was reached for the first time.
     Goal,
-    /// Nothing will ever happen again by itself.
+    /// No more events are pending.
     Quiet,
 }
 
 /// What pauses playing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PauseOn {
-    /// When a property falls.
+    /// When a property is violated.
     pub violation: bool,
     /// When a step of the scenario is done for the first time.
     pub step: bool,
@@ -70,10 +70,10 @@ impl Default for PauseOn {
     }
 }
 
-/// A session as somebody watches it.
+/// A session with playback controls.
 pub struct Playback {
     pub(super) session: Session,
-    /// Graph and diagram, once somebody has looked at it.
+    /// The space-time graph and diagram, created on first use.
     pub(super) space_time: Option<Box<LiveDiagram>>,
     pub(super) speech: Speech,
     goals: Goals,
@@ -89,15 +89,15 @@ pub struct Playback {
     begun: Option<JobId>,
     ended: Option<(JobId, Stop)>,
     jobs: u64,
-    /// The wrong variants that are on.
+    /// The broken rules that are on.
     mutants: Vec<String>,
-    /// What was done by hand on the current branch: the sentences of those events need it.
+    /// The user's actions on the current branch, needed for their sentences.
     pub(super) interventions: Vec<Intervention>,
-    /// The same of the branch that is compared with.
+    /// The same for the compared branch.
     pub(super) interventions_there: Vec<Intervention>,
-    /// Nodes as they were just before something was done to them by hand.
+    /// Snapshots of nodes just before a user action affected them.
     before: Vec<(EventId, NodeBefore)>,
-    /// What was done as one.
+    /// Actions that are undone together.
     pub(super) groups: Groups,
     told: Option<(BranchId, u64)>,
     promise: Option<links::Promised>,
@@ -112,7 +112,7 @@ pub struct Goals {
     pub steps: Vec<Predicate>,
     /// The goal.
     pub goal: Option<Predicate>,
-    /// Properties that are known to fall on the way: playing goes on.
+    /// Properties that are expected to be violated. Playback does not pause for them.
     pub plays_on: Vec<String>,
 }
 
@@ -132,15 +132,15 @@ pub const SPEED_MIN: f64 = 0.0001;
 pub const SPEED_MAX: f64 = 1e6;
 /// Longest real time that one tick makes up for, milliseconds: a tab that was hidden does not jump.
 const TICK_MS_MAX: f64 = 100.0;
-/// Events between two looks at the clock.
+/// Number of events between checks of the time budget.
 const SLICE: u64 = 64;
-/// Most events that a call plays which answers at once; in the page some 50 ms.
+/// Maximum number of events that a synchronous call plays: about 50 ms in the page.
 const CALL_EVENTS: u64 = 50_000;
 /// Event by event: how long each can be looked at, milliseconds of real time.
 pub const EVENT_MS: f64 = 800.0;
-/// Most nodes remembered as they were before an intervention.
+/// Maximum number of nodes remembered as they were before an intervention.
 const BEFORE_MAX: usize = 256;
-/// Among so many operations, the newest, open ones are counted.
+/// Pending operations are counted among this many of the most recent.
 const PENDING_MAX: usize = 10_000;
 
 impl Playback {
@@ -194,7 +194,7 @@ impl Playback {
 
     // ---- time
 
-    /// Where the session stands.
+    /// The cursor's position.
     pub fn cursor(&self) -> CursorRow {
         let cursor = self.session.cursor();
         CursorRow {
@@ -244,7 +244,7 @@ impl Playback {
         self.session.pause_on_violation(on.violation);
     }
 
-    /// Goes on for one frame: with the job if there is one, otherwise by `elapsed_ms` of real time if playing.
+    /// Continues for one frame: with the job if there is one, otherwise by `elapsed_ms` of real time if playing.
     pub fn tick(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
         let mut row = if self.job.is_some() {
             let position = self.session.cursor().position;
@@ -316,7 +316,7 @@ impl Playback {
         self.event(n)
     }
 
-    /// One event forward: the event, or `None` if nothing will ever happen again by itself.
+    /// One event forward: the event, or `None` if no more events are pending.
     pub fn step(&mut self) -> Option<EventRow> {
         self.halt();
         if self.session.step() != Stop::Reached {
@@ -369,7 +369,7 @@ impl Playback {
         self.begin()
     }
 
-    /// Goes on with the job, whoever asked for it, until it ends or the time is spent.
+    /// Continues the current job until it ends or the time is spent.
     pub fn work(&mut self, spent: Spent<'_>) {
         let Some(job) = self.job else { return };
         loop {
@@ -385,8 +385,8 @@ impl Playback {
         }
     }
 
-    /// Goes on with the job as a call does that does not wait for its end: as far on every machine. The rest is done in ticks, and
-    /// by whatever is called next, which then begins where this call meant to stand.
+    /// Advances the job by a fixed amount, the same on every machine. Ticks do the rest, or else the next call finishes the job
+    /// before it starts its own work.
     pub fn set_out(&mut self) {
         let mut slices = CALL_EVENTS / SLICE;
         self.work(&mut |_| {
@@ -486,7 +486,7 @@ impl Playback {
             let cut = to.iter().copied().filter(|to| links.contains(&(client, *to))).collect();
             return Some(RequestWay::Sent { cut, down: to.iter().copied().filter(is_down).collect(), to });
         }
-        // Whoever does something else with it says so.
+        // A client that handles the request differently reports that itself.
         let open = run.operations(PENDING_MAX).iter().filter(|op| op.client == client && op.returned_us.is_none()).count();
         (open > 1 && self.session.notes(position).is_empty()).then(|| RequestWay::Queued(open - 1))
     }
@@ -520,8 +520,8 @@ impl Playback {
         }
     }
 
-    /// Takes back the last intervention, and what was done with it as one, on a new branch; begins a seek to the cursor's time
-    /// there. While branches are compared, on both.
+    /// Undoes the last intervention, and what was done with it as one, on a new branch; begins a seek to the cursor's time there.
+    /// While branches are compared, on both.
     pub fn undo(&mut self) -> Result<JobId, crate::timeline::Error> {
         self.settle();
         self.catch_up()?;
@@ -559,8 +559,7 @@ impl Playback {
         branches.iter().zip(self.branch_names(&branches)).map(|(branch, name)| self.branch(branch, name)).collect()
     }
 
-    /// What they are called. Sentences name branches by nothing else: so of several that would be called the same, each but the
-    /// first has a number behind its name.
+    /// The branch names. Sentences identify branches only by name, so duplicates get a number appended.
     pub(super) fn branch_names(&self, branches: &[BranchInfo]) -> Vec<String> {
         let mut names: Vec<String> = branches.iter().map(|branch| self.branch_name(&branch.name)).collect();
         if names.len() > 1 {

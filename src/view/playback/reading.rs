@@ -1,4 +1,4 @@
-//! What can be read at the cursor: rows of events, marks, nodes, messages, operations, verdicts.
+//! Queries at the cursor: rows for events, marks, nodes, messages, operations and verdicts.
 
 use super::{Census, LogPartRow, MarkRow, Playback};
 use crate::base::ids::PlaceKind;
@@ -17,9 +17,9 @@ use crate::view::report::{
 };
 use std::ops::Range;
 
-/// Most rows that one call answers with.
+/// Maximum number of rows that one call answers with.
 const ROWS_MAX: u64 = 10_000;
-/// Events between two looks at the clock.
+/// Number of events between checks of the time budget.
 const BEFORE_SLICE: u64 = 64;
 
 impl Playback {
@@ -57,7 +57,7 @@ impl Playback {
         self.session.recent(level, most.min(ROWS_MAX as usize)).into_iter().filter_map(|n| self.event(n)).collect()
     }
 
-    /// What became of a message before the cursor; `None` if it has not arrived or vanished by then.
+    /// What happened to a message before the cursor; `None` if it has not arrived or vanished by then.
     pub fn fate(&self, message: EventId) -> Option<FateRow> {
         let n = self.session.find_item(message, 0).filter(|n| *n < self.session.cursor().position)?;
         let text = words::fate(self.speech.lang, &self.session.event(n)?, &self.speech.names)?;
@@ -163,7 +163,7 @@ impl Playback {
         self.session.run().links().iter().map(|link| self.speech.link(link)).collect()
     }
 
-    /// Cuts that are open.
+    /// Active partitions.
     pub fn cuts(&self) -> Vec<CutRow> {
         self.session.run().cuts().iter().map(|cut| self.speech.cut(cut)).collect()
     }
@@ -180,7 +180,7 @@ impl Playback {
         operations.iter().map(|operation| self.speech.operation(operation)).collect()
     }
 
-    /// Every property.
+    /// The verdict for every property.
     pub fn verdicts(&self) -> Vec<VerdictRow> {
         let index = |id: EventId| self.session.find(id);
         self.session.run().verdicts().iter().map(|verdict| self.speech.verdict(verdict, &index)).collect()
@@ -192,13 +192,12 @@ impl Playback {
         self.session.run().enabled().iter().map(|item| self.speech.enabled(item, &messages)).collect()
     }
 
-    /// What the system tells of itself.
+    /// The system's description.
     pub fn system(&self) -> SystemText {
         self.speech.system(self.session.run().info(), &self.mutants)
     }
 
-    /// What clients of this run can be asked for, in the system's order. The system itself says so: every form that an operation can
-    /// have is shown to it.
+    /// The requests that this run's clients accept, in the system's order. Found by offering the system every form of operation.
     pub fn asks(&self) -> Vec<AskRow> {
         let run = self.session.run();
         let Some(entry) = entry(run.info().id) else { return Vec::new() };
@@ -227,7 +226,7 @@ impl Playback {
         asks
     }
 
-    /// What can be broken and set in the system, and what must hold.
+    /// The system's broken rules, settings and properties.
     pub fn rules(&self) -> RulesText {
         self.speech.rules(self.session.run().info(), &self.mutants)
     }

@@ -1,4 +1,4 @@
-//! Rows that a playback answers with.
+//! The rows that a playback returns.
 
 use super::{PausedBy, Playback};
 use crate::sim::plan::Action;
@@ -6,18 +6,18 @@ use crate::timeline::Stop;
 use crate::view::report::EventRow;
 use serde::Serialize;
 
-/// How many nodes are in which state, and whether a cut is open.
+/// Node counts by status, and whether the network is partitioned.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Census {
-    /// They run.
+    /// Number of running nodes.
     pub running: usize,
-    /// They stand still.
+    /// Number of paused nodes.
     pub paused: usize,
-    /// They are crashed or halted.
+    /// Number of crashed or halted nodes.
     pub down: usize,
-    /// They have not had their first start.
+    /// Number of nodes that have never started.
     pub not_started: usize,
-    /// A cut is open.
+    /// Whether a partition is in effect.
     pub cut: bool,
 }
 
@@ -47,7 +47,7 @@ pub struct TickRow {
     pub events: u64,
     /// Set if playing was paused by itself.
     pub paused_by: Option<PausedBy>,
-    /// It was on the branch that is compared with.
+    /// It was on the compared branch.
     pub paused_there: bool,
     /// The time for this tick was spent before the cursor got where it should be.
     pub behind: bool,
@@ -58,7 +58,7 @@ pub struct TickRow {
 /// How a step to the next story event ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct StoryStepRow {
-    /// `reached` a story event; `quiet`: nothing will ever happen again by itself; `limit`: things happen, but none of the story.
+    /// `reached` a story event; `quiet`: no more events are pending; `limit`: things happen, but none of the story.
     pub ended: &'static str,
     /// The event that was reached.
     pub event: Option<EventRow>,
@@ -76,7 +76,7 @@ impl StoryStepRow {
     }
 }
 
-/// Where the session stands.
+/// The cursor's position.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct CursorRow {
     /// Virtual time, microseconds.
@@ -87,7 +87,7 @@ pub struct CursorRow {
     pub events: u64,
     /// The furthest time played on this branch, microseconds.
     pub end_us: u64,
-    /// The branch.
+    /// Id of the current branch.
     pub branch: u32,
     /// Whether `tick` moves the cursor.
     pub playing: bool,
@@ -106,9 +106,9 @@ pub struct CursorRow {
 /// A branch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct BranchRow {
-    /// Its number.
+    /// Unique within the session; 0 is the original.
     pub id: u32,
-    /// What it is called.
+    /// The display name.
     pub name: String,
     /// The branch it left.
     pub parent: Option<u32>,
@@ -122,20 +122,20 @@ pub struct BranchRow {
     pub end_us: u64,
     /// It has the cursor.
     pub current: bool,
-    /// What was done by hand on it, in order.
+    /// The user's actions on the branch, in order.
     pub interventions: Vec<InterventionRow>,
 }
 
-/// Something done by hand.
+/// A user action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InterventionRow {
-    /// Its number.
+    /// Identifies the action on its branch.
     pub n: u32,
-    /// When.
+    /// Virtual time, microseconds.
     pub at_us: u64,
-    /// What, as `act` takes it.
+    /// The action in the form that `act` takes.
     pub action: Action,
-    /// What, in words.
+    /// The action's display text.
     pub text: String,
     /// Its target was missing: nothing was done.
     pub missed: bool,
@@ -144,7 +144,7 @@ pub struct InterventionRow {
 /// A mark on the time bar.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MarkRow {
-    /// When.
+    /// Virtual time, microseconds.
     pub at_us: u64,
     /// Index of its event.
     pub event: u64,
@@ -157,9 +157,9 @@ pub struct MarkRow {
 /// Whether a run is the one that its link promised.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ProvenanceRow {
-    /// Version of the system's behaviour with which the link was made.
+    /// Version of the system's behavior with which the link was made.
     pub behaviour: u32,
-    /// Version of the system's behaviour here.
+    /// Version of the system's behavior here.
     pub behaviour_here: u32,
     /// The fingerprint that the link promised at its cursor.
     pub expected: String,
@@ -171,7 +171,7 @@ pub struct ProvenanceRow {
     pub same_until: Option<u64>,
     /// And the number of events before which they differ.
     pub differs_before: Option<u64>,
-    /// In words, if they are not.
+    /// Describes the mismatch, if there is one.
     pub text: Option<String>,
     /// In words, the corrected rules that this run keeps as they were when its link was made; `None` if there are none.
     pub keeps: Option<String>,

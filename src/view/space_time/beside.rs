@@ -13,11 +13,11 @@ use crate::timeline::causal_graph::{Building, Built, CausalGraph, Foreign, NONE}
 use crate::view::trace_diff::Sentences;
 use std::ops::Range;
 
-/// What an event's label says: how it stands to the other execution.
+/// Event labels, which say how an event relates to the other execution.
 pub(super) const SAME: u16 = 0;
 /// It is in one only.
 pub(super) const ONLY: u16 = 1;
-/// It heard of other events.
+/// The event is in both executions but depends on different events.
 pub(super) const OTHERWISE: u16 = 2;
 
 /// The graph of two executions. It is built in slices: see [`work`](BesideGraph::work).
@@ -72,7 +72,7 @@ impl BesideGraph {
         }
     }
 
-    /// Goes on until it is whole, or until `spent` says so; true when it is. The traces are those that it was begun with.
+    /// Continues until it is whole, or until `spent` says so; true when it is. The traces are those that it was begun with.
     pub fn work(
         &mut self,
         traces: [&Trace; 2],
@@ -218,7 +218,7 @@ impl BesideGraph {
         }
     }
 
-    /// Whose an event of the graph is, and its place in that trace.
+    /// The execution that an event belongs to, and its index in that trace.
     pub fn origin(&self, event: u32) -> Option<(Side, u32)> {
         let given = self.so_far()?.origins.get(event as usize).copied()?;
         Some(given.checked_sub(self.first).map_or((Side::A, given), |event| (Side::B, event)))
@@ -253,11 +253,11 @@ impl BesideGraph {
 /// What two traces call their events.
 #[derive(Clone, Copy, Debug)]
 pub struct BesideTexts<'a> {
-    /// The traces.
+    /// Executions A and B.
     pub traces: [&'a Trace; 2],
     /// Their graph.
     pub graph: &'a BesideGraph,
-    /// What is said of them.
+    /// Renders the sentences.
     pub sentences: Sentences<'a>,
 }
 

@@ -25,7 +25,7 @@ enum Stage {
     Done(Box<Built>),
 }
 
-/// A trace has more hosts or events than a graph can hold, or an order that goes in a circle.
+/// A trace has more hosts or events than a graph can hold, or an order that has a cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoGraph;
 
@@ -37,7 +37,7 @@ impl TraceGraph {
         Ok(graph)
     }
 
-    /// Lanes without events.
+    /// Starts a graph with the trace's lanes and no events.
     pub fn begin(trace: &Trace) -> Result<TraceGraph, NoGraph> {
         let mut foreign = Foreign::new();
         let mut lane = |host: &Host| match host.events.is_empty() {
@@ -52,7 +52,7 @@ impl TraceGraph {
         Ok(TraceGraph { stage: Stage::Collecting { foreign, lanes, empty } })
     }
 
-    /// Builds on, about `budget` steps. True when the graph is whole. `trace` is the one that it was begun with.
+    /// Continues building for about `budget` steps. True when the graph is whole. `trace` is the one that it was begun with.
     pub fn work(&mut self, trace: &Trace, budget: u32) -> Result<bool, NoGraph> {
         match &mut self.stage {
             Stage::Collecting { foreign, lanes, .. } => {
@@ -121,7 +121,7 @@ pub struct TraceTexts<'a> {
 }
 
 impl<'a> TraceTexts<'a> {
-    /// Of a trace and its graph.
+    /// The texts for a trace and its graph.
     pub fn new(trace: &'a Trace, graph: &'a TraceGraph, lang: Lang) -> TraceTexts<'a> {
         TraceTexts { trace, graph, lang }
     }

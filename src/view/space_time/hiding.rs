@@ -1,9 +1,9 @@
-//! What went through lanes that are hidden, kept up to date: in one piece, or in slices if whoever draws asks for it.
+//! Keeps the edges that pass through hidden lanes up to date, either in one call or in slices.
 
 use crate::timeline::causal_graph::hide::Through;
 use crate::timeline::causal_graph::{CausalGraph, Edges};
 
-/// Events between two looks at the clock.
+/// Number of events between checks of the time budget.
 const SLICE: u32 = 512;
 
 /// The order between visible lanes that went through hidden ones.
@@ -14,13 +14,12 @@ pub(super) struct Hiding {
     settled: u32,
     found: Edges,
     search: Option<Box<Through>>,
-    /// Somebody looks on, slice by slice.
+    /// The caller drives the search in slices.
     sliced: bool,
 }
 
 impl Hiding {
-    /// What was found, by `to`. While it is looked for, what is found so far; while it is looked for once more because events
-    /// came, what was found before.
+    /// The edges, sorted by `to`. Partial during the first search; the previous result while new events are being searched.
     pub(super) fn found(&self) -> &Edges {
         match &self.search {
             Some(search) if self.settled == 0 => &search.found,
@@ -28,7 +27,7 @@ impl Hiding {
         }
     }
 
-    /// Looks whether there is something to look for; finds all of it, unless that is done in slices.
+    /// Starts a search if one is needed, and completes it unless the caller works in slices.
     pub(super) fn follow(&mut self, graph: &CausalGraph, hidden: &[bool]) {
         self.begin(graph, hidden);
         if !self.sliced {
@@ -36,7 +35,7 @@ impl Hiding {
         }
     }
 
-    /// Looks on until `spent` says so; true when all is found.
+    /// Continues the search until `spent` says to stop; true when it is complete.
     pub(super) fn look_on(&mut self, graph: &CausalGraph, hidden: &[bool], spent: &mut dyn FnMut() -> bool) -> bool {
         self.sliced = true;
         self.begin(graph, hidden);
@@ -126,7 +125,7 @@ mod tests {
             slices += 1;
         }
         assert_eq!((all(hiding.found()), slices), (all(&expected), 20_000_u32.div_ceil(SLICE)));
-        // What is drawn in between neither looks on nor forgets.
+        // Drawing between slices neither advances nor resets the search.
         let mut hiding = Hiding::default();
         hiding.look_on(&graph, &hidden, &mut || true);
         let found = hiding.found().len();

@@ -79,7 +79,7 @@ impl LiveDiagram {
         Read { read: u64::from(self.run.graph().len()), all: session.event_count(), compared }
     }
 
-    /// Compares with another branch of this name from now on, or with none any more; `follow` does the work.
+    /// Compares with another branch of this name from now on, or ends the comparison; `follow` does the work.
     pub fn compare(&mut self, session: &Session, other: Option<(BranchId, String)>) {
         (self.replays, self.diagram.compared) = (None, None);
         let Some((other, name)) = other else { return };
@@ -151,7 +151,7 @@ impl Playback {
         answer
     }
 
-    /// Compares with another branch, or with none any more.
+    /// Compares with another branch, or ends the comparison.
     pub fn space_time_compare(&mut self, branch: Option<u32>) {
         let mut live = self.take_space_time();
         let named = |id: u32| self.branches().into_iter().find(|row| row.id == id).map(|row| (BranchId(id), row.name));

@@ -63,14 +63,13 @@ pub struct Look {
     pub lane: Option<u16>,
     /// The events of the occurrence that was found.
     pub found: Vec<u32>,
-    /// A stripe with all of the run at the foot.
+    /// Shows a minimap of the whole run at the bottom.
     pub minimap: bool,
-    /// What must not be missing in any picture is in this one: a broken rule, a foreign trace. False only where it stands
-    /// beside it.
+    /// Draws the mandatory chips, such as a broken rule or an imported trace. False only if they are shown next to the picture.
     pub chips: bool,
-    /// Single events have names and sentences: for SVG and for the twin in the document.
+    /// Single events have names and sentences: for SVG and for the accessible DOM mirror.
     pub spoken: bool,
-    /// The language.
+    /// The language of all rendered text.
     pub lang: Lang,
 }
 
@@ -115,7 +114,7 @@ impl Look {
     }
 }
 
-/// Where the cursor stands.
+/// The cursor's position.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Now {
     /// Number of events before it.
@@ -130,24 +129,24 @@ pub trait Texts {
     fn event(&self, event: u32) -> String;
     /// The name of a message's kind.
     fn message(&self, label: u16) -> String;
-    /// What must not be missing in any picture of a run: a broken rule, a run unlike its link.
+    /// The mandatory chips of a run: a broken rule, or a mismatch with its link.
     fn chips(&self) -> Vec<Chip> {
         Vec::new()
     }
-    /// What must not be missing in any picture of a foreign trace, from right to left: that it is one, and whose.
+    /// The mandatory chips of an imported trace, from right to left: that it is imported, and its source.
     fn labels(&self) -> Vec<String> {
         Vec::new()
     }
 }
 
-/// How many events of each kind of detail are drawn.
+/// The level of detail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
     /// Every event by itself.
     Single,
     /// Every event a tick.
     Marks,
-    /// Bars.
+    /// Histogram bars.
     Density,
 }
 
@@ -161,7 +160,7 @@ pub(super) const MARKS_MAX: u64 = 5_000;
 pub struct Compared {
     /// How it differs, as far as that is known.
     pub differences: Differences,
-    /// What it is called.
+    /// The display name.
     pub name: String,
 }
 
@@ -197,7 +196,7 @@ pub struct Beside {
 /// Lanes whose names say how much room there is for all names.
 const NAMES_MAX: usize = 200;
 
-/// True on telephones.
+/// True on phones.
 pub(super) fn is_narrow(look: &Look) -> bool {
     look.width < 560.0
 }
@@ -230,13 +229,13 @@ pub(super) struct Metrics {
 const ROW_MIN: f64 = 22.0;
 const ROW_MAX: f64 = 84.0;
 const HEAD: f64 = 26.0;
-/// Height of the stripe with all of the run.
+/// Height of the minimap.
 pub(super) const MINIMAP: f64 = 30.0;
-/// Lower pictures than this have no such stripe, and closer lanes: that as many as can be are seen.
+/// Below this height, the minimap is omitted and lanes are packed closer so that more of them fit.
 const LOW: f64 = 160.0;
 const ROW_MIN_LOW: f64 = 15.0;
 
-/// True if there is a stripe with all of the run.
+/// True if the minimap is shown.
 pub(super) fn has_minimap(look: &Look) -> bool {
     look.minimap && look.height >= LOW
 }
@@ -312,7 +311,7 @@ impl Diagram {
         let row = ((bottom - head) / rows as f64).clamp(least, ROW_MAX);
         let span = self.projection.span(graph);
         let (from, to) = if look.window.1 > look.window.0 { look.window } else { span };
-        // A little of air on both sides, so that the first and the last event are whole.
+        // Pad both ends so that the first and last events are not clipped.
         let left = self.names(graph, look);
         let top = head + ((bottom - head - row * rows as f64) / 2.0).max(0.0);
         let scroll = look.scroll.clamp(0.0, (row * rows as f64 - (bottom - head)).max(0.0));
@@ -329,7 +328,7 @@ impl Diagram {
         }
     }
 
-    /// The room for the names of the lanes: on telephones no more than they need, for long names no more than is left over.
+    /// The room for the names of the lanes: on phones no more than they need, for long names no more than is left over.
     fn names(&self, graph: &CausalGraph, look: &Look) -> f64 {
         let longest = |lane: u16| Text::width_of(&graph.lanes()[lane as usize].name, name_size(look));
         let widest = self.rows(graph).into_iter().take(NAMES_MAX).map(longest).fold(0.0, f64::max).ceil();

@@ -1,4 +1,4 @@
-//! What is at a point of the diagram, and where the arrow keys lead.
+//! Hit testing and keyboard navigation in the diagram.
 
 use super::axis::partition;
 use super::{Detail, Diagram, Look, Metrics, draw};
@@ -15,7 +15,7 @@ pub enum Hit {
     Message(usize),
     /// A lane's name.
     Lane(u16),
-    /// The stripe with all of the run: the place there.
+    /// A position on the minimap.
     Minimap(f64),
     /// Nothing but a place along the axis, and the number of events before it.
     Place(f64, u32),

@@ -15,7 +15,7 @@ pub struct Sought {
     undecided: Vec<u32>,
 }
 
-/// After so many events that were tried for a pattern, or a 32nd of them that were read for words, the time is looked at.
+/// The time budget is checked after this many pattern steps, or a 32nd as many events in a text search.
 const STEPS: u32 = 4_096;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -36,7 +36,7 @@ pub struct Found {
     pub events: Vec<u32>,
 }
 
-/// Most occurrences that are kept.
+/// Maximum number of occurrences that are kept.
 pub const HITS_MAX: usize = 200_000;
 
 impl Sought {
@@ -81,7 +81,7 @@ impl Sought {
         self.undecided.truncate(keep);
     }
 
-    /// Looks on, until all is looked at or `spent` says so. True when all is.
+    /// Continues the search until it is complete or `spent` says to stop. True when complete.
     pub fn look_on(&mut self, graph: &CausalGraph, texts: &dyn Texts, spent: &mut dyn FnMut() -> bool) -> bool {
         let mut steps = 0;
         while self.read < graph.len() && self.hits.len() < HITS_MAX {
@@ -115,7 +115,7 @@ impl Sought {
         self.read >= graph.len() || self.hits.len() >= HITS_MAX
     }
 
-    /// The next occurrence after an event, or the one before it; round the ends.
+    /// The next occurrence after an event, or its predecessor; round the ends.
     pub fn step(&self, graph: &CausalGraph, from: Option<u32>, back: bool) -> Option<Found> {
         let count = self.hits.len();
         if count == 0 {

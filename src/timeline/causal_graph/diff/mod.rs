@@ -1,9 +1,8 @@
-//! What two branches have in common, and what only one of them has: found while both are read, event by event.
+//! An incremental diff of two branches, computed as their events are read.
 //!
-//! As far as both have the same events in the same places, they are passed over in pairs. From the first difference on, events
-//! are the same if they have the same [`Content`], the earliest of equals first. Contents begin with the time, and times never
-//! decrease along a branch: so only events of one and the same time need be held against each other, what was settled stays
-//! settled while both branches grow, and each event is one step of work.
+//! The common prefix is skipped pair by pair. After the first difference, events match if they have the same [`Content`],
+//! earliest first. The content starts with the time, which never decreases along a branch. So only events with the same time need
+//! comparing, earlier results stay valid as the branches grow, and each event costs one step.
 
 #[cfg(test)]
 mod tests;
@@ -16,7 +15,7 @@ use crate::sim::trace::{Event, EventKind};
 use std::collections::{BTreeMap, VecDeque};
 use waiting::Waiting;
 
-/// What makes two events the same: when and where, what kind, whom they hear from, and what they carry.
+/// The identity of an event for matching: time, place, kind, sender and payload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Content {
     at_us: u64,
@@ -69,7 +68,7 @@ impl Side {
 pub struct Only {
     /// Its number on its branch.
     pub event: u32,
-    /// When, microseconds.
+    /// Virtual time, microseconds.
     pub at_us: u64,
     /// The lane that it is on, or [`NO_LANE`].
     pub lane: u16,
@@ -86,11 +85,11 @@ impl Only {
 struct Line {
     /// Number of the first that waits.
     next: u32,
-    /// Not held against the other branch yet.
+    /// Events not yet compared with the other branch.
     waiting: Waiting<Content>,
     /// The time of the last one that was read, microseconds.
     last_us: u64,
-    /// Of those that do not wait, what the other branch does not have; ascending.
+    /// Compared events that the other branch lacks, ascending.
     only: Chunked<Only, 1_024>,
 }
 
@@ -120,7 +119,7 @@ pub struct Differences {
     lines: [Line; 2],
     /// The first event that is not the same in both.
     parted: Option<u32>,
-    /// Events of the time that is worked on, by side, which have no like on the other one so far.
+    /// Unmatched events at the current time, by side.
     alone: BTreeMap<Content, [VecDeque<u32>; 2]>,
     alone_us: u64,
     /// Both were read to their ends once: what one has beyond the other's end, only it has.
@@ -128,7 +127,7 @@ pub struct Differences {
 }
 
 impl Differences {
-    /// Of two branches that share their first `shared` events. The others are to be told with [`push`](Differences::push).
+    /// Starts a diff of two branches that share their first `shared` events. Add the rest with [`push`](Differences::push).
     pub fn new(shared: u32) -> Differences {
         let line = || Line { next: shared, ..Line::default() };
         Differences { lines: [line(), line()], ..Differences::default() }
@@ -151,7 +150,7 @@ impl Differences {
         self.ended = true;
     }
 
-    /// True once [`end`](Differences::end) was said: what is known is all, or all that was known the last time.
+    /// True once [`end`](Differences::end) has been called: the result is complete as of that call.
     pub fn is_known(&self) -> bool {
         self.ended
     }
@@ -223,7 +222,7 @@ impl Differences {
         }
     }
 
-    /// Holds an event against those of the other branch at the same time.
+    /// Matches an event against the other branch's events with the same time.
     fn hold(&mut self, side: Side, event: u32, content: Content) {
         if content.at_us > self.alone_us {
             self.alone.clear();
@@ -248,7 +247,7 @@ pub struct Onlies<'a> {
 }
 
 impl Onlies<'_> {
-    /// How many.
+    /// Number of unmatched events.
     pub fn len(&self) -> usize {
         self.line.only.len() + self.line.waiting.len() - self.beyond
     }
@@ -266,7 +265,7 @@ impl Onlies<'_> {
         })
     }
 
-    /// All of them.
+    /// Iterates in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = Only> {
         (0..self.len()).filter_map(|n| self.get(n))
     }

@@ -1,4 +1,4 @@
-//! Differences that are found in slices, against how they are defined.
+//! Checks the incremental diff against a reference implementation.
 
 use super::*;
 use proptest::prelude::*;

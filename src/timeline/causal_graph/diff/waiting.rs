@@ -1,14 +1,14 @@
-//! A queue in pieces: that it grows never takes longer than one piece does.
+//! A chunked queue. Growing it never costs more than allocating one chunk.
 
 use std::collections::VecDeque;
 
-/// Items of a piece.
+/// Items per chunk.
 const PIECE: usize = 1_024;
 
 /// First in, first out; any item can be read.
 #[derive(Clone, Debug)]
 pub(super) struct Waiting<T> {
-    /// Full ones, but for the last; of the first, `gone` items are out.
+    /// All chunks but the last are full. `gone` items have been removed from the first.
     pieces: VecDeque<Vec<T>>,
     gone: usize,
     len: usize,

@@ -1,7 +1,7 @@
 //! What only one of two executions has, and where they first differ.
 //!
-//! Shape and letter say whose an event is, beside the hue: a triangle that stands is only in A, one that hangs only in B; a
-//! square on its corner, with an unequal sign, is in both and heard otherwise.
+//! Shape and letter show an event's execution, in addition to hue. An upward triangle is only in A, and a downward one only in B.
+//! A diamond with a not-equal sign is in both but depends on different events.
 
 use super::super::Detail;
 use super::super::beside::{ONLY, OTHERWISE};
@@ -10,7 +10,7 @@ use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::view::findings;
 
-/// Most letters in one picture, and most marks of differences above the lanes.
+/// Maximum number of letters in one picture, and of difference marks above the lanes.
 const LETTERS_MAX: usize = 200;
 const MARKS_MAX: usize = 400;
 /// Pixels that a letter needs beside its mark.

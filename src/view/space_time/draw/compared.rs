@@ -9,7 +9,7 @@ use crate::drawing::words;
 use crate::timeline::causal_graph::diff::{Onlies, Only, Side};
 use std::ops::Range;
 
-/// Most marks of either branch in one picture.
+/// Maximum number of marks of either branch in one picture.
 const MARKS_MAX: usize = 600;
 
 impl Drawing<'_> {

@@ -1,11 +1,11 @@
-//! Where there are too many events for marks: bars as high as there are events.
+//! Histogram bars for windows with too many events to draw individually.
 
 use super::super::axis::partition;
 use super::Drawing;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::Role;
 
-/// The most bars of one picture.
+/// Maximum number of bars of one picture.
 const BARS_MAX: f64 = 9_000.0;
 
 impl Drawing<'_> {

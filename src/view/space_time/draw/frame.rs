@@ -1,4 +1,4 @@
-//! What lies around the plot: axis, cursor, the stripe with all of it, chips.
+//! The frame around the plot: axis, cursor, minimap and chips.
 
 use super::super::{Detail, MINIMAP, Now, has_minimap};
 use super::Drawing;
@@ -9,7 +9,7 @@ use crate::drawing::words;
 use crate::view::cluster::draw_chips;
 
 impl Drawing<'_> {
-    /// Paper over what stands out of the plot on either side.
+    /// Masks anything that overflows the plot on either side.
     pub(super) fn edges_of_the_plot(&mut self) {
         let (width, height) = (self.look.width, self.look.height);
         let left = self.metrics.left - 5.0;
@@ -74,7 +74,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// All of the run, with the window in it.
+    /// The minimap: the whole run, with the visible window marked.
     pub(super) fn minimap(&mut self, now: Option<Now>) {
         if !has_minimap(self.look) {
             return;
@@ -115,7 +115,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// What a foreign trace is, at the right.
+    /// What an imported trace is, at the right.
     pub(super) fn labels(&mut self) {
         let mut x = self.metrics.right;
         let texts = if self.look.chips { self.texts.labels() } else { Vec::new() };

@@ -10,13 +10,13 @@ use crate::timeline::causal_graph::{CausalGraph, Edge, Fate, Kind};
 
 /// More arrows than this have no heads.
 const HEADS_MAX: usize = 300;
-/// The most messages that are drawn; beyond it a sample.
+/// Maximum number of messages that are drawn; beyond it a sample.
 const MESSAGES_MAX: usize = 600;
-/// How strong the lines are of what the level leaves out.
+/// Opacity of messages below the selected level.
 const RECEDING: f64 = 0.5;
 
 impl Drawing<'_> {
-    /// What the plan or the hand did to the network: lines across all lanes.
+    /// Planned and user actions on the network, as lines across all lanes.
     pub(super) fn network(&mut self) {
         let story = self.graph.story(self.window.clone());
         let acted: Vec<u32> =
@@ -34,7 +34,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// Messages: one drawing for each way to draw them. Returns one of how many is drawn.
+    /// Draws messages, one shape per style. Returns the sampling rate: n if one in n is drawn.
     pub(super) fn messages(&mut self) -> usize {
         let edges = self.graph.edges();
         let (first, last) = (edges.first_ending_at(self.window.start), edges.first_ending_at(self.window.end));

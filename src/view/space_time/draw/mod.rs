@@ -15,9 +15,9 @@ use crate::drawing::scene::{Scene, Shape};
 use crate::drawing::words;
 use crate::timeline::causal_graph::{CausalGraph, Edge, Fate};
 
-/// The most marks of the story in one picture.
+/// Maximum number of marks of the story in one picture.
 const STORY_MAX: usize = 160;
-/// How strong what lies outside of the cones is.
+/// Opacity of everything outside the cones.
 const DIM: f64 = 0.74;
 
 struct Drawing<'a> {
@@ -105,7 +105,7 @@ impl Drawing<'_> {
         self.diagram.cones().is_some_and(|cones| cones.relation(self.graph, event) == Some(Relation::Concurrent))
     }
 
-    /// True if the level leaves an event out: it steps back, but stays to be seen.
+    /// True if an event is below the selected level, and so is dimmed.
     fn recedes(&self, event: u32) -> bool {
         self.graph.level_of(event) as u8 > self.look.level as u8
     }

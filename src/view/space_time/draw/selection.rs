@@ -1,4 +1,4 @@
-//! What somebody chose, points at or looks for: cones, chain, matches.
+//! Highlights for selection, hover and search: cones, chain and matches.
 
 use super::Drawing;
 use crate::drawing::geometry::Point;
@@ -17,7 +17,7 @@ impl Drawing<'_> {
             let (from, to) = (self.clamped(from), self.clamped(to));
             let y = self.metrics.y(row);
             let height = self.metrics.row - 2.0;
-            // The cones themselves: a stripe under the lane, so that colour and dimming are not all that tells.
+            // The cones themselves: a stripe under the lane, so that color and dimming are not all that tells.
             let edge = y + height / 2.0 - 3.0;
             let stripe = |from: f64, to: f64| (Point::new(from, edge), Point::new(to.max(from), edge));
             if past > 0 {
