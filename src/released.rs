@@ -13,9 +13,9 @@ macro_rules! renamed {
 /// Now [`contract`](crate::contract) and the `core` of each of the [`systems`](crate::systems).
 #[deprecated(note = "use `contract::core`, and `systems::<name>::core`")]
 pub mod protocol {
+    pub use crate::contract::core::RecordSummary as Told;
     pub use crate::contract::core::*;
     pub use crate::contract::mutants;
-    pub use crate::contract::core::RecordSummary as Told;
     pub use crate::systems::raft::core as raft;
 
     renamed!(kv in replicated: KvResult as Answer);
@@ -110,8 +110,8 @@ use crate::contract::live::{Live, System};
 use crate::contract::run::Run;
 use crate::sim::world::{Deployment, Host, World};
 use crate::systems::lock::core as lock;
-use crate::systems::rpc::core as rpc;
 use crate::systems::lock::leases::{LeasesView, leases_of};
+use crate::systems::rpc::core as rpc;
 use crate::systems::rpc::requests::{LoadSecond, RequestsView, load_of, requests_of};
 
 /// What only some systems have was once asked of every run.

@@ -262,11 +262,7 @@ fn a_trace_that_cannot_be_read_is_told_with_its_place() {
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("no-trace.log");
     std::fs::write(&file, "(?<host>a)(?=b)\n\nx\n").unwrap();
     let file = file.to_str().unwrap();
-    unusable(
-        &["convert", "--from", "shiviz", "--to", "jsonl", file],
-        "no-trace.log:1:11: Look-around is not supported",
-        "hint:",
-    );
+    unusable(&["convert", "--from", "shiviz", "--to", "jsonl", file], "no-trace.log:1:11: Look-around is not supported", "hint:");
     unusable(
         &["convert", "--from", "shiviz", "--to", "jsonl", "--parser", "(", file],
         "--parser:1: This group is not closed",

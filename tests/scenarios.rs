@@ -41,6 +41,7 @@ impl Sink for Teller {
 #[test]
 fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
     const EVENTS: usize = 1_500;
+    let fallback = regex_lite::Regex::new(r" (receives|empfängt) [^:,]+ (from|von) [^:,]+\.$| timer fires\.|Der Timer ").unwrap();
     for scenario in library::all() {
         let mut run = systems::open(&compiled(scenario).plan).expect("it opens");
         let names = words::Names::new(run.info(), run.cluster());
@@ -51,7 +52,7 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
             for (n, (event, notes)) in (0..).zip(&teller.told) {
                 let told = speech.event(n, event, About { notes, ..About::default() }).text;
                 assert!(told.chars().count() <= most && !told.contains('{'), "{}: {told}", scenario.id);
-                let bare = [" receives ", " timer fires.", "empfängt ", "Der Timer "].iter().any(|words| told.contains(words));
+                let bare = fallback.is_match(&told);
                 // Clocks are about what is received: there it says as which event.
                 let counted = ["event ", "Ereignis "].iter().any(|word| told.contains(word));
                 assert!(!bare || event.kind == EventKind::Acted || counted, "{}: {told}", scenario.id);
@@ -415,12 +416,7 @@ fn mistakes_of_meaning_have_a_place_and_a_hint() {
     check("at = \"1.5 s\"", "at = |\"5 s\"", "beyond the end", "at most 2 s");
     check("[[\"S1\"], [\"S2\", \"S3\"]]", "|[[\"S1\"], [\"S2\", \"S1\"]]", "is listed twice", "once");
     check("\"timer election of S2\"", "|\"timer elction of S2\"", "no timer `elction`", "did you mean `election`");
-    check(
-        "goal = \"time >= 1 s\"",
-        "goal = \"no event |raft.comits at S1\"",
-        "unknown event `raft.comits`",
-        "`raft.commits`",
-    );
+    check("goal = \"time >= 1 s\"", "goal = \"no event |raft.comits at S1\"", "unknown event `raft.comits`", "`raft.commits`");
     check("goal = \"time >= 1 s\"", "goal = \"1 node with |rolle = leder\"", "no field `rolle`", "did you mean `role`");
     check("goal = \"time >= 1 s\"", "goal = \"not S1.role = |leeder\"", "never `leeder`", "did you mean `leader`");
     check("that = \"all servers: term >= 0\"", "that = \"verdict |elction-safety = holds\"", "no property", "`election-safety`");

@@ -25,19 +25,25 @@ fn files(path: &Path) -> Vec<PathBuf> {
     if path.is_dir() {
         return fs::read_dir(path).unwrap().flat_map(|entry| files(&entry.unwrap().path())).collect();
     }
-    let english = path.extension().is_some_and(|ending| ["rs", "toml", "js", "ts", "html", "md"].iter().any(|each| ending == *each));
+    let english =
+        path.extension().is_some_and(|ending| ["rs", "toml", "js", "ts", "html", "md"].iter().any(|each| ending == *each));
     english.then(|| path.to_owned()).into_iter().collect()
 }
 
 #[test]
 fn texts_use_the_words_of_the_field() {
     // Ids such as `no-fence` are released, and are not prose.
-    let avoid = AVOID.map(|(phrase, better)| (Regex::new(&format!(r#"(?i)(^|[ "(])({phrase})($|[ ".,:;?)'])"#)).unwrap(), better));
+    let avoid =
+        AVOID.map(|(phrase, better)| (Regex::new(&format!(r#"(?i)(^|[ "(])({phrase})($|[ ".,:;?)'])"#)).unwrap(), better));
     let mut found = Vec::new();
-    for file in ["src", "www", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md"].iter().flat_map(|top| files(Path::new(top))) {
+    for file in
+        ["src", "www", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md"].iter().flat_map(|top| files(Path::new(top)))
+    {
         for (n, line) in fs::read_to_string(&file).unwrap().lines().enumerate() {
             for (pattern, better) in &avoid {
-                found.extend(pattern.captures(line).map(|hit| format!("{}:{}: \"{}\"; write: {better}", file.display(), n + 1, &hit[2])));
+                found.extend(
+                    pattern.captures(line).map(|hit| format!("{}:{}: \"{}\"; write: {better}", file.display(), n + 1, &hit[2])),
+                );
             }
         }
     }

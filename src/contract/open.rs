@@ -43,7 +43,8 @@ pub fn check_operations<R>(
     verbs: &[&str],
     parse: impl Fn(&Operation) -> Result<R, String>,
 ) -> Result<(), OpenError> {
-    let hint = if verbs.is_empty() { "this system takes no operations".to_owned() } else { format!("one of {}", verbs.join(", ")) };
+    let hint =
+        if verbs.is_empty() { "this system takes no operations".to_owned() } else { format!("one of {}", verbs.join(", ")) };
     for (n, planned) in plan.workload.operations.iter().enumerate() {
         if let Err(why) = parse(&planned.operation) {
             return Err(OpenError::new(format!("workload.operations[{n}]"), "bad-operation", why, hint));
@@ -143,13 +144,23 @@ fn check_network(plan: &Plan) -> Result<(), OpenError> {
     let default = &plan.network.default;
     for (min, max) in ranges.chain([(default.delay_us_min, default.delay_us_max)]) {
         if min > max || max > 3_600_000_000 {
-            return Err(OpenError::new("network", "bad-value", "invalid delay range", "put the minimum first; the maximum is at most one hour"));
+            return Err(OpenError::new(
+                "network",
+                "bad-value",
+                "invalid delay range",
+                "put the minimum first; the maximum is at most one hour",
+            ));
         }
     }
     let chances = patches.flat_map(|set| [set.loss_ppm, set.duplicate_ppm, set.reorder_ppm]).flatten();
     for ppm in chances.chain([default.loss_ppm, default.duplicate_ppm, default.reorder_ppm]) {
         if ppm > 1_000_000 {
-            return Err(OpenError::new("network", "bad-value", "a probability is too high", "from 0 to 1,000,000 parts per million"));
+            return Err(OpenError::new(
+                "network",
+                "bad-value",
+                "a probability is too high",
+                "from 0 to 1,000,000 parts per million",
+            ));
         }
     }
     Ok(())

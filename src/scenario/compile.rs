@@ -100,7 +100,10 @@ pub fn operation(ask: &str, target: Option<NodeId>, info: &SystemInfo) -> Result
     }
     let args: Result<Vec<u64>, _> = words.map(str::parse).collect();
     let Ok(args) = args else {
-        return wrong(format!("`{ask}` has a value that is not a number"), "values are whole numbers, for example `put x 7`".into());
+        return wrong(
+            format!("`{ask}` has a value that is not a number"),
+            "values are whole numbers, for example `put x 7`".into(),
+        );
     };
     Ok(Operation { verb: verb.to_owned(), key: key.to_owned(), args, target })
 }
@@ -224,7 +227,9 @@ impl<'a> Compiler<'a> {
             let words = self.info.choices(name);
             match words.iter().position(|known| known.eq_ignore_ascii_case(word)) {
                 Some(value) => settings.push(self.setting(&path, of, name, value as i64)),
-                None if words.is_empty() => self.wrong(path, format!("{name} takes a number, not a name"), "put it in `settings`"),
+                None if words.is_empty() => {
+                    self.wrong(path, format!("{name} takes a number, not a name"), "put it in `settings`")
+                }
                 None => self.wrong(path, format!("{name} cannot be `{word}`"), did_you_mean(word, words.iter().copied())),
             }
         }
@@ -266,11 +271,7 @@ impl<'a> Compiler<'a> {
         default.reorder_ppm = network.reorder.unwrap_or_default().ppm;
         default.reorder_us_max = network.reorder_by.unwrap_or_default().us;
         if default.reorder_ppm > 0 && default.reorder_us_max == 0 {
-            self.wrong(
-                "plan.network.reorder",
-                "reordering needs an extra delay",
-                "set `reorder_by`, for example `20 ms`",
-            );
+            self.wrong("plan.network.reorder", "reordering needs an extra delay", "set `reorder_by`, for example `20 ms`");
         }
         let rules = network.rules.iter().enumerate().map(|(i, rule)| self.rule(&format!("plan.network.rules[{i}]"), rule));
         Network { default, rules: rules.collect() }
@@ -373,7 +374,11 @@ impl<'a> Compiler<'a> {
             self.wrong("plan.generator.until", "the generator ends before it starts", format!("later than {}", generator.from));
         }
         if generator.every.min.us == 0 {
-            self.wrong("plan.generator.every", "the interval between operations must be above zero", "for example `20 ms to 60 ms`");
+            self.wrong(
+                "plan.generator.every",
+                "the interval between operations must be above zero",
+                "for example `20 ms to 60 ms`",
+            );
         }
         if generator.keys == 0 {
             self.wrong("plan.generator.keys", "operations need a key", "at least 1");
@@ -470,7 +475,11 @@ impl<'a> Compiler<'a> {
             text::Cut::Islands(islands) => {
                 let path = at("islands");
                 if islands.is_empty() {
-                    self.wrong(&path, "a partition needs at least one group of nodes", "for example `islands = [[\"S1\", \"S2\"]]`");
+                    self.wrong(
+                        &path,
+                        "a partition needs at least one group of nodes",
+                        "for example `islands = [[\"S1\", \"S2\"]]`",
+                    );
                 }
                 let islands: Vec<Vec<NodeId>> =
                     islands.iter().enumerate().map(|(i, island)| self.nodes(&format!("{path}[{i}]"), island)).collect();

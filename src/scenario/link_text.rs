@@ -60,11 +60,7 @@ pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
             LinkError::ask_again("link-truncated", place, format!("This link ends after {length} of {whole} characters."))
         } else {
             let more = length - whole;
-            LinkError::ask_again(
-                "link-damaged",
-                place,
-                format!("This link should have {whole} characters but has {more} more."),
-            )
+            LinkError::ask_again("link-damaged", place, format!("This link should have {whole} characters but has {more} more."))
         });
     }
     decompress_to_vec_with_limit(&unbase64(code)?, PACKED_MAX).map_err(|error| match error.status {

@@ -47,7 +47,8 @@ fn parse_with(text: &str, cluster: NodeNames, info: Option<&SystemInfo>) -> Resu
     }
     let predicate = parser.any_of()?;
     if parser.peek().is_some() {
-        return Err(parser.unexpected("`and`, `or`, or the end", "use commas between conditions on one node, and `and` between predicates"));
+        return Err(parser
+            .unexpected("`and`, `or`, or the end", "use commas between conditions on one node, and `and` between predicates"));
     }
     Ok(predicate)
 }
@@ -480,7 +481,8 @@ pub(super) fn names_of(cluster: &NodeNames) -> String {
 
 fn time(number: &str, unit: &str, column: u32) -> Parsed<u64> {
     let time: Result<Time, String> = format!("{number} {unit}").parse();
-    time.map(|time| time.us).map_err(|message| Diagnostic::at("", message, "the smallest unit is one microsecond").at_column(column))
+    time.map(|time| time.us)
+        .map_err(|message| Diagnostic::at("", message, "the smallest unit is one microsecond").at_column(column))
 }
 
 fn signed(negative: bool, value: i64) -> i64 {

@@ -58,7 +58,10 @@ impl SavedRun {
         let latest = latest(&self.plan.system);
         // An unknown system is reported later, when the plan is opened.
         if latest > 0 && self.behaviour > latest {
-            let why = format!("this run was made with version {} of {}; this lab has version {latest}", self.behaviour, self.plan.system);
+            let why = format!(
+                "this run was made with version {} of {}; this lab has version {latest}",
+                self.behaviour, self.plan.system
+            );
             return Err(Wrong { place: ".behaviour".into(), why });
         }
         Ok(corrections::as_of(self.plan, self.behaviour))

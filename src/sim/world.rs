@@ -12,11 +12,11 @@ use super::naming::NodeNames;
 use super::plan::{Action, ClockAct, Cut, DiskAct, Generator, MessageAct, Operation, Plan, Refusal};
 use super::search::Budgets;
 use super::trace::{Event, EventKind, Loss, Sink};
-#[allow(deprecated)]
-pub use crate::released::Seat;
 use crate::base::draw::{Purpose, Sequence, mix};
 use crate::base::{Encode, Encoder, EventId, Fingerprint, LocalTime, NodeId, Note, OpId, Place, WriteId, sorted};
 use crate::contract::core::{Core, Effect, Effects, Input, Message, Outcome, TimerName};
+#[allow(deprecated)]
+pub use crate::released::Seat;
 use std::sync::Arc;
 
 /// Connects a system's cores to a world: creates nodes and parses client operations.

@@ -64,7 +64,8 @@ fn letter(BranchId(id): BranchId) -> String {
 
 /// Shortens a sentence by dropping its reason.
 fn without_reason(sentence: &str) -> String {
-    sentence.split_once(": ").map_or(sentence.to_owned(), |(happens, _)| format!("{happens}."))
+    let reason = [": ", ", so ", ", because ", " because ", ", weil "].iter().filter_map(|start| sentence.find(start)).min();
+    reason.map_or(sentence.to_owned(), |at| format!("{}.", &sentence[..at]))
 }
 
 impl Playback {

@@ -62,10 +62,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("trace.no-events.hint", "Compare the parser with this line, character by character."),
     ("trace.no-lines", "The file contains no events."),
     ("trace.no-lines.hint", "Each line must be a JSON object with host, clock and event."),
-    (
-        "trace.passed-over",
-        "{n} non-empty {n|line does|lines do} not match the parser; the first is line {line}.",
-    ),
+    ("trace.passed-over", "{n} non-empty {n|line does|lines do} not match the parser; the first is line {line}."),
     ("trace.passed-over.hint", "Such lines are skipped, as in ShiViz."),
     ("trace.delimiter", "The delimiter matches {n} {n|time|times}, but the parser matches nothing in between."),
     ("trace.delimiter.hint", "Leave it empty for a single execution. Otherwise it must match the line between executions."),
@@ -115,7 +112,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("trace.no-such-event.hint", "Add the missing events to that host's log."),
     ("trace.clock-back", "{host}'s clock entry for {other} drops from {was} on line {line} to {is} here."),
     ("trace.clock-back.hint", "The entries of a vector clock never decrease."),
-    ("trace.clock-merge", "This follows event {n} of {host} (line {line}), whose entry for {other} is {knows}, but here it is {is}."),
+    (
+        "trace.clock-merge",
+        "This follows event {n} of {host} (line {line}), whose entry for {other} is {knows}, but here it is {is}.",
+    ),
     ("trace.clock-merge.hint", "A clock takes the maximum of its predecessors' entries, then adds 1 for its own host."),
     ("trace.clock-cycle", "This event and event {n} of {host} (line {line}) depend on each other."),
     ("trace.clock-cycle.hint", "Two events cannot each happen before the other. Check both clocks."),

@@ -177,7 +177,8 @@ impl OpenLab {
             playback.set_out();
         }
         let scenario = lesson.as_ref().map(|lesson| lesson.id.clone()).unwrap_or_default();
-        let opened = OpenLab { playback, lesson, panic_context: Rc::new(PanicContext { scenario, seed, ..PanicContext::default() }) };
+        let opened =
+            OpenLab { playback, lesson, panic_context: Rc::new(PanicContext { scenario, seed, ..PanicContext::default() }) };
         opened.remember_plan();
         opened.remember_moment();
         Ok(opened)
@@ -216,7 +217,10 @@ impl Lab {
     }
 }
 
-pub(super) fn with<T>(opened: &RefCell<Option<OpenLab>>, work: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<T>) -> Fallible<T> {
+pub(super) fn with<T>(
+    opened: &RefCell<Option<OpenLab>>,
+    work: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<T>,
+) -> Fallible<T> {
     let english = Arguments { lang: Lang::En };
     if panic::stopped() {
         return Err(english.problem("stopped", "", &[]));

@@ -1,7 +1,7 @@
 //! Lab calls that change a run: branches, interventions, undo and broken rules.
 
 use super::answers::{Fallible, answer, row};
-use super::lab::{OpenLab, Lab, built_in, empty_list};
+use super::lab::{Lab, OpenLab, built_in, empty_list};
 use crate::base::NodeId;
 use crate::sim::plan::{Action, Operation};
 use crate::view::compare::ActedInBoth;

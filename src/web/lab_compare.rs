@@ -69,7 +69,8 @@ impl Lab {
             if ours != theirs {
                 return Err(read.problem("other-run", "link", &[]));
             }
-            let graft = opened.playback.graft_begin(link.plan.interventions, link.branch).map_err(|error| opened.problem(&error))?;
+            let graft =
+                opened.playback.graft_begin(link.plan.interventions, link.branch).map_err(|error| opened.problem(&error))?;
             Ok((graft, link.marks.events))
         });
         let (mut graft, event) = match begun {

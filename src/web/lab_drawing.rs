@@ -3,7 +3,7 @@
 use super::answers::{Fallible, answer, targets};
 use super::arguments::{Arguments, is_absent};
 use super::canvas;
-use super::lab::{OpenLab, Lab};
+use super::lab::{Lab, OpenLab};
 use crate::base::NodeId;
 use crate::drawing::layout::{Camera, LayoutKind, LogPart, Naming, ViewOptions};
 use crate::drawing::palette::Theme;

@@ -2,7 +2,7 @@
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, WHOLE_MAX};
-use super::lab::{OpenLab, Lab, empty_list, with};
+use super::lab::{Lab, OpenLab, empty_list, with};
 use super::promises::promise;
 use crate::base::{Level, NodeId};
 use crate::scenario::predicate::Shown;

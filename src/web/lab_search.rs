@@ -2,7 +2,7 @@
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, WHOLE_MAX, is_absent};
-use super::lab::{OpenLab, Lab, with};
+use super::lab::{Lab, OpenLab, with};
 use super::lab_time::aborted;
 use super::promises::promise;
 use crate::timeline::{Error, Futures, Limits, Outcome, Shortest};
@@ -152,7 +152,11 @@ fn shortest_slice(
 }
 
 /// Goes on to the branch of a failure.
-fn arrive(opened: &mut OpenLab, arriving: &mut Option<Arriving>, spent: &mut dyn FnMut() -> bool) -> Fallible<Option<FailureRow>> {
+fn arrive(
+    opened: &mut OpenLab,
+    arriving: &mut Option<Arriving>,
+    spent: &mut dyn FnMut() -> bool,
+) -> Fallible<Option<FailureRow>> {
     let Some(arriving) = arriving else { return Ok(None) };
     told(opened, |opened| opened.playback.arrive(arriving, &mut |_| spent()))
 }

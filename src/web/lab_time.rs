@@ -2,7 +2,7 @@
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, WHOLE_MAX, is_absent};
-use super::lab::{OpenLab, Lab, with};
+use super::lab::{Lab, OpenLab, with};
 use super::promises::{promise, stopwatch};
 use crate::scenario;
 use crate::timeline::{StepKind, Stop};

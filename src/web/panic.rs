@@ -70,7 +70,8 @@ pub(super) fn stopped() -> bool {
 fn last_words(info: &PanicHookInfo<'_>) {
     STOPPED.set(true);
     let message = info.to_string();
-    let panic_context = CURRENT.try_with(|current| current.try_borrow().map(|panic_context| Rc::clone(&panic_context)).unwrap_or_default());
+    let panic_context =
+        CURRENT.try_with(|current| current.try_borrow().map(|panic_context| Rc::clone(&panic_context)).unwrap_or_default());
     let panic_context = panic_context.unwrap_or_default();
     let report = Object::new();
     set(&report, "message", &message.as_str().into());

@@ -52,8 +52,11 @@ impl Lab {
         let part = self.with(|opened, read| {
             let there = read.flag_or_not(&read.property(&options, "there", "options")?, "options.there")?;
             let (options, ..) = opened.view_options(read, &options, Naming::None)?;
-            let part =
-                if there { opened.playback.on_other(|lab| lab.log_part(&options)) } else { Some(opened.playback.log_part(&options)) };
+            let part = if there {
+                opened.playback.on_other(|lab| lab.log_part(&options))
+            } else {
+                Some(opened.playback.log_part(&options))
+            };
             Ok(row(&part))
         });
         part.unwrap_or(JsValue::NULL)

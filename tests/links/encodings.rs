@@ -250,9 +250,11 @@ fn answer() -> impl Strategy<Value = ApplyResult> {
             lives
         })),
         lease().prop_map(|lease| ApplyResult::Lock(command::CommandResult::Ended(lease))),
-        (sequencer(), any::<bool>()).prop_map(|(shown, valid)| ApplyResult::Lock(command::CommandResult::Checked { shown, valid })),
-        (small(), any::<bool>(), option::of(small()))
-            .prop_map(|(created, exists, before)| { ApplyResult::Lock(command::CommandResult::Place(InQueue { created, exists, before })) }),
+        (sequencer(), any::<bool>())
+            .prop_map(|(shown, valid)| ApplyResult::Lock(command::CommandResult::Checked { shown, valid })),
+        (small(), any::<bool>(), option::of(small())).prop_map(|(created, exists, before)| {
+            ApplyResult::Lock(command::CommandResult::Place(InQueue { created, exists, before }))
+        }),
     ]
 }
 

@@ -144,10 +144,9 @@ fn of_a_request_it_is_told_whom_it_goes_to_and_what_keeps_it() {
     let scene = lab.scene("cluster", &ViewOptions::sized(800.0, 600.0)).expect("a picture");
     let waits = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.content == "1 request queued");
     assert!(scene.shapes.iter().any(waits), "it is seen beneath the client");
-    for (fault, why) in [
-        (Action::Cut(Cut::Isolate(NodeId(5))), "of the partition."),
-        (Action::Crash(NodeId(0)), "the process is down."),
-    ] {
+    for (fault, why) in
+        [(Action::Cut(Cut::Isolate(NodeId(5))), "of the partition."), (Action::Crash(NodeId(0)), "the process is down.")]
+    {
         let mut lab = quiet();
         lab.act(fault).expect("it can be done");
         let told = format!("You sent \"put x 1001\" from client 1 to S1. It will not reach S1 because {why}");

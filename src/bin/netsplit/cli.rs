@@ -187,8 +187,9 @@ fn load_changed(name: &str, change: impl FnOnce(&mut schema::Scenario)) -> Resul
         };
         return Err(Diagnostic::at("", format!("unknown scenario `{name}`"), hint).into());
     }
-    let text = std::fs::read_to_string(name)
-        .map_err(|error| Diagnostic::at("", format!("{name}: {error}"), "check that the file exists, is readable and contains UTF-8 text"))?;
+    let text = std::fs::read_to_string(name).map_err(|error| {
+        Diagnostic::at("", format!("{name}: {error}"), "check that the file exists, is readable and contains UTF-8 text")
+    })?;
     let mut parsed = toml::parse(name, &text).map_err(Failure::Unusable)?;
     change(&mut parsed);
     compile(&parsed).map_err(|mut diagnostics| {

@@ -76,7 +76,8 @@ fn read(file: &str) -> Result<Vec<u8>, Diagnostic> {
         "-" => std::io::stdin().lock().read_to_end(&mut bytes).map(drop),
         _ => std::fs::read(file).map(|read| bytes = read),
     };
-    done.map(|()| bytes).map_err(|error| Diagnostic::at("", format!("{file}: {error}"), "check that the file exists and is readable"))
+    done.map(|()| bytes)
+        .map_err(|error| Diagnostic::at("", format!("{file}: {error}"), "check that the file exists and is readable"))
 }
 
 /// The execution with a name, or with a number from 1; `option` is what asks for it.

@@ -24,7 +24,7 @@ use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::clock::checks::{ClockChecks, PROPERTIES};
 use crate::systems::clock::core::config::{Config, ConfigError, Mode};
-use crate::systems::clock::core::message::{Act, ClockResponse, Ask, Message, Request, Timer};
+use crate::systems::clock::core::message::{Act, Ask, ClockResponse, Message, Request, Timer};
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::notes;
 use crate::systems::clock::core::rules::{MUTANTS, Rules};

@@ -9,7 +9,7 @@ use crate::sim::plan::Cluster;
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::broadcaster::Broadcaster;
 use crate::systems::clock::core::client::Client;
-use crate::systems::clock::core::message::{Act, ClockResponse, Ask, Context, Message, Object, Request, Timer};
+use crate::systems::clock::core::message::{Act, Ask, ClockResponse, Context, Message, Object, Request, Timer};
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::process::Process;
 use crate::systems::clock::core::replica::Replica;

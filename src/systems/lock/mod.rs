@@ -23,7 +23,7 @@ use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::lock::checks::{LockChecks, PROPERTIES};
 use crate::systems::lock::core::config::{Config, ConfigError, Variant};
-use crate::systems::lock::core::message::{LockResponse, Ask, Message, Request, Timer};
+use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer};
 use crate::systems::lock::core::notes;
 use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::rules::{MUTANTS, Rules};
@@ -113,7 +113,10 @@ impl Deployment for Locks {
             _ => return Err(format!("\"{verb}\" is not a lock operation; use one of: {}", VERBS.join(", "))),
         };
         if !verbs(&self.config).contains(&verb) {
-            return Err(format!("\"{verb}\" is not available with these settings; use one of: {}", verbs(&self.config).join(", ")));
+            return Err(format!(
+                "\"{verb}\" is not available with these settings; use one of: {}",
+                verbs(&self.config).join(", ")
+            ));
         }
         if args.len() < own || args.len() > own + 1 {
             return Err(format!("{verb} takes {what}, found {}", args.len()));
@@ -308,7 +311,8 @@ mod tests {
 
     #[test]
     fn bad_settings_are_told_with_their_place_and_a_hint() {
-        let refused = |settings: &[(&str, i64)]| super::super::open(&plan(settings)).err().expect("these settings cannot work together");
+        let refused =
+            |settings: &[(&str, i64)]| super::super::open(&plan(settings)).err().expect("these settings cannot work together");
         for (settings, place) in [
             (&[("ttl_us", 0)][..], "settings.ttl_us"),
             (&[("ttl_us", i64::MAX)], "settings.ttl_us"),

@@ -10,7 +10,7 @@ use crate::sim::World;
 use crate::sim::naming::NodeNames;
 use crate::systems::lock::Locks;
 use crate::systems::lock::core::consensus::replica::Replica;
-use crate::systems::lock::core::message::{LockResponse, Ask, Message, Request, Timer, Token};
+use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::resource::Resource;
 use crate::systems::lock::core::role::{Holder, Role};

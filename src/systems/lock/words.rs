@@ -58,7 +58,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     // The resource
     ("lock.accepts", "{me} accepts {key} = {value} from {client}, with fencing token {fence}."),
     ("lock.accepts.unfenced", "{me} accepts {key} = {value} from {client}."),
-    ("lock.rejects", "{me} rejects {key} = {value} from {client}: its fencing token is {fence}, and {me} has already seen {greatest}."),
+    (
+        "lock.rejects",
+        "{me} rejects {key} = {value} from {client}: its fencing token is {fence}, and {me} has already seen {greatest}.",
+    ),
     ("lock.accepts-shown", "{me} accepts {key} = {value} from {client}: it considers sequencer {generation} valid."),
     ("lock.asks-about", "{me} asks the lock service whether {client} still holds {key} with sequencer {generation}."),
     ("lock.refuses-shown", "{me} rejects {key} = {value} from {client}: sequencer {generation} is no longer valid."),
@@ -74,7 +77,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lock.asks-to-extend", "{me} asks all nodes to renew {key}."),
     ("lock.may-not-extend", "{me} may not renew {key}: the lock has expired or was already renewed {done} {done|time|times}."),
     ("lock.extended", "{me} has renewed {key} and holds it for another {for} (renewal {nth})."),
-    ("lock.not-extended", "{me} fails to renew {key}: {yes} of {nodes} {nodes|node|nodes} agreed. The lock still expires in {left}."),
+    (
+        "lock.not-extended",
+        "{me} fails to renew {key}: {yes} of {nodes} {nodes|node|nodes} agreed. The lock still expires in {left}.",
+    ),
     ("lock.is-over", "{me}'s expiry timer fires, so it deletes {key} on all nodes."),
     ("lock.writes", "{me} writes {value} as holder of {key}, with fencing token {fence}."),
     ("lock.writes.unfenced", "{me} writes {value} as holder of {key}."),
@@ -114,12 +120,15 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lock.keeps.key", "{me} has saved the state of {key} to disk, where it will survive a crash."),
     ("lock.keeps.accepted", "{me} has saved the value {n} from {peer} and can now acknowledge the write."),
     // Verdicts
-    ("lock.exclusion-by-belief.holds", "Mutual exclusion as clients see it passes in this run: at most one client believes it holds the lock."),
     (
-        "lock.exclusion-by-belief.violated",
-        "Mutual exclusion is violated at {at}: {a} and {b} both believe they hold {key}.",
+        "lock.exclusion-by-belief.holds",
+        "Mutual exclusion as clients see it passes in this run: at most one client believes it holds the lock.",
     ),
-    ("lock.exclusion-by-effect.holds", "Mutual exclusion as the resource sees it passes in this run: no old holder overwrote a newer holder's write."),
+    ("lock.exclusion-by-belief.violated", "Mutual exclusion is violated at {at}: {a} and {b} both believe they hold {key}."),
+    (
+        "lock.exclusion-by-effect.holds",
+        "Mutual exclusion as the resource sees it passes in this run: no old holder overwrote a newer holder's write.",
+    ),
     (
         "lock.exclusion-by-effect.unknown-far",
         "Mutual exclusion as the resource sees it is unknown: there are too many grants to tell which is older.",
@@ -172,7 +181,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "lock.bounded-extension.violated",
         "Renewal limit is violated at {at}: {node} renews its lock {nth} times, but only {most} {most|is|are} allowed.",
     ),
-    ("lock.bounded-attempt.holds", "Bounded attempt passes in this run: every attempt asks all nodes in parallel and ends within its timeout."),
+    (
+        "lock.bounded-attempt.holds",
+        "Bounded attempt passes in this run: every attempt asks all nodes in parallel and ends within its timeout.",
+    ),
     ("lock.bounded-attempt.violated", "Bounded attempt is violated at {at}: {node} has waited {open}, but the limit is {most}."),
     (
         "lock.bounded-attempt.violated-asked",
@@ -184,12 +196,18 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "Holder access is violated at {at}: {node} rejects {client}'s fencing token {fence}, the highest so far.",
     ),
     ("lock.no-livelock.holds", "No livelock in this run: clients do not keep splitting the vote."),
-    ("lock.no-livelock.violated", "Livelock at {at}: {splits} attempts in a row split the vote for {key}, and no client gets the lock."),
+    (
+        "lock.no-livelock.violated",
+        "Livelock at {at}: {splits} attempts in a row split the vote for {key}, and no client gets the lock.",
+    ),
     // Properties
     ("exclusion-by-belief.name", "Mutual exclusion as clients see it"),
     ("exclusion-by-belief.about", "At most one client at a time believes it holds the lock. This depends on clocks."),
     ("exclusion-by-effect.name", "Mutual exclusion as the resource sees it"),
-    ("exclusion-by-effect.about", "The resource never accepts an older holder's write after a newer holder's. This needs no clock."),
+    (
+        "exclusion-by-effect.about",
+        "The resource never accepts an older holder's write after a newer holder's. This needs no clock.",
+    ),
     ("covered-belief.name", "Majority backing"),
     ("covered-belief.about", "While a client holds a lock, no majority of nodes would grant it to another client."),
     ("valid-grant.name", "Valid grant"),
@@ -199,10 +217,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("own-release.name", "Owner-only release"),
     ("own-release.about", "Only the owner of a lock can release it."),
     ("clean-failure.name", "Cleanup after failure"),
-    (
-        "clean-failure.about",
-        "A failed attempt leaves no keys behind. If a delete request is lost, that key expires instead.",
-    ),
+    ("clean-failure.about", "A failed attempt leaves no keys behind. If a delete request is lost, that key expires instead."),
     ("leases-end.name", "Lease expiry"),
     ("leases-end.about", "No node refuses a lock because of an expired key."),
     ("bounded-extension.name", "Renewal limit"),
@@ -250,24 +265,33 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("leases.legend.rejected", "rejected"),
     // Broken rules
     ("lock.mutant.release_by_resource.name", "Cleanup releases by name"),
-    (
-        "lock.mutant.release_by_resource",
-        "A failed attempt releases any lock of that name on the client, even another owner's.",
-    ),
+    ("lock.mutant.release_by_resource", "A failed attempt releases any lock of that name on the client, even another owner's."),
     ("lock.mutant.release_ignores_owner.name", "No owner check on release"),
     ("lock.mutant.release_ignores_owner", "A release does not check ownership, so one owner can release another's lock."),
     ("lock.mutant.stale_timer.name", "Timer never canceled"),
     ("lock.mutant.stale_timer", "A released lock's timer keeps running and deletes the next lock of that name."),
     ("lock.mutant.timer_not_moved.name", "Timer not reset on renewal"),
-    ("lock.mutant.timer_not_moved", "A renewal does not reset the holder's timer, so the keys are deleted at the original expiry time."),
+    (
+        "lock.mutant.timer_not_moved",
+        "A renewal does not reset the holder's timer, so the keys are deleted at the original expiry time.",
+    ),
     ("lock.mutant.expired_stays.name", "Expired keys never removed"),
     ("lock.mutant.expired_stays", "An expired key still blocks the lock, so no client gets it again after a holder crashes."),
     ("lock.mutant.no_elapsed.name", "Elapsed time ignored"),
-    ("lock.mutant.no_elapsed", "The time spent acquiring is not subtracted, so a client may use a lock that has already expired."),
+    (
+        "lock.mutant.no_elapsed",
+        "The time spent acquiring is not subtracted, so a client may use a lock that has already expired.",
+    ),
     ("lock.mutant.no_node_timeout.name", "No timeout per node"),
-    ("lock.mutant.no_node_timeout", "An attempt waits for nodes without a timeout, so a node that is down can use up the lock's time."),
+    (
+        "lock.mutant.no_node_timeout",
+        "An attempt waits for nodes without a timeout, so a node that is down can use up the lock's time.",
+    ),
     ("lock.mutant.no_release_on_failure.name", "No cleanup after failure"),
-    ("lock.mutant.no_release_on_failure", "A failed attempt leaves its keys behind, and they block other clients until they expire."),
+    (
+        "lock.mutant.no_release_on_failure",
+        "A failed attempt leaves its keys behind, and they block other clients until they expire.",
+    ),
     ("lock.mutant.token_from_time.name", "Timestamp as lock value"),
     ("lock.mutant.token_from_time", "Lock values come from the clock, so a client's requests in the same millisecond share one."),
     ("lock.mutant.absolute_expiry.name", "Expiry by the client's clock"),
@@ -282,9 +306,15 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lock.mutant.unfenced.name", "No fencing tokens"),
     ("lock.mutant.unfenced", "The resource accepts every write, so a late one can overwrite a newer holder's data."),
     ("lock.mutant.no_delayed_restart.name", "No wait after a restart"),
-    ("lock.mutant.no_delayed_restart", "A node that has lost its keys votes again immediately and may grant a lock that is still held."),
+    (
+        "lock.mutant.no_delayed_restart",
+        "A node that has lost its keys votes again immediately and may grant a lock that is still held.",
+    ),
     ("lock.mutant.plain_delete.name", "Delete without comparing"),
-    ("lock.mutant.plain_delete", "A node deletes a key without checking its lock value, so a release can remove another client's lock."),
+    (
+        "lock.mutant.plain_delete",
+        "A node deletes a key without checking its lock value, so a release can remove another client's lock.",
+    ),
     ("lock.mutant.no_drift.name", "Clock drift ignored"),
     ("lock.mutant.no_drift", "The holder ignores clock drift and still relies on a lock that has expired on faster nodes."),
     ("lock.mutant.sequential_acquire.name", "Nodes asked one at a time"),
@@ -300,7 +330,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lock.mutant.fence_above_only.name", "Equal fencing token rejected"),
     ("lock.mutant.fence_above_only", "The resource accepts only higher fencing tokens, so it rejects a holder's second write."),
     ("lock.mutant.fence_forgotten.name", "Fencing token not saved"),
-    ("lock.mutant.fence_forgotten", "The resource loses its highest fencing token in a crash and accepts writes from old holders again."),
+    (
+        "lock.mutant.fence_forgotten",
+        "The resource loses its highest fencing token in a crash and accepts writes from old holders again.",
+    ),
     ("lock.mutant.fixed_retry_delay.name", "Fixed retry delay"),
     ("lock.mutant.fixed_retry_delay", "All clients retry after the same delay, so they keep splitting the vote."),
     ("lock.mutant.write_without_recheck.name", "No expiry check before writing"),
@@ -342,13 +375,19 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lock.one-woken.holds", "No thundering herd in this run: a release wakes no client needlessly."),
     ("lock.one-woken.violated", "Thundering herd at {at}: {node} wakes {woken} clients, but only one can get the lock."),
     ("lock.one-entry.holds", "One entry per lease passes in this run: no client queues behind itself."),
-    ("lock.one-entry.violated", "Duplicate entry at {at}: {node} has queued {client} twice for {key}, but {client} knows of only one entry."),
+    (
+        "lock.one-entry.violated",
+        "Duplicate entry at {at}: {node} has queued {client} twice for {key}, but {client} knows of only one entry.",
+    ),
     ("lock.same-table.holds", "Lock tables match: servers that have applied the same entries have the same locks."),
     (
         "lock.same-table.violated",
         "Lock tables differ at {at}: {node} and {other} both applied {applied} {applied|entry|entries} but have different locks.",
     ),
-    ("lock.valid-sequencer.holds", "Valid sequencer passes in this run: no write that arrived after its lock had ended was accepted."),
+    (
+        "lock.valid-sequencer.holds",
+        "Valid sequencer passes in this run: no write that arrived after its lock had ended was accepted.",
+    ),
     (
         "lock.valid-sequencer.violated",
         "Stale sequencer at {at}: {client}'s write to {key} is accepted, but its lock ended {since} earlier.",
@@ -378,7 +417,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lock.mutant.fence_from_time.name", "Timestamp as fencing token"),
     ("lock.mutant.fence_from_time", "Fencing tokens come from the holder's wall clock, so a newer holder may get a lower one."),
     ("lock.mutant.follower_expires.name", "Followers expire leases"),
-    ("lock.mutant.follower_expires", "Each server expires leases by its own clock and bypasses the log, so their lock tables diverge."),
+    (
+        "lock.mutant.follower_expires",
+        "Each server expires leases by its own clock and bypasses the log, so their lock tables diverge.",
+    ),
     ("lock.mutant.keep_alive_ignored.name", "Keep-alives ignored"),
     ("lock.mutant.keep_alive_ignored", "The leader acknowledges keep-alives but does not restart the lease timer."),
     ("lock.mutant.keep_alive_alone.name", "Keep-alives bypass the log"),
@@ -406,10 +448,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "A client gives up its lock early by this fraction of the time to live, because clocks drift.",
     ),
     ("lock.setting.drift_us", "Fixed drift allowance"),
-    (
-        "lock.setting.drift_us.about",
-        "A client also subtracts this fixed margin from its lock, because expiry times are rounded.",
-    ),
+    ("lock.setting.drift_us.about", "A client also subtracts this fixed margin from its lock, because expiry times are rounded."),
     ("lock.setting.fencing", "Fencing tokens"),
     (
         "lock.setting.fencing.about",

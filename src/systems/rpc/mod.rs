@@ -22,7 +22,7 @@ use crate::sim::{Deployment, World};
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
 use crate::systems::rpc::core::backoff::Backoff;
 use crate::systems::rpc::core::config::{Config, ConfigError, Work};
-use crate::systems::rpc::core::message::{Balance, Ask, Message, Request, Timer};
+use crate::systems::rpc::core::message::{Ask, Balance, Message, Request, Timer};
 use crate::systems::rpc::core::notes;
 use crate::systems::rpc::core::queue::Order;
 use crate::systems::rpc::core::role::Role;
@@ -127,9 +127,7 @@ impl Deployment for Calls {
             "charge" | "faulty" => (1, "an amount and an optional work time in milliseconds"),
             "redrive" if !args.is_empty() => return Err(format!("redrive takes no number, found {}", args.len())),
             "redrive" => (0, ""),
-            "reuse" => {
-                (2, "an amount, the number of the call whose id is reused, and an optional work time in milliseconds")
-            }
+            "reuse" => (2, "an amount, the number of the call whose id is reused, and an optional work time in milliseconds"),
             "update" if self.config.tiers > 1 => {
                 return Err("update needs a single server; with several tiers, use charge".to_owned());
             }
@@ -143,7 +141,9 @@ impl Deployment for Calls {
             ("faulty", Some(0)) => return Err("a charge of 0 is rejected before it reaches the worker".to_owned()),
             ("faulty", Some(amount)) => Ask::Faulty { account, amount: *amount },
             ("redrive", _) => Ask::Redrive { account },
-            ("charge" | "reuse", Some(0)) => return Err("a charge of 0 is invalid; use poison to send an invalid request".to_owned()),
+            ("charge" | "reuse", Some(0)) => {
+                return Err("a charge of 0 is invalid; use poison to send an invalid request".to_owned());
+            }
             ("charge" | "reuse", Some(amount)) => Ask::Charge { account, amount: *amount },
             ("update", _) => Ask::Update { account, seen: 0 },
             ("poison", _) => Ask::Charge { account, amount: 0 },

@@ -9,7 +9,7 @@ use crate::systems::rpc::Calls;
 use crate::systems::rpc::checks::RpcChecks;
 use crate::systems::rpc::checks::latency::{CLASSES, class_us};
 use crate::systems::rpc::core::breaker;
-use crate::systems::rpc::core::call::{Phase, CallOutcome};
+use crate::systems::rpc::core::call::{CallOutcome, Phase};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::queue::Job;
 use crate::systems::rpc::core::role::Role;

@@ -10,7 +10,7 @@ use crate::systems::rpc::Calls;
 use crate::systems::rpc::core::breaker::State;
 use crate::systems::rpc::core::call::Phase;
 use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::{Balance, Ask, Message, Request, Says, Timer};
+use crate::systems::rpc::core::message::{Ask, Balance, Message, Request, Says, Timer};
 use crate::systems::rpc::core::queue::FOR_EVER;
 use crate::systems::rpc::core::relay::Relay;
 use crate::systems::rpc::core::role::Role;

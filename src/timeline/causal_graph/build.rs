@@ -25,9 +25,9 @@ pub struct Foreign {
     /// (event, parent).
     pub(super) parents: Vec<(u32, u32)>,
     /// How many events of its lane came before each.
-    pub(super) host: Vec<u32>,
+    pub(super) seat: Vec<u32>,
     /// Events of each lane.
-    hosts: Vec<u32>,
+    seats: Vec<u32>,
     /// For each event, the partner to align it with; empty if there are no pairs.
     pub(super) beside: Vec<u32>,
 }
@@ -44,7 +44,7 @@ impl Foreign {
             return None;
         }
         self.lanes.push(name.into());
-        self.hosts.push(0);
+        self.seats.push(0);
         Some(self.lanes.len() as u16 - 1)
     }
 
@@ -58,9 +58,9 @@ impl Foreign {
         let number = self.lane.len() as u32;
         self.lane.push(lane);
         self.label.push(label);
-        let hosts = &mut self.hosts[lane as usize];
-        self.host.push(*hosts);
-        *hosts += 1;
+        let seats = &mut self.seats[lane as usize];
+        self.seat.push(*seats);
+        *seats += 1;
         self.untimed |= at_us.is_none();
         self.time.push(at_us.unwrap_or_default());
         self.parents.extend(parents.iter().map(|parent| (number, *parent)));

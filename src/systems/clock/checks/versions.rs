@@ -12,7 +12,7 @@ use super::{Falls, P};
 use crate::base::{Encoder, EventId, NodeId, Note, NoteKind, OpId};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::clock::core::client::Client;
-use crate::systems::clock::core::message::{ClockResponse, Ask, Object};
+use crate::systems::clock::core::message::{Ask, ClockResponse, Object};
 use crate::systems::clock::core::replica::Replica;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

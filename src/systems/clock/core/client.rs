@@ -2,7 +2,7 @@
 //! outcome.
 
 use super::config::Config;
-use super::message::{ClockResponse, Ask, Context, Message, Request, Timer, encode_context};
+use super::message::{Ask, ClockResponse, Context, Message, Request, Timer, encode_context};
 use super::node::Node;
 use super::notes;
 use crate::base::{Encode, Encoder, NodeId, Note, OpId};

@@ -6,7 +6,7 @@ use super::matrix::Matrix;
 use super::stamp::{Actor, Stamp};
 use super::version::VersionVector;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, Shape, TimerName, RecordSummary};
+use crate::contract::core::{Class, MessageKind, RecordSummary, Shape, TimerName};
 use std::sync::Arc;
 
 /// A client's command to a process.
@@ -369,7 +369,9 @@ impl Record {
     pub(crate) fn told(&self) -> RecordSummary {
         match self {
             Record::Start | Record::StartAs(_) => RecordSummary::plain(0, 0),
-            Record::Delivered(message) => RecordSummary { kind: 1, node: NodeId(message.origin as u16), figure: message.n as u32 },
+            Record::Delivered(message) => {
+                RecordSummary { kind: 1, node: NodeId(message.origin as u16), figure: message.n as u32 }
+            }
             Record::Object { key, .. } => RecordSummary::plain(2, *key),
         }
     }

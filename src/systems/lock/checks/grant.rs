@@ -9,7 +9,7 @@ use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Variant;
 use crate::systems::lock::core::message::Token;
-use crate::systems::lock::core::node::{NodeEvent, LockNode};
+use crate::systems::lock::core::node::{LockNode, NodeEvent};
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 use std::collections::{BTreeMap, BTreeSet};

@@ -9,7 +9,7 @@ use crate::systems::lock::core::message::{Accepted, Token};
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::resource::{Resource, Ruling};
 use crate::systems::lock::core::role::{Holder, Role};
-use crate::systems::lock::core::session::{SessionEvent, Phase};
+use crate::systems::lock::core::session::{Phase, SessionEvent};
 use crate::systems::replicated::locks::command::Revision;
 use std::collections::VecDeque;
 
@@ -127,7 +127,10 @@ impl Leases {
         let mut again = Vec::new();
         for belief in self.beliefs.iter_mut().filter(|belief| belief.open && belief.client == node) {
             let session = client.sessions.iter().find(|s| s.token == belief.token && s.phase == Phase::Held);
-            let writes = client.deeds.iter().any(|observation| matches!(observation, SessionEvent::Wrote(_, token) if *token == belief.token));
+            let writes = client
+                .deeds
+                .iter()
+                .any(|observation| matches!(observation, SessionEvent::Wrote(_, token) if *token == belief.token));
             if up && writes {
                 // A client that writes believed it held the lock until now, whatever its clock says.
                 belief.wrote_us = event.at_us.saturating_add(1);

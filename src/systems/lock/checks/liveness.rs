@@ -10,10 +10,10 @@ use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::contract::pauses::Pauses;
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
-use crate::systems::lock::core::node::{NodeEvent, LockNode};
+use crate::systems::lock::core::node::{LockNode, NodeEvent};
 use crate::systems::lock::core::resource::{Resource, Ruling};
 use crate::systems::lock::core::role::Holder;
-use crate::systems::lock::core::session::{SessionEvent, Phase};
+use crate::systems::lock::core::session::{Phase, SessionEvent};
 use std::collections::BTreeMap;
 
 /// The maximum number of split votes in a row.

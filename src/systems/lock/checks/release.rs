@@ -4,7 +4,7 @@ use super::notes;
 use super::{Falls, P};
 use crate::base::{NodeId, Note};
 use crate::sim::trace::Event;
-use crate::systems::lock::core::node::{NodeEvent, LockNode};
+use crate::systems::lock::core::node::{LockNode, NodeEvent};
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 

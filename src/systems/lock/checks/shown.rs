@@ -31,7 +31,8 @@ impl Shown {
         self.came = resource.came();
         self.late.retain(|nth, _| *nth <= self.came);
         for observation in resource.observations() {
-            let Some((since_us, ended)) = self.late.remove(&observation.nth).filter(|_| observation.ruling == Ruling::Accepted) else {
+            let Some((since_us, ended)) = self.late.remove(&observation.nth).filter(|_| observation.ruling == Ruling::Accepted)
+            else {
                 continue;
             };
             let client = observation.write.token.client;

@@ -10,7 +10,7 @@ use super::config::Config;
 use super::message::{Ask, Message, Request, Timer, Token};
 use super::notes;
 use super::role::Role;
-use super::session::{Alarm, SessionEvent, Phase, Round, Session, held_by, refuse};
+use super::session::{Alarm, Phase, Round, Session, SessionEvent, held_by, refuse};
 use super::timers;
 use super::writes::{Write, Writes};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};

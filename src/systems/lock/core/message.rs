@@ -2,7 +2,7 @@
 
 use super::consensus::watches::Watch;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, Message as _, MessageKind, Shape, TimerName, RecordSummary};
+use crate::contract::core::{Class, Message as _, MessageKind, RecordSummary, Shape, TimerName};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
 

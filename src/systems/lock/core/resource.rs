@@ -13,7 +13,7 @@ use super::timers;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId};
 use crate::contract::core::{Effects, Input, Slot};
 use crate::systems::raft::core as raft;
-use crate::systems::replicated::locks::command::{CommandResult, Command, Sequencer};
+use crate::systems::replicated::locks::command::{Command, CommandResult, Sequencer};
 use crate::systems::replicated::machine;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;

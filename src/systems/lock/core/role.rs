@@ -7,7 +7,7 @@ use super::consensus::replica::Replica;
 use super::message::{LockResponse, Message, Record, Request, Timer};
 use super::node::LockNode;
 use super::resource::Resource;
-use super::session::{SessionEvent, Session};
+use super::session::{Session, SessionEvent};
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
 use crate::contract::core::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;

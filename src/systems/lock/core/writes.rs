@@ -4,7 +4,7 @@ use super::config::Config;
 use super::message::{Message, Token};
 use super::notes;
 use super::role::Role;
-use super::session::{SessionEvent, Session};
+use super::session::{Session, SessionEvent};
 use crate::base::{Encode, Encoder, LocalTime, Note, OpId};
 use crate::contract::core::{Effects, Outcome};
 use crate::systems::replicated::locks::command::Sequencer;

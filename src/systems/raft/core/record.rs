@@ -3,7 +3,7 @@
 use super::entry::{Entries, Index, Term};
 use super::log::Log;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Slot, RecordSummary};
+use crate::contract::core::{RecordSummary, Slot};
 
 /// Term and vote. One record, so that no crash can come between the two.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -59,7 +59,9 @@ impl Record {
     /// A summary of the record for display.
     pub(crate) fn told(&self) -> RecordSummary {
         match self {
-            Record::HardState(HardState { term, voted_for: Some(node) }) => RecordSummary { kind: 0, node: *node, figure: *term as u32 },
+            Record::HardState(HardState { term, voted_for: Some(node) }) => {
+                RecordSummary { kind: 0, node: *node, figure: *term as u32 }
+            }
             Record::HardState(HardState { term, voted_for: None }) => RecordSummary::plain(1, *term as u32),
             Record::Append { from, entries } => RecordSummary::plain(2, (*from + entries.len() as u64 - 1) as u32),
         }

@@ -6,7 +6,7 @@
 //! watches the previous entry and checks again when it is removed. Lock-delay and sequencers come from Chubby (Burrows 2006,
 //! 2.4).
 
-use super::command::{CommandResult, Command, DELAY, Lease, Mode, Place, Revision, Sequencer};
+use super::command::{Command, CommandResult, DELAY, Lease, Mode, Place, Revision, Sequencer};
 use crate::base::{Encode, Encoder, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -208,7 +208,9 @@ impl Table {
                 }
                 CommandResult::Done
             }
-            Command::Enqueue { name, lease, number, mode } => CommandResult::Place(self.enqueue(revision, name, (lease, number), mode)),
+            Command::Enqueue { name, lease, number, mode } => {
+                CommandResult::Place(self.enqueue(revision, name, (lease, number), mode))
+            }
             Command::Look { name, created, mode } => CommandResult::Place(self.place(name, created, mode)),
             Command::Undelay { name, since } => {
                 if let Some(lock) = self.locks.get_mut(&name).filter(|lock| lock.delayed == Some(since)) {
@@ -375,7 +377,10 @@ mod tests {
         for late in [grant(2), next(6, 0)] {
             assert!(matches!(table.apply(6, late), CommandResult::Lives { lives: false, .. }));
         }
-        assert!(matches!(table.apply(7, grant(7)), CommandResult::Lives { lives: true, .. }), "one that lives is not ended by it");
+        assert!(
+            matches!(table.apply(7, grant(7)), CommandResult::Lives { lives: true, .. }),
+            "one that lives is not ended by it"
+        );
     }
 
     #[test]

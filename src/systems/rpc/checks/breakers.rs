@@ -7,7 +7,7 @@ use super::{Falls, P, whose};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::breaker::{SLICES, Settings};
-use crate::systems::rpc::core::call::{CallEvent, Failure, CallOutcome};
+use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::rules::Refusal;
@@ -52,7 +52,9 @@ impl Breakers {
                     watch.hears(settings, id, !counts, now_us);
                 }
                 CallEvent::Saw(id) => watch.hears(settings, id, true, now_us),
-                CallEvent::Ended { id, told: CallOutcome::Ok(_), by, .. } if by == Some(id) => watch.hears(settings, id, true, now_us),
+                CallEvent::Ended { id, told: CallOutcome::Ok(_), by, .. } if by == Some(id) => {
+                    watch.hears(settings, id, true, now_us)
+                }
                 _ => {}
             }
         }

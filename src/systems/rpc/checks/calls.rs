@@ -11,7 +11,7 @@ use crate::contract::pauses::Pauses;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
-use crate::systems::rpc::core::call::{CallEvent, Failure, CallOutcome};
+use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::config::Config;
 use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
@@ -91,7 +91,8 @@ impl Calls {
                     self.open.entry(id).or_default().refused = true;
                 }
                 CallEvent::Heard(id) => {
-                    let ends = |observation: &CallEvent| matches!(observation, CallEvent::Ended { id: ended, .. } if *ended == id);
+                    let ends =
+                        |observation: &CallEvent| matches!(observation, CallEvent::Ended { id: ended, .. } if *ended == id);
                     if !client.observations().iter().any(ends) {
                         let note = Note::new(&notes::REPLIES_COUNT_VIOLATED, whose(event, id));
                         falls.at(P::RepliesCount, event, note, &[], &[id.client]);
@@ -107,7 +108,11 @@ impl Calls {
                         falls.at(P::RightReply, event, note, &[], &[id.client]);
                     }
                 }
-                CallEvent::Failed(..) | CallEvent::Waits { .. } | CallEvent::KeptBack(_) | CallEvent::Hedged(_) | CallEvent::Saw(_) => {}
+                CallEvent::Failed(..)
+                | CallEvent::Waits { .. }
+                | CallEvent::KeptBack(_)
+                | CallEvent::Hedged(_)
+                | CallEvent::Saw(_) => {}
             }
         }
     }

@@ -12,7 +12,7 @@ use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
-use crate::systems::rpc::core::server::{ServerEvent, Server};
+use crate::systems::rpc::core::server::{Server, ServerEvent};
 use std::collections::BTreeMap;
 
 /// The effects and reported outcome of one charge.

@@ -15,7 +15,7 @@ use crate::sim::trace::{Event, EventKind};
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::config::Config;
-use crate::systems::rpc::core::server::{ServerEvent, Server};
+use crate::systems::rpc::core::server::{Server, ServerEvent};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -160,7 +160,8 @@ impl Goodput {
     /// Checks the server's last step.
     pub(super) fn server(&mut self, server: &Server) {
         let Some(second) = self.now() else { return };
-        second.offered += server.observations().iter().filter(|observation| matches!(observation, ServerEvent::Arrived(_))).count() as u32;
+        second.offered +=
+            server.observations().iter().filter(|observation| matches!(observation, ServerEvent::Arrived(_))).count() as u32;
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {

@@ -8,7 +8,7 @@ use super::notes;
 use super::{Falls, P, whose};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::Event;
-use crate::systems::rpc::core::call::{CallEvent, Failure, CallOutcome};
+use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::rules::Refusal;

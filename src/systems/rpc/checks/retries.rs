@@ -9,7 +9,7 @@ use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::contract::pauses::ROUNDING_US;
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::backoff::Backoff;
-use crate::systems::rpc::core::call::{CallEvent, Failure, CallOutcome};
+use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::config::Config;
 use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
@@ -116,7 +116,12 @@ impl Account {
                     earned = call.cost.filter(|_| budget.returns).unwrap_or(budget.success);
                 }
             }
-            CallEvent::Heard(_) | CallEvent::Saw(_) | CallEvent::Waits { .. } | CallEvent::KeptBack(_) | CallEvent::Hedged(_) | CallEvent::Joined { .. } => {}
+            CallEvent::Heard(_)
+            | CallEvent::Saw(_)
+            | CallEvent::Waits { .. }
+            | CallEvent::KeptBack(_)
+            | CallEvent::Hedged(_)
+            | CallEvent::Joined { .. } => {}
         }
         self.tokens = self.tokens.saturating_add(earned).min(budget.capacity);
     }

@@ -8,7 +8,7 @@ use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::CallEvent;
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::CallId;
-use crate::systems::rpc::core::server::{ServerEvent, Server};
+use crate::systems::rpc::core::server::{Server, ServerEvent};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Number of finished calls whose counts are kept for late attempts.

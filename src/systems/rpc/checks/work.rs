@@ -9,7 +9,7 @@ use super::{Falls, P};
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::message::{Ask, CallId};
-use crate::systems::rpc::core::server::{ServerEvent, Server};
+use crate::systems::rpc::core::server::{Server, ServerEvent};
 use std::collections::BTreeMap;
 
 /// Worker failures per unfinished request.
@@ -36,7 +36,9 @@ impl Work {
                 ServerEvent::LetGo(id) | ServerEvent::Charged(id, _) => {
                     self.0.remove(&id);
                 }
-                ServerEvent::Arrived(attempt) if matches!(attempt.ask, Ask::Redrive { .. }) => self.0.retain(|_, times| *times < most),
+                ServerEvent::Arrived(attempt) if matches!(attempt.ask, Ask::Redrive { .. }) => {
+                    self.0.retain(|_, times| *times < most)
+                }
                 _ => {}
             }
         }

@@ -13,11 +13,11 @@ mod sending;
 
 use super::breaker::{Breaker, Change};
 use super::budget::Bucket;
-use super::call::{Call, CallEvent, Phase, CallOutcome};
+use super::call::{Call, CallEvent, CallOutcome, Phase};
 use super::config::Config;
 use super::latency::Latencies;
 use super::limiter::Limiter;
-use super::message::{Balance, Ask, CallId, Message, Request, Says, Timer};
+use super::message::{Ask, Balance, CallId, Message, Request, Says, Timer};
 use super::notes;
 use super::role::Role;
 use super::rules::Refusal;

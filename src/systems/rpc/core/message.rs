@@ -3,7 +3,7 @@
 use super::dead_letters::DeadLetter;
 use super::rules::Refusal;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, Shape, TimerName, RecordSummary};
+use crate::contract::core::{Class, MessageKind, RecordSummary, Shape, TimerName};
 
 /// Uniquely identifies a call; all its attempts share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -8,7 +8,7 @@
 
 use super::client::Client;
 use super::config::Config;
-use super::message::{Balance, Attempt, CallId, Message, Record, Request, Says};
+use super::message::{Attempt, Balance, CallId, Message, Record, Request, Says};
 use super::notes;
 use super::role::Role;
 use super::rules::{Refusal, Rules};

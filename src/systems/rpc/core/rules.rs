@@ -8,7 +8,7 @@
 //! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the correct rule. A doc comment
 //! ends its sentence with where the rule is from: `(see Brooker 2015)`.
 
-use super::call::{Failure, CallOutcome};
+use super::call::{CallOutcome, Failure};
 use super::dedup::State;
 use super::message::{Ask, CallId, Key};
 use crate::contract::mutants::mutants;

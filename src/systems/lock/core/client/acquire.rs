@@ -3,7 +3,7 @@
 use super::super::message::{Message, Request, Token};
 use super::super::notes;
 use super::super::role::Role;
-use super::super::session::{Alarm, SessionEvent, Job, Phase, Round, Session};
+use super::super::session::{Alarm, Job, Phase, Round, Session, SessionEvent};
 use super::{Client, SESSIONS_MAX};
 use crate::base::{LocalTime, NodeId, Note, OpId};
 use crate::contract::core::{Effects, Outcome};
@@ -118,7 +118,14 @@ impl Client {
         session.valid_until_us = now.monotonic_us.saturating_add(validity_us);
         let (key, token, fence, valid_until_us) = (session.key, session.token, session.fence, session.valid_until_us);
         self.alarms.push(Alarm { at_us: valid_until_us, key, token });
-        self.observations.push(SessionEvent::Granted { key, token, fence, since_us: since.0, valid_until_us, votes: Some(since.1) });
+        self.observations.push(SessionEvent::Granted {
+            key,
+            token,
+            fence,
+            since_us: since.0,
+            valid_until_us,
+            votes: Some(since.1),
+        });
         out.note(Note::new(&notes::HOLDS, [u64::from(key), validity_us, fence]));
         session.begin(validity_us, now, out);
     }

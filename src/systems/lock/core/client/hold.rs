@@ -3,7 +3,7 @@
 use super::super::message::{LockResponse, Message, Request};
 use super::super::notes;
 use super::super::role::Role;
-use super::super::session::{Alarm, SessionEvent, Job, Phase, Round, Session, held_by, refuse};
+use super::super::session::{Alarm, Job, Phase, Round, Session, SessionEvent, held_by, refuse};
 use super::super::writes::{Open, Write};
 use super::Client;
 use crate::base::{LocalTime, NodeId, Note, OpId};

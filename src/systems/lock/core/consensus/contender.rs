@@ -10,10 +10,10 @@ use super::watches::Watch;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
 use crate::contract::core::{Effects, Input, Outcome};
 use crate::systems::lock::core::config::Config;
-use crate::systems::lock::core::message::{LockResponse, Ask, Message, Request, Timer, Token};
+use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
 use crate::systems::lock::core::notes;
 use crate::systems::lock::core::role::Role;
-use crate::systems::lock::core::session::{SessionEvent, Job, Phase, Session, held_by, refuse};
+use crate::systems::lock::core::session::{Job, Phase, Session, SessionEvent, held_by, refuse};
 use crate::systems::lock::core::timers;
 use crate::systems::lock::core::writes::{Open, Write, Writes};
 use crate::systems::raft::core as raft;
@@ -43,7 +43,15 @@ impl Contender {
     /// A client before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Contender {
         let finder = Finder::new(id, config.nodes());
-        Contender { id, config, sessions: Vec::new(), writes: Writes::default(), finder, armed: [None; 4], observations: Vec::new() }
+        Contender {
+            id,
+            config,
+            sessions: Vec::new(),
+            writes: Writes::default(),
+            finder,
+            armed: [None; 4],
+            observations: Vec::new(),
+        }
     }
 
     /// Its locks, in the order in which they were asked for.
@@ -161,7 +169,9 @@ impl Contender {
                     false => self.found(at, found, now, out),
                 }
             }
-            (command::CommandResult::Place(found), Step::Look) if found.created == place.created => self.found(at, found, now, out),
+            (command::CommandResult::Place(found), Step::Look) if found.created == place.created => {
+                self.found(at, found, now, out)
+            }
             (command::CommandResult::Ended(lease), Step::End) if lease == place.lease => {
                 let job = self.sessions.remove(at).job;
                 job.iter().for_each(|job| out.reply(job.op, Outcome::Ok(LockResponse::Released)));
@@ -352,7 +362,14 @@ impl Contender {
             Step::Hold => {
                 session.extensions = session.extensions.saturating_add(1);
                 let (token, key, nth) = (session.token, session.key, session.extensions);
-                self.observations.push(SessionEvent::Extended { token, nth, since_us, before_us, valid_until_us: until_us, votes: None });
+                self.observations.push(SessionEvent::Extended {
+                    token,
+                    nth,
+                    since_us,
+                    before_us,
+                    valid_until_us: until_us,
+                    votes: None,
+                });
                 out.note(Note::new(&notes::LIVES_ON, [key.into(), validity_us]));
             }
             Step::Enqueue | Step::Look | Step::Wait | Step::End => {}

@@ -11,7 +11,7 @@ use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::timers;
 use crate::systems::raft::core as raft;
 use crate::systems::raft::core::{NodeSet, Server};
-use crate::systems::replicated::locks::command::{CommandResult, Command, Lease, Mode};
+use crate::systems::replicated::locks::command::{Command, CommandResult, Lease, Mode};
 use crate::systems::replicated::locks::table::Table;
 use crate::systems::replicated::machine;
 use crate::systems::replicated::machine::{Machine, Op};

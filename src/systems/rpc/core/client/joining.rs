@@ -1,7 +1,7 @@
 //! Request collapsing (*single flight*): a read waits for the reply to an identical read in flight and shares its success,
 //! failure or timeout.
 
-use super::super::call::{CallEvent, Phase, CallOutcome};
+use super::super::call::{CallEvent, CallOutcome, Phase};
 use super::super::message::CallId;
 use super::super::notes;
 use super::super::role::Role;

@@ -6,7 +6,7 @@ use super::super::notes;
 use super::super::queue::{FOR_EVER, Job};
 use super::super::role::Role;
 use super::super::rules::Refusal;
-use super::{ServerEvent, RESTART_US, Server, Unsynced, answer, of};
+use super::{RESTART_US, Server, ServerEvent, Unsynced, answer, of};
 use crate::base::{Note, WriteId};
 use crate::contract::core::Effects;
 
