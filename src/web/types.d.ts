@@ -121,6 +121,10 @@ export interface ViewText { id: ViewName; name: string; axis: "stage" | "positio
 export interface RulesText {
   properties: { id: string; name: string; about: string }[];
   mutants: MutantRow[];
+  /**
+   * A `name` ends in its unit: `_us`, `_ppm`, `_percent`. A range of 0 to 1 is a switch. `scope` says whether a node or a pair can have its
+   * own value. `choices` names the values, from 0, if they have names.
+   */
   settings: {
     name: string;
     default: number;
@@ -134,13 +138,7 @@ export interface RulesText {
   }[];
 }
 
-/**
- * A setting of the system. Its `name` ends in its unit: `_us`, `_ppm`, `_percent`. A range of 0 to 1 makes it a switch. `scope` says
- * where it can be overridden. `choices` names its values, from 0, if they have names.
- */
-export type SettingRow = RulesText["settings"][number];
-
-/** The rules of a core, extracted from the source code that actually runs. */
+/** The rules of a core, cut out of the source that runs. */
 export interface Excerpts {
   source: string;
   rules: RuleSource[];

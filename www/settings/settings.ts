@@ -1,5 +1,5 @@
 /** `<netsplit-settings>`: the size of the cluster, its load, and everything that its system lets one set. A change runs it again. */
-import type { Lab, SettingRow } from "../netsplit.js";
+import type { Lab, RulesText } from "../netsplit.js";
 import { h, redraw } from "../lab/dom.js";
 import { numbers, t } from "../lab/language.js";
 import { runAgain } from "../lab/run-again.js";
@@ -130,7 +130,7 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
 }
 
 /** A setting of the system as a field: a switch and a word are chosen, a number is typed. */
-function settingField(plan: Plan, setting: SettingRow): Field | Choice {
+function settingField(plan: Plan, setting: RulesText["settings"][number]): Field | Choice {
   const { name, label, about, min, max } = setting;
   const value = plan.settings.findLast((each) => each.name === name)?.value ?? setting.default;
   const set = (value: number): Plan => ({ ...plan, settings: [...plan.settings.filter((each) => each.name !== name), { name, value }] });
