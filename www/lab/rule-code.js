@@ -37,7 +37,7 @@ const inWords = (text) =>
   text.split(/(`[^`]*`|\*[^*]*\*)/).map((part) => (part.startsWith("`") ? h("code", null, part.slice(1, -1)) : part.startsWith("*") ? h("em", null, part.slice(1, -1)) : part));
 
 /**
- * A whole function, which the keyboard can scroll. Lines that only the wrong variant has are marked.
+ * A whole function, which the keyboard can scroll. Lines that only the broken version has are marked.
  *
  * @param {Rule} rule @param {string[]} [wrong] the body of the variant that is in force
  */

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * `<netsplit-rules>`: the rules that the papers name, with their source, and their wrong variants: right and wrong lines
+ * `<netsplit-rules>`: the rules that the papers name, with their source, and their broken versions: right and wrong lines
  * beside each other, and a switch.
  *
  * @typedef {import("../netsplit.js").MutantRow} Mutant

@@ -84,7 +84,7 @@ class Views extends Part {
     this.#chip.classList.toggle("violated", violated > 0);
     this.#chip.hidden = verdicts.length === 0;
 
-    const foreign = this.app.provenance?.matches === false ? [t("This run differs from the one that was shared.")] : [];
+    const foreign = this.app.provenance?.matches === false ? [t("This run differs from the shared run.")] : [];
     setText(this.#broken, [...foreign, ...system.broken.map((mutant) => `${t("Broken rule: {rule}.", { rule: mutant.name })} ${mutant.about}`)].join(" "));
   }
 }
