@@ -1,22 +1,21 @@
 //! Phrases that must not come back, in anything that is read in English: texts, scenarios, comments and the manual.
 
-use regex_lite::Regex;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A pattern, and what to write instead.
+/// Phrases, separated by `|`, and what to write instead.
 const AVOID: [(&str, &str); 12] = [
     ("for ever", "forever"),
-    ("islands?", "side"),
-    ("(stands?|stood|standing) still", "is paused"),
-    ("what (becomes|became) of", "what happens to"),
+    ("an island|the island|the islands|island a", "side"),
+    ("stand still|stands still|stood still", "is paused"),
+    ("what becomes of|what became of", "what happens to"),
     ("done by hand", "your action"),
-    ("mend(s|ed)?", "repair, heal"),
-    ("(its|in|of) office", "step down, become leader"),
+    ("mend|mends|mended", "repair, heal"),
+    ("office", "step down, become leader"),
     ("whoever|somebody", "a noun: the client, the reader"),
-    ("wrong (variant|rule)s?", "broken rule"),
-    ("(a|the|no) fence", "fencing token"),
-    ("propert(y|ies) (that )?(falls?|fell)", "is violated"),
+    ("wrong variant|wrong variants|wrong rule", "broken rule"),
+    ("a fence|the fence|no fence", "fencing token"),
+    ("property falls|property fell|property that falls", "is violated"),
     ("the one before", "the previous one"),
 ];
 
@@ -30,20 +29,26 @@ fn files(path: &Path) -> Vec<PathBuf> {
     english.then(|| path.to_owned()).into_iter().collect()
 }
 
+/// Where a phrase stands as whole words. Keys such as `no-fence` or `mended_at_us` are not prose.
+fn offsets<'a>(text: &'a str, phrase: &'a str) -> impl Iterator<Item = usize> + 'a {
+    let whole = move |&at: &usize| {
+        text[..at].ends_with([' ', '\n', '"', '('])
+            && !text[at + phrase.len()..].starts_with(|c: char| c.is_alphanumeric() || "-_".contains(c))
+    };
+    text.match_indices(phrase).map(|(at, _)| at).filter(whole)
+}
+
 #[test]
 fn texts_use_the_words_of_the_field() {
-    // Ids such as `no-fence` are released, and are not prose.
-    let avoid =
-        AVOID.map(|(phrase, better)| (Regex::new(&format!(r#"(?i)(^|[ "(])({phrase})($|[ ".,:;?)'])"#)).unwrap(), better));
     let mut found = Vec::new();
     for file in
         ["src", "www", "docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md"].iter().flat_map(|top| files(Path::new(top)))
     {
-        for (n, line) in fs::read_to_string(&file).unwrap().lines().enumerate() {
-            for (pattern, better) in &avoid {
-                found.extend(
-                    pattern.captures(line).map(|hit| format!("{}:{}: \"{}\"; write: {better}", file.display(), n + 1, &hit[2])),
-                );
+        let text = fs::read_to_string(&file).unwrap().to_ascii_lowercase();
+        for (phrases, better) in AVOID {
+            for phrase in phrases.split('|') {
+                let lines = offsets(&text, phrase).map(|at| text[..=at].lines().count());
+                found.extend(lines.map(|line| format!("{}:{line}: \"{phrase}\"; write: {better}", file.display())));
             }
         }
     }

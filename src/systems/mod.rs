@@ -73,7 +73,7 @@ pub struct Shelf {
 pub struct Number {
     /// Key of its label.
     pub key: &'static str,
-    /// What stands there before somebody changes it.
+    /// The initial value.
     pub usual: Usual,
 }
 

@@ -248,7 +248,7 @@ fn what_was_done_as_one_is_undone_as_one_and_what_came_before_and_after_stays() 
     let group: Vec<u32> = [1, 2].map(|node| session.act(Action::Crash(NodeId(node))).unwrap().n).to_vec();
     assert_eq!(session.undo_among(std::slice::from_ref(&group)).map(|undone| undone.n), Ok(group[0]));
     session.finish();
-    assert_eq!((session.cursor().position, session.fingerprint()), first, "both of the group, and not the one before it");
+    assert_eq!((session.cursor().position, session.fingerprint()), first, "both of the group, and not the previous action");
     session.undo_among(std::slice::from_ref(&group)).unwrap();
     session.finish();
     assert_eq!((session.cursor().position, session.fingerprint()), before);

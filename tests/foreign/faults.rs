@@ -74,7 +74,7 @@ fn vectors_that_contradict_each_other_are_told_with_both_lines() {
     let imported = go(&[r#"c {"c":1}"#, r#"a {"a":1}"#, r#"a {"a":2, "c":1}"#, r#"b {"b":1, "a":2}"#]);
     check(&imported, &[("clock-merge", 9, 3)]);
     let (message, _) = findings::finding(Lang::En, imported.all_findings().next().unwrap());
-    assert_eq!(message, "This event follows event 2 of a (line 7), whose entry for c is 1, but here it is 0.");
+    assert_eq!(message, "This follows event 2 of a (line 7), whose entry for c is 1, but here it is 0.");
     // What a knew of b gets less.
     let imported = go(&[r#"b {"b":1}"#, r#"b {"b":2}"#, r#"a {"a":1, "b":2}"#, r#"a {"a":2, "b":1}"#]);
     check(&imported, &[("clock-back", 9, 11)]);

@@ -11,7 +11,7 @@ const calm = { calm: true };
 test("the network is cut by a line over the stage, by hand or in one of the usual ways; Cancel changes nothing, and Heal mends", async (t) => {
   const { page } = await lab.visit(t, calm);
   const { event } = await cursor(page);
-  const start = page.getByRole("button", { name: "Cut the network.." });
+  const start = page.getByRole("button", { name: "Partition…" });
   const apply = page.getByRole("button", { name: "Apply" });
   const heal = page.getByRole("button", { name: "Heal the network" });
   const said = page.locator("netsplit-cut-bar p");
@@ -39,7 +39,7 @@ test("the network is cut by a line over the stage, by hand or in one of the usua
   await page.mouse.move(middle.x + along.x * scale, middle.y + along.y * scale, { steps: 4 });
   await page.mouse.up();
   await said.waitFor();
-  const [a = "", b = ""] = (await said.innerText()).split("Island B");
+  const [a = "", b = ""] = (await said.innerText()).split("Side B");
   assert.notEqual(a.includes("S1"), b.includes("S1"), "every node is on one side");
   assert.notEqual(a.includes("S1"), a.includes("S3"), "S1 and S3 are on different sides");
   await apply.click();
@@ -47,11 +47,11 @@ test("the network is cut by a line over the stage, by hand or in one of the usua
   await heal.waitFor({ state: "detached" });
 
   for (const [preset, says] of /** @type {[string, RegExp][]} */ ([
-    ["Half", /Island A: .+ Island B: /],
-    ["Isolate", /Island A: S\d\. /],
+    ["Split in half", /Side A: .+ Side B: /],
+    ["Isolate", /Side A: S\d\. /],
     ["Bridge", /reaches both/],
-    ["Ring", /two neighbours/],
-    ["One-way", /Nothing that .+ sends reaches/],
+    ["Ring", /two neighbors/],
+    ["One-way", /in one direction only\. From: .+ To: .+/],
   ])) {
     await start.click();
     await page.locator("netsplit-cut-bar").getByRole("button", { name: preset, exact: true }).click();
@@ -102,7 +102,7 @@ test("the form asks for what each system understands, and Enter sends it", async
     await go(page, `#${scenario}`);
     await opens(page, scenario);
     for (const verb of offered) {
-      await page.getByRole("button", { name: "Send a request.." }).click();
+      await page.getByRole("button", { name: "Send a request…" }).click();
       const verbs = form.getByLabel("Operation");
       await verbs.waitFor();
       assert.deepEqual(await verbs.locator("option").allInnerTexts(), offered);
@@ -128,7 +128,7 @@ test("every fault of the panel is taken by the lab", async (t) => {
   await page.getByRole("button", { name: "More faults" }).click();
   for (const group of ["Links", "Clocks", "Disks"]) {
     const details = await openFaults(page, group);
-    if (group === "Links") await details.getByLabel("Lost, %").fill("30");
+    if (group === "Links") await details.getByLabel("Lost (%)").fill("30");
     for (const name of await details.locator("button").allInnerTexts()) {
       const { event } = await cursor(page);
       await details.getByRole("button", { name, exact: true }).click();
@@ -141,14 +141,14 @@ test("every fault of the panel is taken by the lab", async (t) => {
 test("faults and cuts are of the nodes of the open run, and it is said if some were refused", async (t) => {
   const { page } = await lab.visit(t, { ...calm, path: "#raft/leader-crash" });
   await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.actAll([{ crash: 1 }, { crash: 1 }, { crash: 2 }]));
-  await page.locator(".caption-text", { hasText: /S3\b.* Done 2 of 3 times; the rest was refused\.$/ }).waitFor();
+  await page.locator(".caption-text", { hasText: /S3\b.* Applied 2 of 3 actions\. The rest were rejected\.$/ }).waitFor();
   const names = () => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.system.nodes.map((/** @type {any} */ { name }) => name));
   await page.getByRole("button", { name: "More faults" }).click();
   const choice = (await openFaults(page, "Nodes")).locator("select").first();
   const offered = async () => (await choice.locator("option").allInnerTexts()).filter((text) => !text.startsWith("All"));
   assert.deepEqual(await offered(), await names());
   const cut = async () => {
-    await page.getByRole("button", { name: "Cut the network.." }).first().click();
+    await page.getByRole("button", { name: "Partition…" }).first().click();
     await page.locator("netsplit-cut-bar .switch").first().waitFor();
     const shown = await page.locator("netsplit-cut-bar .switch > span").allInnerTexts();
     await page.locator("netsplit-cut-bar").getByRole("button", { name: "Cancel" }).click();
@@ -173,9 +173,9 @@ test("faults are for one kind of message, for all servers, for one message, and 
   await page.getByRole("button", { name: "More faults" }).click();
   const links = await openFaults(page, "Links");
   await links.locator("select").first().selectOption({ label: "All servers" });
-  await links.getByLabel("Which messages").selectOption({ label: "AppendEntriesResponse" });
-  await links.getByLabel("Usual ones").selectOption({ label: "Lossy: 30 % are lost" });
-  assert.equal(await links.getByLabel("Lost, %").inputValue(), "30");
+  await links.getByLabel("Applies to").selectOption({ label: "AppendEntriesResponse" });
+  await links.getByLabel("Preset").selectOption({ label: "Lossy: 30% lost" });
+  assert.equal(await links.getByLabel("Lost (%)").inputValue(), "30");
   await links.getByRole("button", { name: "Change these links" }).click();
   await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().interventions.length === 1);
   const kind = await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.system.messages.findIndex((/** @type {any} */ { name }) => name === "AppendEntriesResponse"));
@@ -184,10 +184,10 @@ test("faults are for one kind of message, for all servers, for one message, and 
 
   const clocks = await openFaults(page, "Clocks");
   await clocks.getByLabel("Node").selectOption({ label: "All servers" });
-  await clocks.getByRole("button", { name: "Jump apart" }).click();
+  await clocks.getByRole("button", { name: "Skew clocks" }).click();
   await clocks.getByText("S1: 400 ms behind. S2: 200 ms behind. S4: 200 ms ahead. S5: 400 ms ahead.").waitFor();
-  await clocks.getByRole("button", { name: "Set them right" }).click();
-  await clocks.getByText("The clocks are right.").waitFor();
+  await clocks.getByRole("button", { name: "Reset clocks" }).click();
+  await clocks.getByText("The clocks are accurate.").waitFor();
 
   const messages = await openFaults(page, "Messages");
   const before = (await done(page)).length;
@@ -195,8 +195,8 @@ test("faults are for one kind of message, for all servers, for one message, and 
   await page.waitForFunction((before) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().interventions.length > before, before);
   assert.equal((await done(page)).at(-1).message.act, "drop");
 
-  const order = await openFaults(page, "What comes next");
-  await order.getByRole("button", { name: "Let it happen now" }).click();
+  const order = await openFaults(page, "Pending events");
+  await order.getByRole("button", { name: "Trigger now" }).click();
   await page.waitForFunction((before) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().interventions.length > before + 1, before);
   assert.ok((await done(page)).at(-1).choose);
 
@@ -210,12 +210,12 @@ test("what is left blank about links stays as it is, and the fields show what is
   const { page } = await lab.visit(t, calm);
   await page.getByRole("button", { name: "More faults" }).click();
   const links = await openFaults(page, "Links");
-  const [from, to, loss] = [links.getByLabel("Delay from, ms"), links.getByLabel("Delay to, ms"), links.getByLabel("Lost, %")];
+  const [from, to, loss] = [links.getByLabel("Min delay (ms)"), links.getByLabel("Max delay (ms)"), links.getByLabel("Lost (%)")];
   const delays = [await from.getAttribute("placeholder"), await to.getAttribute("placeholder")];
   assert.ok(Number(delays[0]) > 0 && Number(delays[1]) >= Number(delays[0]), `${delays}`);
   const { event } = await cursor(page);
   await links.getByRole("button", { name: "Change these links" }).click();
-  await page.locator(".caption-text", { hasText: "Nothing is filled in" }).waitFor();
+  await page.locator(".caption-text", { hasText: "Fill in at least one field" }).waitFor();
   assert.equal((await cursor(page)).event, event);
   await loss.fill("25");
   await links.getByRole("button", { name: "Change these links" }).click();
@@ -231,7 +231,7 @@ test("figures that cannot be used are said at their field, and nothing is done",
   await page.getByRole("button", { name: "More faults" }).click();
   const links = await openFaults(page, "Links");
   const change = links.getByRole("button", { name: "Change these links" });
-  const loss = links.getByLabel("Lost, %", { exact: true });
+  const loss = links.getByLabel("Lost (%)", { exact: true });
   /** @param {import("playwright-core").Locator} field @param {RegExp} why */
   const refused = async (field, why) => {
     await change.click();
@@ -243,13 +243,13 @@ test("figures that cannot be used are said at their field, and nothing is done",
   };
   for (const figure of ["500", "-3"]) {
     await loss.fill(figure);
-    await refused(loss, /^A number from 0 to 100 belongs here/);
+    await refused(loss, /^Enter a number from 0 to 100/);
   }
   await visit.assertAccessible();
   await loss.fill("");
   assert.equal(await loss.getAttribute("aria-invalid"), null, "said until it is changed");
-  const to = links.getByLabel("Delay to, ms", { exact: true });
-  await links.getByLabel("Delay from, ms").fill("100");
+  const to = links.getByLabel("Max delay (ms)", { exact: true });
+  await links.getByLabel("Min delay (ms)").fill("100");
   await to.fill("5");
   await refused(to, /less than 100/);
   await to.fill("150");
@@ -258,9 +258,9 @@ test("figures that cannot be used are said at their field, and nothing is done",
   assert.deepEqual((await done(page))[0].channel.set.delay_us, [100_000, 150_000]);
 
   const disks = await openFaults(page, "Disks");
-  await disks.getByLabel("A write takes from, ms").fill("30");
-  await disks.getByRole("button", { name: "Set the time of writes" }).click();
-  assert.equal(await disks.getByLabel("to, ms", { exact: true }).getAttribute("aria-invalid"), "true");
+  await disks.getByLabel("Min write time (ms)").fill("30");
+  await disks.getByRole("button", { name: "Set write time" }).click();
+  assert.equal(await disks.getByLabel("Max write time (ms)", { exact: true }).getAttribute("aria-invalid"), "true");
   assert.equal((await done(page)).length, 1);
 });
 
@@ -277,10 +277,10 @@ test("undo says what it took back and where the future with it is kept; nothing 
   await page.locator(".steps li.done").first().waitFor();
   assert.deepEqual(await stage(), before, "after an intervention");
   await page.keyboard.press("Control+z");
-  await page.locator(".caption-text", { hasText: /^Undone: .*crash.* is kept as original/i }).waitFor();
+  await page.locator(".caption-text", { hasText: /^Undone: .*crash.* is saved as "original/i }).waitFor();
   await page.waitForFunction(() => document.querySelectorAll(".branches .branch").length === 2);
   assert.deepEqual(await stage(), before, "with branches");
-  await page.getByRole("button", { name: "Cut the network.." }).click();
+  await page.getByRole("button", { name: "Partition…" }).click();
   await page.getByRole("button", { name: "Apply" }).waitFor();
   assert.deepEqual(await stage(), before, "while cutting");
   await page.getByRole("button", { name: "Apply" }).click();
@@ -298,13 +298,13 @@ test("a rule switched on keeps the run before, with its branches", async (t) => 
   await page.getByRole("button", { name: "Details" }).click();
   await page.getByRole("tab", { name: "Rules" }).click();
   await page.getByRole("switch", { name: "no_persist_vote" }).click();
-  await page.locator(".caption-text", { hasText: "The run before is kept" }).waitFor();
+  await page.locator(".caption-text", { hasText: "Your previous run is saved" }).waitFor();
   await page.getByRole("button", { name: /^Back to Crash the leader/ }).click();
   await page.waitForFunction(() => document.querySelectorAll(".branches .branch").length === 2);
   assert.deepEqual(await branches(page), kept);
   assert.equal(await page.getByRole("switch", { name: "no_persist_vote" }).isChecked(), false);
   await page.getByRole("button", { name: /^Back to .*with no_persist_vote/ }).click();
-  await page.locator("netsplit-views [role=status]", { hasText: "Vote never written" }).waitFor();
+  await page.locator("netsplit-views [role=status]", { hasText: "Vote not saved to disk" }).waitFor();
 });
 
 test("from run to run and back, as often as one likes", async (t) => {
@@ -314,7 +314,7 @@ test("from run to run and back, as often as one likes", async (t) => {
   await page.evaluate(() => (location.hash = "#raft/leader-crash?seed=5"));
   const back = page.getByRole("button", { name: /^Back to Crash the leader/ });
   await back.waitFor();
-  await page.getByRole("button", { name: "Crash..", exact: true }).click();
+  await page.getByRole("button", { name: "Crash…", exact: true }).click();
   await page.getByRole("menuitem", { name: /^S2/ }).click();
   const seed = () => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.seed());
   const first = await seed();
@@ -384,7 +384,7 @@ test("what links do is shown without listing all pairs of nodes", async (t) => {
   await openCrowd(page, 200);
   await page.getByRole("button", { name: "More faults" }).click();
   const links = await openFaults(page, "Links");
-  await links.getByLabel("Delay from, ms").and(page.locator("[placeholder='1']")).waitFor();
+  await links.getByLabel("Min delay (ms)").and(page.locator("[placeholder='1']")).waitFor();
   const added = await page.evaluate(async () => {
     const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
     const { add } = Set.prototype;
@@ -411,11 +411,11 @@ test("the panel tells a cut once, whatever links it takes; a link that has other
   });
   const now = page.locator("netsplit-faults li");
   await now.first().waitFor();
-  assert.deepEqual(await now.allInnerTexts(), ["The network is cut: S1 and S2 | S3, S4, S5 and client 1."]);
+  assert.deepEqual(await now.allInnerTexts(), ["The network is partitioned: S1 and S2 | S3, S4, S5 and client 1."]);
   const links = await openFaults(page, "Links");
   await links.locator("select").first().selectOption({ label: "S1" });
   await links.locator("select").nth(1).selectOption({ label: "S3" });
-  await links.getByLabel("Lost, %").fill("30");
+  await links.getByLabel("Lost (%)").fill("30");
   await links.getByRole("button", { name: "Change these links" }).click();
   await now.nth(1).waitFor();
   assert.match((await now.allInnerTexts())[1] ?? "", /30 %.*S1 to S3/);

@@ -56,7 +56,7 @@ test("a seek that another overtakes says nothing of itself", async (t) => {
     return [app.lab.cursor().event, app.caption.text];
   });
   assert.equal(before, 20);
-  assert.doesNotMatch(said, /took the place/);
+  assert.doesNotMatch(said, /was superseded/);
   assert.notEqual(said, "");
 });
 

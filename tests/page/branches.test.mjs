@@ -88,7 +88,7 @@ test("a finger finds forks: their marks are as large as all that is pressed", as
   const box = await mark.boundingBox();
   assert.ok(box && box.width >= 44 && box.height >= 44, JSON.stringify(box));
   await mark.tap();
-  await page.locator(".caption-text", { hasText: / parts from this branch/ }).waitFor();
+  await page.locator(".caption-text", { hasText: / forks from this branch here/ }).waitFor();
 });
 
 test("a miniature of its end shows on hover and on focus, and nothing moves", async (t) => {
@@ -141,7 +141,7 @@ test("of many branches the row shows a few, and the sheet all with their picture
 test("forks hang from the time with the letters of their branches; B and Shift+B go there, and say who parts", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.keyboard.press("b");
-  await page.locator(".caption-text", { hasText: "one branch only" }).waitFor();
+  await page.locator(".caption-text", { hasText: "only one branch" }).waitFor();
   const forks = page.locator("netsplit-forks text");
   /** @type {number[]} */
   const left = [];
@@ -162,22 +162,22 @@ test("forks hang from the time with the letters of their branches; B and Shift+B
   const [later = 0, earlier = 0] = left;
   await page.keyboard.press("Shift+B");
   await cursorWhere(page, (at) => at.event === later);
-  await page.locator(".caption-text", { hasText: /^Here B ".*S5.*" parts from this branch/ }).waitFor();
+  await page.locator(".caption-text", { hasText: /^B ".*S5.*" forks from this branch here/ }).waitFor();
   assert.match((await page.getByRole("slider").getAttribute("aria-valuetext")) ?? "", /Here B .* parts/);
   await page.keyboard.press("Shift+B");
   await cursorWhere(page, (at) => at.event === earlier);
   await page.keyboard.press("Shift+B");
-  await page.locator(".caption-text", { hasText: "No branch parts from this one before." }).waitFor();
+  await page.locator(".caption-text", { hasText: "This branch has no earlier fork." }).waitFor();
   await page.keyboard.press("b");
   await cursorWhere(page, (at) => at.event === later);
 
   // A mark is there for pointers, too: it says the same, and does the same.
   const marks = page.locator("netsplit-forks button");
   await page.waitForFunction(() => document.querySelectorAll("netsplit-forks button").length === 1);
-  assert.match((await marks.getAttribute("title")) ?? "", /^Here C ".*" parts from this branch/);
+  assert.match((await marks.getAttribute("title")) ?? "", /^C ".*" forks from this branch here/);
   await marks.click();
   await cursorWhere(page, (at) => at.event === earlier);
-  await page.locator(".caption-text", { hasText: /^Here C ".*" parts from this branch/ }).waitFor();
+  await page.locator(".caption-text", { hasText: /^C ".*" forks from this branch here/ }).waitFor();
   const box = await marks.boundingBox();
   assert.ok(box && box.width >= 24 && box.height >= 24, JSON.stringify(box));
   // Dragged it is the time.

@@ -93,19 +93,19 @@ test("by ear alone: crash the leader, hear who takes over and that the writes ar
   assert.match(await ear.hears(new RegExp(`You crash ${leader}`)), /leader of term 1/);
 
   // The button is now the next step; the focus is still on it.
-  await ear.walkTo(/^button: Play until then Watch who takes over/, "Shift");
+  await ear.walkTo(/^button: Play to the next step See which server becomes leader/, "Shift");
   await page.keyboard.press("Enter");
   const elected = await ear.hears(/becomes leader of term 2/);
   const next = /S\d/.exec(elected)?.[0] ?? "";
   assert.notEqual(next, leader);
-  await ear.walkTo(/^button: Play until then Look whether/, "Shift");
+  await ear.walkTo(/^button: Play to the next step Look whether/, "Shift");
   await page.keyboard.press("Enter");
-  await ear.hears(/The question is answered/);
+  await ear.hears(/The scenario is complete/);
 
   // The focus is on what happened; it says why.
   assert.match(await ear.focus(), /^heading: What happened/);
   const told = await page.evaluate(() => document.activeElement?.nextElementSibling?.textContent ?? "");
-  assert.match(told, /a leader needs three votes/);
+  assert.match(told, /Every acknowledged write is on at least three/);
 
   // The list tells the same: one is crashed, another leads.
   await ear.tabTo(/^(listbox|option): /);

@@ -18,9 +18,9 @@ test("shelves by what one wants; the whole card is one link; the run keeps its p
   await page.getByRole("button", { name: "Scenarios" }).click();
   await cards(page).first().waitFor();
   assert.match(page.url(), /#scenarios$/);
-  assert.deepEqual(await layer(page).getByRole("heading", { level: 3 }).allInnerTexts(), ["Start here", "Agree", "Order events", "Hold a lock", "Ask and be answered", "Route users to regions", "Break a rule"]);
+  assert.deepEqual(await layer(page).getByRole("heading", { level: 3 }).allInnerTexts(), ["Start here", "Consensus", "Time and ordering", "Locks and leases", "Requests and retries", "Route users to regions", "Break a rule"]);
   const first = layer(page).locator("section").first().locator(".card a").first();
-  assert.match(await first.innerText(), /^Crash the leader\s+The leader crashes.*\s+Raft, 5 min, to begin with/);
+  assert.match(await first.innerText(), /^Crash the leader\s+The leader crashes.*\s+Raft, 5 min, beginner/);
   for (const shelf of await layer(page).locator("section").all()) assert.ok((await shelf.locator(".card").count()) <= 6);
   // Of the broken rules one sees a variety: each lets another property fall.
   const broken = await layer(page).locator("section", { has: page.getByRole("heading", { name: "Break a rule" }) }).locator("a").evaluateAll((links) => {
@@ -81,20 +81,20 @@ test("search and filters are kept in the address, and say what they leave", asyn
   const { page } = visit;
   await cards(page).first().waitFor();
   const falls = await cards(page).allInnerTexts();
-  assert.ok(falls.length > 1 && falls.every((text) => /Falls: .*Election Safety/.test(text)), falls.join("\n"));
+  assert.ok(falls.length > 1 && falls.every((text) => /Violates: .*Election Safety/.test(text)), falls.join("\n"));
   assert.equal(await layer(page).getByRole("status").first().innerText(), `${falls.length} scenarios`);
-  await layer(page).getByRole("searchbox").fill("four servers");
+  await layer(page).getByRole("searchbox").fill("half the votes");
   await cards(page).nth(1).waitFor({ state: "detached" });
-  assert.match(await cards(page).innerText(), /^Four servers/);
-  assert.match(page.url(), /search=four\+servers&/);
+  assert.match(await cards(page).innerText(), /^Two leaders, each with half the votes/);
+  assert.match(page.url(), /search=half\+the\+votes&/);
   await page.reload();
   await visit.started();
   await cards(page).first().waitFor();
   assert.equal(await cards(page).count(), 1);
-  assert.equal(await layer(page).getByLabel("Property that falls").inputValue(), "election-safety");
+  assert.equal(await layer(page).getByLabel("Violated property").inputValue(), "election-safety");
 
   await layer(page).getByRole("searchbox").fill("byzantine");
-  await layer(page).getByText('No scenario matches "byzantine", Election Safety and a property falls.').waitFor();
+  await layer(page).getByText('No scenario matches "byzantine", Election Safety and property violated.').waitFor();
   await layer(page).getByRole("button", { name: "Clear the filter" }).click();
   assert.match(page.url(), /#scenarios$/);
   await layer(page).getByRole("heading", { name: "Start here" }).waitFor();
@@ -117,7 +117,7 @@ test("on a telephone the first scenario is in view, and the filters are one tap 
   const { page } = await lab.visit(t, { path: "#scenarios", size: sizes.phone, touch: true, ...calm });
   await cards(page).first().waitFor();
   // The first scenario and the way to one's own files are there at once; filters are one tap away, which says how many are on.
-  for (const first of [layer(page).getByRole("button", { name: "Open a file.." }), cards(page).first()]) assert.ok(((await first.boundingBox())?.y ?? Infinity) < sizes.phone.height / 2);
+  for (const first of [layer(page).getByRole("button", { name: "Open a file…" }), cards(page).first()]) assert.ok(((await first.boundingBox())?.y ?? Infinity) < sizes.phone.height / 2);
   const outcome = layer(page).getByLabel("Outcome");
   assert.equal(await outcome.isVisible(), false);
   await layer(page).getByRole("button", { name: "Filter", exact: true }).tap();
@@ -131,5 +131,51 @@ test("whoever has chosen a scenario with the keyboard goes on at its question", 
   await page.getByRole("button", { name: "Scenarios" }).press("Enter");
   await cards(page).getByText("Cut off the minority").first().waitFor();
   await layer(page).locator(".card a", { hasText: "Cut off the minority" }).first().press("Enter");
-  await page.waitForFunction(() => document.activeElement?.matches("netsplit-story h2") && document.activeElement.textContent?.includes("who may still write?"));
+  await page.waitForFunction(() => document.activeElement?.matches("netsplit-story h2") && document.activeElement.textContent?.includes("Which side can still write?"));
+});
+
+/** @param {import("playwright-core").Page} page @param {string} text @returns {Promise<string[]>} the ids of the scenarios found, in order */
+async function search(page, text) {
+  await layer(page).getByRole("searchbox").fill(text);
+  return cards(page).locator("a").evaluateAll((links) => links.map((link) => link.getAttribute("href")?.split("#")[1] ?? ""));
+}
+
+test("search finds the phrases that people type, best matches first, regardless of case and hyphens", async (t) => {
+  const { page } = await lab.visit(t, { path: "#scenarios", ...calm });
+  await cards(page).first().waitFor();
+  /** @type {{ id: string, title: string, keywords: string[] }[]} */
+  const all = await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.catalogue);
+  const systems = {
+    raft: ["split brain", "network partition", "two leaders", "beginner"],
+    lock: ["fencing", "thundering herd"],
+    rpc: ["exactly once", "idempotent", "dead letter queue", "backoff", "overload", "retry storm"],
+    router: ["outage"],
+  };
+  for (const [system, phrases] of Object.entries(systems)) {
+    for (const phrase of phrases) {
+      const found = await search(page, phrase);
+      assert.ok(found.some((id) => id.startsWith(system)) && found.length < all.length, `${phrase}: ${found}`);
+      const best = all.filter(({ title, keywords }) => [title, ...keywords].some((text) => text.toLowerCase().replaceAll("-", " ").includes(phrase)));
+      assert.deepEqual(found.slice(0, best.length), best.map(({ id }) => id), phrase);
+      assert.deepEqual(await search(page, phrase.toUpperCase().replaceAll(" ", "-")), found, phrase);
+    }
+  }
+});
+
+test("searching for the label of a filter finds at least what that filter finds", async (t) => {
+  const { page } = await lab.visit(t, { path: "#scenarios", ...calm });
+  await cards(page).first().waitFor();
+  const filters = await layer(page).getByRole("combobox").all();
+  assert.equal(filters.length, 5);
+  for (const filter of filters) {
+    for (const label of (await filter.locator("option").allTextContents()).slice(1, 7)) {
+      await filter.selectOption({ label });
+      const filtered = await search(page, "");
+      await filter.selectOption("");
+      for (const text of label === "network partitions" ? ["partition", "network partition"] : [label]) {
+        const found = await search(page, text);
+        assert.deepEqual(filtered.filter((id) => !found.includes(id)), [], text);
+      }
+    }
+  }
 });

@@ -16,7 +16,7 @@ async function branch(page) {
   const { event } = await cursor(page);
   for (let n = 0; n < 5; n++) await page.keyboard.press("ArrowLeft");
   await cursorWhere(page, (at) => at.event === event - 5);
-  await page.getByRole("button", { name: "Crash..", exact: true }).click();
+  await page.getByRole("button", { name: "Crash…", exact: true }).click();
   await page.getByRole("menuitem", { name: /^S1/ }).click();
   await page.locator(".branch").nth(1).waitFor();
 }
@@ -67,14 +67,14 @@ test("what is done by hand is done in both, and where it cannot be, that is said
   const { page } = await lab.visit(t, { calm: true });
   await compare(page);
   await thereIs(page, /^S1.*(leader|follower)/);
-  await page.getByRole("button", { name: "Crash..", exact: true }).click();
+  await page.getByRole("button", { name: "Crash…", exact: true }).click();
   await page.getByRole("menuitem", { name: /^S2/ }).click();
   await hereIs(page, /^S2.*(crashed|down)/i);
   await thereIs(page, /^S2.*(crashed|down)/i);
-  await page.getByRole("button", { name: "Restart.." }).click();
+  await page.getByRole("button", { name: "Restart…" }).click();
   await page.getByRole("menuitem", { name: "S1", exact: true }).click();
   await hereIs(page, /^S1.*follower/);
-  await page.waitForFunction(() => /Not in ".+": The node is running/.test(document.querySelector(".caption-text")?.textContent ?? ""));
+  await page.waitForFunction(() => /Not applied in ".+": The node is running/.test(document.querySelector(".caption-text")?.textContent ?? ""));
 });
 
 test("the comparison is in the address: reload, back and forward", async (t) => {
@@ -185,7 +185,7 @@ test("with the keyboard alone: from the tree to the comparison, to the first dif
   await branch(page);
   await page.locator(".branch[aria-selected=true]").focus();
   await page.keyboard.press("Tab");
-  assert.equal(await page.evaluate(() => document.activeElement?.textContent), "Compare..");
+  assert.equal(await page.evaluate(() => document.activeElement?.textContent), "Compare…");
   await page.keyboard.press("Enter");
   await page.getByRole("menuitem", { name: "Compare with original" }).waitFor();
   await page.keyboard.press("Enter");
@@ -224,7 +224,7 @@ test("acting while the other branch is far behind waits until it has come, says 
     }, at_us);
   const waiting = await crashAt(150_000_000);
   assert.deepEqual([waiting.hidden, waiting.down], [false, 1], "only S1 is down, and has been");
-  assert.match(waiting.said, /^First "original" is played to this moment/);
+  assert.match(waiting.said, /^Your action will apply to both branches once "original" catches up/);
   await thereIs(page, /^S2.*(crashed|down)/i);
   await hereIs(page, /^S2.*(crashed|down)/i);
   await page.locator("netsplit-compare progress").waitFor({ state: "hidden" });
@@ -237,11 +237,11 @@ test("acting while the other branch is far behind waits until it has come, says 
   const { hidden } = await crashAt(900_000_000);
   assert.equal(hidden, false);
   await page.evaluate(() => void (/** @type {any} */ (document.querySelector("netsplit-lab")).app.act({ crash: 2 })));
-  await page.locator(".caption-text", { hasText: 'something else waits for "original" already' }).waitFor();
+  await page.locator(".caption-text", { hasText: 'another action is already waiting for "original"' }).waitFor();
   const bar = page.locator("netsplit-compare");
   await bar.getByRole("button", { name: "Cancel" }).focus();
   await page.keyboard.press("Enter");
-  await page.locator(".caption-text", { hasText: "Not done." }).waitFor();
+  await page.locator(".caption-text", { hasText: "Action canceled." }).waitFor();
   await bar.locator("progress").waitFor({ state: "hidden" });
   assert.equal(await page.evaluate(() => document.activeElement?.textContent), "End the comparison", "the focus stays in the bar");
   await page.evaluate(() => delete (/** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.tick));

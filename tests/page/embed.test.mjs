@@ -82,9 +82,9 @@ test("an embed that is asked for more shows it; what it cannot use it says", asy
   const { page } = await course(t, ({ lab }) => frame(`${lab}embed.html?story=1&actions=1&views=1&parent=course&theme=dark`, 'width="800" height="560"'));
   const embed = page.frameLocator("iframe");
   await embed.getByRole("button", { name: "Play" }).click();
-  await embed.locator("netsplit-notice", { hasText: "cannot use what its address says of parent" }).waitFor();
+  await embed.locator("netsplit-notice", { hasText: "URL has an invalid value for parent" }).waitFor();
   await embed.getByRole("region", { name: "Story" }).waitFor();
-  await embed.getByRole("button", { name: "Cut the network.." }).waitFor();
+  await embed.getByRole("button", { name: "Partition…" }).waitFor();
   await embed.getByRole("tab", { name: "Log" }).click();
   assert.equal(await embed.locator(":root").evaluate((root) => getComputedStyle(root).colorScheme), "dark");
 });
@@ -94,7 +94,7 @@ test("Open in the full lab: the same run at the same event, in a window of its o
   const embed = page.frameLocator("iframe");
   await embed.getByRole("button", { name: "Play" }).click();
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
-  await embed.getByRole("button", { name: "Crash.." }).click();
+  await embed.getByRole("button", { name: "Crash…" }).click();
   await embed.getByRole("menuitem", { name: /leader/ }).click();
   const opened = page.context().waitForEvent("page");
   await embed.getByRole("link", { name: "Open in the full lab" }).click();
@@ -103,7 +103,7 @@ test("Open in the full lab: the same run at the same event, in a window of its o
   const here = await embed.getByRole("slider").getAttribute("aria-valuetext");
   const place = (/** @type {string | null} */ text) => text?.split(" of ")[0];
   await whole.waitForFunction((text) => document.querySelector("input[type=range]")?.getAttribute("aria-valuetext")?.split(" of ")[0] === text, place(here));
-  await whole.getByRole("button", { name: "Restart.." }).waitFor();
+  await whole.getByRole("button", { name: "Restart…" }).waitFor();
   assert.deepEqual(visit.complaints, []);
 });
 

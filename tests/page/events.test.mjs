@@ -31,7 +31,7 @@ test("equal neighbours are one entry that can be opened", async (t) => {
   assert.ok(await fold.evaluate((button) => button === document.activeElement), "the focus stays");
   await fold.click();
   assert.equal(await events.locator("li").count(), rows);
-  await events.getByRole("button", { name: "Story" }).click();
+  await events.getByRole("button", { name: "Key events" }).click();
   assert.equal(await folds.count(), 0, "story events are told one by one");
 });
 
@@ -78,7 +78,7 @@ test("the search marks what it finds and hides nothing; Enter and Shift+Enter go
 test("the filter shows events of some nodes and kinds, offers what occurs, says what it hides, and is searched within", async (t) => {
   const { visit, page, events } = await list(t);
   const filter = events.getByRole("button", { name: /^Filter/ });
-  const kinds = events.getByRole("group", { name: "Kinds of events" }).getByRole("button");
+  const kinds = events.getByRole("group", { name: "Event types" }).getByRole("button");
   assert.equal(await kinds.first().isVisible(), false, "quiet until it is wanted");
   await filter.click();
   assert.ok(!(await kinds.allInnerTexts()).includes("Disk"), "no write belongs to the story");
@@ -119,12 +119,12 @@ test("of a run with faults one sees what was done alone, and of one node what wa
   await cursorWhere(page, ({ text }) => /restart/.test(text));
   const rows = events.locator("li > button:not(.why)");
   await events.getByRole("button", { name: /^Filter/ }).click();
-  await events.getByRole("button", { name: "Faults and what you did" }).click();
+  await events.getByRole("button", { name: "Faults and your actions" }).click();
   await page.waitForFunction(() => document.querySelectorAll("netsplit-events li > button:not(.why)").length === 3);
-  assert.match((await rows.allInnerTexts()).join(), /You crash S1.*You cut S2 off.*S1 restarts/s);
+  assert.match((await rows.allInnerTexts()).join(), /You crash S1.*You isolate S2.*S1 restarts/s);
   await events.getByRole("button", { name: "S3" }).click();
   await page.waitForFunction(() => document.querySelectorAll("netsplit-events li > button:not(.why)").length === 1);
-  assert.match(await rows.innerText(), /You cut S2 off/);
+  assert.match(await rows.innerText(), /You isolate S2/);
 });
 
 test("a filter that comes from the stage is there at once, and stays with its scenario", async (t) => {
@@ -133,7 +133,7 @@ test("a filter that comes from the stage is there at once, and stays with its sc
   await page.locator("netsplit-stage [role=listbox]").focus();
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
-  await page.getByRole("menuitem", { name: /^Only events of S\d$/ }).click();
+  await page.getByRole("menuitem", { name: /^Only events on S\d$/ }).click();
   await events.getByRole("status").filter({ hasText: "hidden by the filter" }).waitFor();
   await go(page, "#raft/minority-partition");
   await events.getByRole("button", { name: "Filter", exact: true }).waitFor();
@@ -156,12 +156,12 @@ test("whoever chooses kinds of events keeps the focus, however much there is to 
     };
   });
   await events.getByRole("button", { name: /^Filter/ }).click();
-  const faults = events.getByRole("button", { name: "Faults and what you did" });
+  const faults = events.getByRole("button", { name: "Faults and your actions" });
   await faults.focus();
   for (const pressed of ["true", "false"]) {
     await page.keyboard.press("Enter");
     for (let frame = 0; frame < 5; frame++) {
-      assert.equal(await page.evaluate(() => document.activeElement?.textContent), "Faults and what you did");
+      assert.equal(await page.evaluate(() => document.activeElement?.textContent), "Faults and your actions");
       await drawn(page);
     }
     assert.equal(await faults.getAttribute("aria-pressed"), pressed);

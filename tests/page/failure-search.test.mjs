@@ -20,14 +20,14 @@ test("with a broken rule the search finds a run in which a property falls, opens
     await app.seekTime(1_204_000);
   });
   await page.getByRole("button", { name: "Search for a failure from here" }).click();
-  await told(page).getByText(/^Found in run [\d,]+: .* falls at .*\. The future before is kept\.$/).waitFor();
+  await told(page).getByText(/^Found in run [\d,]+: .* violated at .*\. Your previous timeline is saved\.$/).waitFor();
   assert.match(await caption(page), /is violated at/);
   await page.locator("netsplit-properties li.violated").first().waitFor();
 
   // What it does not need is left out, in a branch of its own.
   await page.locator("netsplit-caption").getByRole("button", { name: "Shortest run" }).click();
-  await page.locator(".caption-text", { hasText: /It takes \d+ of \d+ things done by hand|none can be left out|Nothing was done by hand/ }).waitFor();
-  await page.locator("netsplit-caption").getByRole("button", { name: "Witness" }).waitFor();
+  await page.locator(".caption-text", { hasText: /\d+ of \d+ changes (is|are) enough: |No single change can be left out|without any changes/ }).waitFor();
+  await page.locator("netsplit-caption").getByRole("button", { name: "Show evidence" }).waitFor();
 });
 
 test("a search ends with its run", async (t) => {
@@ -45,7 +45,7 @@ test("a search can be stopped, goes on where it was, and says that it is no proo
   await page.getByRole("button", { name: "Search for a failure from here" }).click();
   await told(page).getByText(/^[1-9][\d,]* runs, [\d,]+ events so far\.$/).waitFor();
   await page.getByRole("button", { name: "Stop the search" }).click();
-  const longer = page.getByRole("button", { name: "Search longer" });
+  const longer = page.getByRole("button", { name: "Keep searching" });
   await longer.waitFor();
   const text = await told(page).innerText();
   assert.match(text, /^No violation in [\d,]+ runs, [\d,]+ events\. This is not a proof\.$/);
@@ -58,10 +58,10 @@ test("of a run in which a property has fallen by itself no shorter one is offere
   const { page } = await lab.visit(t, { path: "?tab=properties#raft/even-majority", ...calm });
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  await page.locator("netsplit-caption").getByRole("button", { name: "Witness" }).waitFor();
+  await page.locator("netsplit-caption").getByRole("button", { name: "Show evidence" }).waitFor();
   assert.equal(await page.getByRole("button", { name: "Shortest run" }).count(), 0);
   await page.getByRole("button", { name: "Search for another failure from here" }).click();
   await told(page).getByText(/^[1-9][\d,]* runs, [\d,]+ events so far\.$/).waitFor();
   await page.getByRole("button", { name: "Stop the search" }).click();
-  await told(page).getByText(/^No other property falls in [\d,]+ runs, [\d,]+ events\. This is not a proof\.$/).waitFor();
+  await told(page).getByText(/^No other violation in [\d,]+ runs, [\d,]+ events\. This is not a proof\.$/).waitFor();
 });

@@ -42,7 +42,7 @@ test("a trap shows where it happened; just before it the same run goes on in a f
   assert.match(text, /Seed\s+\d+/);
   assert.match((await screen.getByRole("link", { name: "This link" }).getAttribute("href")) ?? "", /^#v1\.[\w-]+$/);
 
-  await page.getByRole("button", { name: "Open just before" }).click();
+  await page.getByRole("button", { name: "Reopen just before the error" }).click();
   await screen.waitFor({ state: "hidden" });
   await cursorWhere(page, (at) => at.event === event - 1);
   await page.keyboard.press("ArrowRight");
@@ -66,7 +66,7 @@ test("a panic outside of any call of the page's shows the error screen, and keys
   assert.match(text, /raft\/leader-crash/);
   assert.match(text, /Seed\s+\d+/);
   assert.equal(await page.locator("netsplit-stage").isVisible(), true, "the last picture stays");
-  await page.getByRole("button", { name: "Open just before" }).click();
+  await page.getByRole("button", { name: "Reopen just before the error" }).click();
   await screen.waitFor({ state: "hidden" });
   await cursorWhere(page, (at) => at.event === event - 1);
   // The second instance may stop as well, and be followed by a third.
@@ -160,7 +160,7 @@ test("if the way back after a crash cannot be loaded, trying again leads there a
   await page.waitForFunction(() => location.hash.startsWith("#v1."));
   await panic(page);
   await page.route("**/netsplit.js*", (route) => route.abort());
-  await page.getByRole("button", { name: "Open just before" }).click();
+  await page.getByRole("button", { name: "Reopen just before the error" }).click();
   const again = page.getByRole("button", { name: "Try again" });
   await again.waitFor();
   await page.unroute("**/netsplit.js*");
@@ -199,8 +199,8 @@ test("what stood beside a run outlives a trap: its other branches, and runs that
   assert.equal(before.length, 2, before.join(" | "));
   await panic(page);
   const screen = page.locator("netsplit-failure");
-  await screen.getByText("1 more branch of it is made again when it is open.").waitFor();
-  await page.getByRole("button", { name: "Open just before" }).click();
+  await screen.getByText("1 more branch will be restored when you reopen it.").waitFor();
+  await page.getByRole("button", { name: "Reopen just before the error" }).click();
   await screen.waitFor({ state: "hidden" });
   await grownAgain(page, before);
   assert.deepEqual(await grown(page), before);
@@ -210,7 +210,7 @@ test("what stood beside a run outlives a trap: its other branches, and runs that
   const back = page.getByRole("button", { name: /^Back to/ });
   await back.waitFor();
   await panic(page, "?again=1");
-  await screen.getByText("1 run beside it is kept, too.").waitFor();
+  await screen.getByText("1 other run is saved too.").waitFor();
   await page.getByRole("button", { name: "Start over" }).click();
   await screen.waitFor({ state: "hidden" });
   await back.click();

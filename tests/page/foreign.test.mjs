@@ -47,8 +47,8 @@ test("a trace lies over the run, which keeps its place", async (t) => {
   await open(page, "rpc.log", FILE);
   await stage(page).waitFor();
   const told = await stage(page).innerText();
-  assert.match(told, /Foreign/);
-  assert.match(told, /nothing can be played, broken or changed/);
+  assert.match(told, /Imported/);
+  assert.match(told, /you cannot play or change it/);
   assert.match(told, /4 events, 2 hosts/);
   assert.doesNotMatch(told, /Partial/);
   assert.equal(await page.locator("netsplit-time").isVisible(), false);
@@ -61,7 +61,7 @@ test("a trace lies over the run, which keeps its place", async (t) => {
 
   await page.getByRole("button", { name: "Scenarios" }).click();
   const shelf = page.locator("section").filter({ has: page.getByRole("heading", { name: "Your files" }) });
-  assert.match(await shelf.innerText(), /rpc\.log\s+Foreign, 4 events/);
+  assert.match(await shelf.innerText(), /rpc\.log\s+Imported, 4 events/);
   await shelf.getByRole("button").click();
   await stage(page).waitFor();
 });
@@ -94,9 +94,9 @@ test("its events are listed, searched and inspected", async (t) => {
   const inspect = page.locator("netsplit-foreign-inspect");
   await inspect.getByRole("heading", { name: "Received the call" }).waitFor();
   assert.match(await inspect.innerText(), /client\s+2\s+server\s+2/);
-  assert.match(await inspect.innerText(), /It comes after[^]*Initialization Complete[^]*Making a call/);
+  assert.match(await inspect.innerText(), /Happens after[^]*Initialization Complete[^]*Making a call/);
   await page.getByRole("tab", { name: "Faults" }).click();
-  assert.match(await page.locator("netsplit-foreign-none").innerText(), /no simulation behind it/);
+  assert.match(await page.locator("netsplit-foreign-none").innerText(), /no simulation to play/);
 });
 
 test("what contradicts itself is opened and marked partial, with lines and what was expected", async (t) => {
@@ -116,7 +116,7 @@ test("a file that cannot be read is refused with its place, and can be read with
   await refused.waitFor();
   assert.match(await refused.innerText(), /Line 1, column 1:\s+The parser has no group called host\./);
   await visit.assertAccessible();
-  await refused.getByRole("button", { name: "Read it with another parser.." }).click();
+  await refused.getByRole("button", { name: "Try another parser…" }).click();
   const patterns = page.getByRole("dialog", { name: "Read plain.log with another parser" });
   const parser = patterns.getByRole("textbox", { name: /^Parser/ });
   await parser.fill("(?<host>a)(?=b)");
@@ -132,7 +132,7 @@ test("a file that cannot be read is refused with its place, and can be read with
 test("a pasted log with several executions: one is chosen", async (t) => {
   const { page } = await lab.visit(t, { ...calm, size: sizes.phone });
   await page.getByRole("button", { name: "Scenarios" }).click();
-  await page.getByRole("button", { name: "Paste a trace.." }).click();
+  await page.getByRole("button", { name: "Paste a trace…" }).click();
   const paste = page.getByRole("dialog", { name: "Paste a trace" });
   await paste.getByRole("textbox", { name: "Log" }).fill(`=== one ===\n${LOG}=== two ===\n${EVENTS[0]}\n`);
   await paste.getByRole("textbox", { name: /^Delimiter/ }).fill("^=== (?<trace>.*) ===$");
@@ -168,11 +168,11 @@ test("what it is stands on the page once, and in its picture all the same", asyn
   await drop(page, "rpc.log", FILE);
   await stage(page).locator("netsplit-space-time[data-ready]").waitFor();
   const saved = page.waitForEvent("download");
-  await stage(page).getByRole("button", { name: "More.." }).click();
+  await stage(page).getByRole("button", { name: "More…" }).click();
   await page.getByRole("menuitem", { name: "Save a picture (SVG)" }).click();
   const chunks = [];
   for await (const chunk of await (await saved).createReadStream()) chunks.push(chunk);
-  assert.match(Buffer.concat(chunks).toString(), />Foreign</);
+  assert.match(Buffer.concat(chunks).toString(), />Imported</);
   // Where the diagram's own words would stand is paper, and nothing but paper; beside it, the picture is painted.
   const colours = await stage(page).locator("canvas").evaluate((/** @type {HTMLCanvasElement} */ canvas) => {
     const { width, height } = canvas;
@@ -227,7 +227,7 @@ test("two executions stand beside each other, and the first difference is named"
   await diagram.getByRole("option", { name: "Only in B, auditor: looks on" }).waitFor({ state: "attached" });
   const all = await options();
   assert.equal(all.length, 9);
-  assert.ok(all.some((text) => text.startsWith("A, server: refuses: the lock is taken (in B it has heard otherwise)")), all.join("\n"));
+  assert.ok(all.some((text) => text.startsWith("A, server: refuses: the lock is taken (depends on different events in B)")), all.join("\n"));
   await visit.assertAccessible();
 
   // With the keyboard: to the next difference, round the end, and back.

@@ -82,7 +82,7 @@ test("of several nodes Inspect says who they are and how they differ; what is do
   await inspect.getByRole("button", { name: "Crash (3)" }).click();
   await inspect.getByRole("button", { name: "Restart (3)" }).waitFor();
   assert.equal(await field("state"), "crashed");
-  assert.match(await caption(page), /S4.* The same for S1 and S2; /);
+  assert.match(await caption(page), /S4.* Also applied to S1 and S2\. /);
   await page.keyboard.press("Control+z");
   await inspect.getByRole("button", { name: "Crash (3)" }).waitFor();
   await cursorWhere(page, ({ event }) => event === before.event);
@@ -121,7 +121,7 @@ test("Inspect leads to the events of what is selected alone", async (t) => {
   const { page } = await lab.visit(t, calm);
   const { x, y } = await placeOf(page, /^S3\b/);
   await page.mouse.click(x, y);
-  await page.locator("netsplit-inspect").getByRole("button", { name: "Only events of S3" }).click();
+  await page.locator("netsplit-inspect").getByRole("button", { name: "Only events on S3" }).click();
   const events = page.locator("netsplit-events");
   await events.getByRole("button", { name: "Protocol" }).click();
   await events.getByRole("status").filter({ hasText: "hidden by the filter" }).waitFor();
@@ -147,11 +147,11 @@ test("a click on a link shows it, and its actions cut and mend it", async (t) =>
   await page.mouse.click(x, y);
   await inspects(page, "S3 and S4");
   const inspect = page.locator("netsplit-inspect");
-  await inspect.getByText("Nothing is wrong with this link.").waitFor();
+  await inspect.getByText("This link is healthy.").waitFor();
   await inspect.getByRole("button", { name: "Cut this link" }).click();
   await inspect.getByText("S3 to S4").first().waitFor();
-  await inspect.getByRole("button", { name: "Mend this link" }).click();
-  await inspect.getByText("Nothing is wrong with this link.").waitFor();
+  await inspect.getByRole("button", { name: "Heal this link" }).click();
+  await inspect.getByText("This link is healthy.").waitFor();
   const link = await still(page, /^Link between S3 and S4/);
   await page.mouse.click(link.x, link.y);
   await page.getByRole("menu", { name: "S3 and S4" }).getByRole("menuitem", { name: "Cut from S3 to S4" }).waitFor();

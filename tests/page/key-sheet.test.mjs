@@ -91,7 +91,7 @@ test("with single keys switched off, those that are no letters are left, and no 
   const all = await keys();
   for (const key of ["k", "d", "?", "c"]) assert.ok(all.some((said) => said?.split(" ").includes(key)), key);
   await page.getByRole("button", { name: "Display" }).click();
-  await page.getByLabel("Single keys are shortcuts").uncheck();
+  await page.getByLabel("Single-key shortcuts").uncheck();
   await page.keyboard.press("Escape");
   await page.waitForFunction(() => document.querySelectorAll("[aria-keyshortcuts]").length === 1);
   assert.deepEqual(await keys(), ["Control+Z"]);
@@ -112,7 +112,7 @@ test("Help explains letters, ring, log and messages first, as the open run has t
     return marks.allInnerTexts();
   };
   const raft = await legend();
-  for (const said of ["L: leader", "F: follower", "Number and colour: its term", "The ring runs out with its timer", "Control: Heartbeat", "Crashed"]) assert.ok(raft.includes(said), `${said}: ${raft.join(", ")}`);
+  for (const said of ["L: leader", "F: follower", "Number and color: its term", "Ring: time left on its timer", "Control: Heartbeat", "Crashed"]) assert.ok(raft.includes(said), `${said}: ${raft.join(", ")}`);
   assert.ok(raft.some((text) => text.startsWith("Its log")));
   await go(page, "#lock/pause-unfenced");
   await opens(page, "lock/pause-unfenced");

@@ -135,7 +135,7 @@ test("single keys are ignored in fields", async (t) => {
 test("whoever follows a story's next one by keyboard is at its question", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.doStep(0));
-  await page.getByRole("button", { name: "Tell what happens" }).click();
+  await page.getByRole("button", { name: "Show the explanation" }).click();
   const next = page.locator(".story-end a").first();
   await next.waitFor();
   const before = await page.locator("netsplit-story h2").innerText();
@@ -161,7 +161,7 @@ test("a button that gives way to another hands it the focus; a dialog returns it
   assert.equal(await focused(), "Restart");
 
   await page.getByRole("button", { name: "Display" }).press("Enter");
-  await page.getByRole("checkbox", { name: "Single keys are shortcuts" }).press("Space");
+  await page.getByRole("checkbox", { name: "Single-key shortcuts" }).press("Space");
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.equal(await focused(), "Display");
@@ -190,10 +190,10 @@ test("what is gone once it was pressed leaves the focus where one goes on", asyn
     await page.waitForFunction((selector) => document.activeElement?.matches(selector), then);
   };
   for (const out of ["Cancel", "Apply"]) {
-    await press("Cut the network..", "netsplit-cut-bar [data-key=islands]");
+    await press("Partition…", "netsplit-cut-bar [data-key=islands]");
     await press(out, "netsplit-actions [data-key=cut]");
   }
-  await press("Cut the network..", "netsplit-cut-bar [data-key=islands]");
+  await press("Partition…", "netsplit-cut-bar [data-key=islands]");
   await page.keyboard.press("Escape");
   await page.waitForFunction(() => document.activeElement?.matches("netsplit-actions [data-key=cut]"));
 
@@ -203,7 +203,7 @@ test("what is gone once it was pressed leaves the focus where one goes on", asyn
   await page.locator(".fork:not(.away)").waitFor();
   await press("Fork", "netsplit-time .play");
 
-  await press("Compare..", "[role=menuitem]");
+  await press("Compare…", "[role=menuitem]");
   await page.keyboard.press("Enter");
   await page.locator("netsplit-compare").waitFor();
   await press("End the comparison", "netsplit-branches [data-key=compare]", "netsplit-compare");

@@ -71,7 +71,7 @@ test("a link opens the run that was sent: its interventions, its moment, its fin
   const there = await cursorWhere(reader, (there) => there.event === at.event);
   assert.equal(there.text.split(" of ")[0], at.text.split(" of ")[0]);
   await reader.locator(".steps li.done").first().waitFor();
-  assert.doesNotMatch(await caption(reader), /Not the run/);
+  assert.doesNotMatch(await caption(reader), /differs from the shared run/i);
   assert.equal(hashOf(await shared(reader)), hashOf(url), "the same run has the same link");
 });
 
@@ -80,14 +80,14 @@ test("an unlike run says so on the stage, and why", async (t) => {
   await crashed(page);
   const hash = hashOf(await shared(page));
   await go(page, await changed(page, hash, { after: FINGERPRINT }));
-  await says(page, /^Not the run that was sent: (the same until event \d+, )?it differs before event \d+\. The link is damaged/);
+  await says(page, /^This run differs from the shared run, starting (between events \d+ and|before event) \d+\. The link is damaged/);
   const broken = page.locator("netsplit-views [role=status]");
-  assert.match((await broken.textContent()) ?? "", /Not the run that was sent/);
+  assert.match((await broken.textContent()) ?? "", /This run differs from the shared run/);
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("button", { name: "Save a picture (SVG)" }).waitFor();
   await page.keyboard.press("Escape");
   await go(page, hash);
-  await page.waitForFunction(() => !document.querySelector("netsplit-views [role=status]")?.textContent?.includes("Not the run"));
+  await page.waitForFunction(() => !document.querySelector("netsplit-views [role=status]")?.textContent?.includes("differs from the shared run"));
 });
 
 test("the native command gives the same fingerprint", async (t) => {
@@ -111,26 +111,26 @@ test("a bad link says where it is wrong; the lab stays as it was", async (t) => 
   const stays = async () => assert.deepEqual(await at(), before);
 
   await go(page, hash.slice(0, -20));
-  await says(page, new RegExp(`This link ends after ${hash.length - 20} of ${hash.length} characters. Ask for it again, or open`));
+  await says(page, new RegExp(`This link ends after ${hash.length - 20} of ${hash.length} characters. Ask for the link again, or open`));
   await stays();
   await go(page, `${hash.slice(0, 30)}!${hash.slice(31)}`);
-  await says(page, /Character 31 of this link, "!", does not belong into one/);
+  await says(page, /Character 31 of this link, "!", is not valid/);
   await stays();
   await go(page, `${hash}AAAA`);
-  await says(page, /4 more that are not its own/);
+  await says(page, /but has 4 extra/);
   await stays();
   await go(page, `${hash.slice(0, 40)}${"A".repeat(hash.length - 40)}`);
-  await says(page, /damaged|ends too early|goes on for/);
+  await says(page, /damaged|ends too early|extra bytes at the end/);
   await stays();
   await go(page, await changed(page, hash, { at: 0, to: 9 }));
-  await says(page, /version 9 of the format/);
+  await says(page, /format version 9/);
   await stays();
   const [, , , old = ""] = RELEASED.find(([scenario]) => scenario === "raft/leader-crash") ?? [];
   await go(page, await changed(page, old, { at: 11, to: 109 }));
   await says(page, /does not have/);
   await stays();
   await go(page, "#v7.AAAA");
-  await says(page, /version 7 of the format/);
+  await says(page, /format version 7/);
   await stays();
   const huge = await page.evaluate(async () => {
     const { textOf } = await import(new URL("lab/link.js", location.href).href);
@@ -148,7 +148,7 @@ test("a link that cannot be opened gives way to the address of the run, which a 
   await page.waitForFunction(() => location.hash.startsWith("#v1."));
   const hash = hashOf(await shared(page));
   await go(page, `${hash}${"A".repeat(1 << 20)}`);
-  await says(page, /not its own/);
+  await says(page, /but has [\d,]+ extra/);
   await page.waitForFunction(() => location.hash.length < 1000);
   await page.reload();
   await visit.started();
@@ -161,18 +161,18 @@ test("a link that is cut off leads to its scenario, as far as it tells which; th
   const hash = hashOf(await shared(page));
   const cutOff = await lab.visit(t, { path: hash.slice(0, -8), calm: true });
   const notice = cutOff.page.locator("netsplit-notice");
-  await notice.getByText(/This link ends after .* Ask for it again, or open the scenario without its interventions\./).waitFor();
+  await notice.getByText(/This link ends after .* Ask for the link again, or open the scenario without the sender's actions\./).waitFor();
   await go(cutOff.page, "#raft/nonsense");
   await says(cutOff.page, /There is no scenario raft\/nonsense/);
   await notice.waitFor({ state: "detached" });
   // Also where a run is open already, of which the caption goes on to tell.
   await go(cutOff.page, hash.slice(0, -8));
   await notice.getByRole("link", { name: 'Open "Cut off the minority"' }).click();
-  await cutOff.page.getByRole("heading", { name: /who may still write/ }).waitFor();
+  await cutOff.page.getByRole("heading", { name: /Which side can still write/ }).waitFor();
   await notice.waitFor({ state: "detached" });
 
   await go(cutOff.page, hash.slice(0, 23));
-  await says(cutOff.page, /^This link ends after 23 of \d+ characters\. Ask for it again\.$/);
+  await says(cutOff.page, /^This link ends after 23 of \d+ characters\. Ask for the link again\.$/);
 });
 
 test("how a run is looked at stands in the query, and is found there again", async (t) => {
@@ -253,7 +253,7 @@ test("a run that no link carries says so, and is handed on and kept as a file", 
 
   // What was saved can be opened again.
   await page.getByRole("button", { name: "Scenarios" }).click();
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByRole("button", { name: "Open a file.." }).click()]);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByRole("button", { name: "Open a file…" }).click()]);
   await chooser.setFiles({ name: "again.json", mimeType: "application/json", buffer: await readFile(file) });
   await says(page, /again\.json is open/);
 

@@ -24,7 +24,7 @@ test("a step that is pressed before the lab is there is done as soon as it is", 
   const { page } = await lab.visit(t, { started: false, prepare: async (page) => void (deliver = await late(page)) });
   await page.getByRole("toolbar").getByRole("button").first().waitFor();
   await page.getByRole("button", { name: "Crash the leader" }).click();
-  await page.locator(".caption-text", { hasText: "Loading the lab. Then comes: Crash the leader" }).waitFor();
+  await page.locator(".caption-text", { hasText: "Loading the lab. Up next: Crash the leader" }).waitFor();
   deliver();
   await page.locator(".steps li.done", { hasText: "Crash the leader" }).waitFor();
 });
@@ -78,7 +78,7 @@ test("a tab that was open before a new version was published says so, goes on, a
   assert.equal(await offer.count(), 0);
   await comeBack();
   await offer.waitFor();
-  await page.getByText("A new version of this page was published.").waitFor();
+  await page.getByText("A new version of this page is available.").waitFor();
   for (const name of ["Share", "Help", "Scenarios"]) {
     await page.getByRole("button", { name, exact: true }).click();
     await page.getByRole("dialog", { name }).waitFor();

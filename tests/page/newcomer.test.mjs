@@ -41,7 +41,7 @@ for (const [name, window] of WINDOWS) {
     assert.ok(await inView(page, ".story-end h3 + p"), "what happened is in view");
     const next = page.locator(".primary").filter({ visible: true });
     assert.deepEqual(await next.allInnerTexts(), ["Next: Cut off the minority"], "one thing to press, still");
-    assert.equal(await page.getByText("Guess first").count(), 0, "nothing is left to guess");
+    assert.equal(await page.getByText("Make a prediction").count(), 0, "nothing is left to guess");
   });
 }
 

@@ -113,7 +113,7 @@ test("once there are branches, Undo and the original are in view, and the row ha
   assert.ok(cut.right <= undo.left && cut.right - cut.left >= 60, `${cut.left} to ${cut.right}, ${undo.left}`);
   // What is done to branches has no room there: it stands with all of them.
   await page.getByRole("button", { name: "Branches" }).click();
-  await page.getByRole("button", { name: "Compare.." }).click();
+  await page.getByRole("button", { name: "Compare…" }).click();
   await page.getByRole("menuitem", { name: "Compare with original" }).waitFor();
 });
 

@@ -64,7 +64,7 @@ test("whoever looks an event up finds the way back, and is told that acting ther
   });
   const before = await run(page);
   await page.locator("netsplit-events li > button").filter({ hasText: "leader" }).first().click();
-  await page.getByText("What you do here starts a new branch.").waitFor();
+  await page.getByText("Any action here starts a new branch.").waitFor();
   assert.notEqual((await run(page)).event, before.event);
   await page.setViewportSize(sizes.phone);
   const text = await page.locator(".caption-text").boundingBox();
@@ -72,5 +72,5 @@ test("whoever looks an event up finds the way back, and is told that acting ther
   await page.setViewportSize(sizes.desktop);
   await page.getByRole("button", { name: "Back to 2" }).click();
   await page.waitForFunction((event) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.cursor().event === event, before.event);
-  assert.equal(await page.getByText("What you do here starts a new branch.").count(), 0);
+  assert.equal(await page.getByText("Any action here starts a new branch.").count(), 0);
 });

@@ -35,7 +35,7 @@ test("Why? tells the reason, the rule in words, its source and its code, and lea
   assert.match(await code.innerText(), /^pub fn majority\(self, voters: usize\) -> usize \{\n {4}voters \/ 2 \+ 1\n\}/);
   const text = await card.innerText();
   assert.ok(text.includes(sentence));
-  assert.match(text, /any two of them share a server/);
+  assert.match(text, /any two majorities overlap/);
   assert.match(text, /Ongaro and Ousterhout 2014, section 5\.2/);
   assert.match(text, /raft\/.*rules\.rs, line \d+/);
   assert.equal(await code.getAttribute("tabindex"), "0", "the keyboard can scroll it");
@@ -50,10 +50,10 @@ test("Why? shows the wrong lines of a broken rule, marked, and the right ones af
   await stepTo(page, /becomes leader/);
   await page.locator("netsplit-caption").getByRole("button", { name: "Why?" }).click();
   const card = page.getByRole("dialog", { name: "Why?" });
-  const broken = card.getByRole("region", { name: "Code of majority, as it is broken" });
+  const broken = card.getByRole("region", { name: "Code of majority, broken version" });
   await broken.locator("mark").first().waitFor();
   assert.equal((await broken.locator("mark").allInnerTexts()).join("").trim(), "return voters.saturating_sub(1) / 2 + 1;");
-  assert.match(await card.innerText(), /It is broken in this run\./);
+  assert.match(await card.innerText(), /This rule is broken in this run\./);
   assert.match(await card.getByRole("region", { name: "Code of majority", exact: true }).innerText(), /voters \/ 2 \+ 1/);
 });
 
@@ -79,7 +79,7 @@ test("Rules shows every rule with its source, right and wrong lines beside each 
   const broken = rules.locator(".variant", { has: page.getByRole("switch", { name: "fig8" }) });
   assert.match(await broken.locator("figure", { hasText: "Right" }).innerText(), /entry_term == current_term/);
   assert.match(await broken.locator("figure", { hasText: "Wrong" }).locator("mark").innerText(), /return true;/);
-  assert.match(await broken.innerText(), /Leader Completeness is violated\. An old entry committed by counting/);
+  assert.match(await broken.innerText(), /Leader Completeness is violated\. A committed entry is overwritten/);
   assert.equal(await rules.locator(".variant").count(), await rules.getByRole("switch").count());
   assert.equal(await rules.locator(".variant").count(), await rules.locator(".sides").count());
   const apart = await rules.locator(".sides").evaluateAll((all) =>
@@ -95,10 +95,10 @@ test("Rules shows every rule with its source, right and wrong lines beside each 
 
 test("breaking a rule opens its scenario; mended and broken again there, it runs that again", async (t) => {
   const { page } = await lab.visit(t, calm);
-  const broken = page.locator("netsplit-views [role=status]", { hasText: "Old terms committed by counting" });
+  const broken = page.locator("netsplit-views [role=status]", { hasText: "Old entries committed by counting" });
   await openTab(page, "Rules");
   await page.getByRole("switch", { name: "fig8" }).click();
-  await page.locator(".crumb", { hasText: "An old entry committed by counting" }).waitFor();
+  await page.locator(".crumb", { hasText: "A committed entry is overwritten" }).waitFor();
   assert.match(page.url(), /#raft\/fig8$/);
   assert.equal(await page.getByRole("switch", { name: "fig8" }).isChecked(), true);
   await broken.waitFor();
@@ -106,7 +106,7 @@ test("breaking a rule opens its scenario; mended and broken again there, it runs
   await broken.waitFor({ state: "detached" });
   await page.getByRole("switch", { name: "fig8" }).click();
   await broken.waitFor();
-  assert.match(await page.locator(".crumb").innerText(), /An old entry committed by counting/);
+  assert.match(await page.locator(".crumb").innerText(), /A committed entry is overwritten/);
 });
 
 test("whichever tab is open, the stage keeps its size", async (t) => {

@@ -58,9 +58,9 @@ test("with the keyboard: along a lane, along a message, and to the event", async
   const { event } = await cursor(page);
   await page.keyboard.press("Enter");
   await cursorWhere(page, (at) => at.event !== event);
-  await diagram(page).getByRole("button", { name: "Chain to.." }).waitFor();
+  await diagram(page).getByRole("button", { name: "Chain to…" }).waitFor();
   await page.keyboard.press("Escape");
-  await diagram(page).getByRole("button", { name: "Chain to.." }).waitFor({ state: "detached" });
+  await diagram(page).getByRole("button", { name: "Chain to…" }).waitFor({ state: "detached" });
 });
 
 test("a selected event dims what is concurrent with it; two have a chain between them", async (t) => {
@@ -71,11 +71,11 @@ test("a selected event dims what is concurrent with it; two have a chain between
   const box = await events(page).nth(5).boundingBox();
   assert.ok(box);
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-  await diagram(page).getByRole("button", { name: "Chain to.." }).waitFor();
+  await diagram(page).getByRole("button", { name: "Chain to…" }).waitFor();
   const status = diagram(page).locator("p[role=status]");
   await status.filter({ hasText: /events before it, [\d,]+ after it/ }).waitFor({ state: "attached" });
   assert.notDeepEqual(await pixels(page), before);
-  await diagram(page).getByRole("button", { name: "Chain to.." }).click();
+  await diagram(page).getByRole("button", { name: "Chain to…" }).click();
   await diagram(page).getByRole("listbox").focus();
   for (let n = 0; n < 9; n++) await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Shift+Enter");
@@ -110,16 +110,16 @@ test("the note hides neither the event that it is about nor the selected one, on
 test("words are found, one match after the other; so is a drawn pattern", async (t) => {
   const { page } = await lab.visit(t, there);
   await ready(page);
-  await diagram(page).getByRole("button", { name: "Find.." }).click();
+  await diagram(page).getByRole("button", { name: "Find…" }).click();
   await page.keyboard.type("becomes leader");
   const matches = diagram(page).locator("output");
   await matches.filter({ hasText: /^1 match$/ }).waitFor();
   const [field, above, below] = await Promise.all([diagram(page).getByRole("searchbox"), diagram(page).getByRole("button", { name: "Time" }), diagram(page).locator(".st-plot")].map((each) => each.boundingBox()));
   assert.ok(field && above && below);
   assert.ok(field.y - (above.y + above.height) >= 6 && below.y - (field.y + field.height) >= 4, "there is room for the focus");
-  await page.getByRole("searchbox", { name: "Words in the events' sentences" }).fill("no such words");
+  await page.getByRole("searchbox", { name: "Search event text" }).fill("no such words");
   await matches.filter({ hasText: /^0 matches$/ }).waitFor();
-  await diagram(page).getByRole("button", { name: "Pattern.." }).click();
+  await diagram(page).getByRole("button", { name: "Pattern…" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: "Broadcast" }).click();
   await dialog.getByRole("button", { name: /^Find/ }).click();
@@ -129,7 +129,7 @@ test("words are found, one match after the other; so is a drawn pattern", async 
 test("what is looked for is looked for in what happens later, too, and nothing jumps there", async (t) => {
   const { page } = await lab.visit(t, there);
   await ready(page);
-  await diagram(page).getByRole("button", { name: "Find.." }).click();
+  await diagram(page).getByRole("button", { name: "Find…" }).click();
   await page.keyboard.type("becomes leader");
   const matches = diagram(page).locator("output");
   await matches.filter({ hasText: /^1 match$/ }).waitFor();
@@ -146,8 +146,8 @@ test("lanes are hidden, local events collapsed, order is an axis", async (t) => 
   const { page } = await lab.visit(t, there);
   await ready(page);
   const whole = await pixels(page);
-  await diagram(page).getByRole("button", { name: "More.." }).click();
-  await page.getByRole("menuitem", { name: "Lanes.." }).click();
+  await diagram(page).getByRole("button", { name: "More…" }).click();
+  await page.getByRole("menuitem", { name: "Lanes…" }).click();
   await page.getByRole("checkbox", { name: /^S2/ }).uncheck();
   await page.keyboard.press("Escape");
   const without = await until(page, () => pixels(page), (now) => !now.equals(whole));
@@ -159,11 +159,11 @@ test("two branches are compared, and where they part is said", async (t) => {
   const { page } = await lab.visit(t, there);
   await ready(page);
   await page.getByRole("button", { name: "One event back" }).click();
-  await page.getByRole("button", { name: "Crash..", exact: true }).click();
+  await page.getByRole("button", { name: "Crash…", exact: true }).click();
   await page.getByRole("menuitem", { name: /^S2/ }).click();
-  await diagram(page).getByRole("button", { name: "More.." }).click();
+  await diagram(page).getByRole("button", { name: "More…" }).click();
   await page.getByRole("menuitem", { name: /^Compare with/ }).click();
-  await page.locator(".caption-text, [role=status]").filter({ hasText: /They differ from event [\d,]+ on/ }).first().waitFor({ state: "attached" });
+  await page.locator(".caption-text, [role=status]").filter({ hasText: /The branches diverge at event [\d,]+/ }).first().waitFor({ state: "attached" });
 });
 
 test("while branches are compared the page says how far it is, and shows what it has", async (t) => {

@@ -37,7 +37,7 @@ test("several nodes are selected with Shift and done to as one, and Undo takes b
   await page.mouse.click(...xy(await middle(page, "S2")), { button: "right" });
   await page.getByRole("menuitem", { name: "Crash (3)" }).click();
   await becomes(page, async () => (await twin(page)).filter((text) => /crashed/.test(text)).length, 3);
-  assert.match(await caption(page), /You crash S4.* The same for S1 and S2; Undo takes all of it back\./);
+  assert.match(await caption(page), /You crash S4.* Also applied to S1 and S2\. Undo reverts them all\./);
   const crashed = await cursor(page);
   await page.keyboard.press("Control+z");
   await cursorWhere(page, (at) => at.event === crashed.event - 3);
@@ -60,7 +60,7 @@ test("a band drawn with Shift selects the nodes within; a line without it cuts",
   await page.mouse.up();
   await page.keyboard.up("Shift");
   await becomes(page, async () => (await marked(page)).length, 6);
-  await page.getByRole("button", { name: "6 selected.." }).click();
+  await page.getByRole("button", { name: "6 selected…" }).click();
   await page.getByRole("menuitem", { name: "Pause (6)" }).waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Clear" }).click();
@@ -90,7 +90,7 @@ test("a dragged node stays where it is put, in its layout, until it is put back"
   await set("ring");
   await becomes(page, () => near(page, "S1", { x: from.x + 60, y: from.y + 90 }), true);
   await page.mouse.click(...xy(await middle(page, "S1")), { button: "right" });
-  await page.getByRole("menuitem", { name: "Put back" }).click();
+  await page.getByRole("menuitem", { name: "Reset position" }).click();
   await becomes(page, () => near(page, "S1", { x: from.x, y: from.y }), true);
 });
 
@@ -185,8 +185,8 @@ test("two hundred servers can be seen, selected and cut by keyboard and pointer"
   for (let n = 0; n < 70; n++) await page.keyboard.press("ArrowDown");
   await becomes(page, async () => /^S\d+$/.test((await marked(page))[0] ?? "") && Number((await marked(page))[0]?.slice(1)) > 65, true);
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Cut the network.." }).click();
-  await page.locator("netsplit-cut-bar").getByText(/Island A: S1, S2, S3 and 97 others/).waitFor();
+  await page.getByRole("button", { name: "Partition…" }).click();
+  await page.locator("netsplit-cut-bar").getByText(/Side A: S1, S2, S3 and 97 others/).waitFor();
   await page.locator("netsplit-cut-bar").getByRole("button", { name: "Apply" }).click();
   await page.getByRole("button", { name: "Heal the network" }).waitFor();
 });

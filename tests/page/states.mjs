@@ -54,7 +54,7 @@ async function nextStep(page) {
   // In a lecture hall there is no story: the lecturer does it by menu.
   if (await page.locator("button.primary").isVisible()) await page.locator("button.primary").click();
   else {
-    await page.getByRole("button", { name: "Crash..", exact: true }).click();
+    await page.getByRole("button", { name: "Crash…", exact: true }).click();
     await page.getByRole("menuitem", { name: /leader/ }).click();
   }
   await page.locator(".steps li.done").first().waitFor({ state: "attached" });
@@ -85,7 +85,7 @@ export const states = [
   {
     name: "menu",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Crash..", exact: true }).click();
+      await page.getByRole("button", { name: "Crash…", exact: true }).click();
       await page.getByRole("menu").waitFor();
     },
     leave: async (page) => {
@@ -96,7 +96,7 @@ export const states = [
   {
     name: "cutting",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Cut the network.." }).click();
+      await page.getByRole("button", { name: "Partition…" }).click();
       await page.locator(".cut-sheet").waitFor();
     },
     leave: async (page) => {
@@ -107,7 +107,7 @@ export const states = [
   {
     name: "dialog request",
     enter: async (page) => {
-      await page.getByRole("button", { name: "Send a request.." }).click();
+      await page.getByRole("button", { name: "Send a request…" }).click();
       await page.getByRole("dialog").waitFor();
     },
     leave: (page) => closeDialog(page, "Send a request"),
@@ -130,13 +130,13 @@ export const states = [
     enter: async (page) => {
       await page.keyboard.press("Shift+ArrowLeft");
       await page.keyboard.press("Shift+ArrowLeft");
-      await page.getByRole("button", { name: "Cut the network.." }).click();
+      await page.getByRole("button", { name: "Partition…" }).click();
       await page.getByRole("button", { name: "Apply" }).click();
       await page.getByRole("button", { name: "Heal the network" }).waitFor();
-      await page.getByRole("button", { name: "Crash..", exact: true }).click();
+      await page.getByRole("button", { name: "Crash…", exact: true }).click();
       await page.getByRole("menuitem", { name: /^S3/ }).click();
       // All six actions are there.
-      await page.getByRole("button", { name: "Restart.." }).waitFor();
+      await page.getByRole("button", { name: "Restart…" }).waitFor();
       await page.locator(".branches .branch").first().waitFor({ state: "attached" });
     },
   },

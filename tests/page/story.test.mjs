@@ -19,7 +19,7 @@ test("a story that begins with watching waits for who is to watch it; one that b
   const { page } = await lab.visit(t, { path: "#raft/even-majority" });
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   assert.equal(await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.playing), false);
-  assert.equal(await filled(page).innerText(), "Play until then");
+  assert.equal(await filled(page).innerText(), "Play to the next step");
   await page.evaluate(() => void (location.hash = "#raft/minority-partition"));
   await page.getByRole("button", { name: "Cut off S1, S2 and client 1" }).waitFor();
   await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
@@ -49,7 +49,7 @@ test("a step's action is offered once; until the step is met, one can play on, a
   await page.getByLabel("Speed").selectOption("1");
   await filled(page).click();
   await page.getByRole("button", { name: "Stop", exact: true }).click();
-  await page.getByRole("button", { name: "Play until then" }).waitFor();
+  await page.getByRole("button", { name: "Play to the next step" }).waitFor();
   assert.equal(await page.locator(".steps li.done").count(), 0);
   assert.equal(await page.getByRole("button", { name: "Cut off S1, S2 and client 1" }).count(), 0);
   await page.getByRole("button", { name: "Undo", exact: true }).click();
@@ -88,7 +88,7 @@ test("who takes over is said also where the next commit comes within the same fr
 test("whoever has a dialog before them misses nothing: the run stands still, and goes on if it played", async (t) => {
   const { page } = await lab.visit(t);
   const plays = () => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.playing);
-  for (const name of ["Send a request..", "Display", "Share", "Help", "Scenarios"]) {
+  for (const name of ["Send a request…", "Display", "Share", "Help", "Scenarios"]) {
     await page.getByRole("button", { name, exact: true }).click();
     await page.locator("dialog[open]").waitFor();
     assert.equal(await plays(), false, name);
@@ -120,10 +120,10 @@ test("who goes back to before the end is told of it again when it comes, and has
   }
   assert.ok(await end.evaluate((element) => element === document.activeElement), "the focus is on it");
   await page.keyboard.press("ArrowLeft");
-  await page.getByRole("button", { name: "Play until then" }).waitFor();
+  await page.getByRole("button", { name: "Play to the next step" }).waitFor();
   assert.equal(await end.count(), 0, "it has not happened yet");
   assert.ok(await filled(page).evaluate((element) => element === document.activeElement), "the focus is on what leads there");
-  assert.deepEqual(await filled(page).allInnerTexts(), ["Play until then"]);
+  assert.deepEqual(await filled(page).allInnerTexts(), ["Play to the next step"]);
 });
 
 test("who reads for a while and crashes the leader late is not told the answer before somebody leads again", async (t) => {
@@ -152,7 +152,7 @@ test("a story whose broken rule was put right comes to its end and tells what th
   await page.getByRole("heading", { name: "What happened" }).waitFor();
   const told = await page.locator("netsplit-story").innerText();
   assert.match(told, /None of the 8 checks failed\./);
-  assert.doesNotMatch(told, /the broken rule took that for a majority/);
+  assert.doesNotMatch(told, /the broken rule made both leader of term 1/);
 });
 
 test("a story that waits for a time can be finished though nothing happens meanwhile", async (t) => {

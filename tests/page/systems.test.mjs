@@ -12,10 +12,10 @@ const lab = laboratory();
 const SHOWN = [
   ["clock/vectors-tell", "cluster", [/\(0, 5, 2\)/]],
   ["clock/siblings", "cluster", [/running/]],
-  ["lock/clock-jump", "leases", [/Client 1 takes itself for the holder of x until/, /Client 2 takes itself for the holder of x until/, /S3 keeps x for client 2/]],
-  ["rpc/reply-lost", "requests", [/1 happened more than once/]],
+  ["lock/clock-jump", "leases", [/Client 1 believes it holds x until/, /Client 2 believes it holds x until/, /S3 keeps x for client 2/]],
+  ["rpc/reply-lost", "requests", [/1 took effect more than once/]],
   ["rpc/metastable", "plot", [/In second (9|1\d):/]],
-  ["router/region-down", "map", [/Virginia \(us-east-1\) gets \d+ requests/, /Checker \w+ reaches every region/]],
+  ["router/region-down", "map", [/Virginia \(us-east-1\) gets \d+ requests/, /Checker \w+ finds every region healthy/]],
 ];
 
 test("what a system shows is told, too, and fits a telephone", async (t) => {

@@ -118,8 +118,8 @@ async function openTrace(page) {
 
 /** @param {import("playwright-core").Page} page */
 async function hideLane(page) {
-  await page.locator("netsplit-foreign").getByRole("button", { name: "More.." }).click();
-  await page.getByRole("menuitem", { name: "Lanes.." }).click();
+  await page.locator("netsplit-foreign").getByRole("button", { name: "More…" }).click();
+  await page.getByRole("menuitem", { name: "Lanes…" }).click();
   await page.locator("netsplit-foreign netsplit-space-time").evaluate((diagram) => diagram.removeAttribute("data-whole"));
   await page.getByRole("checkbox").first().uncheck();
   await page.locator("netsplit-foreign netsplit-space-time[data-whole=true]").waitFor({ timeout: 120_000 });

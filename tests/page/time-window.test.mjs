@@ -32,7 +32,7 @@ async function playLong(page) {
 }
 
 const whole = (/** @type {Page} */ page) => page.locator(".time-whole");
-const buttons = (/** @type {Page} */ page) => page.getByRole("group", { name: "Time in view" });
+const buttons = (/** @type {Page} */ page) => page.getByRole("group", { name: "Visible time range" });
 
 test("a short run is seen as a whole, and nothing offers to zoom", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
@@ -89,7 +89,7 @@ test("after a long fast play one steps back to what just happened; the window go
   await page.mouse.dblclick(line.x + 20, line.y + line.height / 2);
   await barWhere(page, ({ from, to }) => from === 0 && to === end.to);
   await whole(page).waitFor({ state: "hidden" });
-  await buttons(page).getByRole("button", { name: "Show all of the run" }).click();
+  await buttons(page).getByRole("button", { name: "Show the whole run" }).click();
   await barWhere(page, ({ from }) => from > 0);
 });
 

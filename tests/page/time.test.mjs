@@ -42,7 +42,7 @@ test("the speed is said in words, and keys change it", async (t) => {
   const speed = page.getByLabel("Speed");
   const label = () => speed.evaluate((element) => /** @type {HTMLSelectElement} */ (element).selectedOptions[0]?.text ?? "");
   const before = await label();
-  assert.match(before, /^\d+ x slower$/);
+  assert.match(before, /^1\/\d+ speed$/);
   await page.keyboard.press("+");
   await page.locator("netsplit-time option:checked", { hasNotText: before }).waitFor({ state: "attached" });
   assert.notEqual(await label(), before);
@@ -59,7 +59,7 @@ test("intervening in the past starts a branch and keeps the old future", async (
   await page.locator(".branches .branch").nth(1).waitFor();
   const names = await branches(page);
   assert.equal(names.length, 2);
-  assert.match(await caption(page), /The old future is kept as /);
+  assert.match(await caption(page), /The original timeline is saved as /);
   await page.locator(".branches .branch").first().click();
   await cursorWhere(page, (at) => at.events === furthest.events);
 });
@@ -86,7 +86,7 @@ test("playing goes on from the past through what was played, then further", asyn
   const furthest = await cursor(page);
   for (let n = 0; n < 3; n++) await page.keyboard.press("ArrowLeft");
   await cursorWhere(page, (at) => at.event === furthest.event - 3);
-  await page.getByLabel("Speed").selectOption({ label: "2 x slower" });
+  await page.getByLabel("Speed").selectOption({ label: "1/2 speed" });
   await page.keyboard.press("k");
   await cursorWhere(page, (at) => at.events > furthest.events);
   await pause(page);
@@ -109,7 +109,7 @@ test("a run that goes on without a story is not said to have ended", async (t) =
     await page.waitForFunction((before) => document.querySelector(".caption-text")?.textContent !== before, before);
     const now = await caption(page);
     assert.doesNotMatch(now, /Nothing more will happen/);
-    if (/Nothing of the story happens in the next/.test(now)) return;
+    if (/No key event happens in the next/.test(now)) return;
   }
   assert.fail("heartbeats alone are no story");
 });
@@ -126,6 +126,6 @@ test("marks stand above the thumb, and what they mean is said below", async (t) 
   assert.ok(key.top >= track.bottom && key.bottom <= bar.bottom, JSON.stringify({ key, track, bar }));
   assert.equal(Math.round(track.right), Math.round(stage.right), "the time reaches as far as what stands above it");
   await page.getByRole("button", { name: "Crash the leader" }).click();
-  await page.locator("netsplit-zoom li", { hasText: "done by hand" }).waitFor();
+  await page.locator("netsplit-zoom li", { hasText: "your action" }).waitFor();
   assert.ok(await page.getByRole("button", { name: "Undo" }).isVisible());
 });

@@ -21,7 +21,7 @@ test("a violation pauses, is the caption, is spoken at once, and its witness is 
   const verdict = await caption(page);
   assert.match(verdict, /violated/);
   assert.equal(await page.locator("netsplit-caption [role=alert]").innerText(), verdict);
-  await page.getByRole("button", { name: /1 violated/ }).click();
+  await page.getByRole("button", { name: /1 of \d+ checks failed/ }).click();
   const row = page.locator("netsplit-properties li.violated");
   assert.match(await row.innerText(), /violated/);
 
@@ -30,7 +30,7 @@ test("a violation pauses, is the caption, is spoken at once, and its witness is 
   await cursorWhere(page, (at) => at.event === 0);
   await page.getByRole("button", { name: /violated/ }).waitFor({ state: "detached" });
   await page.keyboard.press("End");
-  await row.getByRole("button", { name: "Witness" }).click();
+  await row.getByRole("button", { name: "Show evidence" }).click();
   await cursorWhere(page, (at) => at.event > 0);
   await page.locator(".caption-text", { hasText: verdict }).waitFor();
   // All whom the verdict is about are ringed.
@@ -54,7 +54,7 @@ test("the stage says which rule is broken, the page how many properties fell; a 
   });
   await page.reload();
   await playOut(page);
-  await page.getByRole("button", { name: /1 violated/ }).waitFor();
+  await page.getByRole("button", { name: /1 of \d+ checks failed/ }).waitFor();
   /** @type {string[]} */
   const painted = await page.evaluate(() => [...Reflect.get(window, "painted")]);
   assert.ok(painted.includes("Rule broken: Half is a majority"), painted.join(", "));
@@ -78,7 +78,7 @@ test("whoever wants it otherwise is not stopped by a violation", async (t) => {
   await page.keyboard.press("Escape");
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   await page.keyboard.press("k");
-  await page.getByRole("button", { name: /1 violated/ }).waitFor();
+  await page.getByRole("button", { name: /1 of \d+ checks failed/ }).waitFor();
   const { event } = await cursor(page);
   await cursorWhere(page, (at) => at.event > event);
 });
@@ -96,7 +96,7 @@ test("a key leads to the witness from wherever the focus is, and says so where n
   await page.locator(".caption-text", { hasNotText: verdict }).waitFor();
   await page.keyboard.press("w");
   await page.locator(".caption-text", { hasText: verdict }).waitFor();
-  assert.equal(await page.getByRole("button", { name: "Witness" }).first().getAttribute("aria-keyshortcuts"), "w");
+  assert.equal(await page.getByRole("button", { name: "Show evidence" }).first().getAttribute("aria-keyshortcuts"), "w");
 });
 
 test("a key that is held down stops at a violation; pressed anew it goes on", async (t) => {

@@ -68,7 +68,7 @@ pub struct NodeState {
     writes_done: u32,
     /// The next operation of its generated workload.
     generated: u32,
-    /// Items that came due while it stood still.
+    /// Items that came due while it was paused.
     parked: Vec<Entry>,
 }
 

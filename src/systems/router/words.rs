@@ -99,7 +99,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("router.hears.Responses.none", "No request from {me} succeeds in {peer}."),
     ("router.hears.Pay", "{me} starts processing payment {n} from {peer}."),
     ("router.hears.Paid", "The reply from {peer} to payment {n} from {me} arrives too late."),
-    ("router.hears.Charge", "The {me} service receives payment {n} from {peer}."),
+    ("router.hears.Charge", "{peer} asks the {me} service to charge payment {n}."),
     ("router.hears.Charged", "{me} tells the user that payment {n} is charged."),
     ("router.hears.Check", "{me} replies to a health check by {peer}."),
     ("router.hears.Checked", "The health check of {peer} by {me} passes."),
