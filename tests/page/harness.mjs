@@ -103,7 +103,7 @@ export async function serve(folder = DIST, base = BASE) {
 /** The Chromium of this system, or the one that CHROMIUM names. */
 function browserPath() {
   if (process.env.CHROMIUM) return process.env.CHROMIUM;
-  const names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+  const names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
   const folders = (process.env.PATH ?? "").split(delimiter);
   const found = names.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync);
   assert(found, "there is no Chromium on PATH; `make setup` installs it");
@@ -216,8 +216,8 @@ class Visit {
   constructor(page, origins) {
     /** Playwright's page: click, type, look. */
     this.page = page;
-    // Only for what never comes: nothing is late, however busy the machine is.
-    page.setDefaultTimeout(60_000);
+    // Only for what never comes: nothing is late, however busy the machine is. Shorten it while you write a test.
+    page.setDefaultTimeout(Number(process.env.NETSPLIT_WAIT_MS ?? 60_000));
     page.on("console", (message) => {
       if (message.type() !== "error") return;
       this.#complain(`console error: ${message.text()} (${message.location().url})`);
