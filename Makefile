@@ -10,7 +10,7 @@ run:          ## build the page and serve it (PORT=8080)
 test:         ## every test: lint, native, wasm in Chromium, the page in Chromium
 	@scripts/test lint native wasm page
 
-lint:         ## formatting, and clippy natively and for wasm32
+lint:         ## formatting, Biome, and clippy natively and for wasm32
 	@scripts/test lint
 
 test-native:  ## native tests only
@@ -32,7 +32,7 @@ package:      ## the lab as an npm package, in target/npm/
 bench:        ## measure; write docs/performance.md and target/bench.json
 	@scripts/bench
 
-fmt:          ## format the Rust sources
+fmt:          ## format Rust, TypeScript and JavaScript
 	@scripts/fmt
 
 setup:        ## install everything that the commands above need

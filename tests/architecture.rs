@@ -207,13 +207,13 @@ fn pages_ask_no_other_site_and_evaluate_nothing() {
             }
             let text = fs::read_to_string(&path).unwrap_or_default();
             let evaluates = ["eval(", "new Function", "innerHTML", "outerHTML", "insertAdjacentHTML", "document.write"];
-            if path.extension().is_some_and(|ending| ending == "js") {
+            if path.extension().is_some_and(|ending| ending == "ts") {
                 for word in evaluates {
                     assert!(!text.contains(word), "{}: {word}", path.display());
                 }
             }
             let elsewhere = text.match_indices("https://").chain(text.match_indices("http://"));
-            for (at, _) in elsewhere.filter(|_| path.extension().is_some_and(|ending| ending == "js" || ending == "css")) {
+            for (at, _) in elsewhere.filter(|_| path.extension().is_some_and(|ending| ending == "ts" || ending == "css")) {
                 let line = text[..at].lines().last().unwrap_or("");
                 assert!(
                     is_no_site(&text[at..]) || line.trim_start().starts_with(['*', '/']),
@@ -266,7 +266,7 @@ fn systems_named(module: &str) -> Vec<String> {
 fn the_page_names_no_system() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("www");
     let within = |folder: &Path| fs::read_dir(folder).into_iter().flatten().map(|entry| entry.expect("an entry").path());
-    let is_module = |path: &PathBuf| path.extension().is_some_and(|ending| ending == "js" || ending == "ts");
+    let is_module = |path: &PathBuf| path.extension().is_some_and(|ending| ending == "ts");
     let modules: Vec<PathBuf> = within(&root).flat_map(|folder| within(&folder)).filter(is_module).collect();
     assert!(modules.len() > 100, "the page's modules are found");
     let mut complaints = Vec::new();

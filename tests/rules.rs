@@ -71,12 +71,12 @@ fn every_language_tells_every_rule_its_group_and_its_sources_and_nothing_else() 
     }
 }
 
-/// Properties that no live check covers; `www/lab/unchecked.js` has words for each.
+/// Properties that no live check covers; `www/ui/words.ts` has words for each.
 const UNCHECKED: [&str; 2] = ["liveness", "linearizability"];
 
 #[test]
 fn every_mutant_names_the_property_that_falls_or_something_that_has_words() {
-    let page = std::fs::read_to_string("www/lab/unchecked.js").expect("the page is there");
+    let page = std::fs::read_to_string("www/ui/words.ts").expect("the page is there");
     for info in SYSTEMS.iter().map(|entry| (entry.info)()) {
         for mutant in info.mutants {
             let known = info.properties.contains(&mutant.falls) || UNCHECKED.contains(&mutant.falls);

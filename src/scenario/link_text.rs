@@ -1,4 +1,4 @@
-//! Links as text, natively: `#v1.` and base64url(deflate-raw(packed)). In the page `www/lab/link.js` does the same with what
+//! Links as text, natively: `#v1.` and base64url(deflate-raw(packed)). In the page `www/app/link.ts` does the same with what
 //! the browser has.
 //!
 //! The compressed bytes begin with a stored block that holds the head of the packed form: it can be read without inflating,

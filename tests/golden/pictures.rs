@@ -501,7 +501,7 @@ fn the_page_holds_a_picture_of_its_opening_moment() {
     }
 }
 
-/// What the page says until the lab is there: the story's question, its two sentences and its steps, as `www/lab/story.js` lays them
+/// What the page says until the lab is there: the story's question, its two sentences and its steps, as `www/story/story.ts` lays them
 /// out.
 #[test]
 fn the_page_holds_the_beginning_of_its_story() {

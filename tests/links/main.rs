@@ -204,7 +204,7 @@ fn no_link_is_made_that_no_lab_opens() {
 
 #[test]
 fn the_page_unfolds_as_much_of_a_link_as_the_lab_reads() {
-    let page = include_str!("../../www/lab/link.js");
+    let page = include_str!("../../www/app/link.ts");
     let limit = page.split_once("const PACKED_MAX = 1 << ").and_then(|(_, rest)| rest.split_once(';'));
     let (shift, _) = limit.expect("the page's limit, as a power of two");
     assert_eq!(1 << shift.parse::<u32>().expect("a number"), PACKED_MAX);

@@ -1,10 +1,11 @@
 /** `<netsplit-settings>`: the size of the cluster, its load, and everything that its system lets one set. A change runs it again. */
+
+import { runAgain } from "../app/run-again.ts";
 import type { Lab, RulesText } from "../netsplit.js";
-import { h, redraw } from "../lab/dom.js";
-import { numbers, t } from "../lab/language.js";
-import { runAgain } from "../lab/run-again.js";
-import { TabPart } from "../lab/tab.js";
-import { type Unit, span, unitOf } from "./unit.js";
+import { h, redraw } from "../ui/dom.ts";
+import { numbers, t } from "../ui/language.ts";
+import { TabPart } from "../ui/part.ts";
+import { span, type Unit, unitOf } from "./unit.js";
 
 /** The part of a plan that is set here. */
 interface Plan {
@@ -34,7 +35,8 @@ class Settings extends TabPart {
   }
 
   #draw() {
-    const { lab, system } = this.app;
+    const { lab } = this.app;
+    const { system } = this.app.run;
     if (!lab || !system) return;
     const plan = lab.plan() as Plan;
     redraw(this, [system.id, plan.cluster, plan.settings, plan.workload.generator], () => [
@@ -48,7 +50,12 @@ class Settings extends TabPart {
   }
 
   #group(title: string, fields: (Field | Choice)[]) {
-    return h("section", { class: "settings" }, h("h3", null, title), ...fields.map((field) => ("choices" in field ? this.#choice(field) : this.#number(field))));
+    return h(
+      "section",
+      { class: "settings" },
+      h("h3", null, title),
+      ...fields.map((field) => ("choices" in field ? this.#choice(field) : this.#number(field))),
+    );
   }
 
   #number(field: Field) {
@@ -56,22 +63,49 @@ class Settings extends TabPart {
     const [low, high] = [min / unit.size, max / unit.size];
     const isTime = unit.name !== "" && /_us($|_)/.test(key);
     const hint = isTime ? t("{min} to {max}", { min: span(min), max: span(max) }) : t("{min} to {max}", { min: low, max: high });
-    const input = h("input", { type: "number", key, id: `setting-${key}`, value: String(value / unit.size), min: low, max: high, step: "any", "aria-describedby": `about-${key}` });
+    const input = h("input", {
+      type: "number",
+      key,
+      id: `setting-${key}`,
+      value: String(value / unit.size),
+      min: low,
+      max: high,
+      step: "any",
+      "aria-describedby": `about-${key}`,
+    });
     input.addEventListener("change", () => {
       const typed = Math.round(input.valueAsNumber * unit.size);
       if (Number.isNaN(typed) || typed < min || typed > max) {
-        this.app.say(t("{setting} must be {range}.", { setting: label, range: hint }));
+        this.app.caption.say(t("{setting} must be {range}.", { setting: label, range: hint }));
         input.value = String(value / unit.size);
       } else this.#run(field.set(typed), label, `${numbers(typed / unit.size)} ${unit.name}`.trim());
     });
-    return h("div", { class: "setting" }, h("label", { for: `setting-${key}` }, label), h("span", { class: "amount" }, input, unit.name), h("p", { class: "muted", id: `about-${key}` }, [field.about, hint].filter(Boolean).join(" ")));
+    return h(
+      "div",
+      { class: "setting" },
+      h("label", { for: `setting-${key}` }, label),
+      h("span", { class: "amount" }, input, unit.name),
+      h("p", { class: "muted", id: `about-${key}` }, [field.about, hint].filter(Boolean).join(" ")),
+    );
   }
 
   #choice(choice: Choice) {
     const { key, label, about, value, choices } = choice;
-    const select = h("select", { key, id: `setting-${key}`, "aria-describedby": `about-${key}` }, ...choices.map((name, n) => h("option", { value: String(n), selected: n === value }, name)));
-    select.addEventListener("change", () => this.#run(choice.set(Number(select.value)), label, choices[Number(select.value)] ?? ""));
-    return h("div", { class: "setting" }, h("label", { for: `setting-${key}` }, label), select, h("p", { class: "muted", id: `about-${key}` }, about));
+    const select = h(
+      "select",
+      { key, id: `setting-${key}`, "aria-describedby": `about-${key}` },
+      ...choices.map((name, n) => h("option", { value: String(n), selected: n === value }, name)),
+    );
+    select.addEventListener("change", () =>
+      this.#run(choice.set(Number(select.value)), label, choices[Number(select.value)] ?? ""),
+    );
+    return h(
+      "div",
+      { class: "setting" },
+      h("label", { for: `setting-${key}` }, label),
+      select,
+      h("p", { class: "muted", id: `about-${key}` }, about),
+    );
   }
 
   #run(plan: Plan, setting: string, value: string) {
@@ -133,7 +167,12 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
 function settingField(plan: Plan, setting: RulesText["settings"][number]): Field | Choice {
   const { name, label, about, min, max } = setting;
   const value = plan.settings.findLast((each) => each.name === name)?.value ?? setting.default;
-  const set = (value: number): Plan => ({ ...plan, settings: [...plan.settings.filter((each) => each.name !== name), { name, value }] });
+  const set = (value: number): Plan => ({
+    ...plan,
+    settings: [...plan.settings.filter((each) => each.name !== name), { name, value }],
+  });
   const choices = setting.choices.length > 0 ? setting.choices : min === 0 && max === 1 ? [t("off"), t("on")] : null;
-  return choices ? { key: name, label, about, value, choices, set } : { key: name, label, about, value, min, max, unit: unitOf(name, setting.default || max), set };
+  return choices
+    ? { key: name, label, about, value, choices, set }
+    : { key: name, label, about, value, min, max, unit: unitOf(name, setting.default || max), set };
 }

@@ -1,5 +1,5 @@
 /** How the numbers of settings are shown and typed: plans have microseconds, people have milliseconds and seconds. */
-import { numbers, t } from "../lab/language.js";
+import { numbers, t } from "../ui/language.ts";
 
 export interface Unit {
   /** What is shown beside the number; empty if it only counts. */
@@ -16,7 +16,12 @@ const ENDINGS: [string, () => string][] = [
 ];
 
 /** The unit in which a time is told best. */
-const timeUnit = (us: number): Unit => (us >= 10_000_000 ? { name: "s", size: 1_000_000 } : us >= 1_000 || us === 0 ? { name: "ms", size: 1_000 } : { name: "µs", size: 1 });
+const timeUnit = (us: number): Unit =>
+  us >= 10_000_000
+    ? { name: "s", size: 1_000_000 }
+    : us >= 1_000 || us === 0
+      ? { name: "ms", size: 1_000 }
+      : { name: "µs", size: 1 };
 
 /** The unit of a setting, by its name and a typical value. */
 export function unitOf(name: string, typical: number): Unit {
@@ -30,4 +35,10 @@ export function span(us: number): string {
   const [name, size] = SPANS.find(([, size]) => us >= size) ?? SPANS[SPANS.length - 1] ?? ["µs", 1];
   return `${numbers(us / size)} ${name}`;
 }
-const SPANS: [string, number][] = [["h", 3_600e6], ["min", 60e6], ["s", 1e6], ["ms", 1e3], ["µs", 1]];
+const SPANS: [string, number][] = [
+  ["h", 3_600e6],
+  ["min", 60e6],
+  ["s", 1e6],
+  ["ms", 1e3],
+  ["µs", 1],
+];

@@ -1,0 +1,93 @@
+// The last step of every build, run by Trunk (Trunk.toml): esbuild bundles the page's modules and styles into the folder that
+// Trunk is about to publish, and the texts of other languages are put together there. Bundles carry a digest in their names: a browser that keeps files never mixes those of two versions.
+
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+import { writeManual } from "./manual.mjs";
+
+const www = join(dirname(fileURLToPath(import.meta.url)), "../www");
+const site = process.env.TRUNK_STAGING_DIR;
+if (!site) throw new Error("Trunk runs this: `trunk build`");
+
+/** @type {import("esbuild").BuildOptions} */
+const SHORT = { bundle: true, minify: true, target: ["es2022", "chrome120", "firefox120", "safari17"], logLevel: "warning" };
+/** Each HTML file, and the module that it starts with. */
+const PAGES = { "index.html": "app/main.ts", "embed.html": "embed/embed.ts" };
+/** Published as `lab/link.js`, for others to import. */
+const PUBLIC = "app/link.ts";
+
+const { metafile } = await build({
+  ...SHORT,
+  entryPoints: [...Object.values(PAGES), PUBLIC].map((name) => join(www, name)),
+  outdir: join(site, "lab"),
+  format: "esm",
+  splitting: true,
+  entryNames: "[name]-[hash]",
+  chunkNames: "[name]-[hash]",
+  sourcemap: true,
+  metafile: true,
+  // The glue stays a module of its own: after a trap it is imported once more, under another address.
+  external: ["../netsplit.js"],
+});
+const outputs = Object.entries(metafile.outputs);
+
+/** @param {string} name of a module @returns {{ file: string, imports: string[] }} its bundle, and those that this one imports */
+function bundleOf(name) {
+  const [path, output] = outputs.find(([, { entryPoint }]) => entryPoint?.endsWith(name)) ?? [];
+  if (!path || !output) throw new Error(`no bundle of ${name}`);
+  return {
+    file: basename(path),
+    imports: output.imports
+      .filter(({ kind, external }) => kind === "import-statement" && !external)
+      .map(({ path }) => basename(path)),
+  };
+}
+writeFileSync(join(site, "lab/link.js"), `export * from "./${bundleOf(PUBLIC).file}";\n`);
+
+// The style sheets that are not inlined.
+await build({
+  ...SHORT,
+  entryPoints: ["embed-lab", "manual"].map((name) => join(www, `styles/${name}.css`)),
+  outdir: join(site, "styles"),
+});
+writeManual(join(www, ".."), site);
+
+// A language is one file: the page's texts, and those of every system.
+const systems = join(www, "../src/systems");
+for (const language of readdirSync(join(www, "data/words"))) {
+  const texts = JSON.parse(readFileSync(join(www, "data/words", language), "utf8"));
+  for (const file of readdirSync(systems)
+    .map((system) => join(systems, system, `words.${language}`))
+    .filter((file) => existsSync(file))) {
+    const { lab, rules } = JSON.parse(readFileSync(file, "utf8"));
+    Object.assign(texts.lab, lab);
+    Object.assign(texts.rules, rules);
+  }
+  writeFileSync(join(site, "data/words", language), JSON.stringify(texts));
+}
+
+const hash = createHash("sha256").update(readFileSync(join(site, "netsplit_bg.wasm")));
+for (const name of Object.values(PAGES)) hash.update(bundleOf(name).file);
+const version = hash.digest("hex").slice(0, 16);
+
+for (const [page, name] of Object.entries(PAGES)) {
+  const path = join(site, page);
+  const { file, imports } = bundleOf(name);
+  const preloads = imports.map((each) => `<link rel="modulepreload" href="./lab/${each}" />\n    `).join("");
+  const html = readFileSync(path, "utf8")
+    .replace('<meta name="version" content="" />', `<meta name="version" content="${version}" />`)
+    .replace(`<script type="module" src="./${name}">`, `${preloads}<script type="module" src="./lab/${file}">`);
+  writeFileSync(path, await withStyles(html));
+}
+
+/** @param {string} html @returns {Promise<string>} with its style sheet in it, so that the first picture waits for nothing else; its policy allows that by the digest */
+async function withStyles(html) {
+  const [link = "", sheet = ""] = /<link rel="stylesheet" href="\.\/(.*?)" \/>/.exec(html) ?? [];
+  const { outputFiles } = await build({ ...SHORT, entryPoints: [join(www, sheet)], write: false });
+  const style = outputFiles[0]?.text ?? "";
+  const digest = createHash("sha256").update(style).digest("base64");
+  return html.replace(link, () => `<style>${style}</style>`).replace("style-src 'self'", `$& 'sha256-${digest}'`);
+}

@@ -1,0 +1,117 @@
+/**
+ * The state of one laboratory, made of parts. Each part's constructor names the parts it needs.
+ *
+ * Elements read the Lab when notified of a change, and send their commands to a part. There is one cursor and one selection.
+ */
+
+import { resumeComparison } from "../compare/compare.ts";
+import type { Lang } from "../netsplit.js";
+import { keepInAddress, speak, t } from "../ui/language.ts";
+import { showNotice } from "../ui/notice.ts";
+import { Actions } from "./actions.ts";
+import { AddressBar } from "./address-bar.ts";
+import { forgetBranches } from "./branches.ts";
+import { Captions } from "./caption.ts";
+import { type Change, Frames } from "./frames.ts";
+import { Look } from "./look.ts";
+import { Navigation } from "./navigation.ts";
+import { Settings } from "./preferences.ts";
+import { Recovery } from "./recovery.ts";
+import { regrowLeft } from "./reload.ts";
+import { OpenRun } from "./run.ts";
+import { Runs, toldOf } from "./runs.ts";
+import { Time } from "./time.ts";
+import { Wasm } from "./wasm.ts";
+
+const CHANGES_BRANCHES: Change[] = ["open", "moment", "branches"];
+const CHANGES_QUERY: Change[] = ["open", "look", "panel", "settings"];
+
+export class App {
+  readonly settings = new Settings();
+  readonly frames: Frames = new Frames({
+    playing: () => this.run.playing,
+    busy: () => this.run.busy,
+    advance: (elapsedMs) => this.time.advance(elapsedMs),
+    changed: (changes) => {
+      if (this.lab && changes.some((change) => CHANGES_BRANCHES.includes(change))) forgetBranches(this.lab);
+    },
+    drawing: (changes) => {
+      if (this.lab && !this.run.failure && !this.run.busy) this.runs.opened();
+      if (CHANGES_QUERY.some((change) => changes.has(change))) this.address.writeLook();
+    },
+  });
+  readonly wasm: Wasm = new Wasm((error, report) => this.recovery.fail(error, report));
+  readonly run = new OpenRun(this.frames);
+  readonly caption = new Captions(this.frames, this.run);
+  readonly time = new Time(this.frames, this.run, this.caption);
+  readonly actions = new Actions(this.frames, this.run, this.caption, this.time);
+  readonly look = new Look(this.settings, this.frames, this.run, this.caption, this.time);
+  readonly address: AddressBar = new AddressBar(this.settings, this.run, this.look, (look) => showNotice(this, look));
+  readonly runs = new Runs(this.settings, this.frames, this.run, this.caption, this.time, this.look, this.address, this.wasm);
+  readonly navigation: Navigation = new Navigation(
+    this.settings,
+    this.frames,
+    this.run,
+    this.caption,
+    this.time,
+    this.look,
+    this.address,
+    this.wasm,
+    this.runs,
+    {
+      lab: () => this.recovery.again("address"),
+      comparison: (link, fromSecond) => resumeComparison(this, link, fromSecond),
+      branches: (left) => regrowLeft(this, left),
+    },
+  );
+  readonly recovery = new Recovery(this.frames, this.run, this.look, this.address, this.wasm, this.runs, this.navigation);
+
+  readonly on = this.frames.on.bind(this.frames);
+  readonly changed = this.frames.changed.bind(this.frames);
+
+  constructor() {
+    this.settings.addEventListener("change", () => {
+      this.lab?.pauseOn("violation", this.settings.values.stopAtViolation);
+      this.changed("settings");
+    });
+    document.addEventListener("visibilitychange", () => {
+      if (document.hidden && this.run.playing) this.time.pause();
+    });
+  }
+
+  get lab() {
+    return this.run.lab;
+  }
+
+  /** Loads the wasm and opens what the address names. */
+  async start() {
+    this.navigation.readAddress();
+    try {
+      await this.wasm.load();
+    } catch (error) {
+      this.recovery.fail(error);
+      return;
+    }
+    await this.navigation.begin();
+  }
+
+  /** Switches the language. Elements that show text must be rebuilt. */
+  async speak(code: Lang) {
+    const { core } = this.wasm;
+    if (!(await speak(code))) return this.caption.say(t("The language could not be loaded."));
+    core?.learn();
+    this.settings.set("lang", code);
+    keepInAddress();
+    if (!core || core !== this.wasm.core || !this.lab) return;
+    this.lab.setLanguage(code);
+    this.wasm.cards = null;
+    this.run.scenario = toldOf(this.lab);
+    this.run.system = this.lab.system();
+    this.runs.title();
+    const { event, verdict } = this.caption.current;
+    const told = event && this.lab.events(event.n, event.n + 1).find((row) => row.n === event.n);
+    if (told) this.caption.tell(told);
+    else if (!verdict) this.caption.tellLatest();
+    else this.caption.tellViolation();
+  }
+}

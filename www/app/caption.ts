@@ -1,0 +1,148 @@
+/** Chooses the caption, one sentence at a time. */
+
+import type { EventRow, Result, VerdictRow } from "../netsplit.js";
+import { refusal } from "../ui/words.ts";
+import type { Frames } from "./frames.ts";
+import type { OpenRun } from "./run.ts";
+
+export type Caption = { text: string; event: EventRow | null; verdict: VerdictRow | null };
+
+const CAPTION_MS_MIN = 1500;
+/** The same for what weighs more: so that it is heard, too (`story/caption.ts`). */
+const WEIGHTY_MS_MIN = 2500;
+/** Among so many story events of a frame the one is found that weighs more. */
+const FRAME_EVENTS_MAX = 8;
+
+export class Captions {
+  current: Caption = { text: "", event: null, verdict: null };
+  #captionSince = 0;
+  /** The newest story event that the caption has not yet had time for. */
+  #waiting: EventRow | null = null;
+  #violations = 0;
+  /** The event last shown as a user action. */
+  #lastAction: EventRow | null = null;
+  /** The story event that was played or told last. */
+  #played = 0;
+
+  constructor(
+    private readonly frames: Frames,
+    private readonly run: OpenRun,
+  ) {}
+
+  /** Shows a sentence that is not an event: why something was refused, what a click did. */
+  say(text: string) {
+    this.show({ text, event: null, verdict: null });
+  }
+
+  tell(event: EventRow) {
+    this.#played = event.n;
+    this.show({ text: event.text, event, verdict: null });
+  }
+
+  /** Shows a user action in the caption. */
+  tellAction(event: EventRow) {
+    this.#lastAction = event;
+    this.tell(event);
+  }
+
+  /**
+   * A story event was played: it is told when the caption has stood long enough or weighs less, or now. A lighter one does not
+   * take the place of what waits.
+   * @param event null: whatever still waits
+   */
+  tellSoon(event: EventRow | null, now: boolean) {
+    if (event) {
+      // If a frame has several events, use the newest.
+      const missed = now
+        ? []
+        : this.run
+            .need()
+            .recentEvents("story", FRAME_EVENTS_MAX)
+            .filter(({ n }) => n > Math.min(this.#played, event.n - 1));
+      const next = missed.findLast((each) => this.#weighs(each)) ?? event;
+      if (now || !this.#weighs(this.#waiting) || this.#weighs(next)) this.#waiting = next;
+    }
+    const { event: told } = this.current;
+    const outweighs = told && !this.#weighs(told) && this.#weighs(this.#waiting);
+    const atOnce = now && (!this.isUnread || this.#weighs(this.#waiting));
+    if (this.#waiting && (atOnce || this.#stood || outweighs)) this.tell(this.#waiting);
+    this.#played = event?.n ?? this.#played;
+  }
+
+  /** Leader changes and user actions take priority over other captions. */
+  #weighs(event: EventRow | null) {
+    return event !== null && (event === this.#lastAction || event.weighty);
+  }
+
+  /** Whether the caption says what a reader waits for, and could not be read yet: then it stays. */
+  get isUnread() {
+    return this.#weighs(this.current.event) && !this.#stood;
+  }
+
+  /** Whether the caption could be read. */
+  get #stood() {
+    const { event, verdict } = this.current;
+    return this.#stands >= (verdict || this.#weighs(event) ? WEIGHTY_MS_MIN : CAPTION_MS_MIN);
+  }
+
+  /** For how long it stands, milliseconds. */
+  get #stands() {
+    return performance.now() - this.#captionSince;
+  }
+
+  /** The last event up to the cursor. */
+  tellLatest(level: "story" | "everything" = "story") {
+    const event = this.run.need().recentEvents(level, 1).at(-1);
+    if (event) this.tell(event);
+    else this.show({ text: "", event: null, verdict: null });
+    this.countViolations();
+  }
+
+  /** Shows the latest violation. */
+  tellViolation() {
+    const violated = this.run
+      .need()
+      .verdicts()
+      .filter((verdict) => verdict.status === "violated");
+    this.#violations = violated.length;
+    const last = violated.reduce((a, b) => ((b.witness?.at_us ?? 0) > (a?.witness?.at_us ?? -1) ? b : a), violated[0]);
+    if (last) this.show({ text: last.text, event: null, verdict: last });
+  }
+
+  /** Marks the current violations as already reported. */
+  countViolations() {
+    this.#violations = this.violatedCount;
+  }
+
+  /** Reports a violation that has not been shown yet. */
+  tellNewViolation() {
+    if (this.violatedCount > this.#violations) this.tellViolation();
+  }
+
+  get violatedCount() {
+    return this.run
+      .need()
+      .verdicts()
+      .filter((verdict) => verdict.status === "violated").length;
+  }
+
+  show(caption: Caption) {
+    this.#waiting = null;
+    this.current = caption;
+    this.#captionSince = performance.now();
+    this.frames.changed("caption");
+  }
+
+  /**
+   * @param again what a comparison does once it can
+   * @returns null after saying why not, or when
+   */
+  accept<T>(result: Result<T>, again?: () => void): { value: T } | null {
+    if (result.ok) return { value: result.value };
+    // The request that replaced this one reports its own result.
+    if (["replaced", "aborted"].includes(result.error.code)) return null;
+    if (again && this.run.comparing?.postpones(result.error, again)) return null;
+    this.say(refusal(result.error));
+    return null;
+  }
+}

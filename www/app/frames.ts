@@ -1,0 +1,76 @@
+/** Notifies listeners of changes, at most once per animation frame. An idle page requests no frames. */
+
+/** open: another run; moment: the run or the cursor moved; look: view, selection or hover. */
+export type Change = "open" | "moment" | "branches" | "caption" | "look" | "panel" | "mode" | "settings" | "failed";
+
+/** The work that frames do besides notifying. */
+type Driver = {
+  playing(): boolean;
+  /** A long task continues with every frame, even when paused. */
+  busy(): boolean;
+  advance(elapsedMs: number): void;
+  /** Called immediately after a change. */
+  changed(changes: Change[]): void;
+  /** Called once per frame, before the listeners. */
+  drawing(changes: Set<Change>): void;
+};
+
+const FRAME_MS_MAX = 100;
+const SLOW_MS = 200;
+
+export class Frames {
+  #listeners: { changes: Change[]; listener: () => void; slow: boolean; due: boolean; stopped: boolean }[] = [];
+  #changes: Set<Change> = new Set();
+  #frame = 0;
+  #lastFrame = 0;
+  #lastSlow = 0;
+  #wasPlaying = false;
+
+  constructor(private readonly driver: Driver) {}
+
+  /**
+   * Calls `listener` in the next frame after one of these changes; with `slow`, a few times a second while playing.
+   * @returns stops it
+   */
+  on(changes: Change[], listener: () => void, { slow = false }: { slow?: boolean } = {}): () => void {
+    const entry = { changes, listener, slow, due: false, stopped: false };
+    this.#listeners.push(entry);
+    return () => {
+      entry.stopped = true;
+      this.#listeners = this.#listeners.filter((each) => each !== entry);
+    };
+  }
+
+  changed(...changes: Change[]) {
+    this.driver.changed(changes);
+    for (const change of changes) this.#changes.add(change);
+    this.#ask();
+  }
+
+  #ask() {
+    if (this.#frame === 0) this.#frame = requestAnimationFrame((now) => this.#draw(now));
+  }
+
+  #draw(now: number) {
+    this.#frame = 0;
+    const elapsed = Math.min(FRAME_MS_MAX, Math.max(0, now - this.#lastFrame));
+    this.#lastFrame = now;
+    if (this.driver.playing() || this.driver.busy()) this.driver.advance(this.#wasPlaying ? elapsed : 0);
+    this.#wasPlaying = this.driver.playing();
+
+    const slowNow = !this.driver.playing() || now - this.#lastSlow >= SLOW_MS;
+    if (slowNow) this.#lastSlow = now;
+    this.driver.drawing(this.#changes);
+    const changes = this.#changes;
+    this.#changes = new Set();
+    for (const entry of this.#listeners) {
+      // One that was called before it may have ended this one: a tab that makes room for another.
+      if (entry.stopped) continue;
+      entry.due ||= entry.changes.some((change) => changes.has(change));
+      if (!entry.due || (entry.slow && !slowNow && !changes.has("open"))) continue;
+      entry.due = false;
+      entry.listener();
+    }
+    if (this.driver.playing() || this.driver.busy()) this.#ask();
+  }
+}

@@ -1,0 +1,112 @@
+/**
+ * Keys that work anywhere in the lab. They are off where keys mean something else: in fields, in menus, in dialogs; and
+ * Space and Enter belong to the button that has the focus. Display switches the single ones off.
+ */
+
+import { openRequest } from "../stage/request.ts";
+import { openHelp } from "../ui/help.ts";
+import { t } from "../ui/language.ts";
+import type { App } from "./app.ts";
+
+export function listenToKeys(app: App) {
+  addEventListener("keydown", (event) => {
+    const target = event.target as HTMLElement;
+    if (event.defaultPrevented || !app.lab || app.run.failure) return;
+    if (target.closest("dialog, [popover], textarea, select, [contenteditable], input:not([type=range], [type=checkbox])"))
+      return;
+    const done = event.key === "Escape" ? leave(app) : holdsOn(app, event) || shortcut(app, event, target);
+    if (done) event.preventDefault();
+  });
+}
+
+/** Key repeat stops at a violation, as playback does. */
+const holdsOn = (app: App, event: KeyboardEvent) =>
+  event.repeat && app.caption.current.verdict !== null && ["Enter", " ", "ArrowRight"].includes(event.key);
+
+function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
+  if (event.altKey) return false;
+  // A trace of another program cannot be played or changed.
+  if (app.runs.trace && !["d", "?"].includes(event.key.toLowerCase())) return false;
+  if (event.ctrlKey || event.metaKey) {
+    if (event.key.toLowerCase() !== "z" || event.shiftKey) return false;
+    app.actions.undo();
+    return true;
+  }
+  const inTabs = target.closest("[role=tablist], [role=toolbar], [role=radiogroup]") !== null;
+  switch (event.key) {
+    case "ArrowLeft":
+    case "ArrowRight":
+      if (inTabs) return false;
+      if (event.key === "ArrowLeft") app.time.stepBack(event.shiftKey ? "story" : "event");
+      else app.time.step(event.shiftKey ? "story" : "event");
+      return true;
+    case "Home":
+    case "End":
+      if (inTabs) return false;
+      // Several events may happen at time 0: the start is before the first.
+      void (event.key === "Home" ? app.time.seekEvent(0) : app.time.seekTime(app.lab?.cursor().end_us ?? 0));
+      return true;
+    // What the clickers of lecturers send. Elsewhere these keys scroll.
+    case "PageUp":
+    case "PageDown":
+      if (!app.settings.values.present) return false;
+      if (event.key === "PageUp") app.time.stepBack("story");
+      else app.time.step("story");
+      return true;
+  }
+  if (!app.settings.values.shortcuts) return false;
+  switch (event.key.toLowerCase()) {
+    case " ":
+      if (target.closest("button, a, summary, [type=checkbox], [role=option]")) return false;
+      app.time.togglePlay();
+      return true;
+    case "k":
+      app.time.togglePlay();
+      return true;
+    case "+":
+    case "=":
+      app.time.changeSpeed(1);
+      return true;
+    case "-":
+      app.time.changeSpeed(-1);
+      return true;
+    case "f":
+      app.actions.fork();
+      return true;
+    case "b":
+      if (app.actions.forks) void app.actions.forks.jump(event.shiftKey ? -1 : 1);
+      else app.caption.say(t("This run has only one branch."));
+      return true;
+    case "c":
+      openRequest(app);
+      return true;
+    case "d":
+      app.look.togglePanel();
+      return true;
+    case "w":
+      toEvidence(app);
+      return true;
+    case "?":
+      openHelp(app);
+      return true;
+  }
+  return false;
+}
+
+/** Shows the evidence of a violation, wherever the focus is. */
+function toEvidence(app: App) {
+  const verdict = app.caption.current.verdict ?? app.lab?.verdicts().find((each) => each.status === "violated");
+  if (verdict) void app.look.showEvidence(verdict);
+  else app.caption.say(t("No property is violated at this moment."));
+}
+
+/** Esc leaves one thing at a time: mode, several that are selected, panel, selection. Menus and dialogs close themselves. */
+function leave(app: App) {
+  if (app.look.cut) app.look.endCut();
+  else if (app.look.sight.chosen.size > 0 || app.look.sight.choosing) app.look.chooseNone();
+  else if (app.run.comparing) app.run.comparing.end();
+  else if (app.look.tab) app.look.openPanel(null);
+  else if (app.look.selected) app.look.select(null);
+  else return false;
+  return true;
+}

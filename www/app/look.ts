@@ -1,0 +1,176 @@
+/** How the run is looked at: view, selection, panel, and the cut that is being drawn. */
+
+import type { Level, Result, VerdictRow, ViewName } from "../netsplit.js";
+import type { Captions } from "./caption.ts";
+import type { Frames } from "./frames.ts";
+import type { Settings } from "./preferences.ts";
+import type { OpenRun } from "./run.ts";
+import { Sight } from "./sight.ts";
+import type { Time } from "./time.ts";
+
+export type Tab = "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
+
+export type CutKind = "islands" | "isolate" | "bridge" | "ring" | "one-way";
+
+export type CutMode = {
+  kind: CutKind;
+  /** Side of each node; 2 is the bridge. */
+  sides: Map<number, number>;
+};
+
+export class Look {
+  view: ViewName = "cluster";
+  /** What is selected, as the lab names it: `node:0`, `message:...`. */
+  selected: string | null = null;
+  hovered: string | null = null;
+  /** How the stage is looked at. */
+  sight = new Sight();
+  tab: Tab | null = null;
+  lastTab: Tab = "events";
+  /** Whether the focus goes to a panel that opens. */
+  tabFocus = true;
+  /** How much detail the list of events shows. */
+  level: Level = "story";
+  /** Which events are in it, and what is sought among them: see details/event-filter.ts. */
+  filter = "";
+  /** The picture of a view that draws itself, as SVG; null while another is shown. */
+  diagram: ((size: { width: number; height: number }) => Result<string> | null) | null = null;
+  cut: CutMode | null = null;
+
+  constructor(
+    private readonly settings: Settings,
+    private readonly frames: Frames,
+    private readonly run: OpenRun,
+    private readonly caption: Captions,
+    private readonly time: Time,
+  ) {}
+
+  get theme() {
+    return this.settings.theme;
+  }
+
+  /** How nodes are arranged. */
+  get layout() {
+    return this.settings.values.layout;
+  }
+
+  /** The node that is selected. */
+  get selectedNode() {
+    const [kind, id] = this.selected?.split(":") ?? [];
+    return kind === "node" ? Number(id) : null;
+  }
+
+  /**
+   * Another scenario has other nodes: nobody wants the events of these any more.
+   * @param scenario its id
+   */
+  forgetNodes(scenario: string) {
+    if (this.run.scenario && this.run.scenario.id !== scenario) this.filter = this.filter.replace(/^node:[\d,]+ ?/, "");
+  }
+
+  /** The message that is selected. */
+  get selectedMessage() {
+    return this.selected?.startsWith("message:") ? this.selected.slice("message:".length) : null;
+  }
+
+  /** What a painter needs to know. */
+  paintOptions({ width, height, dpr }: { width: number; height: number; dpr: number }) {
+    const islands = this.cut ? islandsOf(this.cut) : undefined;
+    return {
+      width,
+      height,
+      dpr,
+      theme: this.theme,
+      selected: this.selected,
+      hover: this.hovered,
+      reduced_motion: this.settings.reducedMotion,
+      verdicts_elsewhere: true,
+      ...this.sight.options(this.layout),
+      ...(islands ? { islands } : {}),
+    };
+  }
+
+  select(id: string | null) {
+    if (this.selected === id) return;
+    this.selected = id;
+    this.frames.changed("look");
+  }
+
+  /** Selects no more than one node. */
+  chooseNone() {
+    this.sight.chosen = new Set();
+    this.sight.choosing = false;
+    this.frames.changed("look");
+  }
+
+  /** What is selected, as the address names it: of several nodes all, `node:0,3`, the one that is inspected first. */
+  get selection() {
+    const { selected, selectedNode } = this;
+    return selected && [selected, ...[...this.sight.chosen].filter((node) => node !== selectedNode)].join();
+  }
+
+  hover(id: string | null) {
+    if (this.hovered === id) return;
+    this.hovered = id;
+    this.frames.changed("look");
+  }
+
+  setView(view: ViewName) {
+    this.view = view;
+    this.frames.changed("look");
+  }
+
+  /** @param focus whether the focus goes along */
+  openPanel(tab: Tab | null, focus = true) {
+    this.tab = tab;
+    this.tabFocus = focus;
+    if (tab) this.lastTab = tab;
+    this.frames.changed("panel");
+  }
+
+  /** @param level how much detail the list of events shows */
+  setLevel(level: Level) {
+    this.level = level;
+    this.frames.changed("look");
+  }
+
+  togglePanel() {
+    this.openPanel(this.tab ? null : this.lastTab);
+  }
+
+  /** Starts or updates the partition being edited. */
+  setCut(cut: CutMode) {
+    this.cut = cut;
+    this.frames.changed("mode", "look");
+  }
+
+  endCut() {
+    this.cut = null;
+    this.frames.changed("mode", "look");
+  }
+
+  /** Shows the evidence of its violation. */
+  async showEvidence(verdict: VerdictRow) {
+    const { witness } = verdict;
+    if (!witness) return;
+    const [first] = witness.nodes;
+    if (first !== undefined) this.selected = `node:${first}`;
+    this.sight.chosen = new Set(witness.nodes[1] === undefined ? [] : witness.nodes);
+    this.frames.changed("look");
+    if (witness.event_n !== null) await this.time.lookUp(witness.event_n + 1);
+    else await this.time.seekTime(witness.at_us);
+    this.caption.show({ text: verdict.text, event: null, verdict });
+  }
+
+  /** What the lab says of a view: what it shows a part of. */
+  viewText(view: ViewName = this.view) {
+    return this.run.system?.view_texts.find(({ id }) => id === view);
+  }
+}
+
+/** The nodes of each non-empty side. */
+export function islandsOf({ sides }: CutMode) {
+  const islands: number[][] = [];
+  for (const [node, side] of sides) (islands[side] ??= []).push(node);
+  return islands.filter((island) => island?.length);
+}

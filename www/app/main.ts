@@ -1,0 +1,37 @@
+/** Starts the page: defines its elements, loads the lab, opens what the address names. */
+
+// First, because every other element asks the root for the App.
+import "./root.ts";
+import { listenToDrops } from "../share/open-file.ts";
+import { offerSecondView } from "../stage/second-view.ts";
+import { prepareLongRuns } from "../time/zoom.ts";
+import { preparePrint } from "../ui/print.ts";
+import { silenceStopped } from "./core.ts";
+import { pressEarly } from "./early.ts";
+import { listenToKeys } from "./keys.ts";
+import { LabRoot } from "./root.ts";
+import { followRun } from "./run-address.ts";
+import { followVersion } from "./version.ts";
+import "../ui/header.ts";
+import "../story/story.ts";
+import "../stage/views.ts";
+import "../stage/stage.ts";
+import "../stage/action-bar.ts";
+import "../story/caption.ts";
+import "../time/bar.ts";
+import "../details/panel.ts";
+import "../ui/failure.ts";
+
+silenceStopped();
+const root = document.querySelector("netsplit-lab");
+if (root instanceof LabRoot) {
+  listenToKeys(root.app);
+  listenToDrops(root.app);
+  pressEarly(root.app);
+  followRun(root.app);
+  offerSecondView(root.app);
+  prepareLongRuns(root.app);
+  preparePrint(root.app);
+  followVersion();
+  void root.app.start();
+}

@@ -1,0 +1,207 @@
+/** Opens the run that the URL names, and follows links and the browser's history. */
+
+import { refusal } from "../ui/words.ts";
+import { BETWEEN, formatAddress, HOME, isCatalogue, isLink, type LookQuery, type Problem, parseAddress } from "./address.ts";
+import type { AddressBar } from "./address-bar.ts";
+import type { Captions } from "./caption.ts";
+import type { Frames } from "./frames.ts";
+import { packedOf } from "./link.ts";
+import type { Look } from "./look.ts";
+import type { Settings } from "./preferences.ts";
+import { type Left, leftAt } from "./reload.ts";
+import type { OpenRun } from "./run.ts";
+import type { Runs } from "./runs.ts";
+import type { Time } from "./time.ts";
+import type { Wasm } from "./wasm.ts";
+
+/** Restores what a URL needs besides its run. */
+type Restore = {
+  /** Restarts the wasm after a trap, then opens the URL. */
+  lab(): Promise<unknown>;
+  comparison(link: string, fromSecond: boolean): Promise<unknown>;
+  /** The branches from before a reload. */
+  branches(left: Left): Promise<unknown>;
+};
+
+export class Navigation {
+  constructor(
+    private readonly settings: Settings,
+    private readonly frames: Frames,
+    private readonly run: OpenRun,
+    private readonly caption: Captions,
+    private readonly time: Time,
+    private readonly look: Look,
+    private readonly address: AddressBar,
+    private readonly wasm: Wasm,
+    private readonly runs: Runs,
+    private readonly restore: Restore,
+  ) {
+    // `hashchange` would miss entries whose queries differ.
+    addEventListener("popstate", ({ state }) => void this.#follow(state));
+    // A link to another run must not reload the page, even if the query has changed.
+    document.addEventListener("click", (event) => this.#followLink(event));
+  }
+
+  /** Opens what the address names, as it says. */
+  async begin() {
+    const { look, problems } = this.address.readLook();
+    if (look.theme) this.settings.override("theme", look.theme);
+    if (look.present) this.settings.override("present", true);
+    if (look.level) this.look.level = look.level;
+    if (look.filter) this.look.filter = look.filter;
+    const opened = new Promise((opened) => (this.runs.isOpen = opened));
+    await this.openAddress();
+    // The user may have navigated meanwhile. The view settings then apply to the run that opens there.
+    await opened;
+    // Nobody has asked for the focus.
+    if (look.tab) this.look.openPanel(look.tab, false);
+    await this.#lookAt(look, problems);
+    this.address.lookRead = true;
+    this.frames.changed("look");
+  }
+
+  /**
+   * Follows a new history entry or hash. The view settings in the query apply only if this page wrote them for this run,
+   * because editing just the hash leaves those of the previous run in place.
+   */
+  async #follow(state: { since?: number; run?: number } | null) {
+    const { look } = this.address.readLook();
+    const { hash } = location;
+    const address = this.address.opened;
+    if (isCatalogue(hash) || hash === address) return;
+    // Another entry of the run that is open, or of one that is kept: what was done in it since stays.
+    const n = this.run.lab && state?.since === performance.timeOrigin ? state.run : null;
+    const kept = this.runs.saved.find((run) => run.n === n);
+    if (kept || n === this.run.n) this.address.opened = hash;
+    if (n === this.run.n) return void (this.address.hash = hash);
+    await (kept ? this.runs.backTo(kept, hash) : this.openAddress());
+    if (state?.since && this.address.addressed && hash === location.hash) await this.#lookAt(look);
+  }
+
+  /** What of a look belongs to the run. */
+  async #lookAt(look: LookQuery, problems: Problem[] = []) {
+    const known = this.run.system?.views.find((each) => each === look.view);
+    await Promise.all([this.address.report(problems, look), known && this.look.setView(known)]);
+  }
+
+  #followLink(event: MouseEvent) {
+    const anchor = event.target instanceof Element ? event.target.closest("a") : null;
+    if (
+      !anchor ||
+      event.defaultPrevented ||
+      event.button !== 0 ||
+      event.ctrlKey ||
+      event.metaKey ||
+      event.shiftKey ||
+      event.altKey
+    )
+      return;
+    if (anchor.target || anchor.hasAttribute("download") || anchor.origin !== location.origin) return;
+    if (anchor.pathname !== location.pathname || anchor.hash.length < 2 || isCatalogue(anchor.hash)) return;
+    event.preventDefault();
+    this.#go(anchor.hash);
+  }
+
+  #go(hash: string) {
+    if (hash === location.hash) void this.openAddress();
+    else location.hash = hash;
+  }
+
+  /** Opens a scenario and enters it in the address. */
+  visit(scenario: string, seed: string | null = null) {
+    this.#go(formatAddress(scenario, seed));
+  }
+
+  /** What lies over the page has an address of its own, and leaves that of the run. */
+  readAddress() {
+    if (!isCatalogue(location.hash)) this.address.opened = location.hash;
+  }
+
+  async openAddress() {
+    if (this.run.failure) return void (this.run.failure.loading || this.restore.lab());
+    this.readAddress();
+    // Once the lab is there it opens what the address names then.
+    if (!this.wasm.core) return;
+    this.address.problems = [];
+    const hash = this.address.opened;
+    const left = leftAt(hash);
+    if (isLink(hash)) return this.#openLink(hash, left);
+    const address = parseAddress(hash);
+    const scenario = address.scenario ?? HOME;
+    const source = { scenario, ...(address.seed === null ? {} : { seed: address.seed }) };
+    if (!(await this.runs.open(source, left ? { event: left.event } : {}))) await this.#openHome();
+    else if (left?.playing) this.time.play();
+    void this.address.report(address.problems);
+  }
+
+  /**
+   * Opens what an address names without a new entry in the history.
+   * @returns whether it is open; if not, the caption says why, and the lab is as it was
+   */
+  async replace(hash: string): Promise<boolean> {
+    const run = this.run.n;
+    const address = this.address.opened;
+    const before = location.hash;
+    history.replaceState(history.state, "", hash);
+    const asked = location.hash;
+    await this.openAddress();
+    // Do not override a newer navigation.
+    if (location.hash !== asked) return false;
+    if (this.run.n !== run) return true;
+    history.replaceState(history.state, "", before || location.pathname + location.search);
+    this.address.opened = address;
+    return false;
+  }
+
+  /** What is wrong with the address is said; if nothing is open, something opens all the same. */
+  async #openHome() {
+    if (this.run.lab !== null || this.run.failure) return;
+    const { text } = this.caption.current;
+    await this.runs.open({ scenario: HOME });
+    void this.address.report([{ name: "", value: text }]);
+  }
+
+  /**
+   * Opens the run that a link carries, where it points; a bad link leaves the lab as it is.
+   * @param left what the page had beside it before it was reloaded
+   */
+  async #openLink(hash: string, left: Left | null) {
+    const [first = "", second, fromSecond] = hash.split(BETWEEN);
+    const wanted = () => hash === this.address.opened && !this.run.failure;
+    const packed = await packedOf(first);
+    if (!wanted()) return;
+    if (!packed.ok) this.caption.say(refusal(packed.error));
+    if (!packed.ok || !(await this.runs.open({ link: packed.value }, { play: false }))) {
+      await this.#openHome();
+      this.#forget(hash);
+      return void (packed.scenario && this.address.report([{ name: "scenario", value: packed.scenario }]));
+    }
+    const run = this.run.n;
+    await this.#arrive();
+    if (second && wanted()) await this.restore.comparison(`#${second}`, fromSecond !== undefined);
+    // The address has been written anew by now.
+    if (left && run === this.run.n) await this.restore.branches(left);
+  }
+
+  /** An address that opens nothing gives way to that of the open run: a reload finds the run again. */
+  #forget(hash: string) {
+    if (!this.run.lab || this.run.failure || hash !== this.address.opened || hash !== location.hash) return;
+    this.address.enterLink(this.address.hash === hash ? formatAddress(HOME, null) : this.address.hash);
+  }
+
+  /** Waits until the run has got to its link's cursor, and says if it is not the one that was sent. */
+  async #arrive() {
+    const { lab } = this.run;
+    if (!lab) return;
+    // What was said on opening is no event: which run is kept. It stays.
+    const said = this.caption.current.text !== "" && !this.caption.current.event;
+    await lab.arrive();
+    if (lab !== this.run.lab) return;
+    this.run.provenance = lab.provenance();
+    if (!said) this.caption.tellLatest("everything");
+    this.run.moved();
+    this.frames.changed("branches", "look");
+    const told = this.run.provenance?.text ?? this.run.provenance?.keeps;
+    if (told) this.caption.say(told);
+  }
+}

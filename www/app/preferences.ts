@@ -1,0 +1,106 @@
+/**
+ * How the visitor wants the page: theme, motion, shortcuts, language. Kept in this browser where it allows that; nothing
+ * needs it.
+ */
+
+type Values = {
+  theme: "system" | "light" | "dark";
+  motion: "system" | "full" | "reduced";
+  shortcuts: boolean;
+  stopAtViolation: boolean;
+  /** Presentation mode; for one visit, never kept. */
+  present: boolean;
+  /** The code of the language that was chosen, or nothing. */
+  lang: string;
+  layout: "ring" | "row" | "two-sites";
+};
+
+const PLACE = "netsplit.display";
+const DEFAULTS: Values = {
+  theme: "system",
+  motion: "system",
+  shortcuts: true,
+  stopAtViolation: true,
+  present: false,
+  lang: "",
+  layout: "ring",
+};
+
+let singleKeys = true;
+
+/** What a button says of the single key that presses it: nothing, while those are switched off. */
+export const singleKey = (key: string) => singleKeys && key;
+
+/** The settings. Notifies listeners when their effective values change. */
+export class Settings extends EventTarget {
+  readonly values: Values;
+  constructor() {
+    super();
+    this.values = { ...DEFAULTS, ...stored() };
+    for (const query of Object.values(this.#queries)) query.addEventListener("change", () => this.#changed());
+    this.#apply();
+  }
+
+  #queries = {
+    dark: matchMedia("(prefers-color-scheme: dark)"),
+    reduced: matchMedia("(prefers-reduced-motion: reduce)"),
+    forced: matchMedia("(forced-colors: active)"),
+  };
+
+  /** What the painters should use. */
+  get theme(): "light" | "dark" | "forced" {
+    if (this.#queries.forced.matches) return "forced";
+    if (this.values.theme !== "system") return this.values.theme;
+    return this.#queries.dark.matches ? "dark" : "light";
+  }
+
+  /** Whether things should hop instead of glide. */
+  get reducedMotion() {
+    return this.values.motion === "reduced" || (this.values.motion === "system" && this.#queries.reduced.matches);
+  }
+
+  /** How much larger than usual a picture is drawn. */
+  get zoom() {
+    return this.values.present ? 1.5 : 1;
+  }
+
+  set<K extends keyof Values>(name: K, value: Values[K]) {
+    this.values[name] = value;
+    try {
+      localStorage.setItem(PLACE, JSON.stringify({ ...stored(), [name]: value }));
+    } catch {
+      // A browser that keeps nothing: the setting holds for this visit.
+    }
+    this.#changed();
+  }
+
+  /** For this visit only. */
+  override<K extends keyof Values>(name: K, value: Values[K]) {
+    this.values[name] = value;
+    this.#changed();
+  }
+
+  #changed() {
+    this.#apply();
+    this.dispatchEvent(new Event("change"));
+  }
+
+  #apply() {
+    singleKeys = this.values.shortcuts;
+    const root = document.documentElement;
+    root.dataset.theme = this.values.theme;
+    root.toggleAttribute("data-calm", this.reducedMotion);
+    root.toggleAttribute("data-present", this.values.present);
+  }
+}
+
+/** What this browser keeps. */
+export function stored(): Partial<Values> {
+  try {
+    const found = JSON.parse(localStorage.getItem(PLACE) ?? "{}");
+    const known = Object.entries(found).filter(([name, value]) => typeof value === typeof Reflect.get(DEFAULTS, name));
+    return Object.fromEntries(known);
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,74 @@
+/** Handles a trap or a failed load, and reopens the run in a fresh instance of the wasm. */
+
+import type { PanicReport } from "../netsplit.js";
+import type { AddressBar } from "./address-bar.ts";
+import type { Frames } from "./frames.ts";
+import type { Look } from "./look.ts";
+import type { Navigation } from "./navigation.ts";
+import type { OpenRun } from "./run.ts";
+import type { Runs } from "./runs.ts";
+import type { Wasm } from "./wasm.ts";
+
+/**
+ * After a trap: just before the event at which the run stopped, or from the scenario's opening, or what the address names by
+ * now.
+ */
+export type Again = "just-before" | "start" | "address";
+
+export class Recovery {
+  constructor(
+    private readonly frames: Frames,
+    private readonly run: OpenRun,
+    private readonly look: Look,
+    private readonly address: AddressBar,
+    private readonly wasm: Wasm,
+    private readonly runs: Runs,
+    private readonly navigation: Navigation,
+  ) {}
+
+  /** @param report the lab's last words */
+  fail(error: unknown, report: PanicReport | null = null) {
+    const { failure } = this.run;
+    if (failure) return;
+    if (this.run.kept && report && report.seed === this.run.kept.seed) this.run.kept.event = report.event;
+    const { saved: runs, traces } = this.runs;
+    this.run.failure = { error, kept: this.run.kept, loading: this.wasm.core === null, runs: runs.length, traces: traces.length };
+    this.run.lab = this.runs.trace = null;
+    // Their labs are lost with the instance, what makes them again is not.
+    this.runs.saved = runs.filter(({ kept }) => kept.link ?? kept.plan);
+    for (const run of runs) run.lab = null;
+    this.runs.traces = [];
+    this.look.hovered = this.look.cut = null;
+    document.documentElement.dataset.lab = "failed";
+    this.frames.changed("failed");
+  }
+
+  /** After a trap: a fresh instance of the wasm with the same run. */
+  async again(where: Again) {
+    const kept = this.run.failure?.kept ?? null;
+    try {
+      await this.wasm.load();
+    } catch (error) {
+      this.run.failure = { error, kept, loading: true, where };
+      this.frames.changed("failed");
+      return;
+    }
+    this.run.failure = null;
+    this.frames.changed("failed");
+    // The first load may have failed: then the address has not been read yet.
+    if (!kept || where === "address") return this.address.lookRead ? this.navigation.openAddress() : this.navigation.begin();
+    const { scenario, link, plan } = kept;
+    const source = link ? { link } : plan && { plan, ...(scenario && { scenario }) };
+    if (source && (where === "just-before" || !scenario)) {
+      const at = { event: where === "start" ? 0 : Math.max(0, kept.event - 1) };
+      // What a link does not open, its plan does.
+      const opened = (await this.runs.open(source, at)) || (link && plan && (await this.runs.open({ plan }, at)));
+      if (opened) await this.runs.regrow(kept);
+    } else if (this.run.hasNoAddress && plan) {
+      // With its broken rules, which no address names.
+      await this.runs.openWithoutAddress({ plan: { ...plan, interventions: [] }, scenario });
+    } else {
+      await this.runs.open({ scenario, seed: kept.seed });
+    }
+  }
+}

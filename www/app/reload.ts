@@ -1,0 +1,68 @@
+/**
+ * Saves in this tab's storage what a reload would lose: the cursor, and the branches with their names. The URL holds only one
+ * branch, or just the scenario if the user has not acted.
+ */
+
+import { isLink } from "./address.ts";
+import type { App } from "./app.ts";
+import { packedOf, textNow } from "./link.ts";
+import type { Kept } from "./run.ts";
+
+export type Left = {
+  address: string;
+  event: number;
+  playing: boolean;
+  branch: number;
+  /** Number, name, and link as text. */
+  branches: [number, string, string | null][];
+};
+
+const KEY = "netsplit.left";
+
+/** Keeps it as the page is left. */
+export function keepForReload(app: App) {
+  const { lab } = app;
+  const { kept, playing } = app.run;
+  try {
+    sessionStorage.removeItem(KEY);
+    if (!lab || !kept || app.runs.trace || !app.address.addressed) return;
+    // The one that is compared with is in the address.
+    const compared = lab.compared()?.branch;
+    const branches = [...kept.branches].filter(([id]) => id !== compared);
+    const left: Left = {
+      address: location.hash,
+      event: lab.cursor().event,
+      playing,
+      branch: kept.branch,
+      branches: branches.map(([id, { name, link }]) => [id, name, link && textNow(link)]),
+    };
+    sessionStorage.setItem(KEY, JSON.stringify(left));
+  } catch {
+    // No storage here, or no room in it: the address has what it has.
+  }
+}
+
+/** What was left at this address, if the page was reloaded; once. */
+export function leftAt(address: string): Left | null {
+  try {
+    const text = sessionStorage.getItem(KEY);
+    sessionStorage.removeItem(KEY);
+    const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+    const left = text && visit?.type === "reload" ? JSON.parse(text) : null;
+    // What is written in the address while the page goes does not outlive a reload: that finds the link before.
+    return left && (left.address === address || (isLink(left.address) && isLink(address))) ? left : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Goes to where the run stood, puts the other branches beside the open one, and names them all as they were. */
+export async function regrowLeft(app: App, { event, branch, branches }: Left) {
+  const read: Kept["branches"] = new Map();
+  for (const [id, name, text] of branches) {
+    const packed = text === null ? null : await packedOf(text);
+    read.set(id, { name, link: packed?.ok ? packed.value : null });
+  }
+  if (app.lab && app.lab.cursor().event !== event) await app.time.seekEvent(event);
+  if (app.run.kept) await app.runs.regrow({ ...app.run.kept, event, branch, branches: read });
+}

@@ -1,0 +1,328 @@
+/** The open run, and earlier runs that were saved because the user acted in them. */
+
+import type { Lab, ScenarioText, SystemText, TraceFile } from "../netsplit.js";
+import { language, t } from "../ui/language.ts";
+import { list, refusal } from "../ui/words.ts";
+import { alone } from "./address.ts";
+import type { AddressBar } from "./address-bar.ts";
+import type { Captions } from "./caption.ts";
+import type { Core, Source } from "./core.ts";
+import type { Frames } from "./frames.ts";
+import type { Look } from "./look.ts";
+import type { Settings } from "./preferences.ts";
+import type { Kept, OpenRun } from "./run.ts";
+import type { Time } from "./time.ts";
+import type { Wasm } from "./wasm.ts";
+
+/** A file of another program, as it is read and as it was. */
+export type OpenTrace = {
+  /** Which one it was, as several may have one name. */
+  n: number;
+  file: TraceFile;
+  source: Blob;
+  name: string;
+  execution: number;
+  /** The selected one, of that if side is 1. */
+  event: number | null;
+  /** What the execution is compared with. */
+  beside?: { trace: OpenTrace; execution: number } | null;
+  side?: number;
+};
+
+/** A run that was left and is kept, as a lab or as what makes one again. */
+export type Run = {
+  /** What it counted as. */
+  n: number;
+  lab: Lab | null;
+  kept: Kept;
+  scenario: ScenarioText;
+  hash: string;
+  name: string;
+  /** All of its plan but the interventions. */
+  input: string;
+};
+
+/**
+ * Runs that are kept beside the open one; and so many of them as labs, whose memory they hold: the others are made again when
+ * they are wanted.
+ */
+const RUNS_MAX = 12;
+const LABS_MAX = 2;
+
+export class Runs {
+  /** Whether a scenario that is opened plays at once; a link never does. */
+  opensPlaying = true;
+  /** How many were opened. */
+  #runs = 0;
+  /** Saved runs with user actions, newest last. */
+  saved: Run[] = [];
+  /** The trace of another program that lies over the run, which keeps its place. */
+  trace: OpenTrace | null = null;
+  /** All that were opened. */
+  traces: OpenTrace[] = [];
+  /** Called when a run is open. */
+  isOpen: (value?: unknown) => void = () => {};
+  /** Whether the open run has yet to come to the moment at which it opens. */
+  #opening = false;
+  /** Whether it plays then, if its story begins with something to do. */
+  #plays = false;
+
+  constructor(
+    private readonly settings: Settings,
+    private readonly frames: Frames,
+    private readonly run: OpenRun,
+    private readonly caption: Captions,
+    private readonly time: Time,
+    private readonly look: Look,
+    private readonly address: AddressBar,
+    private readonly wasm: Wasm,
+  ) {}
+
+  /** Whether it is open; if not, it is said why. */
+  async open(
+    source: Source,
+    { event, play = this.opensPlaying && !this.settings.reducedMotion }: { event?: number; play?: boolean } = {},
+  ): Promise<boolean> {
+    if (!this.wasm.core) return false;
+    const opened = this.wasm.core.open(source);
+    if (!opened.ok) {
+      this.caption.say(refusal(opened.error));
+      return false;
+    }
+    const scenario = toldOf(opened.value);
+    const kept = this.#leave();
+    this.address.hash = this.address.opened;
+    this.#adopt(opened.value, scenario);
+    if (kept) this.caption.say(t("Your previous run is saved."));
+    if (event !== undefined) void this.time.seekEvent(event);
+    else this.#plays = play;
+    this.title();
+    return true;
+  }
+
+  /** Opens a run that no address names, at its start. */
+  async openWithoutAddress(source: Source) {
+    this.run.hasNoAddress = await this.open(source, { event: 0 });
+  }
+
+  /** The window is called after what is open. */
+  title() {
+    const title = this.trace?.name ?? this.run.scenario?.title;
+    document.title = title ? `${title} - Netsplit` : "Netsplit";
+  }
+
+  /**
+   * Opens a run from a file: a plan, as Share saves it.
+   * @param name of the file
+   * @returns why not
+   */
+  async openPlan(plan: object, name: string): Promise<string | null> {
+    if (!this.wasm.core) return null;
+    const opened = this.wasm.core.open({ plan });
+    if (!opened.ok) return refusal(opened.error);
+    const scenario = toldOf(opened.value);
+    const kept = this.#leave();
+    this.address.hash = this.address.opened;
+    this.#adopt(opened.value, scenario);
+    this.run.hasNoAddress = true;
+    this.caption.say(
+      [t("Opened {file} at the start of the run.", { file: name }), ...(kept ? [t("Your previous run is saved.")] : [])].join(
+        " ",
+      ),
+    );
+    document.title = `${name} - Netsplit`;
+    return null;
+  }
+
+  /**
+   * Opens a run of the same scenario, beside the open one, which is kept; it is looked at, and plays, as that did.
+   * @returns whether it is open; if not, it is said why
+   */
+  openBeside(source: Source): boolean {
+    const { scenario } = this.run;
+    const { view } = this.look;
+    const { playing, speed, by_event } = this.run.need().cursor();
+    const opened = this.caption.accept((this.wasm.core as Core).open(source));
+    if (!opened || !scenario) return false;
+    this.#leave(true);
+    // With other rules the scenario tells something else.
+    this.#adopt(opened.value, opened.value.scenario() ?? scenario);
+    this.run.hasNoAddress = true;
+    void this.look.setView(view);
+    opened.value.setSpeed(speed);
+    if (by_event) opened.value.playByEvent();
+    if (playing) this.time.play();
+    return true;
+  }
+
+  /**
+   * Makes a lab the open one.
+   * @param n of the run, if it was open before
+   */
+  #adopt(lab: Lab, scenario: ScenarioText, n = ++this.#runs) {
+    this.trace = null;
+    this.run.lab = lab;
+    this.isOpen();
+    this.run.n = n;
+    this.look.forgetNodes(scenario.id);
+    this.run.scenario = scenario;
+    this.run.system = lab.system();
+    lab.pauseOn("violation", this.settings.values.stopAtViolation);
+    this.run.hasNoAddress = false;
+    this.run.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
+    this.run.provenance = lab.provenance();
+    this.look.selected = this.look.hovered = this.look.cut = null;
+    this.look.sight.reset();
+    this.look.view = scenario.view;
+    this.time.startAnew();
+    this.caption.countViolations();
+    this.caption.current = { text: "", event: null, verdict: null };
+    if (!this.run.busy) this.caption.tellLatest();
+    this.run.moved();
+    this.run.keepPlan();
+    this.frames.changed("open", "branches", "look", "mode");
+    this.#opening = true;
+    this.#plays = false;
+  }
+
+  /** The run has come to the moment at which it opens: on a slow machine some frames after it was opened. */
+  opened() {
+    if (!this.#opening) return;
+    this.#opening = false;
+    if (this.caption.current.text === "") this.caption.tellLatest();
+    // A scenario whose first step is to watch waits for the user to press Play.
+    if (this.#plays && this.run.lab?.steps()[0]?.action) this.time.play();
+    document.documentElement.dataset.lab = "ready";
+  }
+
+  /**
+   * Leaves the open run, and saves it if it has user actions.
+   * @param keep in any case
+   * @returns whether it is kept
+   */
+  #leave(keep = false) {
+    const { lab, kept, scenario, system } = this.run;
+    if (lab) this.run.keepPlan();
+    this.run.lab = null;
+    if (!lab || !kept || !scenario || !system) return false;
+    lab.pause();
+    lab.compare(null);
+    const branches = lab.branches();
+    if (!keep && branches.length < 2 && !branches[0]?.interventions.length) {
+      lab.free();
+      return false;
+    }
+    const title = this.#nameOf(scenario, system);
+    // Several of a scenario are told apart by their numbers.
+    const name = this.saved.some((run) => run.name === title) ? `${title} (${this.run.n})` : title;
+    // A saved run reopens without its comparison.
+    const hash = alone(this.address.hash);
+    this.saved.push({ n: this.run.n, lab, kept, scenario, hash, name, input: inputOf(lab.plan()) });
+    if (this.saved.length > RUNS_MAX) this.saved.shift()?.lab?.free();
+    for (const run of this.saved.filter((run) => run.lab && run.kept.link).slice(0, -LABS_MAX)) {
+      run.lab?.free();
+      run.lab = null;
+    }
+    return true;
+  }
+
+  /** Names a saved run after its scenario, or after its rules if the user changed them. */
+  #nameOf(scenario: ScenarioText, { broken }: SystemText) {
+    const original = this.wasm.catalogue.find(({ id }) => id === scenario.id)?.mutants ?? [];
+    if (broken.length === original.length && broken.every(({ id }) => original.includes(id))) return scenario.title;
+    if (broken.length > 1) return t("the run with {n} broken rules", { n: broken.length });
+    return broken[0] ? t('the run with "{rule}"', { rule: broken[0].name }) : t("the run with correct rules");
+  }
+
+  /**
+   * Goes back to a run that was left; the one that is open is kept in its place.
+   * @param hash of its entry, where back and forward have led there: then the other has one, too
+   */
+  backTo(run: Run, hash: string | null = null) {
+    if (!this.saved.includes(run)) return;
+    const { kept } = run;
+    const lab = run.lab ?? this.#made(kept);
+    if (!lab) return;
+    this.saved = this.saved.filter((each) => each !== run);
+    this.#leave(hash === null);
+    lab.setLanguage(language());
+    // Made again its branches have other numbers, and so it is another run.
+    this.#adopt(lab, lab.scenario() ?? run.scenario, run.lab ? run.n : undefined);
+    if (run.lab && this.run.kept) this.run.kept.branches = kept.branches;
+    else void this.regrow(kept);
+    this.address.enterLink(hash ?? run.hash, hash === null && run.hash !== location.hash ? { state: null, push: true } : {});
+    this.title();
+  }
+
+  /** A lab of its own, where the run was left; if there is none, it is said why. */
+  #made({ scenario, link, plan }: Kept): Lab | null {
+    const sources = [link && { link }, plan && { plan, ...(scenario && { scenario }) }].filter((source) => source !== null);
+    for (const [n, source] of sources.entries()) {
+      const opened = this.wasm.core?.open(source);
+      if (opened?.ok) return opened.value;
+      if (opened && n === sources.length - 1) this.caption.say(refusal(opened.error));
+    }
+    return null;
+  }
+
+  /**
+   * Puts the branches beside the one that is open, which was the current one, and gives it its name again. What could not be made
+   * again is said.
+   */
+  async regrow({ branches, branch: current }: Kept) {
+    const { lab } = this.run;
+    if (!lab || branches.size < 2) return;
+    await lab.arrive();
+    // The user may fork while the other branches are being restored.
+    const own = lab.cursor().branch;
+    const lost: string[] = [];
+    for (const [id, { name, link }] of branches) {
+      if (lab !== this.run.lab) return;
+      if (id === current) {
+        lab.renameBranch(own, name);
+        continue;
+      }
+      const made = link && (await lab.graft(link));
+      if (made?.ok) {
+        lab.renameBranch(made.value.branch, name);
+        this.run.kept?.branches.set(made.value.branch, { name, link });
+      } else lost.push(name);
+    }
+    if (lab !== this.run.lab) return;
+    this.run.keepPlan();
+    this.frames.changed("branches");
+    if (lost.length > 0) this.caption.say(t("Could not restore: {branches}.", { branches: list(lost) }));
+  }
+}
+
+/** Identifies a run regardless of user actions. */
+export const inputOf = (plan: object) => JSON.stringify({ ...plan, interventions: [] });
+
+/** What is told of its run. */
+export const toldOf = (lab: Lab): ScenarioText => lab.scenario() ?? untold(lab);
+
+/** Texts for a run that belongs to no scenario. */
+function untold(lab: Lab): ScenarioText {
+  const { id: system, name: system_name, views } = lab.system();
+  return {
+    id: "",
+    system,
+    system_name,
+    title: t("Custom run"),
+    question: t("What happens in this run?"),
+    sentences: t("This run is not part of a scenario. You can play it, step through it and change it."),
+    looks_for: "",
+    steps: [],
+    prediction: null,
+    happened: "",
+    next: [],
+    sources: [],
+    level: "first",
+    minutes: 0,
+    view: views[0] ?? "cluster",
+    pace: lab.cursor().speed,
+    start_us: 0,
+    end_us: lab.cursor().end_us,
+    other_rules: false,
+  };
+}

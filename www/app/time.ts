@@ -1,0 +1,216 @@
+/** Playing, pausing, stepping and seeking. */
+
+import type { EventRow } from "../netsplit.js";
+import { t } from "../ui/language.ts";
+import { duration, nextSpeed, speeds } from "../ui/words.ts";
+import type { Captions } from "./caption.ts";
+import type { Frames } from "./frames.ts";
+import type { OpenRun } from "./run.ts";
+
+/** How far a step looks for it, virtual microseconds. */
+const FAR_US = 60_000_000;
+/** So many steps may be asked for before the first is done. */
+const STEPS_MAX = 3;
+
+export class Time {
+  /** The step of the scenario that is played until; after the last one comes its goal. */
+  watched: number | null = null;
+  /** The time to seek to when the seek that runs has ended. */
+  #nextSeek: number | null = null;
+  #seeking = false;
+  /** Story steps that were requested and are not done yet. */
+  #asked = 0;
+  #stepping = false;
+  /** The cursor position before the user went back to look something up. */
+  #stood: { branch: number; event: number; at_us: number } | null = null;
+
+  constructor(
+    private readonly frames: Frames,
+    private readonly run: OpenRun,
+    private readonly caption: Captions,
+  ) {}
+
+  /** @param elapsed milliseconds */
+  advance(elapsed: number) {
+    const lab = this.run.need();
+    const tick = lab.tick(elapsed);
+    if (tick.moved) this.run.moved();
+    this.run.keepPlanIfDue();
+    // What it paused at is told now: no later frame will.
+    this.caption.tellSoon(tick.story, Boolean(tick.paused_by));
+    if (tick.paused_by) this.frames.changed("moment", "caption");
+    if (tick.paused_there)
+      this.caption.say(t('A property is violated here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
+    else if (tick.paused_by === "violation") this.caption.tellViolation();
+    if (tick.paused_by === "quiet") this.caption.say(t("Nothing more will happen in this run."));
+    if (tick.paused_by === "goal") this.#watch(null);
+    if (tick.paused_by === "step") {
+      const { watched } = this;
+      if (watched !== null && !lab.steps()[watched]?.done) return lab.play();
+      this.#watch(null);
+      if (watched === null) return;
+      // By the event at the cursor, which the story may leave out.
+      if (!this.caption.isUnread) this.caption.tellLatest("everything");
+      this.caption.show({
+        ...this.caption.current,
+        text: `${this.caption.current.text} ${t("Step {n} is done.", { n: watched + 1 })}`,
+      });
+    }
+  }
+
+  play() {
+    this.run.need().play();
+    this.frames.changed("moment");
+  }
+
+  pause() {
+    this.#watch(null);
+    this.run.need().pause();
+    this.caption.tellSoon(null, true);
+    this.frames.changed("moment");
+  }
+
+  togglePlay() {
+    if (this.run.playing) this.pause();
+    else this.play();
+  }
+
+  setSpeed(usPerMs: number) {
+    this.caption.accept(this.run.need().setSpeed(usPerMs));
+    this.frames.changed("moment");
+  }
+
+  playByEvent() {
+    this.caption.accept(this.run.need().playByEvent());
+    this.frames.changed("moment");
+  }
+
+  /** Slower than the slowest is event by event. */
+  changeSpeed(way: 1 | -1) {
+    const { speed, by_event } = this.run.need().cursor();
+    const pace = this.run.scenario?.pace ?? speed;
+    const slowest = speeds(speed, pace)[0] ?? speed;
+    if (by_event) return way > 0 ? this.setSpeed(slowest) : undefined;
+    if (way < 0 && speed === slowest) return this.playByEvent();
+    this.setSpeed(nextSpeed(speed, pace, way));
+  }
+
+  async step(kind: "event" | "story") {
+    const lab = this.run.need();
+    lab.pause();
+    if (kind === "story") return this.#stepStory();
+    const stepped = this.caption.accept(lab.step());
+    if (stepped) this.#stepped(stepped.value, t("Nothing more will happen in this run."));
+  }
+
+  /** @param none what is said if there is none */
+  #stepped(event: EventRow | null, none: string) {
+    if (event) this.caption.tell(event);
+    else this.caption.say(none);
+    this.caption.tellNewViolation();
+    this.run.moved();
+  }
+
+  stepBack(kind: "event" | "story") {
+    const lab = this.run.need();
+    lab.pause();
+    if (this.caption.accept(lab.stepBack(kind))) this.caption.tellLatest(kind === "event" ? "everything" : "story");
+    this.run.moved();
+  }
+
+  /** Seeks; of several calls during one seek only the last counts. */
+  async seekTime(at_us: number) {
+    this.#nextSeek = at_us;
+    if (this.#seeking) return;
+    this.#seeking = true;
+    try {
+      while (this.#nextSeek !== null) {
+        const target = this.#nextSeek;
+        this.#nextSeek = null;
+        const lab = this.run.need();
+        lab.pause();
+        const reached = await lab.seekTime(target);
+        if (lab !== this.run.lab) return;
+        if (this.caption.accept(reached)) this.caption.tellLatest();
+        this.run.moved();
+      }
+    } finally {
+      this.#seeking = false;
+    }
+  }
+
+  /** @param n events before the cursor */
+  async seekEvent(n: number) {
+    const lab = this.run.need();
+    lab.pause();
+    const reached = await lab.seekEvent(n);
+    if (lab !== this.run.lab) return;
+    if (this.caption.accept(reached)) this.caption.tellLatest("everything");
+    this.run.moved();
+  }
+
+  /**
+   * Goes to an event to read about it.
+   * @param n events before the cursor
+   */
+  async lookUp(n: number) {
+    const { branch, event, at_us } = this.run.need().cursor();
+    if (!this.lookedUpFrom && n < event) this.#stood = { branch, event, at_us };
+    await this.seekEvent(n);
+  }
+
+  /** Where that was, as long as one is in the past of it. */
+  get lookedUpFrom() {
+    const cursor = this.run.lab?.cursor();
+    const stood = this.#stood;
+    return stood && cursor && cursor.branch === stood.branch && cursor.event < stood.event ? stood : null;
+  }
+
+  /** Plays until a step of the scenario is done. */
+  playUntilStep(n: number) {
+    this.#watch(n);
+    this.play();
+  }
+
+  /** @param n the step whose doing pauses */
+  #watch(n: number | null) {
+    if (this.watched === n) return;
+    this.watched = n;
+    const lab = this.run.need();
+    lab.pauseOn("step", n !== null);
+    // Once it does it always may: see `time/zoom.ts`.
+    if (n === lab.steps().length) lab.pauseOn("goal", true);
+  }
+
+  /** Another run: nothing is on its way in it. */
+  startAnew() {
+    this.watched = this.#nextSeek = this.#stood = null;
+  }
+
+  /** Asked for again meanwhile, it goes on after the first. */
+  async #stepStory() {
+    this.#asked = Math.min(this.#asked + 1, STEPS_MAX);
+    if (this.#stepping) return;
+    this.#stepping = true;
+    try {
+      for (; this.#asked > 0; this.#asked -= 1) if (!(await this.#stepOnce())) return;
+    } finally {
+      this.#asked = 0;
+      this.#stepping = false;
+    }
+  }
+
+  /** Whether there was one. */
+  async #stepOnce(): Promise<boolean> {
+    const lab = this.run.need();
+    const stepped = await lab.stepStory({ limit_us: lab.cursor().at_us + FAR_US });
+    // The user has moved elsewhere.
+    if (lab !== this.run.lab || (!stepped.ok && stepped.error.code === "replaced")) return false;
+    const done = this.caption.accept(stepped);
+    if (!done) return false;
+    const { ended, event } = done.value;
+    const none = t("No key event happens in the next {time}. The run continues.", { time: duration(FAR_US) });
+    this.#stepped(event, ended === "quiet" ? t("Nothing more will happen in this run.") : none);
+    return ended === "reached";
+  }
+}

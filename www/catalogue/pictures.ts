@@ -1,0 +1,13 @@
+/** The pictures of scenarios, as the build draws them: in both themes and in every language. */
+
+import { language } from "../ui/language.ts";
+
+/**
+ * The address of its picture.
+ * @param id of a scenario
+ * @param theme `light` or `dark`
+ */
+export function pictureOf(id: string, theme: string, moment: "telling" | "opening" = "telling"): string {
+  const words = `${moment === "opening" ? "opening." : ""}${language() === "en" ? "" : `${language()}.`}`;
+  return new URL(`../data/pictures/${id.replaceAll("/", "-")}.${words}${theme}.svg`, import.meta.url).href;
+}

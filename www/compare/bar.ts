@@ -1,0 +1,196 @@
+/**
+ * `<netsplit-compare>`, above a stage in two halves: which branches they are, what happens in each, when they first differ, and
+ * what waits until both are at this moment. Where there is no room for both halves, it changes between them.
+ */
+
+import { currentBranchOf, letterOf } from "../app/branches.ts";
+import type { Compared, Divergence, Lab } from "../netsplit.js";
+import { h, redraw, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { time } from "../ui/words.ts";
+import { differenceOf, eventOf, linksIn, linksOf, type Pair, pairOf, same } from "./pair.ts";
+
+type Here = { branch: number; event: number; at_us: number };
+
+/** While the run plays, two branches that were equal so far are compared again so often. */
+const AGAIN_MS = 1000;
+/** The address is written when nothing has happened for so long. */
+const WRITE_MS = 500;
+
+/** Where the cursor stands. */
+function hereOf(lab: Lab): Here {
+  const { branch, event, at_us } = lab.cursor();
+  return { branch, event, at_us };
+}
+
+export class CompareBar extends Part {
+  #sides = h("div", { class: "compare-sides", role: "group", "aria-label": t("Compared branches") });
+  #text = h("p", { class: "compare-text" });
+  #go = h("button", { type: "button", onclick: () => void this.#jump() });
+  #end = h(
+    "button",
+    { type: "button", class: "quiet", key: "end", onclick: () => this.app.run.comparing?.end() },
+    t("End the comparison"),
+  );
+  #found: Divergence | null = null;
+  #pair: Pair | null = null;
+  #soughtAt = 0;
+  #timer = 0;
+  /** What is done once both are at this moment. */
+  #waiting: { again: () => void; at: Here; there: number; from_us: number } | null = null;
+  #progress = h("progress", { hidden: true, "aria-label": t("The other branch is catching up") });
+  #cancel = h("button", { type: "button", hidden: true, onclick: () => this.#stopWaiting(t("Action canceled.")) }, t("Cancel"));
+
+  setUp() {
+    this.append(this.#sides, h("div", { class: "compare-first" }, this.#text, this.#progress, this.#cancel, this.#go, this.#end));
+    this.on(["branches", "moment", "look"], () => this.#draw(), { slow: true });
+    this.on(["branches", "moment"], () => this.#writeSoon(), { slow: true });
+    this.#draw();
+  }
+
+  #draw() {
+    const { lab } = this.app;
+    const { comparing } = this.app.run;
+    const there = lab?.compared();
+    const here = lab && currentBranchOf(lab);
+    if (!lab || !comparing || !there || !here) return;
+    const side = comparing.stage.parentElement?.dataset.split ?? "here";
+    const latest = lab.recentEvents("story", 1).at(-1);
+    const thereFirst = there.branch < here.id;
+    comparing.stage.parentElement?.toggleAttribute("data-there-first", thereFirst);
+    redraw(this.#sides, [here.id, here.name, there.branch, there.name, latest?.text, there.latest?.text, side], () => {
+      const sides = [
+        this.#side("here", letterOf(here.id), here.name, latest?.text ?? "", side),
+        this.#side("there", letterOf(there.branch), there.name, there.latest?.text ?? "", side),
+      ];
+      return thereFirst ? sides.reverse() : sides;
+    });
+    if (this.#waiting) this.#comeNearer(this.#waiting, there);
+    else this.#seek();
+  }
+
+  /** Something waits until both are at this moment. */
+  get waits() {
+    return this.#waiting !== null;
+  }
+
+  /** @param again is called when both are at this moment, unless the user leaves it */
+  wait(again: () => void) {
+    const { lab } = this.app;
+    const there = lab?.compared();
+    if (!lab || !there) return;
+    if (this.#waiting)
+      return this.app.caption.say(t('Not applied: another action is already waiting for "{branch}".', { branch: there.name }));
+    this.#waiting = { again, at: hereOf(lab), there: there.branch, from_us: there.at_us };
+    this.#go.hidden = true;
+    this.#progress.hidden = this.#cancel.hidden = false;
+    this.app.caption.say(t('Your action will apply to both branches once "{branch}" catches up.', { branch: there.name }));
+    this.#draw();
+  }
+
+  #comeNearer(
+    { again, at, there: awaited, from_us }: { again: () => void; at: Here; there: number; from_us: number },
+    there: Compared,
+  ) {
+    const { lab } = this.app;
+    if (!lab) return;
+    const now = hereOf(lab);
+    if (there.branch !== awaited || now.branch !== at.branch || now.event !== at.event || now.at_us !== at.at_us) {
+      this.#stopWaiting(t("Not applied: you moved to another time before the other branch caught up."));
+    } else if (there.there) {
+      this.#stopWaiting(null);
+      again();
+    } else {
+      this.#text.hidden = false;
+      this.#progress.max = Math.max(1, at.at_us - from_us);
+      this.#progress.value = Math.max(0, there.at_us - from_us);
+      setText(
+        this.#text,
+        t('"{branch}" is catching up: {at} of {to}.', { branch: there.name, at: time(there.at_us), to: time(at.at_us) }),
+      );
+    }
+  }
+
+  /** @param why it is not done; null if it is */
+  #stopWaiting(why: string | null) {
+    this.#waiting = null;
+    if (document.activeElement === this.#cancel) this.#end.focus();
+    this.#progress.hidden = this.#cancel.hidden = true;
+    this.#pair = null;
+    if (why) this.app.caption.say(why);
+    this.#seek();
+  }
+
+  #side(side: "here" | "there", letter: string, name: string, latest: string, shown: string) {
+    return h(
+      "div",
+      { class: "compare-side", "data-side": side },
+      h(
+        "button",
+        {
+          type: "button",
+          key: side,
+          "aria-pressed": String(side === shown),
+          title: name,
+          onclick: () => this.app.run.comparing?.show(side),
+        },
+        h("b", null, letter),
+        h("span", null, name),
+      ),
+      h("p", { class: "compare-name", title: name }, h("b", null, letter), " ", name),
+      h("p", { class: "compare-latest muted", title: latest }, latest),
+    );
+  }
+
+  /** What the first difference is, as long as it is not known to its end. */
+  #seek() {
+    const pair = pairOf(this.app);
+    const known = same(pair, this.#pair);
+    const whole = this.#found?.event_a && this.#found.event_b;
+    const now = performance.now();
+    if (known && (whole || (this.app.run.playing && now - this.#soughtAt < AGAIN_MS))) return;
+    this.#pair = pair;
+    this.#soughtAt = now;
+    this.#found = differenceOf(this.app);
+    // The caption has the sentence: once is enough.
+    this.#text.hidden = this.#found !== null;
+    this.#go.hidden = this.#found === null;
+    setText(this.#text, t("Both branches have the same events so far."));
+    if (this.#found) setText(this.#go, t("Go to the first difference, {at}", { at: time(this.#found.at_us) }));
+    this.#go.title = this.#found?.text ?? "";
+  }
+
+  async #jump() {
+    const { app } = this;
+    const { lab } = app;
+    const found = this.#found;
+    const pair = pairOf(app);
+    if (!lab || !found || !pair) return;
+    const event = eventOf(pair, found);
+    await app.time.seekEvent(event);
+    if (app.lab === lab && lab.cursor().event === event) app.caption.say(found.text);
+  }
+
+  #writeSoon() {
+    if (this.app.run.playing) return;
+    clearTimeout(this.#timer);
+    this.#timer = window.setTimeout(() => void this.#write(), WRITE_MS);
+  }
+
+  async #write() {
+    const pair = pairOf(this.app);
+    const before = linksIn();
+    // What has not been entered yet is not replaced.
+    if (!pair || !before || this.app.run.playing) return;
+    const links = await linksOf(this.app);
+    if (links && links !== before && this.isConnected && same(pair, pairOf(this.app)))
+      this.app.address.enterLink(links, { state: pair });
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    clearTimeout(this.#timer);
+  }
+}
+customElements.define("netsplit-compare", CompareBar);

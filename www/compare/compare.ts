@@ -1,0 +1,215 @@
+/**
+ * Two branches beside each other: the stage has a second one beside it, and the lab a second cursor that follows the first.
+ * Loaded when asked for. What stands above the stage is `bar.ts`.
+ *
+ * Within the page, back and forward leave the comparison and come back to it; see `pair.ts`.
+ */
+
+import { alone, BETWEEN } from "../app/address.ts";
+import type { App } from "../app/app.ts";
+import { branchesOf, currentBranchOf } from "../app/branches.ts";
+import { packedOf } from "../app/link.ts";
+import type { Acted, Lab } from "../netsplit.js";
+import { addStage } from "../stage/split.ts";
+import type { Stage } from "../stage/stage.ts";
+import { t } from "../ui/language.ts";
+import { refusal, sentence } from "../ui/words.ts";
+import type { CompareBar } from "./bar.ts";
+import { differenceOf, linksIn, linksOf, pairOf, same } from "./pair.ts";
+import "./bar.ts";
+
+/** For how long it is read what was said of a comparison that has ended, milliseconds. */
+const SAID_MS = 4000;
+
+/** A comparison that is under way: what the rest of the page knows of it. */
+export class Comparison {
+  readonly app: App;
+  readonly bar: CompareBar;
+  readonly stage: Stage;
+  constructor(app: App, stage: Stage) {
+    this.app = app;
+    this.bar = document.createElement("netsplit-compare") as CompareBar;
+    stage.dataset.split = "here";
+    stage.before(this.bar);
+    this.stage = addStage(stage, "there", t("The other branch in the comparison"));
+  }
+
+  /** Shows one of them where there is no room for both. */
+  show(side: "here" | "there") {
+    const { parentElement: stage } = this.stage;
+    if (stage) stage.dataset.split = side;
+    this.app.changed("look");
+  }
+
+  /** @param acted says where something was not done */
+  refusals({ refused, there }: Acted): string {
+    const [here, other] = [currentBranchOf(this.#lab)?.name ?? "", this.#lab.compared()?.name ?? ""];
+    if (refused) return t('Applied in "{there}" but not in "{here}": {why}', { here, there: other, why: sentence(refused) });
+    if (there?.refused) return t('Not applied in "{branch}": {why}', { branch: other, why: sentence(there.refused) });
+    return "";
+  }
+
+  /**
+   * What was to be done while the other branch is far behind is done in both when that has come to this moment.
+   * @param again does it
+   * @returns false if that is not what the problem is
+   */
+  postpones({ code }: { code: string }, again: () => void): boolean {
+    if (code !== "other-behind") return false;
+    this.app.time.pause();
+    this.bar.wait(again);
+    return true;
+  }
+
+  get #lab() {
+    const { lab } = this.app;
+    if (!lab) throw new Error("nothing is open that could be compared");
+    return lab;
+  }
+
+  /** Ends it, and says so in the address. */
+  end() {
+    const { waits } = this.bar;
+    const focused = this.bar.contains(document.activeElement);
+    leave(this.app);
+    this.app.caption.say(
+      waits ? t("The comparison has ended, so your pending action was canceled.") : t("The comparison has ended."),
+    );
+    giveWay(this.app);
+    this.app.address.enterLink(alone(location.hash), { state: null, push: true });
+    // Its button is gone: the one that leads here again is below the time.
+    if (focused) (document.querySelector("netsplit-branches [data-key=compare]") as HTMLElement | null)?.focus();
+  }
+
+  /**
+   * Takes its parts out of a page that is made anew.
+   * @returns puts them into the new one
+   */
+  leavePage(): () => void {
+    const there = this.#lab.compared()?.branch;
+    this.remove();
+    this.app.run.comparing = null;
+    return () => void (there !== undefined && enter(this.app, there));
+  }
+
+  /** Takes its parts out of the page. */
+  remove() {
+    const { parentElement: stage } = this.stage;
+    if (stage) for (const name of ["data-split", "data-there-first"]) stage.removeAttribute(name);
+    this.bar.remove();
+    this.stage.remove();
+  }
+}
+
+/** Ends the comparison; the address is left to who calls. */
+function leave(app: App) {
+  if (app.run.comparing?.bar.waits) app.caption.say(t("Action canceled."));
+  app.run.comparing?.remove();
+  app.run.comparing = null;
+  app.lab?.compare(null);
+  app.changed("look", "branches", "moment");
+}
+
+/** What was said of it gives way to what the run tells. */
+function giveWay(app: App) {
+  const said = app.caption.current;
+  setTimeout(
+    () => void (app.lab && app.caption.current === said && !said.event && !said.verdict && app.caption.tellLatest()),
+    SAID_MS,
+  );
+}
+
+/** Compares the current branch with this one. */
+export async function compareWith(app: App, branch: number) {
+  if (!enter(app, branch)) return;
+  tellDifference(app);
+  const pair = pairOf(app);
+  const text = await linksOf(app);
+  if (text && app.run.comparing && pair && same(pair, pairOf(app))) app.address.enterLink(text, { state: pair, push: true });
+}
+
+function enter(app: App, branch: number) {
+  const compared = app.lab?.compare(branch);
+  if (!compared?.ok) {
+    if (compared) app.caption.say(refusal(compared.error));
+    return false;
+  }
+  const stage = document.getElementById("stage") as Stage | null;
+  if (!app.run.comparing && stage) app.run.comparing = new Comparison(app, stage);
+  app.changed("look", "branches", "moment");
+  follow(app);
+  return true;
+}
+
+/** Says what the first difference is. */
+function tellDifference(app: App) {
+  const found = differenceOf(app);
+  app.caption.say(found?.text ?? t("Both branches have the same events so far."));
+}
+
+// ---- the address
+
+/** Goes back and forward with the address. */
+function follow(app: App) {
+  if (app.address.followsComparison) return;
+  app.address.followsComparison = true;
+  addEventListener("popstate", () => {
+    if (linksIn()) return void comeBack(app);
+    if (!app.run.comparing) return;
+    leave(app);
+    giveWay(app);
+  });
+  // Another run is opened: it is compared with nothing, unless back or forward led to its comparison.
+  app.on(["open"], () => {
+    const over = app.run.comparing && !app.lab?.compared();
+    if (over) leave(app);
+    if (linksIn() && !app.run.comparing && !comeBack(app) && over) app.address.enterLink(alone(location.hash));
+  });
+}
+
+/**
+ * Goes on with the comparison that this entry of the history is of.
+ * @returns false if it is none of the open run
+ */
+function comeBack(app: App): boolean {
+  const { state } = history;
+  if (state?.run !== app.run.n || state.since !== performance.timeOrigin || typeof state.there !== "number") return false;
+  app.actions.switchBranch(state.here);
+  return enter(app, state.there);
+}
+
+/**
+ * Puts the other branch that the address names beside the open run.
+ * @param link of that branch
+ * @param from whether one looks from there
+ */
+export async function resumeComparison(app: App, link: string, from: boolean) {
+  const { lab } = app;
+  const there = await packedOf(link);
+  if (lab !== app.lab) return;
+  if (!there.ok) return refuse(app, refusal(there.error));
+  const grafted = await lab?.graft(there.value);
+  if (lab !== app.lab) return;
+  if (!grafted?.ok) return refuse(app, grafted ? refusal(grafted.error) : null);
+  app.changed("branches");
+  const { branch, event } = grafted.value;
+  const name = branchesOf(lab as Lab).find(({ id }) => id === branch)?.name ?? "";
+  app.run.kept?.branches.set(branch, { name, link: there.value });
+  if (!enter(app, branch)) return;
+  if (from) {
+    app.actions.switchBranch(branch);
+    await app.time.seekEvent(event);
+  }
+  // How they differ is known once both have been played to the cursor.
+  const stop = app.on(["moment", "branches"], () => {
+    if (app.run.comparing && !app.lab?.compared()?.there) return;
+    stop();
+    if (app.run.comparing) tellDifference(app);
+  });
+}
+
+/** The run that is open stays, and the address names it alone. */
+function refuse(app: App, why: string | null) {
+  if (why) app.caption.say(why);
+  if (linksIn()) app.address.enterLink(location.hash.split(BETWEEN, 1)[0] ?? "");
+}

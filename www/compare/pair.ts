@@ -1,0 +1,49 @@
+/**
+ * The two compared branches, their first difference, and their URL.
+ *
+ * The URL is `#A*B`: both branches as links, where no server sees them. A is the older branch; `#A*B*` is seen from B.
+ * `app/address-bar.ts` still reads the older form, `?compare=A*B`.
+ */
+
+import { BETWEEN, isLink } from "../app/address.ts";
+import type { App } from "../app/app.ts";
+import { textOf } from "../app/link.ts";
+import type { Divergence } from "../netsplit.js";
+
+export type Pair = { run: number; since: number; here: number; there: number };
+
+export function pairOf(app: App): Pair | null {
+  const { lab } = app;
+  const run = app.run.n;
+  const there = lab?.compared();
+  return lab && there ? { run, since: performance.timeOrigin, here: lab.cursor().branch, there: there.branch } : null;
+}
+
+export const same = (a: Pair | null, b: Pair | null) => a?.run === b?.run && a?.here === b?.here && a?.there === b?.there;
+
+/** Where they first differ: the older one is named first, as it stands first. */
+export function differenceOf(app: App): Divergence | null {
+  const pair = pairOf(app);
+  const found = pair && app.lab?.divergence(Math.min(pair.here, pair.there), Math.max(pair.here, pair.there));
+  return found?.ok ? found.value : null;
+}
+
+/** The events before the difference, and its own on this branch. */
+export function eventOf(pair: Pair, { position, event_a, event_b }: Divergence): number {
+  const own = pair.here < pair.there ? event_a : event_b;
+  return position + (own ? 1 : 0);
+}
+
+/** Both links, if the address names a comparison. */
+export const linksIn = (): string | null => (isLink(location.hash) && location.hash.includes(BETWEEN) ? location.hash : null);
+
+/** The address of what is compared now. */
+export async function linksOf({ lab }: App): Promise<string | null> {
+  if (!lab) return null;
+  const [here, there] = [lab.link(), lab.linkThere()];
+  // A run that no link carries has no address.
+  if (!here.ok || !there) return null;
+  const fromB = (lab.compared()?.branch ?? 0) < lab.cursor().branch;
+  const [own, other] = await Promise.all([textOf(here.value), textOf(there)]);
+  return fromB ? `${other}${BETWEEN}${own.slice(1)}${BETWEEN}` : `${own}${BETWEEN}${other.slice(1)}`;
+}

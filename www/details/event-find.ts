@@ -1,0 +1,107 @@
+/** Searching in the list of events, as a browser does in a page: nothing is hidden, Enter goes from one match to the next. */
+
+import type { Lab } from "../netsplit.js";
+import { h, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { count } from "../ui/words.ts";
+import { last, Matches, type Reading, type Slices } from "./event-reading.ts";
+
+export class EventFind {
+  #words = h("input", {
+    type: "search",
+    "aria-label": t("Search"),
+    placeholder: t("Search"),
+    oninput: () => this.#seek(this.#words.value.trim()),
+    onkeydown: (event: KeyboardEvent) => this.#key(event),
+  });
+  #count = h("output", { class: "muted" });
+  #steps = [this.#step(t("Previous match"), "\u2039", -1), this.#step(t("Next match"), "\u203a", 1)];
+  element = h("div", { class: "event-find" }, this.#words, this.#count, ...this.#steps);
+  #seek;
+  #go;
+  #matches: Matches | null = null;
+  /** Index of the event at the cursor, or of the one that the cursor is on its way to. */
+  #at = -1;
+  /** The match that the cursor is on its way to. */
+  #target: number | null = null;
+
+  /** @param go to a match */
+  constructor(seek: (sought: string) => void, go: (event: number) => Promise<void>) {
+    this.#seek = seek;
+    this.#go = go;
+  }
+
+  /** How many events match. */
+  get found() {
+    return this.#matches?.found.length ?? 0;
+  }
+
+  #step(label: string, sign: string, way: 1 | -1) {
+    return h(
+      "button",
+      { type: "button", class: "quiet", "aria-label": label, title: label, onclick: () => void this.#next(way) },
+      sign,
+    );
+  }
+
+  /**
+   * Whether all of the list is searched.
+   * @param at index of the event at the cursor
+   */
+  draw(lab: Lab, slices: Slices, list: Reading, sought: string, at: number): boolean {
+    if (this.#words.value.trim() !== sought) this.#words.value = sought;
+    const words = sought.toLowerCase();
+    if (this.#matches?.list !== list || this.#matches.sought !== words)
+      this.#matches = words === "" ? null : new Matches(list, words);
+    const complete = this.#matches?.readOn(lab, slices) ?? true;
+    this.#at = this.#target ?? at;
+    const { found } = this;
+    for (const step of this.#steps) step.hidden = found === 0;
+    const n = this.#position();
+    const here =
+      this.#matches?.found[n] === this.#at
+        ? t("{n} of {all}", { n: count(n + 1), all: count(found) })
+        : t("{n} {n|match|matches}", { n: found });
+    setText(this.#count, this.#matches && (complete || found > 0) ? here : "");
+    return complete;
+  }
+
+  /** The position of the last match that is not after the cursor. */
+  #position() {
+    return last(this.#matches?.found ?? [], this.#at);
+  }
+
+  #key(event: KeyboardEvent) {
+    if (event.key !== "Enter" || event.isComposing) return;
+    event.preventDefault();
+    void this.#next(event.shiftKey ? -1 : 1);
+  }
+
+  /** After the last match comes the first one. */
+  async #next(way: 1 | -1) {
+    const found = this.#matches?.found ?? [];
+    const before = this.#position();
+    const next = way === 1 ? before + 1 : found[before] === this.#at ? before - 1 : before;
+    const event = found[next] ?? found.at(way === 1 ? 0 : -1);
+    if (event === undefined) return;
+    this.#at = this.#target = event;
+    await this.#go(event);
+    if (this.#target === event) this.#target = null;
+  }
+}
+
+/**
+ * The text with what is sought marked in it.
+ * @param sought in lower case
+ */
+export function marked(text: string, sought: string): (string | HTMLElement)[] {
+  if (sought === "") return [text];
+  const parts = [];
+  const lower = text.toLowerCase();
+  let from = 0;
+  for (let at = lower.indexOf(sought); at >= 0; at = lower.indexOf(sought, from)) {
+    parts.push(text.slice(from, at), h("mark", null, text.slice(at, at + sought.length)));
+    from = at + sought.length;
+  }
+  return [...parts, text.slice(from)];
+}

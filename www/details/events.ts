@@ -1,0 +1,315 @@
+/**
+ * `<netsplit-events>`: what happened in this branch, at three levels of detail, with a filter and a search. A click seeks.
+ * Neighbours that say the same of the same node are folded. Only a window of rows is in the page, and of a fold that is open,
+ * too; it follows the cursor. A branch may have a million events, and they may come faster than they are read: so reading is
+ * cut into slices, and goes on once in a frame.
+ */
+
+import type { EventRow, Lab } from "../netsplit.js";
+import { hasReason, openWhy } from "../story/why.ts";
+import { h, redraw, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { TabPart } from "../ui/part.ts";
+import { count, time } from "../ui/words.ts";
+import { type Filter, formatFilter, parseFilter } from "./event-filter.ts";
+import { FilterChoice } from "./event-filter-choice.ts";
+import { EventFind, marked } from "./event-find.ts";
+import { last, Reading, Slices } from "./event-reading.ts";
+
+type Level = EventRow["level"];
+
+/** from, to: positions of its events among those of the list; first, last: indices of the outermost. */
+type Entry = {
+  from: number;
+  to: number;
+  first: number;
+  last: number;
+  start: number;
+  /** Of those in the page beside the first, from position `start` on. */
+  shown: number[];
+  /** null if it is no fold. */
+  open: boolean | null;
+};
+
+const levels: () => [Level, string][] = () => [
+  ["story", t("Key events")],
+  ["protocol", t("Protocol")],
+  ["everything", t("Everything")],
+];
+/** Entries of the list that are in the page: events, and folds of several. */
+const WINDOW = 60;
+/** Fewer equal neighbours are not worth a fold. */
+const FOLD_MIN = 3;
+
+class Events extends TabPart {
+  #levels = h("div", { class: "levels", role: "group", "aria-label": t("Level of detail") });
+  #choice = new FilterChoice((part) => this.#filter(part));
+  #find = new EventFind(
+    (sought) => this.#filter({ sought }),
+    (event) => this.#goTo(event),
+  );
+  #status = h("p", { class: "muted", role: "status" });
+  #clear = h("button", { type: "button", class: "quiet", onclick: () => this.#clearFilter() }, t("Clear the filter"));
+  #list = h("ol", { class: "events" });
+  #read = new Reading("", "story", parseFilter(""), new Set(), new Set());
+  /** Run, branch and level of what was read. */
+  #among = "";
+  #slices = new Slices();
+  /** Folds that are open, by the index of their first event: where their rows in the page begin, null follows the cursor. */
+  #unfolded: Map<number, number | null> = new Map();
+  /** The rows that are in the page, by index. */
+  #rows: Map<number, EventRow> = new Map();
+  /** The frame in which reading goes on: one, however often it is drawn before. */
+  #frame = 0;
+  /** First entry of the window; null follows the cursor. */
+  #from: number | null = null;
+  #event = -1;
+
+  setUp() {
+    this.append(
+      h("div", { class: "row" }, this.#levels, this.#choice.button),
+      this.#choice.element,
+      this.#find.element,
+      h("div", { class: "row event-status" }, this.#status, this.#clear),
+      this.#list,
+    );
+    this.keep(["look", "branches"], () => this.#draw());
+  }
+
+  #draw() {
+    const { lab } = this.app;
+    if (!lab) return;
+    redraw(this.#levels, this.app.look.level, () =>
+      levels().map(([level, name]) =>
+        h(
+          "button",
+          {
+            type: "button",
+            key: level,
+            "aria-pressed": String(level === this.app.look.level),
+            onclick: () => this.#choose(level),
+          },
+          name,
+        ),
+      ),
+    );
+    const cursor = lab.cursor();
+    if (cursor.event !== this.#event) {
+      this.#from = null;
+      for (const first of this.#unfolded.keys()) this.#unfolded.set(first, null);
+    }
+    this.#event = cursor.event;
+    const filter = parseFilter(this.app.look.filter);
+    const sought = filter.sought.toLowerCase();
+    const among = JSON.stringify([this.app.run.n, cursor.branch, this.app.look.level]);
+    const of = JSON.stringify([among, filter.nodes, filter.kinds]);
+    const shorter = this.#read.upTo > lab.eventCount();
+    if (this.#read.of !== of || shorter) {
+      const clients = this.app.run.system?.nodes.filter(({ client }) => client).map(({ id }) => id);
+      // Another filter is another choice among the same kinds: they stay where they are.
+      const occurring = among === this.#among && !shorter ? this.#read.occurring : new Set<string>();
+      this.#read = new Reading(of, this.app.look.level, filter, new Set(clients), occurring);
+      this.#among = among;
+      this.#rows.clear();
+    }
+    const read = this.#read;
+    this.#slices.begin();
+    const complete = this.#readOn(lab);
+    const searched = this.#find.draw(lab, this.#slices, read, filter.sought, cursor.event - 1);
+    this.#choice.draw(this.app, filter, read.occurring);
+    // The last one that has happened at the cursor: event n has, once n + 1 events are executed.
+    const now = last(read.found, cursor.event - 1);
+    const at = now < 0 ? -1 : last(read.entries, now);
+    const length = read.entries.length;
+    const from = this.#from ?? Math.max(0, Math.min(at - WINDOW / 2, length - WINDOW));
+    const to = Math.min(from + WINDOW, length);
+    const drawn = redraw(this.#list, [of, from, to, length > to, read.end(to - 1), now, sought, [...this.#unfolded]], () => {
+      const entries = Array.from({ length: to - from }, (_, n) => this.#entryAt(from + n, now));
+      this.#fetch(
+        lab,
+        entries.flatMap(({ first, shown, last }) => [first, ...shown, last]),
+      );
+      return [
+        from > 0 && this.#more("earlier", t("Earlier events"), () => (this.#from = Math.max(0, from - WINDOW))),
+        ...entries.flatMap((entry) => this.#entry(entry, now, sought)),
+        to < length && this.#more("later", t("Later events"), () => (this.#from = from + WINDOW)),
+      ];
+    });
+    this.#tell(lab, complete, searched && sought !== "" ? filter.sought : "");
+    // Do not scroll the filter out of view while the user edits it.
+    if (drawn && this.#from === null && !this.#choice.isOpen) this.#showCurrent();
+    if (!complete || !searched) this.#goOn();
+  }
+
+  #goOn() {
+    cancelAnimationFrame(this.#frame);
+    this.#frame = requestAnimationFrame(() => {
+      this.#frame = 0;
+      if (this.isConnected) this.#draw();
+    });
+  }
+
+  #showCurrent() {
+    this.#list.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
+  }
+
+  /**
+   * @param complete whether all is read
+   * @param sought what was searched for in all of it
+   */
+  #tell(lab: Lab, complete: boolean, sought: string) {
+    const { found, hidden, upTo } = this.#read;
+    const none = sought !== "" && this.#find.found === 0;
+    this.#clear.hidden = !complete || hidden === 0;
+    if (!complete)
+      setText(this.#status, t("Reading events: {read} of {all}.", { read: count(upTo), all: count(lab.eventCount()) }));
+    else if (none && hidden > 0)
+      setText(this.#status, t("No event matches {sought}; {n} are hidden by the filter.", { sought, n: hidden }));
+    else if (hidden > 0) setText(this.#status, t("{n} hidden by the filter.", { n: hidden }));
+    else if (found.length === 0) setText(this.#status, t("Nothing has happened yet."));
+    else setText(this.#status, none ? t("No event matches {sought}.", { sought }) : "");
+  }
+
+  #choose(level: Level) {
+    this.app.look.setLevel(level);
+    this.#from = null;
+    this.#draw();
+  }
+
+  /** @param part what is chosen otherwise */
+  #filter(part: Partial<Filter>) {
+    this.app.look.filter = formatFilter({ ...parseFilter(this.app.look.filter), ...part });
+    this.app.changed("look");
+    this.#from = null;
+    this.#draw();
+  }
+
+  #clearFilter() {
+    this.#filter({ nodes: [], kinds: [] });
+    this.#choice.button.focus();
+  }
+
+  /** Seeks to an event of the list, and unfolds it. */
+  async #goTo(event: number) {
+    const { found, entries } = this.#read;
+    const at = last(found, event);
+    const entry = last(entries, at);
+    const first = entries[entry] ?? at;
+    if (first < at && this.#read.end(entry) - first >= FOLD_MIN) this.#unfolded.set(found[first] ?? 0, null);
+    this.#from = null;
+    await this.app.time.lookUp(event + 1);
+    if (!this.isConnected) return;
+    this.#draw();
+    this.#showCurrent();
+  }
+
+  /**
+   * Reads on where it stopped, as long as there is time.
+   * @returns whether all is read
+   */
+  #readOn(lab: Lab): boolean {
+    const total = lab.eventCount();
+    while (this.#read.upTo < total && !this.#slices.over) {
+      const to = this.#slices.end(this.#read.upTo, total);
+      this.#read.add(this.#slices.read(lab, this.#read.upTo, to), to);
+    }
+    return this.#read.upTo >= total;
+  }
+
+  /**
+   * Reads the rows that are not in the page yet, neighbours together.
+   * @param wanted indices of events
+   */
+  #fetch(lab: Lab, wanted: number[]) {
+    const before = this.#rows;
+    this.#rows = new Map(
+      wanted.flatMap((n) => {
+        const row = before.get(n);
+        return row ? [[n, row]] : [];
+      }),
+    );
+    const missing = [...new Set(wanted)].filter((n) => !this.#rows.has(n)).sort((a, b) => a - b);
+    for (let at = 0; at < missing.length; ) {
+      const from = missing[at] ?? 0;
+      let to = from + 1;
+      for (at += 1; missing[at] === to; at += 1) to += 1;
+      for (const row of lab.events(from, to)) this.#rows.set(row.n, row);
+    }
+  }
+
+  /** @param now position of the event at the cursor */
+  #entryAt(entry: number, now: number): Entry {
+    const { found, entries } = this.#read;
+    const [from, to] = [entries[entry] ?? 0, this.#read.end(entry)];
+    const [first, last] = [found[from] ?? 0, found[to - 1] ?? 0];
+    if (to - from < FOLD_MIN) return { from, to, first, last, start: from + 1, shown: found.slice(from + 1, to), open: null };
+    if (!this.#unfolded.has(first)) return { from, to, first, last, start: to, shown: [], open: false };
+    // The first one stands above the fold's own button.
+    const chosen = this.#unfolded.get(first) ?? (from < now && now < to ? now - WINDOW / 2 : 0);
+    const start = Math.max(from + 1, Math.min(chosen, to - WINDOW));
+    return { from, to, first, last, start, shown: found.slice(start, Math.min(to, start + WINDOW)), open: true };
+  }
+
+  /**
+   * @param now position of the event at the cursor
+   * @param sought in lower case
+   */
+  #entry({ from, to, first, last, start, shown, open }: Entry, now: number, sought: string) {
+    const row = (n: number, at: number) => {
+      const row = this.#rows.get(n);
+      return row ? [this.#row(row, at === now, at > now, sought)] : [];
+    };
+    const head = row(first, from);
+    const rest = shown.flatMap((n, k) => row(n, start + k));
+    if (open === null) return [...head, ...rest];
+    // A fold that holds the event at the cursor stands for it.
+    if (!open && from < now && now < to) head[0]?.setAttribute("aria-current", "true");
+    const toggle = () => {
+      if (!this.#unfolded.delete(first)) this.#unfolded.set(first, null);
+      this.#draw();
+    };
+    const label = t("and {n} more like it, until {time}", {
+      n: count(to - from - 1),
+      time: time(this.#rows.get(last)?.at_us ?? 0),
+    });
+    const fold = h("button", { type: "button", key: `fold ${first}`, "aria-expanded": String(open), onclick: toggle }, label);
+    return [
+      ...head,
+      h("li", { class: from > now ? "fold future" : "fold" }, fold),
+      open &&
+        start > from + 1 &&
+        this.#more(`earlier ${first}`, t("Earlier events"), () => this.#unfolded.set(first, Math.max(from + 1, start - WINDOW))),
+      ...rest,
+      open &&
+        start + shown.length < to &&
+        this.#more(`later ${first}`, t("Later events"), () => this.#unfolded.set(first, start + WINDOW)),
+    ];
+  }
+
+  /** @param sought in lower case */
+  #row(row: EventRow, now: boolean, future: boolean, sought: string) {
+    return h(
+      "li",
+      { class: future ? "future" : "", "aria-current": now ? "true" : null },
+      h(
+        "button",
+        { type: "button", key: row.id, onclick: () => void this.app.time.lookUp(row.n + 1) },
+        h("span", { class: "muted" }, time(row.at_us)),
+        " ",
+        ...marked(row.text, sought),
+      ),
+      now &&
+        hasReason(row) &&
+        h("button", { type: "button", class: "why", key: `why ${row.id}`, onclick: () => openWhy(this.app, row) }, t("Why?")),
+    );
+  }
+
+  #more(key: string, label: string, move: () => unknown) {
+    const go = () => {
+      move();
+      this.#draw();
+    };
+    return h("li", { class: "more" }, h("button", { type: "button", key, onclick: go }, label));
+  }
+}
+customElements.define("netsplit-events", Events);

@@ -1,0 +1,187 @@
+/** Fields and buttons that the groups of faults are made of. */
+
+import type { App } from "../app/app.ts";
+import type { Action, NodeRow } from "../netsplit.js";
+import { actOnAll } from "../stage/several.ts";
+import { h, redraw, setText } from "../ui/dom.ts";
+import { field } from "../ui/fields.ts";
+import { t } from "../ui/language.ts";
+
+export type Group = {
+  content: (Node | string)[];
+  /** Shows what is the case now. */
+  draw?: () => void;
+};
+
+export type Blank = { label: HTMLElement; value: number | null; present: number[]; refuse: (why: string) => never };
+
+/** Parts per million in one per cent. */
+export const PPM = 10_000;
+
+/** @param todo what to do, several things as one; or, as a sentence, why there is nothing to do */
+export function button(app: App, label: string, todo: () => Action | Action[] | string) {
+  const run = () => {
+    const what = asked(todo);
+    if (what === null) return;
+    if (Array.isArray(what)) return what.length === 1 && what[0] ? app.actions.act(what[0]) : actOnAll(app, what);
+    if (typeof what === "string" && what !== "reset-channels") app.caption.say(what);
+    else app.actions.act(what as Action);
+  };
+  return h("button", { type: "button", key: label, onclick: run }, label);
+}
+
+/** @returns null if a field has said why not */
+function asked<T>(todo: () => T): T | null {
+  try {
+    return todo();
+  } catch (error) {
+    if (error instanceof Refused) return null;
+    throw error;
+  }
+}
+
+export const row = (...controls: HTMLElement[]) => h("div", { class: "row" }, ...controls);
+
+export const fields = (...fields: { label: HTMLElement }[]) => h("div", { class: "fields" }, ...fields.map(({ label }) => label));
+
+/**
+ * A choice among all nodes of one kind together, and each by itself.
+ * @param options all: together they are the first choice
+ */
+export function nodeChoice(
+  app: App,
+  { label, each = "node", all = false }: { label: string; each?: "server" | "node"; all?: boolean },
+) {
+  const nodes = app.run.system?.nodes ?? [];
+  const servers = nodes.filter((node) => !node.client);
+  const clients = nodes.filter((node) => node.client);
+  const single = each === "server" ? servers : nodes;
+  const control = h(
+    "select",
+    null,
+    all && h("option", { value: "all" }, t("All")),
+    servers.length > 1 && h("option", { value: "servers" }, t("All servers")),
+    clients.length > 1 && each === "node" && h("option", { value: "clients" }, t("All clients")),
+    ...single.map(({ id, name }) => h("option", { value: String(id), selected: !all && id === single[0]?.id }, name)),
+  );
+  const groups = { all: nodes, servers, clients } as Record<string, typeof nodes>;
+  return {
+    control,
+    label: field(label, control),
+    /** Their numbers. */
+    get ids(): number[] {
+      return (groups[control.value] ?? nodes.filter(({ id }) => String(id) === control.value)).map(({ id }) => id);
+    },
+    /** As they are now. */
+    get rows(): NodeRow[] {
+      return this.ids.map((id) => app.lab?.node(id)).filter((node) => node !== null && node !== undefined);
+    },
+    get isAll() {
+      return control.value === "all";
+    },
+  };
+}
+
+/**
+ * A select whose options come and go. It does not update while the user is choosing.
+ * @param most how many of them are offered
+ */
+export function passing(label: string, most: number) {
+  const control = h("select");
+  return {
+    control,
+    label: field(label, control),
+    /** @param things what there is now */
+    offer(things: { id: string; text: string }[]) {
+      if (document.activeElement === control && things.some(({ id }) => id === control.value)) return;
+      const { value } = control;
+      redraw(control, things.slice(0, most), () =>
+        things.slice(0, most).map(({ id, text }) => h("option", { value: id, selected: id === value }, text)),
+      );
+      control.disabled = things.length === 0;
+    },
+  };
+}
+
+/** Thrown by a field that has said what is wrong with it: then nothing is done. */
+class Refused extends Error {}
+
+/** A field for a number. What cannot be used is not made to fit: the field says what it takes. */
+function figure(
+  text: string,
+  { min = 0, max = 1e9, step = 1 }: { min?: number; max?: number; step?: number | "any" },
+  start = "",
+) {
+  const input = h("input", { type: "number", min, max, step, value: start });
+  const label = field(text, input);
+  const why = h("strong", { id: `figure${(figures += 1)}` });
+  const forgive = () => {
+    why.remove();
+    for (const name of ["aria-invalid", "aria-label", "aria-describedby"]) input.removeAttribute(name);
+  };
+  input.addEventListener("input", forgive);
+  const refuse = (sentence = t("Enter a number from {min} to {max}.", { min, max })): never => {
+    setText(why, sentence);
+    label.append(why);
+    input.setAttribute("aria-invalid", "true");
+    // The label holds the sentence now, which is no part of the name.
+    input.setAttribute("aria-label", text);
+    input.setAttribute("aria-describedby", why.id);
+    input.focus();
+    throw new Refused(sentence);
+  };
+  /** Null if nothing is filled in. */
+  const read = () => {
+    const { badInput, rangeUnderflow, rangeOverflow } = input.validity;
+    if (badInput || rangeUnderflow || rangeOverflow) refuse();
+    return input.value === "" ? null : input.valueAsNumber;
+  };
+  return { input, label, forgive, refuse, read };
+}
+let figures = 0;
+
+/** A field for a number that may be left blank: then nothing changes. It shows what is the case now. */
+export function blank(text: string, range: { min?: number; max?: number } = {}): Blank {
+  const { input, label, forgive, refuse, read } = figure(text, { ...range, step: "any" });
+  let now: number[] = [];
+  return {
+    label,
+    refuse,
+    get value() {
+      return read();
+    },
+    set value(value) {
+      input.value = value === null ? "" : String(value);
+      forgive();
+    },
+    get present() {
+      return now;
+    },
+    set present(values) {
+      now = values;
+      input.placeholder = values.length > 1 ? t("mixed") : String(values[0] ?? "");
+    },
+  };
+}
+
+/** Nothing for a blank. */
+export const part = (name: string, value: number | null, unit: number): Record<string, number> =>
+  value === null ? {} : { [name]: Math.round(value * unit) };
+
+/** A field for a number that is needed. */
+export function number(text: string, start: number, range: { min?: number; max?: number; step?: number } = {}) {
+  const { label, refuse, read } = figure(text, range, String(start));
+  return {
+    label,
+    refuse,
+    get value() {
+      return read() ?? refuse();
+    },
+  };
+}
+
+/** Two fields that are a range say so if it ends before it begins. */
+export function checkRange(from: { value: number | null }, to: { value: number | null; refuse: (why: string) => never }) {
+  const [least, most] = [from.value, to.value];
+  if (least !== null && most !== null && most < least) to.refuse(t("The maximum must be at least {least}.", { least }));
+}

@@ -1,0 +1,177 @@
+/** Link faults, for all messages or for one class or type. */
+
+import type { App } from "../app/app.ts";
+import { h } from "../ui/dom.ts";
+import { field } from "../ui/fields.ts";
+import { t } from "../ui/language.ts";
+import { type Blank, blank, button, checkRange, fields, type Group, nodeChoice, number, PPM, part, row } from "./fault-fields.ts";
+
+const CLASSES = ["request", "reply", "oneway"] as const;
+const KIND = "kind:";
+
+/**
+ * What is often wanted, as it fills in the fields: loss, duplication, reordering in per cent; reordering, delays in
+ * milliseconds.
+ */
+const presets: () => [string, (number | null)[]][] = () => [
+  [t("Healthy: 1 to 5 ms"), [0, 0, 0, null, 1, 5]],
+  [t("Lossy: 30% lost"), [30, null, null, null, null, null]],
+  [t("Slow: 100 to 300 ms"), [null, null, null, null, 100, 300]],
+  [t("Far away: 80 to 90 ms"), [null, null, null, null, 80, 90]],
+  [t("Reordered and duplicated"), [null, 20, 30, 200, null, null]],
+  [t("All faults at once"), [20, 10, 20, 200, 20, 200]],
+];
+
+export function links(app: App): Group {
+  const from = nodeChoice(app, { label: t("From"), all: true });
+  const to = nodeChoice(app, { label: t("To"), all: true });
+  const kind = messageChoice(app);
+  const usual = h(
+    "select",
+    null,
+    h("option", { value: "" }, t("Custom")),
+    presets().map(([name], n) => h("option", { value: n }, name)),
+  );
+  const [loss, duplicate, reorder] = [
+    blank(t("Lost (%)"), { max: 100 }),
+    blank(t("Duplicated (%)"), { max: 100 }),
+    blank(t("Reordered (%)"), { max: 100 }),
+  ];
+  const [reorderBy, delayMin, delayMax] = [
+    blank(t("Reorder window (ms)")),
+    blank(t("Min delay (ms)")),
+    blank(t("Max delay (ms)")),
+  ];
+  const all = [loss, duplicate, reorder, reorderBy, delayMin, delayMax];
+  const lasts = number(t("Stall for (ms)"), 200, { min: 1 });
+  const chosen = () => pairs(from.ids, to.ids);
+  const presentOf = present(app);
+  const draw = () => {
+    const values = presentOf(
+      from.ids,
+      to.ids,
+      CLASSES.findIndex((name) => name === kind.classOf),
+    );
+    for (const [n, each] of all.entries()) each.present = values[n] ?? [];
+  };
+  for (const { control } of [from, to, kind]) control.addEventListener("change", draw);
+  usual.addEventListener("change", () => {
+    const values = presets()[Number(usual.value)]?.[1];
+    if (usual.value !== "") for (const [n, each] of all.entries()) each.value = values?.[n] ?? null;
+  });
+  const change = () => {
+    const set = {
+      ...delay(delayMin, delayMax),
+      ...part("loss_ppm", loss.value, PPM),
+      ...part("duplicate_ppm", duplicate.value, PPM),
+      ...part("reorder_ppm", reorder.value, PPM),
+      ...part("reorder_us_max", reorderBy.value, 1000),
+    };
+    if (Object.keys(set).length === 0) return t("Fill in at least one field. Blank fields keep their current value.");
+    return { channel: { select: { from: from.isAll ? [] : from.ids, to: to.isAll ? [] : to.ids, ...kind.select }, set } };
+  };
+  return {
+    content: [
+      fields(from, to),
+      kind.label,
+      field(t("Preset"), usual),
+      fields(...all),
+      row(
+        button(app, t("Change these links"), change),
+        button(app, t("Reset all links"), () => "reset-channels"),
+      ),
+      row(
+        button(app, t("Hold"), () => ({ hold: chosen() })),
+        button(app, t("Release"), () => ({ release: chosen() })),
+        button(app, t("Cut these links"), () => ({ cut: { links: chosen() } })),
+        button(app, t("Heal these links"), () => ({ heal: chosen() })),
+      ),
+      fields(lasts),
+      row(
+        button(app, t("Stall"), () => ({ clog: { links: chosen(), for_us: lasts.value * 1000 } })),
+        button(app, t("Stall nodes one by one"), () => swizzle(app, lasts.value * 1000)),
+      ),
+    ],
+    draw,
+  };
+}
+
+/** All messages, those of a class, or of one kind of the system. */
+function messageChoice(app: App) {
+  const kinds = app.run.system?.messages ?? [];
+  const control = h(
+    "select",
+    null,
+    h("option", { value: "" }, t("All messages")),
+    h("option", { value: "request" }, t("Requests")),
+    h("option", { value: "reply" }, t("Replies")),
+    h("option", { value: "oneway" }, t("One-way messages")),
+    h(
+      "optgroup",
+      { label: t("By type") },
+      kinds.map(({ name }, n) => h("option", { value: `${KIND}${n}` }, name)),
+    ),
+  );
+  const number = () => (control.value.startsWith(KIND) ? Number(control.value.slice(KIND.length)) : null);
+  return {
+    control,
+    label: field(t("Applies to"), control),
+    /** The class of all that are meant; empty: of any. */
+    get classOf(): string {
+      const kind = number();
+      return kind === null ? control.value : (kinds[kind]?.class ?? "");
+    },
+    get select() {
+      return { class: CLASSES.find((name) => name === control.value) ?? null, kind: number() };
+    },
+  };
+}
+
+/** Directed links. */
+const pairs = (from: number[], to: number[]): [number, number][] =>
+  from.flatMap((a) => to.filter((b) => b !== a).map((b) => [a, b] as [number, number]));
+
+/** Every server in turn, freed in the opposite order. */
+function swizzle(app: App, step_us: number) {
+  const nodes = app.run.system?.nodes.filter((node) => !node.client).map((node) => node.id) ?? [];
+  return { "swizzle-clog": { nodes, step_us, free_order: nodes.map((_, n) => nodes.length - 1 - n) } };
+}
+
+/**
+ * What links do now: the values, one where all agree, of loss, duplication, reordering in per cent, and of reordering and
+ * delays in milliseconds.
+ * @returns kind: position among the classes, or -1 for all
+ */
+function present(app: App): (from: number[], to: number[], kind: number) => number[][] {
+  /** What a link does that is not listed as faulty. */
+  const plan = app.lab?.plan() as { network?: { default?: Record<string, number> } } | undefined;
+  const channel = plan?.network?.default ?? {};
+  const base = (name: string) => channel[name] ?? 0;
+  return (from, to, kind) => {
+    const [starts, ends] = [new Set(from), new Set(to)];
+    const rows = (app.lab?.links() ?? []).filter((row) => starts.has(row.from) && ends.has(row.to));
+    // Counted, not listed: a thousand servers have a million links. None leads from a node to itself.
+    const meant = starts.size * ends.size - from.filter((id) => ends.has(id)).length;
+    const quiet = rows.length < meant;
+    const values: (start: number, of: (row: (typeof rows)[number]) => number[], unit: number) => number[] = (start, of, unit) =>
+      [...new Set([...(quiet ? [start] : []), ...rows.flatMap(of)])].map((value) => value / unit);
+    return [
+      values(base("loss_ppm"), (row) => (kind < 0 ? row.loss_ppm : [row.loss_ppm[kind] ?? 0]), PPM),
+      values(base("duplicate_ppm"), (row) => [row.duplicate_ppm], PPM),
+      values(base("reorder_ppm"), (row) => [row.reorder_ppm], PPM),
+      [],
+      values(base("delay_us_min"), (row) => [row.delay_us?.[0] ?? base("delay_us_min")], 1000),
+      values(base("delay_us_max"), (row) => [row.delay_us?.[1] ?? base("delay_us_max")], 1000),
+    ];
+  };
+}
+
+/** One end that is left blank stays as it is, unless the other one passes it. */
+function delay(from: Blank, to: Blank): { delay_us?: [number, number] } {
+  checkRange(from, to);
+  const [least, most] = [from.value, to.value];
+  if (least === null && most === null) return {};
+  const low = least ?? Math.min(most ?? 0, ...from.present);
+  const high = Math.max(low, most ?? Math.max(low, ...to.present));
+  return { delay_us: [Math.round(low * 1000), Math.round(high * 1000)] };
+}

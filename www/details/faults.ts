@@ -1,0 +1,101 @@
+/**
+ * `<netsplit-faults>`: everything that can be done to nodes, messages, links, clocks and disks, in one place: what is wrong
+ * now, and groups whose contents are made when the first of them is opened.
+ */
+
+import type { Action, LinkRow, SystemText } from "../netsplit.js";
+import { h, redraw } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { TabPart } from "../ui/part.ts";
+import { groups } from "./fault-groups.ts";
+
+/** How many faults are listed. */
+const LISTED = 20;
+
+class Faults extends TabPart {
+  #wrong = h("div");
+  /** What draws the groups that are filled. */
+  #groups: (() => void)[] = [];
+  #filled = false;
+  /** The system whose nodes they offer. */
+  #system: SystemText | null = null;
+
+  setUp() {
+    this.keep([], () => this.#draw());
+  }
+
+  /** Makes the groups: what is offered in them belongs to one run. */
+  #make() {
+    const open = [...this.querySelectorAll("details")].map((group) => group.open);
+    this.#groups = [];
+    this.#filled = false;
+    this.replaceChildren(
+      this.#wrong,
+      ...[t("Nodes"), t("Messages"), t("Links"), t("Partitions"), t("Clocks"), t("Disks"), t("Pending events")].map((title, n) =>
+        h("details", { class: "group", open: open[n], ontoggle: () => this.#fill() }, h("summary", null, title)),
+      ),
+    );
+  }
+
+  #fill() {
+    if (this.#filled) return;
+    this.#filled = true;
+    const [nodes, messages, links, partitions, clocks, disks, order] = this.querySelectorAll("details");
+    for (const [place, fill] of [
+      [nodes, groups.nodes],
+      [messages, groups.messages],
+      [links, groups.links],
+      [partitions, groups.partitions],
+      [clocks, groups.clocks],
+      [disks, groups.disks],
+      [order, groups.order],
+    ] as const) {
+      const { content, draw } = fill(this.app);
+      place?.append(...content);
+      if (place && draw) this.#groups.push(() => place.open && draw());
+      place?.addEventListener("toggle", () => place.open && draw?.());
+      draw?.();
+    }
+  }
+
+  /** What is wrong now, in words. */
+  #draw() {
+    const { lab } = this.app;
+    const { system } = this.app.run;
+    if (!lab) return;
+    if (system !== this.#system) {
+      this.#system = system;
+      this.#make();
+    }
+    for (const draw of this.#groups) draw();
+    // A cut says itself which links it takes.
+    const spoken = [...lab.cuts(), ...lab.links().filter((link) => !isOnlyCut(link))].map((row) => row.spoken);
+    redraw(this.#wrong, spoken, () =>
+      spoken.length === 0
+        ? []
+        : [
+            h("h3", null, t("Active faults")),
+            h(
+              "ul",
+              null,
+              spoken.slice(0, LISTED).map((text) => h("li", null, text)),
+            ),
+            spoken.length > LISTED && h("p", { class: "muted" }, t("{n} more links are faulty.", { n: spoken.length - LISTED })),
+            h(
+              "div",
+              { class: "row" },
+              this.#button(t("Heal all links"), { heal: [] }),
+              this.#button(t("Reset all link settings"), "reset-channels"),
+            ),
+          ],
+    );
+  }
+
+  #button(label: string, action: Action) {
+    return h("button", { type: "button", key: label, onclick: () => this.app.actions.act(action) }, label);
+  }
+}
+customElements.define("netsplit-faults", Faults);
+
+const isOnlyCut = ({ cut, held, clogged_until_us, delay_us, loss_ppm, duplicate_ppm, reorder_ppm }: LinkRow) =>
+  cut && !held && clogged_until_us === null && delay_us === null && ![...loss_ppm, duplicate_ppm, reorder_ppm].some(Boolean);

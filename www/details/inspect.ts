@@ -1,0 +1,358 @@
+/**
+ * `<netsplit-inspect>`: the selected node or message at the cursor: what it is, its state, what has just changed, and what
+ * can be done to it. Of several nodes: how they differ, and what can be done to all. With nothing selected: the run itself.
+ */
+
+import { currentBranchOf } from "../app/branches.ts";
+import type { EventRow, Link, MessageRow, NodeRow } from "../netsplit.js";
+import { linkActions, linkOf, toldLink } from "../stage/link-actions.ts";
+import { groupActions, messageActions, nodeActions, severalOf } from "../stage/node-actions.ts";
+import { namesOf } from "../stage/several.ts";
+import { hasReason, openWhy } from "../story/why.ts";
+import { type Child, h, redraw } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import type { Item } from "../ui/menu.ts";
+import { TabPart } from "../ui/part.ts";
+import { count, duration, time } from "../ui/words.ts";
+import { compareNodes, drawCompared } from "./inspect-several.ts";
+
+type Field = { label: string; value: string };
+
+const ENTRIES = 12;
+/** How far back the last event of a node is looked for. */
+const RECENT = 60;
+
+class Inspect extends TabPart {
+  #head = h("div");
+  #latest = h("div", { class: "latest" });
+  #actions = h("div", { class: "row actions" });
+  #state = h("div");
+  /** What a field of a node was before the last event that happened to it, if it was something else. */
+  #was: Map<string, string> = new Map();
+  /** A node before the last event that happened to it; null as long as it is not known. */
+  #before: { of: string; node: NodeRow | null } = { of: "", node: null };
+  /** The fields of a message, kept after it has arrived. */
+  #last: { id: string; fields: Field[] } | null = null;
+
+  setUp() {
+    this.append(this.#head, this.#latest, this.#actions, this.#state);
+    this.keep(["look", "branches"], () => this.#draw());
+  }
+
+  #draw() {
+    const { lab } = this.app;
+    if (!lab) return;
+    const node = this.app.look.selectedNode === null ? null : lab.node(this.app.look.selectedNode);
+    const message = lab.messages().find((row) => row.id === this.app.look.selectedMessage);
+    const several = severalOf(this.app);
+    const shown = new Set(several.length > 0 ? this.app.look.sight.chosen : node && [node.id]);
+    const latest = node
+      ? lab.recentEvents("protocol", RECENT).findLast((event) => event.node !== null && shown.has(event.node))
+      : undefined;
+    this.#drawLatest(latest);
+    if (several.length > 0) this.#drawSeveral(several);
+    else if (node) this.#drawNode(node, latest);
+    else if (message) this.#drawMessage(message);
+    else if (this.app.look.selectedMessage !== null) this.#drawGone(this.app.look.selectedMessage);
+    else {
+      const link = linkOf(this.app.look.selected);
+      const entry = /^entry:(\d+):(\d+)$/.exec(this.app.look.selected ?? "");
+      if (link) this.#drawLink(link);
+      else if (entry) this.#drawEntry(Number(entry[1]), Number(entry[2]));
+      else this.#drawRun();
+    }
+  }
+
+  /** @param event the last one that happened to what is shown */
+  #drawLatest(event?: EventRow) {
+    redraw(this.#latest, event ?? null, () => [
+      event && h("p", null, h("span", { class: "muted" }, time(event.at_us)), " ", event.text),
+      event &&
+        hasReason(event) &&
+        h("button", { type: "button", class: "quiet", key: "why", onclick: () => openWhy(this.app, event) }, t("Why?")),
+    ]);
+  }
+
+  #drawNode(node: NodeRow, latest?: EventRow) {
+    const { lab } = this.app;
+    if (!lab) return;
+    const now = lab.cursor().at_us;
+    redraw(this.#head, [node.spoken], () => [h("h3", null, node.name), h("p", null, node.spoken)]);
+    this.#drawActions(["node", node.id, node.status, node.timers.map((timer) => timer.item)], nodeActions(this.app, node));
+    const name = (id: number) => this.app.run.system?.nodes.find((each) => each.id === id)?.name ?? String(id);
+    const timers = node.timers.map((timer) => ({
+      label: t("{timer} timer", { timer: timer.name }),
+      value: t("in {time}", { time: duration(Math.max(0, timer.due_us - now)) }),
+    }));
+    const fields = [...node.fields, ...this.#votes(node, name)];
+    const before = this.#lookBack(node, latest);
+    const all = (row: NodeRow) => [...row.fields, ...this.#votes(row, name), ...compared(row)];
+    this.#was = before ? changed(all(before), all(node)) : new Map();
+    const due = new Map(before?.timers.map((timer) => [timer.name, timer.due_us]));
+    for (const timer of before ? node.timers : []) {
+      const before_us = due.get(timer.name);
+      const value = before_us === undefined ? t("not set") : t("in {time}", { time: duration(Math.max(0, before_us - now)) });
+      if (before_us !== timer.due_us) this.#was.set(t("{timer} timer", { timer: timer.name }), value);
+    }
+    const log = node.log;
+    const entries = log ? lab.log(node.id, Math.max(log.first, log.last - ENTRIES + 1), log.last) : [];
+    redraw(this.#state, [fields, timers, log, entries, node.peers, [...this.#was]], () => [
+      this.#table([...fields, ...timers]),
+      log &&
+        h(
+          "h4",
+          null,
+          t("Log: {last} entries, committed to {committed}, applied to {applied}", {
+            last: count(log.last),
+            committed: count(log.committed),
+            applied: count(log.applied),
+          }),
+          this.#wasOf("its log"),
+        ),
+      entries.length > 0 &&
+        table(
+          [t("Position"), this.app.run.system?.epoch_name ?? "", t("Entry"), t("State")],
+          entries.map(({ index, epoch, label, state, conflict }) => [
+            String(index),
+            String(epoch),
+            label,
+            conflict ? t("{state}, differs from another node's", { state: entryState(state) }) : entryState(state),
+          ]),
+        ),
+      node.peers.length > 0 && h("h4", null, t("Its view of the other nodes")),
+      node.peers.length > 0 &&
+        table(
+          [t("Node"), t("Next"), t("Matched"), t("In flight")],
+          node.peers.map((peer) => [
+            name(peer.node),
+            ...KNOWN.map((of) => [String(peer[of]), this.#wasOf(`${of} ${peer.node}`)]),
+          ]),
+        ),
+    ]);
+  }
+
+  #drawSeveral(nodes: NodeRow[]) {
+    const ids = nodes.map(({ id }) => id);
+    const names = namesOf(this.app, ids);
+    redraw(this.#head, ["several", ids], () => [
+      h("h3", null, t("{n} {n|node|nodes}", { n: nodes.length }), names && `: ${names}`),
+    ]);
+    this.#drawActions(["several", nodes.map(({ id, status }) => [id, status])], groupActions(this.app, nodes));
+    const compared = compareNodes(nodes);
+    redraw(this.#state, ["several", compared.map(({ label, values }) => [label, ...values])], () =>
+      drawCompared(this.app, compared),
+    );
+  }
+
+  /** A node's state before its latest event. Computed asynchronously, and only while the run is paused. */
+  #lookBack(node: NodeRow, latest?: EventRow) {
+    const { app } = this;
+    const lab = app.run.need();
+    if (app.run.playing || app.run.busy) return null;
+    const of = latest ? JSON.stringify([app.run.n, lab.cursor().branch, latest.id, node.id]) : "";
+    if (this.#before.of !== of) {
+      this.#before = { of, node: null };
+      if (latest) void lab.nodeBefore(node.id, latest.n).then((found) => this.#found(of, found.ok ? found.value : null));
+    }
+    return this.#before.node;
+  }
+
+  #found(of: string, node: NodeRow | null) {
+    if (this.#before.of !== of || !node || !this.isConnected) return;
+    this.#before.node = node;
+    this.#draw();
+  }
+
+  #votes(node: NodeRow, name: (id: number) => string): Field[] {
+    return node.votes.length > 0 ? [{ label: t("Votes"), value: node.votes.map(name).join(", ") }] : [];
+  }
+
+  #drawMessage(message: MessageRow) {
+    redraw(this.#head, [message.spoken], () => [h("h3", null, message.kind_name), h("p", null, message.spoken)]);
+    this.#drawActions(["message", message.id], messageActions(this.app, message));
+    const fields = [
+      { label: t("Sent"), value: time(message.sent_us) },
+      ...(message.due_us === null
+        ? []
+        : [{ label: message.lost ? t("Will be lost") : t("Arrives"), value: time(message.due_us) }]),
+      ...message.fields,
+    ];
+    this.#last = { id: message.id, fields };
+    this.#was = new Map();
+    redraw(this.#state, fields, () => [this.#table(fields)]);
+  }
+
+  /** A message that is not in flight becomes its delivery or its loss. */
+  #drawGone(id: string) {
+    const { lab } = this.app;
+    if (!lab) return;
+    const fate = lab.fate(id);
+    const { text, event } = fate ?? { text: t("This message is not in flight at this moment."), event: null };
+    redraw(this.#head, ["gone", text, event?.text], () => [
+      h("p", null, text),
+      event !== null && event.kind === "delivered" && h("p", null, event.text),
+    ]);
+    this.#drawActions(
+      ["gone", event?.n],
+      event === null ? [] : [{ label: t("Go to that event"), run: () => void this.app.time.lookUp(event.n + 1) }],
+    );
+    const fields = this.#last?.id === id ? this.#last.fields : [];
+    this.#was = new Map();
+    redraw(this.#state, ["gone", fields], () => [fields.length > 0 && h("h4", null, t("Contents")), this.#table(fields)]);
+  }
+
+  #drawLink(link: Link) {
+    const { name, spoken } = toldLink(this.app, link);
+    redraw(this.#head, [name, spoken], () => [h("h3", null, name), ...spoken.map((each) => h("p", null, each))]);
+    this.#drawActions(["link", ...link], linkActions(this.app, link));
+    redraw(this.#state, ["link"], () => []);
+  }
+
+  /** @param index of one of its log's entries */
+  #drawEntry(node: number, index: number) {
+    const { lab } = this.app;
+    const { system } = this.app.run;
+    const row = lab?.node(node);
+    if (!lab || !system || !row) return;
+    this.#was = new Map();
+    const at = (id: number) => lab.log(id, index, index)[0];
+    const entry = at(node);
+    const name = namesOf(this.app, [node]);
+    const title = t("Entry {index} of {node}", { index: count(index), node: name });
+    redraw(this.#head, [title, entry?.label], () => [
+      h("h3", null, title),
+      !entry && h("p", null, t("This entry is no longer in the log.")),
+    ]);
+    this.#drawActions(
+      ["entry", node],
+      [{ label: t("Inspect {node}", { node: name }), run: () => this.app.look.select(`node:${node}`) }],
+    );
+    const servers = system.nodes.filter(({ client }) => !client).map(({ id }) => id);
+    const same = servers.filter((id) => entry && at(id)?.epoch === entry.epoch && at(id)?.label === entry.label);
+    const others = servers.filter((id) => at(id) && !same.includes(id));
+    const fields = entry
+      ? [
+          { label: t("Entry"), value: entry.label },
+          { label: system.epoch_name, value: String(entry.epoch) },
+          { label: t("State"), value: entryState(entry.state) },
+          { label: t("Same entry on"), value: namesOf(this.app, same) || count(same.length) },
+          ...(others.length > 0
+            ? [{ label: t("Different entry on"), value: namesOf(this.app, others) || count(others.length) }]
+            : []),
+        ]
+      : [];
+    redraw(this.#state, ["entry", fields], () => [this.#table(fields)]);
+  }
+
+  #drawRun() {
+    const { lab } = this.app;
+    const { scenario, system } = this.app.run;
+    if (!lab || !scenario || !system) return;
+    const cursor = lab.cursor();
+    redraw(this.#head, ["run"], () => [
+      h("p", { class: "muted" }, t("Select a node or a message to see its state.")),
+      h("h3", null, t("This run")),
+    ]);
+    this.#drawActions(
+      ["run", scenario.id],
+      scenario.id === ""
+        ? []
+        : [{ label: t("New seed"), run: () => this.app.navigation.visit(scenario.id, this.app.wasm.core?.freshSeed()) }],
+    );
+    const fields = [
+      { label: t("Scenario"), value: scenario.id || t("none") },
+      { label: t("System"), value: t("{system}, behavior version {n}", { system: system.id, n: system.behaviour }) },
+      { label: t("Seed"), value: lab.seed() },
+      { label: t("Branch"), value: currentBranchOf(lab)?.name ?? "" },
+      { label: t("Event"), value: t("{n} of {all}", { n: count(cursor.event), all: count(cursor.events) }) },
+      { label: t("Time"), value: time(cursor.at_us) },
+      { label: t("Fingerprint"), value: lab.fingerprint() },
+    ];
+    redraw(this.#state, fields, () => [this.#table(fields)]);
+  }
+
+  /** @param of what they are done to, as far as it matters to what they do */
+  #drawActions(of: unknown[], items: Item[]) {
+    redraw(this.#actions, [of, items.map(({ label }) => label)], () =>
+      items.map(({ label, run }) => h("button", { type: "button", key: label, onclick: run }, label)),
+    );
+  }
+
+  #table(fields: Field[]) {
+    return h(
+      "dl",
+      { class: "fields-list" },
+      fields.flatMap(({ label, value }) => [h("dt", null, label), h("dd", null, value, this.#wasOf(label))]),
+    );
+  }
+
+  #wasOf(label: string) {
+    const was = this.#was.get(label);
+    return was !== undefined && h("small", null, ` (${t("was {value}", { value: was })})`);
+  }
+}
+customElements.define("netsplit-inspect", Inspect);
+
+/** What the fields were that are something else now. */
+function changed(before: Field[], now: Field[]): Map<string, string> {
+  const values = new Map(now.map(({ label, value }) => [label, value]));
+  return new Map(
+    before
+      .filter(({ label, value }) => values.has(label) && values.get(label) !== value)
+      .map(({ label, value }) => [label, value]),
+  );
+}
+
+/** What a node knows of each other one. */
+const KNOWN = ["next", "matched", "inflight"] as const;
+
+/** What is compared beside the fields: the log, and what a node knows of the others. */
+function compared({ log, peers }: NodeRow): Field[] {
+  const known = peers.flatMap((peer) => KNOWN.map((of) => ({ label: `${of} ${peer.node}`, value: String(peer[of]) })));
+  return [
+    ...known,
+    ...(log
+      ? [
+          {
+            label: "its log",
+            value: t("{last} entries, committed to {committed}, applied to {applied}", {
+              last: count(log.last),
+              committed: count(log.committed),
+              applied: count(log.applied),
+            }),
+          },
+        ]
+      : []),
+  ];
+}
+
+/** @param state of an entry */
+const entryState = (state: string) =>
+  ({ appended: t("appended"), committed: t("committed"), applied: t("applied") })[state] ?? state;
+
+function table(head: string[], rows: (Child | Child[])[][]) {
+  return h(
+    "table",
+    null,
+    h(
+      "thead",
+      null,
+      h(
+        "tr",
+        null,
+        head.map((text) => h("th", { scope: "col" }, text)),
+      ),
+    ),
+    h(
+      "tbody",
+      null,
+      rows.map((row) =>
+        h(
+          "tr",
+          null,
+          row.map((text) => h("td", null, text)),
+        ),
+      ),
+    ),
+  );
+}

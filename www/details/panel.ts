@@ -1,0 +1,120 @@
+/** `<netsplit-panel>`: details, one tab at a time. */
+
+import type { Tab } from "../app/look.ts";
+import { focusNear, h, redraw } from "../ui/dom.ts";
+import { icon } from "../ui/icons.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import "./inspect.ts";
+import "./events.ts";
+import "./properties.ts";
+import "./faults.ts";
+import "./rules.ts";
+import "../traces/trace.ts";
+import "../settings/settings.ts";
+
+const tabs: () => [Tab, string][] = () => [
+  ["inspect", t("Inspect")],
+  ["events", t("Events")],
+  ["properties", t("Properties")],
+  ["faults", t("Faults")],
+  ["rules", t("Rules")],
+  ["settings", t("Settings#tab")],
+];
+
+class Panel extends Part {
+  #tabs = h("div", { role: "tablist", "aria-label": t("Details"), onkeydown: (event: KeyboardEvent) => this.#key(event) });
+  #body = h("div", { class: "panel-body", role: "tabpanel", id: "panel-body", tabindex: 0 });
+  /** Name of the element that the body holds. */
+  #shown: string | null = null;
+  /** What had the focus when the panel was opened. */
+  #back: Element | null = null;
+
+  setUp() {
+    this.hidden = true;
+    this.append(
+      // Headings of the tabs come below one of the page's own, also where the story is not shown.
+      h("h2", { class: "hidden" }, t("Details")),
+      h(
+        "div",
+        { class: "panel-head" },
+        this.#tabs,
+        h(
+          "button",
+          { type: "button", class: "quiet", "aria-label": t("Close the details"), onclick: () => this.app.look.openPanel(null) },
+          icon("close"),
+        ),
+      ),
+      this.#body,
+    );
+    this.on(["open", "panel"], () => this.#draw());
+  }
+
+  #draw() {
+    const { tab } = this.app.look;
+    const opened = this.hidden && tab !== null;
+    if (opened) this.#back = document.activeElement;
+    const hadFocus = this.contains(document.activeElement);
+    this.hidden = tab === null;
+    if (tab === null) {
+      this.#shown = null;
+      this.#body.replaceChildren();
+      // What opened it may have been made anew.
+      if (hadFocus && this.#back instanceof HTMLElement && this.#back.isConnected) this.#back.focus();
+      else if (hadFocus) focusNear(this);
+      redraw(this.#tabs, null, () => []);
+      return;
+    }
+    redraw(this.#tabs, tab, () =>
+      tabs().map(([id, name]) =>
+        h(
+          "button",
+          {
+            type: "button",
+            role: "tab",
+            id: `tab-${id}`,
+            key: id,
+            "aria-selected": String(id === tab),
+            "aria-controls": "panel-body",
+            tabindex: id === tab ? 0 : -1,
+            onclick: () => this.app.look.openPanel(id),
+          },
+          name,
+        ),
+      ),
+    );
+    this.#body.setAttribute("aria-labelledby", `tab-${tab}`);
+    this.#show(tab);
+    if (!opened) return;
+    if (this.app.look.tabFocus) document.getElementById(`tab-${tab}`)?.focus();
+    // Half a sheet covers the lower half: what is on the stage stays in view.
+    if (!matchMedia("(width < 768px)").matches) return;
+    document.getElementById("stage")?.scrollIntoView({ block: "start" });
+    // And nothing of the actions, of which there would be half a row.
+    const caption = document.querySelector("netsplit-caption");
+    if (caption) scrollBy(0, Math.min(0, caption.getBoundingClientRect().bottom - this.getBoundingClientRect().top));
+  }
+
+  #show(tab: Tab) {
+    const foreign =
+      this.app.runs.trace && (tab === "inspect" || tab === "events" ? `netsplit-foreign-${tab}` : "netsplit-foreign-none");
+    const element = foreign ?? `netsplit-${tab}`;
+    if (this.#shown === element) return;
+    this.#shown = element;
+    this.#body.scrollTop = 0;
+    this.#body.replaceChildren(document.createElement(element));
+  }
+
+  #key(event: KeyboardEvent) {
+    const at = tabs().findIndex(([id]) => id === this.app.look.tab);
+    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key];
+    if (to === undefined) return;
+    const next = tabs().at(to % tabs().length)?.[0];
+    if (!next) return;
+    this.app.look.openPanel(next);
+    this.#draw();
+    document.getElementById(`tab-${next}`)?.focus();
+    event.preventDefault();
+  }
+}
+customElements.define("netsplit-panel", Panel);

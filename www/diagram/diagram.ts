@@ -1,0 +1,470 @@
+/**
+ * `<netsplit-space-time>`: the space-time diagram on the stage.
+ *
+ * Dragging and wheels move and zoom the window; a click on an event goes there and selects it: its past and its future stay,
+ * the rest fades. A second event, with Shift or with "Chain to…", shows the shortest chain between the two. With the
+ * keyboard: Left and Right walk along a lane, with Shift along messages, Up and Down change the lane.
+ *
+ * The diagram is drawn by the lab; nothing here knows what happened. Each of its concerns is a module of its own,
+ * `space-time-*.js`: whose it is (a run, a trace), reading it, what is in the window, the pointer, keys, what is chosen, the
+ * twin in the document, the controls, finding, differences, the branch that is compared with, and what is said.
+ */
+
+import type { App } from "../app/app.ts";
+import type {
+  SpaceTimeHit as Hit,
+  SpaceTimeLook as Look,
+  Result,
+  SpaceTimeFound,
+  SpaceTimePainted,
+  TraceDiagram,
+} from "../netsplit.js";
+import { TimeWindow, timeWindow } from "../time/window.ts";
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { count } from "../ui/words.ts";
+import { Bar, chooseLanes, type State, save } from "./bar.ts";
+import { CompareBranch } from "./branch.ts";
+import { Choice } from "./choice.ts";
+import { Differences } from "./differences.ts";
+import { Find } from "./find.ts";
+import { pressed } from "./keys.ts";
+import { Pointer } from "./pointer.ts";
+import { busyWith, Reading } from "./reading.ts";
+import { Run } from "./run.ts";
+import type { Subject } from "./subject.ts";
+import { Telling } from "./telling.ts";
+import { Trace } from "./trace.ts";
+import { Twin } from "./twin.ts";
+import { FIRST, Window } from "./window.ts";
+
+class SpaceTime extends Part {
+  #canvas = h("canvas", { "aria-hidden": "true" });
+  #twin = new Twin({
+    onkeydown: (event) => this.#key(event),
+    onfocus: () =>
+      void (
+        this.matches(":has(:focus-visible)") &&
+        this.#choice.hover === null &&
+        this.#focusEvent(this.#choice.selected ?? this.#latest())
+      ),
+  });
+  #telling = new Telling({
+    event: (n) => this.#source?.spaceTimeEvent(n, this.#look()),
+    lanes: () => this.#source?.spaceTimeLanes() ?? [],
+    marks: (pointed) => this.#marks(pointed),
+  });
+  #plot = h("div", { class: "st-plot" }, this.#canvas, this.#twin.element, ...this.#telling.elements);
+  #choice = new Choice({
+    subject: () => this.#subject,
+    look: () => this.#look(),
+    changed: () => this.#bar.draw(),
+    ask: () => this.#ask(),
+    telling: () => this.#telling,
+  });
+
+  /** The diagram's own window, or the time bar's when the axis is the run's time. */
+  #window = new Window();
+  #pointer = new Pointer(this.#plot, {
+    window: () => this.#window,
+    zoom: () => this.app.settings.zoom,
+    hit: (x, y) => this.#hit(x, y),
+    moved: () => this.#ask(),
+    point: (hit) => this.#point(hit),
+    choose: (hit, second) => (hit ? this.#choose(hit, second) : this.#drawTwin()),
+  });
+  #find = new Find({
+    source: () => this.#source,
+    isConnected: () => this.isConnected,
+    from: () => this.#choice.hover ?? this.#choice.selected,
+    found: (found) => this.#found(found),
+    changed: () => {
+      this.#bar.draw();
+      this.#ask();
+    },
+    closed: () => {
+      this.#bar.draw();
+      this.#twin.element.focus();
+    },
+  });
+  #differences = new Differences(({ event }) => void (event !== null && this.#choice.select(event)));
+  #branch = new CompareBranch({
+    app: () => this.app,
+    isConnected: () => this.isConnected,
+    found: (event) => this.#window.show(this.#placeOf(event)),
+    ask: () => this.#ask(),
+  });
+  #reading = new Reading();
+  #bar = new Bar(() => this.#controls(), {
+    setAxis: (axis) => this.#setAxis(axis),
+    zoom: (factor) => this.#zoom(factor),
+    all: () => this.#all(),
+    find: () => this.#find.open(),
+    findPattern: () => void this.#find.drawPattern(),
+    chainTo: () => this.#choice.chainTo(),
+    collapse: () => this.#collapse(),
+    chooseLanes: () => void chooseLanes(this.#source?.spaceTimeLanes() ?? [], this.#hidden, () => this.#lanesChanged()),
+    compare: (branch) => this.#branch.compare(branch),
+    save: () => this.#save(),
+  });
+
+  #size = { width: 0, height: 0, dpr: 1 };
+  #axis: "time" | "order" = "time";
+  /** Whether events have times: without them, there is only one axis. */
+  #timed = true;
+  #hidden: Set<number> = new Set();
+  #collapsed = false;
+  /** The events of the match that is looked at. */
+  #match: number[] = [];
+  #frame = 0;
+  #of = "";
+  #cursor = -1;
+  #place = "";
+
+  setUp() {
+    this.#subject = this.closest("netsplit-foreign") ? new Trace(this.app) : new Run(this.app);
+    this.#window = this.#windowOf("time");
+    this.append(this.#bar.element, this.#find.element, this.#differences.element, this.#plot);
+    this.#bar.draw();
+    this.onResize(() => this.#resized(), this.#plot);
+    this.on(["open", "moment", "look", "settings", "branches"], () => this.#ask());
+    this.on(["open", "branches"], () => this.#bar.draw());
+    this.#resized();
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    cancelAnimationFrame(this.#frame);
+    this.#subject?.free();
+    if (this.#window instanceof TimeWindow) this.#window.leave();
+    if (this.#root?.look.diagram === this.#picture) this.#root.look.diagram = null;
+  }
+
+  /** The run or trace that the diagram shows. */
+  #subject: Subject | null = null;
+
+  get #source() {
+    return this.#subject?.source ?? null;
+  }
+
+  #root: App | null = null;
+  #picture = (size: { width: number; height: number }) => this.#svg(size);
+
+  // ---- painting
+
+  #resized() {
+    this.#root = this.app;
+    const shown = this.getBoundingClientRect().width > 0;
+    // On paper it has no place of its own, and is the picture all the same.
+    if (!shown && matchMedia("print").matches) return;
+    // A second view is no picture of the page.
+    if (shown && !this.closest("[data-beside]")) this.app.look.diagram = this.#picture;
+    else if (this.app.look.diagram === this.#picture) this.app.look.diagram = null;
+    const { width, height } = this.#plot.getBoundingClientRect();
+    const { zoom } = this.app.settings;
+    this.#size = { width: Math.round(width / zoom), height: Math.round(height / zoom), dpr: devicePixelRatio * zoom };
+    this.#ask();
+  }
+
+  #ask() {
+    if (this.#frame === 0) this.#frame = requestAnimationFrame(() => this.#paint());
+  }
+
+  #look(): Look {
+    // Until it is known where the window stands, all is seen that is read.
+    const range = this.#window.begun ? this.#window.range : null;
+    return {
+      ...this.#size,
+      theme: this.app.look.theme,
+      axis: this.#axis,
+      from: range?.from ?? 0,
+      to: range?.to ?? 0,
+      scroll: this.#pointer.scroll,
+      hidden: [...this.#hidden],
+      collapsed: this.#collapsed,
+      selected: this.#choice.selected,
+      other: this.#choice.other,
+      hover: this.#choice.hover,
+      found: this.#match,
+      ...this.#subject?.look(),
+    };
+  }
+
+  #paint() {
+    this.#frame = 0;
+    const source = this.#source;
+    const { width, height } = this.#size;
+    if (!source || width === 0 || height === 0) return;
+    const read = this.#reading.on(source, this.app.run.playing);
+    if (!read.ok) return this.#telling.tell(read.error.message);
+    const { read: upTo, all, drawn } = read.value;
+    this.#forget();
+    if (this.#subject instanceof Run)
+      this.#branch.follow(this.app.run.comparing ? (this.app.lab?.compared()?.branch ?? null) : null);
+    const busy = busyWith(read.value);
+    this.#find.follow(`${this.#of} ${all}`);
+    if (busy !== "" || (this.#telling.tells && !this.#find.searching)) this.#telling.tell(busy);
+    if (busy !== "") this.#ask();
+    if (upTo < all && (this.#window.painted === null ? drawn <= FIRST : !this.#reading.isDue)) return;
+    if (this.#reading.putsOff()) return this.#ask();
+    if (!this.#window.begun) this.#first(upTo, all);
+    this.#follow();
+    const painted = source.spaceTimePaint(this.#canvas, this.#look());
+    this.#reading.painted();
+    if (painted.ok) {
+      this.#window.painted = painted.value;
+      this.#stands(painted.value);
+      // What went through hidden lanes is looked for in slices.
+      if (!painted.value.whole) this.#ask();
+      this.dataset.whole = String(painted.value.whole);
+      this.#plot.style.setProperty("--left", `${Math.round(painted.value.left * this.app.settings.zoom)}px`);
+    }
+    if (this.#axis === "time" && painted.ok && this.#timed !== painted.value.by_time) {
+      this.#timed = painted.value.by_time;
+      this.#bar.draw();
+    }
+    this.dataset.read = String(upTo);
+    this.dataset.detail = this.#window.painted?.detail ?? "";
+    if (upTo < all) return;
+    if ("ready" in this.dataset) return this.#twin.soon(() => this.isConnected && this.#drawTwin(), this.app.run.playing);
+    this.dataset.ready = "";
+    this.#compared();
+    this.#drawTwin();
+  }
+
+  /** Where the axis lies: the time bar stands beneath it, and hears when that is elsewhere. */
+  #stands({ by_time, left, right }: SpaceTimePainted) {
+    const place = `${by_time} ${left} ${right}`;
+    if (place === this.#place) return;
+    this.#place = place;
+    this.app.changed("look");
+  }
+
+  /** Two executions have been compared: the first difference is told, and is in the window. */
+  #compared() {
+    const source = this.#source;
+    this.#differences.show(source && "traceDiff" in source ? (source as TraceDiagram) : null);
+    if (!this.#differences.isOpen) return;
+    this.#bar.draw();
+    this.#resized();
+    this.dispatchEvent(new Event("compared", { bubbles: true }));
+    const first = this.diagram?.traceDifference(0)?.event ?? null;
+    if (first !== null) this.#window.show(this.#placeOf(first));
+  }
+
+  /** The diagram of a trace, for its page. */
+  get diagram(): TraceDiagram | null {
+    const source = this.#source;
+    return source && "traceDiff" in source ? (source as TraceDiagram) : null;
+  }
+
+  /** @param number of the difference that is shown, from 0 */
+  showDifference(number: number) {
+    this.#differences.to(number);
+  }
+
+  /** Another run, another branch, another trace: what was selected there is not here. */
+  #forget() {
+    const subject = this.#subject;
+    if (!subject || subject.key === this.#of) return;
+    const other = this.#of !== "" && subject.isAnother(this.#of);
+    this.#of = subject.key;
+    this.#choice.forget();
+    this.#find.forget();
+    this.#branch.forget();
+    this.#cursor = -1;
+    if (other) {
+      this.#window.reset();
+      this.#hidden.clear();
+      this.#differences.show(null);
+      delete this.dataset.ready;
+    }
+    this.#bar.draw();
+  }
+
+  /** A window that ends a little after the cursor. Until that is read, all that is read is in view. */
+  #first(upTo: number, all: number) {
+    const event = this.#subject?.begins() ?? 0;
+    if (upTo < Math.min(event, all)) return;
+    this.#window.begun = true;
+    if (all <= FIRST) return;
+    this.#window.begin(this.#placeOf(Math.max(0, event - FIRST)), this.#placeOf(Math.min(all - 1, event)));
+  }
+
+  /** Its place along the axis. */
+  #placeOf(event: number): number {
+    return this.#source?.spaceTimeWhere(event, this.#look())?.place ?? 0;
+  }
+
+  /** The window goes with the cursor when that leaves it, and to what is selected elsewhere. */
+  #follow() {
+    const selection = this.#subject?.selection();
+    if (selection !== undefined && selection !== this.#choice.selected) {
+      this.#choice.follow(selection);
+      if (selection !== null) this.#window.show(this.#placeOf(selection));
+    }
+    const cursor = this.#subject?.cursor();
+    if (!cursor || cursor.event === this.#cursor) return;
+    const moved = this.#cursor >= 0;
+    this.#cursor = cursor.event;
+    if (!moved) return;
+    this.#window.follow(this.#axis === "time" ? cursor.at : cursor.event === 0 ? 0 : this.#placeOf(cursor.event - 1) + 0.5);
+  }
+
+  #svg({ width, height }: { width: number; height: number }): Result<string> | null {
+    return (
+      this.#source?.spaceTimeSvg({ ...this.#look(), width, height, dpr: 1, theme: "light", hover: null, chips: true }) ?? null
+    );
+  }
+
+  // ---- pointing and choosing
+
+  #hit(x: number, y: number): Hit | null {
+    const hit = this.#source?.spaceTimeHit(x, y, this.#look());
+    return hit?.ok ? hit.value : null;
+  }
+
+  #choose(hit: Hit, second: boolean) {
+    if (hit.event !== null) return this.#choice.select(hit.event, second || this.#choice.chaining);
+    if (hit.kind === "lane" && hit.lane !== null) return this.#subject?.chooseLane(hit.lane);
+    if (hit.place === null) return;
+    if (hit.kind === "minimap") {
+      this.#window.center(hit.place);
+      return this.#ask();
+    }
+    if (this.#choice.selected !== null) return this.#choice.nothing();
+    this.#subject?.choosePlace(this.#axis, hit.place, hit.n ?? 0);
+  }
+
+  #point(hit: Hit | null) {
+    this.#plot.style.cursor = hit?.event !== null && hit?.event !== undefined ? "pointer" : "";
+    this.#choice.point(hit);
+  }
+
+  /** Page positions of the items in focus, which notes must not cover. */
+  #marks(pointed: number | null) {
+    const box = this.#plot.getBoundingClientRect();
+    const { zoom } = this.app.settings;
+    return [pointed, this.#choice.selected, this.#choice.other].flatMap((event) => {
+      const at = event === null ? null : this.#source?.spaceTimeWhere(event, this.#look());
+      return at?.x == null || at.y === null ? [] : [{ x: box.x + at.x * zoom, y: box.y + at.y * zoom }];
+    });
+  }
+
+  // ---- the keyboard, and the twin
+
+  #latest() {
+    return this.#subject?.latest() ?? 0;
+  }
+
+  #key(event: KeyboardEvent) {
+    const choice = this.#choice;
+    const from = choice.hover ?? choice.selected ?? this.#latest();
+    const known = pressed(event, {
+      walk: (way, alongMessages) => {
+        const to = this.#source?.spaceTimeWalk(from, way, this.#look()) ?? null;
+        if (to !== null) this.#focusEvent(to);
+        else this.#telling.say(alongMessages ? t("There is no message to follow.") : t("The lane ends here."));
+      },
+      choose: (second) => choice.select(from, second),
+      pan: (part) => this.#window.pan(part),
+      zoom: (factor) => this.#zoom(factor),
+      all: () => this.#all(),
+      next: (back) => (this.#find.isOpen ? this.#find : this.#differences).next(back),
+      find: () => this.#find.open(),
+      leave: () => {
+        const leaves = choice.selected !== null || choice.chaining;
+        if (leaves) choice.nothing();
+        return leaves;
+      },
+    });
+    if (!known) return;
+    event.preventDefault();
+    event.stopPropagation();
+    this.#ask();
+  }
+
+  /** @param event has the keyboard's focus */
+  #focusEvent(event: number) {
+    if (!this.#source) return;
+    this.#choice.hover = event;
+    this.#window.show(this.#placeOf(event));
+    this.#telling.point(null, event);
+    this.#drawTwin();
+    this.#ask();
+  }
+
+  #drawTwin() {
+    const source = this.#source;
+    if (!source || this.#size.width === 0 || this.dataset.read === undefined) return;
+    this.#twin.draw(source, this.#look(), this.app.settings.zoom, (event) => this.#subject?.timeOf(event));
+  }
+
+  // ---- the controls
+
+  #controls(): State {
+    return {
+      timed: this.#timed,
+      axis: this.#axis,
+      finding: this.#find.isOpen,
+      chaining: this.#choice.chaining,
+      chosen: this.#choice.selected !== null,
+      collapsed: this.#collapsed,
+      compared: this.#branch.branch,
+      others: this.#subject?.others() ?? [],
+    };
+  }
+
+  /** @param factor less than 1 comes nearer: around the focused or selected event, if it is in view */
+  #zoom(factor: number) {
+    const event = this.#choice.hover ?? this.#choice.selected;
+    this.#window.zoom(factor, event === null ? undefined : this.#placeOf(event));
+    this.#ask();
+  }
+
+  /** Lanes or events are hidden or shown: in the order, everything gets another place. */
+  #lanesChanged() {
+    if (this.#axis === "order") this.#window.reset();
+    this.#ask();
+  }
+
+  #all() {
+    this.#window.all();
+    this.#ask();
+  }
+
+  #windowOf(axis: "time" | "order") {
+    return axis === "time" && this.#subject instanceof Run ? timeWindow(this.app) : new Window();
+  }
+
+  #setAxis(axis: "time" | "order") {
+    if (axis === this.#axis) return;
+    this.#axis = axis;
+    if (this.#window instanceof TimeWindow) this.#window.leave();
+    this.#window = this.#windowOf(axis);
+    this.#bar.draw();
+    this.#ask();
+  }
+
+  #collapse() {
+    this.#collapsed = !this.#collapsed;
+    this.#lanesChanged();
+  }
+
+  #save() {
+    const svg = this.#svg({ width: Math.max(720, this.#size.width), height: Math.max(400, this.#size.height) });
+    if (svg?.ok) save(svg.value, this.#subject?.name ?? "run");
+  }
+
+  /** @param found the match that is looked at */
+  #found(found: SpaceTimeFound | null) {
+    this.#match = found?.events ?? [];
+    if (!found) return;
+    const first = found.events[0];
+    if (first !== undefined) this.#window.show(this.#placeOf(first));
+    this.#telling.say(`${count(found.index + 1)}: ${found.text}`);
+    this.#ask();
+  }
+}
+customElements.define("netsplit-space-time", SpaceTime);

@@ -1,0 +1,145 @@
+/**
+ * Finding in a diagram: words in the events' sentences, or a drawn pattern; from one match to the next. The lab searches, a
+ * slice in each frame.
+ */
+
+import type { SpaceTimeFound as Found, SpaceTimeSource as Source, SpaceTimeSought } from "../netsplit.js";
+import { h, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { count } from "../ui/words.ts";
+import { openPattern } from "./pattern.ts";
+
+/** Where it looks: `from` is the event to begin at, `found` a match that is gone to (null: none any more). */
+type Target = {
+  source: () => Source | null;
+  isConnected: () => boolean;
+  from: () => number | null;
+  found: (found: Found | null) => void;
+  changed: () => void;
+  closed: () => void;
+};
+
+export class Find {
+  element = h("form", { class: "st-find", hidden: true, onsubmit: (event: Event) => this.#submit(event) });
+  #words = h("input", { type: "search", "aria-label": t("Search event text") });
+  #count = h("output", { class: "muted" });
+  #searching = false;
+  /** Something is looked for. */
+  #seeks = false;
+  /** The first match is gone to when it is found. */
+  #jumps = false;
+  /** The events among which it is looked for. */
+  #among = "";
+  /** The first event of the match that is looked at. */
+  #at: number | null = null;
+  #target;
+
+  constructor(target: Target) {
+    this.#target = target;
+  }
+
+  get isOpen() {
+    return !this.element.hidden;
+  }
+
+  get searching() {
+    return this.#searching;
+  }
+
+  open() {
+    if (this.element.childElementCount === 0) {
+      this.#words.addEventListener("input", () => this.#search({ words: this.#words.value }));
+      this.element.append(
+        this.#words,
+        h(
+          "button",
+          {
+            type: "button",
+            class: "quiet",
+            "aria-label": t("Previous match"),
+            title: t("Previous match"),
+            onclick: () => this.next(true),
+          },
+          "\u2039",
+        ),
+        h("button", { type: "submit", class: "quiet", "aria-label": t("Next match"), title: t("Next match") }, "\u203a"),
+        this.#count,
+        h("button", { type: "button", class: "quiet", onclick: () => this.drawPattern() }, t("Pattern…")),
+        h("button", { type: "button", class: "quiet", onclick: () => this.#close() }, t("Close")),
+      );
+    }
+    this.element.hidden = false;
+    this.#target.changed();
+    this.#words.focus();
+  }
+
+  #close() {
+    this.element.hidden = true;
+    this.#search(null);
+    this.#target.closed();
+  }
+
+  drawPattern() {
+    openPattern((lanes, messages) => {
+      if (!this.isOpen) this.open();
+      this.#words.value = "";
+      this.#search({ lanes, messages });
+    });
+  }
+
+  #submit(event: Event) {
+    event.preventDefault();
+    this.next(false);
+  }
+
+  /**
+   * There are more events, or others: what is looked for is looked for in them, too.
+   * @param events names them
+   */
+  follow(events: string) {
+    if (events === this.#among) return;
+    this.#among = events;
+    if (this.#seeks && !this.#searching) this.#searchOn();
+  }
+
+  #search(sought: SpaceTimeSought | null) {
+    const begun = this.#target.source()?.spaceTimeSearch(sought);
+    this.forget();
+    setText(this.#count, "");
+    this.#seeks = this.#jumps = Boolean(begun?.ok) && sought !== null && !("words" in sought && sought.words.trim() === "");
+    if (!this.#seeks) return this.#target.changed();
+    if (!this.#searching) this.#searchOn();
+  }
+
+  #searchOn() {
+    const on = this.#target.source()?.spaceTimeSearchOn();
+    this.#searching = Boolean(on?.ok && !on.value.done && this.#target.isConnected());
+    if (!on?.ok) return;
+    const { found, undecided, read, all, done } = on.value;
+    const known =
+      undecided > 0
+        ? t("{n} {n|match|matches}; search incomplete for {m} {m|event|events}", { n: found, m: undecided })
+        : t("{n} {n|match|matches}", { n: found });
+    setText(
+      this.#count,
+      done ? known : t("{n} so far, {read} of {all} events", { n: count(found), read: count(read), all: count(all) }),
+    );
+    if (found > 0 && this.#jumps) this.next(false, this.#target.from());
+    this.#jumps &&= found === 0 && !done;
+    this.#target.changed();
+    if (this.#searching) requestAnimationFrame(() => this.#searchOn());
+  }
+
+  /** The match is not looked at any more. */
+  forget() {
+    this.#at = null;
+    this.#target.found(null);
+  }
+
+  next(back: boolean, from: number | null = this.#at) {
+    const found = this.#target.source()?.spaceTimeFound(from, back);
+    if (!found) return;
+    this.#at = found.events[0] ?? null;
+    this.#target.found(found);
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * What a space-time diagram shows: a trace of another program, or two of its executions beside each other. What is selected is
+ * selected in its list and inspector, too.
+ */
+
+import type { App } from "../app/app.ts";
+import type { SpaceTimeLook, TraceDiagram } from "../netsplit.js";
+import { executionName, selectEvent } from "../traces/names.ts";
+import { language } from "../ui/language.ts";
+import type { Subject } from "./subject.ts";
+import { FIRST } from "./window.ts";
+
+export class Trace implements Subject {
+  #app;
+  #made: { of: unknown[]; diagram: TraceDiagram } | null = null;
+
+  constructor(app: App) {
+    this.#app = app;
+  }
+
+  get #trace() {
+    return this.#app.runs.trace;
+  }
+
+  get source(): TraceDiagram | null {
+    const trace = this.#trace;
+    if (!trace) return null;
+    const { execution, beside } = trace;
+    const of = [trace, execution, beside?.trace, beside?.execution];
+    if (this.#made?.of.every((part, n) => part === of[n])) return this.#made.diagram;
+    this.free();
+    const made = beside
+      ? trace.file.beside(
+          execution,
+          beside.trace.file.share(),
+          beside.execution,
+          [executionName(trace), executionName(beside.trace, beside.execution, trace)],
+          language(),
+        )
+      : trace.file.diagram(execution, language());
+    if (!made.ok) return null;
+    this.#made = { of, diagram: made.value };
+    return made.value;
+  }
+
+  get key() {
+    const trace = this.#trace;
+    if (!trace) return "";
+    const beside = trace.beside ? `${trace.beside.trace.n} ${trace.beside.execution}` : "";
+    return `${this.#app.run.n} ${trace.n} ${trace.execution} ${beside}`;
+  }
+
+  get name() {
+    return this.#trace?.name ?? "trace";
+  }
+
+  isAnother() {
+    return true;
+  }
+
+  /** The head of the trace's page says what it is. */
+  look(): Partial<SpaceTimeLook> {
+    return { level: "everything", lane: null, chips: false };
+  }
+
+  begins() {
+    return Math.max(FIRST, (this.selection() ?? 0) + FIRST / 2);
+  }
+
+  latest() {
+    return 0;
+  }
+
+  cursor() {
+    return null;
+  }
+
+  selection(): number | null {
+    const trace = this.#trace;
+    return trace?.event == null ? null : (this.#made?.diagram.diagramEvent(trace.event, trace.side) ?? null);
+  }
+
+  select(event: number) {
+    const origin = this.#made?.diagram.traceEvent(event);
+    const trace = this.#trace;
+    if (trace) trace.side = origin?.side ?? 0;
+    selectEvent(this.#app, origin?.n ?? null);
+  }
+
+  unselect() {
+    selectEvent(this.#app, null);
+  }
+
+  chooseLane() {}
+
+  choosePlace() {}
+
+  hover() {}
+
+  tell() {
+    return false;
+  }
+
+  timeOf() {
+    return undefined;
+  }
+
+  others() {
+    return [];
+  }
+
+  free() {
+    this.#made?.diagram.free();
+    this.#made = null;
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * What a page may ask of the embed in it: reads a message without trusting anything about it.
+ *
+ * Every message is `{ netsplit: 1, type, id?, ... }`; `id` comes back in the answer.
+ */
+
+import { isCatalogue, isLink, parseAddress } from "../app/address.ts";
+
+export type MessageId = string | number | null;
+
+export type Command =
+  | { type: "play" }
+  | { type: "pause" }
+  | { type: "state" }
+  | { type: "seek"; time_us: number }
+  | { type: "seek"; event: number }
+  | { type: "step"; kind: "event" | "story"; way: 1 | -1 }
+  | { type: "open"; address: string };
+
+type Wrong = "malformed" | "version" | "unknown-type" | "too-long";
+
+type Read = { ok: true; id: MessageId; command: Command } | { ok: false; id: MessageId; code: Wrong; place: string };
+
+/** The version of the messages. */
+export const VERSION = 1;
+/** Longest address that is opened, characters: far above every link that the lab makes. */
+export const ADDRESS_MAX = 1 << 18;
+const ID_MAX = 64;
+const KEYS_MAX = 8;
+
+/** What each may say besides `netsplit`, `type` and `id`. */
+const FIELDS: Record<Command["type"], string[]> = {
+  play: [],
+  pause: [],
+  state: [],
+  seek: ["time_us", "event"],
+  step: ["kind", "way"],
+  open: ["address"],
+};
+
+/** @param data as it came; of any shape */
+export function readCommand(data: unknown): Read {
+  if (typeof data !== "object" || data === null || Array.isArray(data)) return refuse(null, "malformed", "");
+  const message = data as Record<string, unknown>;
+  const keys = Object.keys(message);
+  if (keys.length > KEYS_MAX) return refuse(null, "too-long", "");
+  const { id = null, netsplit, type } = message;
+  if (!isId(id)) return refuse(null, "malformed", "id");
+  if (netsplit !== VERSION) return refuse(id, "version", "netsplit");
+  if (typeof type !== "string" || !Object.hasOwn(FIELDS, type)) return refuse(id, "unknown-type", "type");
+  const fields = FIELDS[type as Command["type"]];
+  const strange = keys.find((key) => !["netsplit", "type", "id", ...fields].includes(key));
+  if (strange !== undefined) return refuse(id, "malformed", strange.slice(0, ID_MAX));
+  return fieldsOf(type as Command["type"], message, id);
+}
+
+function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: MessageId): Read {
+  switch (type) {
+    case "seek": {
+      const { time_us, event } = message;
+      if (event === undefined && isCount(time_us)) return { ok: true, id, command: { type, time_us } };
+      if (time_us === undefined && isCount(event)) return { ok: true, id, command: { type, event } };
+      return refuse(id, "malformed", event === undefined ? "time_us" : "event");
+    }
+    case "step": {
+      const { kind = "event", way = 1 } = message;
+      if (kind !== "event" && kind !== "story") return refuse(id, "malformed", "kind");
+      if (way !== 1 && way !== -1) return refuse(id, "malformed", "way");
+      return { ok: true, id, command: { type, kind, way } };
+    }
+    case "open": {
+      const { address } = message;
+      if (typeof address !== "string" || address === "") return refuse(id, "malformed", "address");
+      if (address.length > ADDRESS_MAX) return refuse(id, "too-long", "address");
+      const hash = address.startsWith("#") ? address : `#${address}`;
+      return namesRun(hash) ? { ok: true, id, command: { type, address: hash } } : refuse(id, "malformed", "address");
+    }
+    default:
+      return { ok: true, id, command: { type } };
+  }
+}
+
+/** The catalogue is none, and neither is nothing. */
+const namesRun = (hash: string) => isLink(hash) || (!isCatalogue(hash) && parseAddress(hash).scenario !== null);
+
+const refuse = (id: MessageId, code: Wrong, place: string): Read => ({ ok: false, id, code, place });
+
+const isId = (value: unknown): value is MessageId =>
+  value === null || Number.isSafeInteger(value) || (typeof value === "string" && value.length <= ID_MAX);
+
+const isCount = (value: unknown): value is number => typeof value === "number" && Number.isSafeInteger(value) && value >= 0;

@@ -1,0 +1,93 @@
+/**
+ * An embed for other sites: a poster with a Play button, then a compact lab. Only the poster loads before Play. Out of view,
+ * the embed pauses and does not start. A shared run has no poster, so the lab shows it, paused, as soon as it is in view.
+ */
+
+import type { App } from "../app/app.ts";
+import { isOutdated, reload } from "../app/version.ts";
+import { t } from "../ui/language.ts";
+import { readOptions } from "./options.ts";
+import { drawPoster } from "./poster.ts";
+
+export class Embed {
+  readonly poster;
+  options = readOptions(location.search, location.hash);
+  /** Once it is loaded. */
+  app: App | null = null;
+  #loading: Promise<App> | null = null;
+  #isLoaded: (app: App) => void = () => {};
+  /** Ends when the lab is there. */
+  loaded: Promise<App> = new Promise((loaded) => (this.#isLoaded = loaded));
+  #inView = false;
+  #outdated = false;
+  /** Since when it is known whether it is in view. */
+  #looked: Promise<void>;
+
+  constructor() {
+    const { theme } = this.options;
+    if (theme) document.documentElement.dataset.theme = theme;
+    this.poster = drawPoster(this.options, () => void this.play());
+    this.#looked = new Promise((looked) => {
+      new IntersectionObserver((entries) => {
+        this.#inView = entries.at(-1)?.isIntersecting ?? false;
+        if (!this.#inView && this.app?.run.playing) this.app.time.pause();
+        if (this.#inView && this.options.picture === null) void this.load().catch(() => {});
+        looked();
+      }).observe(document.documentElement);
+    });
+  }
+
+  /** Whether the embed is in view. It loads and plays only then. */
+  async visible() {
+    if (document.hidden) return false;
+    await this.#looked;
+    return this.#inView;
+  }
+
+  /**
+   * The lab behind the picture, paused; loads it, if it is not there yet. Fails if it cannot be loaded; the next call tries
+   * again.
+   */
+  load() {
+    this.#loading ??= this.#load().catch(async (error) => {
+      this.#loading = null;
+      // Publishing a new version removes the old version's modules.
+      this.#outdated = await isOutdated();
+      this.poster.fail(
+        this.#outdated
+          ? t("A new version of the lab is available. Press Play to load it.")
+          : t("The lab could not be loaded. Check your connection."),
+      );
+      throw error;
+    });
+    return this.#loading;
+  }
+
+  async #load() {
+    this.poster.wait(t("Loading the lab"));
+    const { openLab } = await import("./lab.ts");
+    const app = await openLab(this.options);
+    this.app = app;
+    this.poster.leave(app.run.failure !== null);
+    // Behind its picture the lab may be tried again, and be there.
+    if (app.run.failure) {
+      const stop = app.on(["open"], () => {
+        if (!app.lab) return;
+        stop();
+        this.poster.leave(false);
+      });
+    }
+    this.#isLoaded(this.app);
+    return this.app;
+  }
+
+  async play() {
+    if (this.#outdated) return reload();
+    // Why not stands on the picture.
+    const app = await this.load().catch(() => null);
+    if (app?.lab && !app.run.playing) app.time.play();
+  }
+}
+
+const embed = new Embed();
+if (embed.options.parent) void import("./messages.ts").then(({ listen }) => listen(embed));

@@ -1,0 +1,131 @@
+/** Ways to hand this run on: a link that carries it, a picture, the native command, a file. */
+
+import type { App } from "../app/app.ts";
+import { currentBranchOf } from "../app/branches.ts";
+import { textOf } from "../app/link.ts";
+import type { OpenTrace } from "../app/runs.ts";
+import type { Lab } from "../netsplit.js";
+import { holdRun, openDialog } from "../ui/dialog.ts";
+import { h } from "../ui/dom.ts";
+import { copy, copyable, lineToCopy } from "../ui/fields.ts";
+import { t } from "../ui/language.ts";
+import { count } from "../ui/words.ts";
+import { embedOptions } from "./embed-code.ts";
+import { fileName, runText, save } from "./run-file.ts";
+
+const PICTURE = { width: 960, height: 600, dpr: 1 };
+
+export async function openShare(app: App) {
+  const { lab } = app;
+  const { trace } = app.runs;
+  if (!lab) return;
+  if (trace) return void openDialog(t("Share"), () => shownTrace(app, trace));
+  // From the moment that the link is of.
+  const goOn = holdRun();
+  const link = lab.link();
+  const text = link.ok ? await textOf(link.value) : null;
+  const name = fileName(app.run.scenario?.id ?? "");
+  const { event } = lab.cursor();
+  const dialog = openDialog(t("Share"), () => [
+    ...(text === null ? [tooLong(lab)] : linked(app, text, event)),
+    h("h3", null, t("Picture")),
+    picture(app, name),
+    h("h3", null, t("File")),
+    h(
+      "div",
+      { class: "row" },
+      h(
+        "button",
+        { type: "button", onclick: () => save(`${name}.json`, "application/json", runText(lab.plan())) },
+        t("Save the run (JSON)"),
+      ),
+      ...traces(lab, name),
+    ),
+  ]);
+  dialog.addEventListener("close", goOn);
+}
+
+/**
+ * @param text of the link
+ * @param event where it stands
+ */
+function linked(app: App, text: string, event: number) {
+  return [
+    h("p", null, t("The link includes all your actions and opens at event {n}.", { n: count(event) })),
+    copyable(t("Link"), lineToCopy(new URL(text, location.href).href)),
+    copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)),
+    embed(app, text),
+  ];
+}
+
+/** @param lab a run that no link carries */
+function tooLong(lab: Lab) {
+  const done = count(currentBranchOf(lab)?.interventions.length ?? 0);
+  return h(
+    "p",
+    { role: "status" },
+    t("This run is too large for a link because it has {n} actions. Save it as a file instead.", { n: done }),
+  );
+}
+
+/** An embed is made ready on demand. */
+function embed(app: App, link: string) {
+  const place = h("div");
+  const fill = () => {
+    if (!place.firstChild) place.append(embedOptions(app, link));
+  };
+  return h("details", { ontoggle: fill }, h("summary", null, t("Embed")), place);
+}
+
+/** The events up to the cursor, as other programs open them. */
+function traces(lab: Lab, name: string) {
+  const said = h("span", { role: "status" });
+  const write = async (format: "shiviz" | "jsonl", file: string) => {
+    const written = await lab.trace(format);
+    if (written.ok) save(file, "text/plain", written.value);
+    else said.textContent = written.error.message;
+  };
+  return [
+    h("button", { type: "button", onclick: () => void write("shiviz", `${name}.log`) }, t("Save the trace (ShiViz)")),
+    h("button", { type: "button", onclick: () => void write("jsonl", `${name}.jsonl`) }, t("Save the trace (JSON Lines)")),
+    said,
+  ];
+}
+
+/** Of a trace of another program there is what it shows and its file: it is no run of the lab. */
+function shownTrace(app: App, { name, source }: OpenTrace) {
+  return [
+    h("p", null, t("Another program recorded this trace, so you cannot play or change it.")),
+    h("h3", null, t("Picture")),
+    picture(app, name.replace(/\.\w+$/, "")),
+    h("h3", null, t("File")),
+    h(
+      "div",
+      { class: "row" },
+      h("button", { type: "button", onclick: () => save(name, "text/plain", source) }, t("Save the file")),
+    ),
+  ];
+}
+
+/** A picture is drawn on demand. */
+function picture(app: App, name: string) {
+  const said = h("span", { role: "status" });
+  const draw = (hand: (svg: string) => void) => {
+    const lab = app.runs.trace ? null : app.lab;
+    const svg =
+      app.look.diagram?.(PICTURE) ?? lab?.svg(app.look.view, { ...app.look.paintOptions(PICTURE), verdicts_elsewhere: false });
+    if (svg?.ok) hand(svg.value);
+    else said.textContent = t("This view cannot be saved as a picture.");
+  };
+  return h(
+    "div",
+    { class: "row" },
+    h(
+      "button",
+      { type: "button", onclick: () => draw((svg) => save(`${name}.svg`, "image/svg+xml", svg)) },
+      t("Save a picture (SVG)"),
+    ),
+    h("button", { type: "button", onclick: () => draw((svg) => void copy(svg, said)) }, t("Copy the picture (SVG)")),
+    said,
+  );
+}

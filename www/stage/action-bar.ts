@@ -1,0 +1,71 @@
+/** `<netsplit-actions>`: the toolbar for injecting and repairing faults. */
+
+import { singleKey } from "../app/preferences.ts";
+import { h, redraw } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { startCut } from "./cutting.ts";
+import { openCrash, openRestart } from "./node-actions.ts";
+import { openRequest } from "./request.ts";
+
+class Actions extends Part {
+  /** The one that Tab comes to; arrows lead to the others, as in every toolbar. */
+  #stop = "crash";
+
+  setUp() {
+    this.addEventListener("focusin", ({ target }) => this.#stopAt(target as HTMLElement));
+    this.addEventListener("keydown", (event) => this.#key(event));
+    this.on(["open", "moment", "mode"], () => this.#draw(), { slow: true });
+    this.#draw();
+  }
+
+  #draw() {
+    const { lab } = this.app;
+    const { cut } = this.app.look;
+    this.classList.toggle("away", cut !== null);
+    // Before there is a lab, it is offered what every run begins with: see `app/early.ts`.
+    const { cut: hurt, down: fallen } = lab?.census() ?? { cut: false, down: 0 };
+    const down = fallen > 0;
+    const focused = this.contains(document.activeElement);
+    redraw(this, [hurt, down], () => [
+      this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at)),
+      this.#button("cut", t("Partition…"), () => startCut(this.app)),
+      this.#button("request", t("Send a request…"), () => openRequest(this.app), "c"),
+      this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults")),
+      hurt && this.#button("heal", t("Heal the network"), () => void this.app.actions.act({ heal: [] })),
+      down && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
+    ]);
+    this.#stopAt(this.#buttons.find((button) => button.dataset.key === this.#stop) ?? this.#buttons[0]);
+    // Repairing the last fault removes its button, so keep the focus in the toolbar.
+    if (focused && !this.contains(document.activeElement)) this.#buttons.find((button) => button.tabIndex === 0)?.focus();
+  }
+
+  get #buttons() {
+    return [...this.querySelectorAll("button")];
+  }
+
+  #stopAt(button: HTMLElement | undefined) {
+    this.#stop = button?.dataset.key ?? this.#stop;
+    for (const each of this.#buttons) each.tabIndex = each === button ? 0 : -1;
+  }
+
+  #key(event: KeyboardEvent) {
+    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    const buttons = this.#buttons;
+    const at = buttons.findIndex((button) => button === event.target);
+    const to = { ArrowRight: (at + 1) % buttons.length, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key];
+    if (to === undefined) return;
+    buttons.at(to)?.focus();
+    event.preventDefault();
+  }
+
+  #button(key: string, label: string, run: (at: HTMLElement) => void, shortcut?: string) {
+    const button = h(
+      "button",
+      { type: "button", key, "aria-keyshortcuts": shortcut && singleKey(shortcut), onclick: () => run(button) },
+      label,
+    );
+    return button;
+  }
+}
+customElements.define("netsplit-actions", Actions);

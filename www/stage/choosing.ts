@@ -1,0 +1,92 @@
+/**
+ * Selecting several nodes: with Shift-click, *Select more*, a rubber band or the keyboard. The selection is announced to
+ * screen readers.
+ */
+
+import { h, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { namesOf } from "./several.ts";
+import type { Stage } from "./stage.ts";
+
+type Point = { x: number; y: number };
+
+/**
+ * The node that it names.
+ * @param id as the lab names it
+ */
+export const nodeOf = (id: string | null): number | null => (id?.startsWith("node:") ? Number(id.slice("node:".length)) : null);
+
+export class Choosing {
+  #stage: Stage;
+  #status = h("p", { role: "status", class: "hidden" });
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+    stage.append(this.#status);
+  }
+
+  get #app() {
+    return this.#stage.app;
+  }
+
+  get #sight() {
+    return this.#app.look.sight;
+  }
+
+  /** The nodes in view and their centres. */
+  centres() {
+    return (this.#app.lab?.targets("cluster", this.#stage.options()) ?? []).flatMap(({ id, x, y, width, height }) => {
+      const node = nodeOf(id);
+      return node === null ? [] : [{ node, x: x + width / 2, y: y + height / 2 }];
+    });
+  }
+
+  /** Takes a node in, or out. */
+  toggle(node: number) {
+    const { chosen } = this.#sight;
+    const selected = nodeOf(this.#app.look.selected);
+    const now = new Set(chosen.size === 0 && selected !== null ? [selected] : chosen);
+    if (now.has(node) && now.size > 1) now.delete(node);
+    else now.add(node);
+    this.#app.look.select(now.has(node) ? `node:${node}` : `node:${[...now][0]}`);
+    this.choose([...now]);
+  }
+
+  /** @param nodes these and no others; none: no longer several */
+  choose(nodes: number[]) {
+    if (nodes.length === 0 && this.#sight.chosen.size === 0 && !this.#sight.choosing) return;
+    this.#sight.chosen = new Set(nodes);
+    if (nodes.length === 0) this.#sight.choosing = false;
+    this.#app.changed("look");
+    this.#announce();
+  }
+
+  /** @param b corners of a band */
+  within(a: Point, b: Point) {
+    const inside = (p: Point) =>
+      p.x >= Math.min(a.x, b.x) && p.x <= Math.max(a.x, b.x) && p.y >= Math.min(a.y, b.y) && p.y <= Math.max(a.y, b.y);
+    const nodes = this.centres()
+      .filter(inside)
+      .map(({ node }) => node);
+    if (nodes[0] !== undefined) this.#app.look.select(`node:${nodes[0]}`);
+    this.choose(nodes);
+  }
+
+  /** Walks on, and takes in where it comes. */
+  extend(way: number) {
+    const from = nodeOf(this.#app.look.selected);
+    this.#stage.walk(way);
+    const to = nodeOf(this.#app.look.selected);
+    const nodes = [...this.#sight.chosen, from, to].filter((node) => node !== null);
+    this.choose([...new Set(nodes)]);
+  }
+
+  #announce() {
+    const { chosen } = this.#sight;
+    const names = namesOf(this.#app, chosen);
+    setText(
+      this.#status,
+      chosen.size ? `${t("{n} {n|node|nodes} selected", { n: chosen.size })}${names && `: ${names}`}` : t("Nothing is selected."),
+    );
+  }
+}

@@ -1,0 +1,55 @@
+/** The menus of the actions beside the stage: which node crashes, and which one starts again. */
+
+import type { App } from "../app/app.ts";
+import { t } from "../ui/language.ts";
+import { openMenu } from "../ui/menu.ts";
+import { actOnAll } from "./several.ts";
+
+/** Larger clusters are not listed in a menu. */
+const CROWD = 60;
+const MOST = 12;
+
+export function openCrash(app: App, at: Element) {
+  const up = app.lab?.nodes().filter((node) => node.status === "running" || node.status === "paused") ?? [];
+  if (up.length === 0) return app.caption.say(t("No node is running, so there is nothing to crash."));
+  // Of a crowd those that do something else than most; the others are on the stage.
+  const isUsual = (key: string) => up.filter(({ role }) => role.key === key).length > up.length / 2;
+  const some = up.length > CROWD ? up.filter(({ client, role }) => client || !isUsual(role.key)).slice(0, MOST) : up;
+  openMenu(
+    some.length < up.length ? t("Crash (select other nodes in the cluster)") : t("Crash"),
+    (some.length ? some : up.slice(0, MOST)).map((node) => ({
+      label: node.client ? node.name : `${node.name}, ${node.role.name}`,
+      run: () => void app.actions.act({ crash: node.id }),
+    })),
+    at,
+  );
+}
+
+export function openRestart(app: App, at: Element) {
+  const down = app.lab?.nodes().filter((node) => node.status === "crashed" || node.status === "halted") ?? [];
+  openMenu(
+    t("Restart"),
+    [
+      ...(down.length > 1
+        ? [
+            {
+              label: t("All {n}", { n: down.length }),
+              run: () =>
+                actOnAll(
+                  app,
+                  down.map(({ id }) => ({ restart: { node: id, empty: false } })),
+                ),
+            },
+          ]
+        : []),
+      ...down.slice(0, MOST).flatMap((node) => [
+        { label: node.name, run: () => void app.actions.act({ restart: { node: node.id, empty: false } }) },
+        {
+          label: t("{node} with an empty disk", { node: node.name }),
+          run: () => void app.actions.act({ restart: { node: node.id, empty: true } }),
+        },
+      ]),
+    ],
+    at,
+  );
+}

@@ -1,0 +1,377 @@
+/**
+ * What hands do on the stage.
+ *
+ * Pointer: a click selects and shows in Inspect what it is; a second one opens the actions. With Shift, or after *Select
+ * more*, a click adds to the selection. A node that is dragged stays where it is put. From an empty place a line cuts the
+ * network; with Shift a band selects what it is drawn around; while only a part is in view the picture moves under the hand.
+ * Ctrl and the wheel, or two fingers, zoom. A long press, or the other button, opens the actions at once. While the network
+ * is being cut, a click moves a node to the other side.
+ *
+ * Keyboard, in the stage: Shift with Up and Down extends the selection, Space adds one or takes it out, Alt with arrows moves
+ * a node, Z and Shift+Z zoom, Ctrl with arrows looks elsewhere, 0 shows all.
+ */
+
+import { s } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Choosing, nodeOf } from "./choosing.ts";
+import { cutAlong, switchSide } from "./cutting.ts";
+import { Lens } from "./lens.ts";
+import { openActions } from "./node-actions.ts";
+import type { Stage } from "./stage.ts";
+import { stageTools } from "./tools.ts";
+
+type Point = { x: number; y: number };
+
+type Press = {
+  id: string | null;
+  what: "press" | "move" | "line" | "band" | "look" | "pinch" | "menu";
+  shift: boolean;
+  touch: boolean;
+  /** Soon after a click, at the same place. */
+  again: boolean;
+} & Point;
+
+/** Pixels that a pointer must move before it draws a line. */
+const LINE_MIN = 24;
+/** Before it drags. */
+const DRAG_MIN = 5;
+const DRAG_MIN_TOUCH = 12;
+const LONG_MS = 500;
+/** So soon, and so near, the second click of two follows, whatever has moved under it meanwhile. */
+const TWICE_MS = 500;
+const TWICE_MAX = 12;
+/** So long after a finger was lifted no click comes any more. */
+const NO_CLICK_MS = 400;
+/** So long a panel waits for a second tap: it would lie under the finger. */
+const SHEET_MS = 300;
+/** How far one key moves a node: parts of what is in view. */
+const KEY_STEP = 0.03;
+
+export class Gestures {
+  #stage: Stage;
+  #lens;
+  #choosing;
+  #tools;
+  #line = s("line", { class: "cut-line" });
+  #band = s("rect", { class: "band" });
+  #overlay = s("svg", { class: "overlay", "aria-hidden": "true", hidden: true }, this.#line, this.#band);
+  #press: Press | null = null;
+  /** Where the pointers are that are down. */
+  #pointers: Map<number, Point> = new Map();
+  /** What a click is on, and whether the press was a long one. */
+  #clicked: { id: string | null; shift: boolean; touch: boolean; menu: boolean } | null = null;
+  /** What was clicked last: where on the page, and when. */
+  #before: { id: string; at: Point; ms: number } | null = null;
+  #long = 0;
+  #sheet = 0;
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+    this.#lens = new Lens(stage);
+    this.#choosing = new Choosing(stage);
+    this.#tools = stageTools(stage, this.#lens, this.#choosing);
+    stage.append(this.#overlay, this.#tools);
+  }
+
+  get #app() {
+    return this.#stage.app;
+  }
+
+  get #sight() {
+    return this.#app.look.sight;
+  }
+
+  handle(event: Event) {
+    if (!this.#app.lab || this.#tools.contains(event.target as Node)) return;
+    const pointer = event as PointerEvent;
+    switch (event.type) {
+      case "pointerdown":
+        return this.#down(pointer);
+      case "pointermove":
+        return this.#move(pointer);
+      case "pointerup":
+        return this.#up(pointer);
+      case "pointercancel":
+        return this.#release(pointer);
+      case "pointerleave":
+        return this.#hover(null);
+      case "click":
+        return this.#click();
+      case "wheel":
+        return this.#lens.wheel(event as WheelEvent, this.#at(pointer));
+      case "contextmenu":
+        return this.#other(pointer);
+      case "touchmove":
+        // The page does not scroll under a hand that does something here.
+        if (this.#press && this.#press.what !== "press" && event.cancelable) event.preventDefault();
+        else if (this.#press?.id?.startsWith("node:") && this.#stage.view === "cluster" && event.cancelable)
+          event.preventDefault();
+    }
+  }
+
+  /** On the stage. */
+  #at({ clientX, clientY }: { clientX: number; clientY: number }): Point {
+    const box = this.#stage.getBoundingClientRect();
+    const { zoom } = this.#app.settings;
+    return { x: (clientX - box.x) / zoom, y: (clientY - box.y) / zoom };
+  }
+
+  #hit({ x, y }: Point) {
+    return this.#app.lab?.hit(this.#stage.view, x, y, this.#stage.options()) ?? null;
+  }
+
+  // ---- a pointer comes
+
+  /** @param id what it is over */
+  #hover(id: string | null) {
+    this.#app.look.hover(id);
+    const clickable = this.#app.look.cut ? nodeOf(id) !== null : isInspected(id);
+    const movable = this.#stage.zooms && this.#lens.zoom > 1;
+    this.#stage.style.cursor = clickable ? "pointer" : movable ? "grab" : "";
+  }
+
+  #down(event: PointerEvent) {
+    if (event.button !== 0) return;
+    const at = this.#at(event);
+    this.#pointers.set(event.pointerId, at);
+    try {
+      this.#stage.setPointerCapture(event.pointerId);
+    } catch {
+      // It is gone already.
+    }
+    if (this.#pointers.size === 2) return this.#pinch();
+    if (this.#pointers.size > 2) return;
+    const touch = event.pointerType === "touch";
+    const again = this.#isAgain(event);
+    const id = again ? (this.#before as { id: string }).id : this.#hit(at);
+    this.#press = { ...at, id, what: "press", shift: event.shiftKey, touch, again };
+    clearTimeout(this.#long);
+    if (touch) this.#long = window.setTimeout(() => this.#longPress(), LONG_MS);
+  }
+
+  /** The second click of two is on what the first was on, although the panel that this opened has moved it. */
+  #isAgain({ clientX, clientY }: PointerEvent) {
+    const before = this.#before;
+    if (!before || before.id !== this.#app.look.selected || performance.now() - before.ms > TWICE_MS) return false;
+    return Math.hypot(clientX - before.at.x, clientY - before.at.y) <= TWICE_MAX;
+  }
+
+  #longPress() {
+    const press = this.#press;
+    if (press?.what !== "press" || !press.id || this.#app.look.cut) return;
+    press.what = "menu";
+    this.#app.look.select(press.id);
+  }
+
+  /** The other button of a mouse. */
+  #other(event: PointerEvent) {
+    event.preventDefault();
+    // A key that asks for the menu means what is selected, not what is in the middle: see `stage.ts`.
+    if (event.pointerType === "touch" || event.pointerType === "" || this.#app.look.cut) return;
+    const id = this.#hit(this.#at(event));
+    if (!id) return;
+    const node = nodeOf(id);
+    if (node === null || !this.#sight.chosen.has(node)) this.#choosing.choose([]);
+    this.#app.look.select(id);
+    this.#menu(id);
+  }
+
+  // ---- it moves
+
+  #move(event: PointerEvent) {
+    const at = this.#at(event);
+    const before = this.#pointers.get(event.pointerId);
+    if (before) this.#pointers.set(event.pointerId, at);
+    const press = this.#press;
+    if (!press || !before) {
+      if (event.pointerType !== "touch") this.#hover(this.#hit(at));
+      return;
+    }
+    if (press.what === "press") press.what = this.#meant(press, at);
+    switch (press.what) {
+      case "move":
+        return this.#drag(press, at);
+      case "line":
+        return this.#draw(press, at);
+      case "band":
+        return this.#frame(press, at);
+      case "look":
+        return this.#look(at.x - before.x, at.y - before.y);
+      case "pinch":
+        return this.#pinched(event.pointerId, before, at);
+    }
+  }
+
+  /** What a hand means that has moved. */
+  #meant(press: Press, at: Point): Press["what"] {
+    const { view, scrolls, zooms } = this.#stage;
+    const { cut } = this.#app.look;
+    const far = Math.hypot(at.x - press.x, at.y - press.y);
+    if (far < (press.touch ? DRAG_MIN_TOUCH : DRAG_MIN)) return "press";
+    clearTimeout(this.#long);
+    if (scrolls) return "look";
+    if (view !== "cluster") return zooms && this.#lens.zoom > 1 ? "look" : "press";
+    if (nodeOf(press.id) !== null) return cut ? "press" : "move";
+    if (press.id?.startsWith("message:")) return "press";
+    if (press.shift && !press.touch) return "band";
+    if (this.#lens.zoom > 1) return "look";
+    return far >= LINE_MIN ? "line" : "press";
+  }
+
+  #drag(press: Press, at: Point) {
+    const node = nodeOf(press.id);
+    if (node === null) return;
+    this.#stage.style.cursor = "grabbing";
+    const { x, y } = this.#lens.whole(at);
+    this.#put(node, x, y);
+  }
+
+  #look(dx: number, dy: number) {
+    this.#stage.style.cursor = "grabbing";
+    this.#lens.move(dx, dy);
+  }
+
+  #draw(press: Press, at: Point) {
+    this.#overlay.removeAttribute("hidden");
+    this.#outline(this.#line, { x1: press.x, y1: press.y, x2: at.x, y2: at.y });
+  }
+
+  #frame(press: Press, at: Point) {
+    this.#overlay.removeAttribute("hidden");
+    const [x, y] = [Math.min(press.x, at.x), Math.min(press.y, at.y)];
+    const box = { x, y, width: Math.abs(press.x - at.x), height: Math.abs(press.y - at.y) };
+    this.#outline(this.#band, box);
+  }
+
+  /** @param numbers on the stage */
+  #outline(shape: Element, numbers: Record<string, number>) {
+    for (const [name, value] of Object.entries(numbers)) shape.setAttribute(name, String(value * this.#app.settings.zoom));
+  }
+
+  #pinch() {
+    clearTimeout(this.#long);
+    if (this.#press && this.#stage.zooms) this.#press.what = "pinch";
+  }
+
+  #pinched(id: number, before: Point, at: Point) {
+    const other = [...this.#pointers].find(([each]) => each !== id)?.[1];
+    if (!other) return;
+    const [was, is] = [Math.hypot(before.x - other.x, before.y - other.y), Math.hypot(at.x - other.x, at.y - other.y)];
+    this.#lens.move((at.x - before.x) / 2, (at.y - before.y) / 2);
+    if (was > 0) this.#lens.zoomTo((this.#lens.zoom * is) / was, { x: (at.x + other.x) / 2, y: (at.y + other.y) / 2 });
+  }
+
+  // ---- it goes
+
+  #up(event: PointerEvent) {
+    const press = this.#press;
+    const at = this.#at(event);
+    this.#release(event);
+    if (!press || this.#pointers.size > 0) return;
+    if (press.what === "menu" || press.what === "press") {
+      const same = press.what === "menu" || press.again || this.#hit(at) === press.id;
+      this.#clicked = { id: same ? press.id : null, shift: event.shiftKey, touch: press.touch, menu: press.what === "menu" };
+      this.#before =
+        this.#clicked.id && !press.again
+          ? { id: this.#clicked.id, at: { x: event.clientX, y: event.clientY }, ms: performance.now() }
+          : null;
+    }
+    // Not every browser makes a click of a long press.
+    if (press.what === "menu") setTimeout(() => this.#clicked?.menu && this.#click(), NO_CLICK_MS);
+    if (press.what === "line") this.#cutAlong(press, at);
+    if (press.what === "band") this.#choosing.within(press, at);
+    if (!press.touch) this.#hover(this.#hit(at));
+  }
+
+  /** A click, once the browser has made it one: a menu that is opened earlier is closed by it. */
+  #click() {
+    const click = this.#clicked;
+    this.#clicked = null;
+    clearTimeout(this.#sheet);
+    if (!click) return;
+    if (click.menu && click.id) return this.#menu(click.id);
+    const node = nodeOf(click.id);
+    if (this.#app.look.cut) {
+      if (node !== null) switchSide(this.#app, node);
+      return;
+    }
+    if (node !== null && (click.shift || this.#sight.choosing)) return this.#choosing.toggle(node);
+    const again = click.id !== null && click.id === this.#app.look.selected;
+    if (again) return this.#menu(click.id as string);
+    if (node === null || !this.#sight.chosen.has(node)) this.#choosing.choose([]);
+    this.#app.look.select(click.id);
+    if (!isInspected(click.id)) return;
+    if (click.touch) this.#sheet = window.setTimeout(() => this.#app.look.selected === click.id && this.#inspect(), SHEET_MS);
+    else this.#inspect();
+  }
+
+  /** Shows what is selected beside the stage, where the focus stays. An embed has no room for that, nor have two branches. */
+  #inspect() {
+    const { tab } = this.#app.look;
+    const { comparing } = this.#app.run;
+    if (tab === null && (comparing || document.documentElement.hasAttribute("data-embed"))) return;
+    if (tab !== "inspect") this.#app.look.openPanel("inspect", false);
+  }
+
+  #release(event: PointerEvent) {
+    clearTimeout(this.#long);
+    this.#pointers.delete(event.pointerId);
+    this.#press = null;
+    this.#overlay.setAttribute("hidden", "");
+    for (const name of ["x1", "y1", "x2", "y2"]) this.#line.setAttribute(name, "0");
+    for (const name of ["width", "height"]) this.#band.setAttribute(name, "0");
+  }
+
+  #cutAlong(a: Point, b: Point) {
+    const centres = this.#choosing.centres();
+    if (!cutAlong(this.#app, centres, a, b))
+      this.#app.caption.say(t("All nodes are on one side of the line, so there is no partition."));
+  }
+
+  #menu(id: string) {
+    openActions(this.#app, id, this.#stage.placeOf(id));
+  }
+
+  /** @param y parts (0 to 1) of the whole picture */
+  #put(node: number, x: number, y: number) {
+    const inside = (part: number) => Math.min(1, Math.max(0, part));
+    this.#sight.moved(this.#app.look.layout).set(node, [inside(x), inside(y)]);
+    this.#app.changed("look");
+  }
+
+  // ---- keys
+
+  /** @param event one that `isGesture` knows */
+  key({ key, shiftKey, altKey, ctrlKey }: KeyboardEvent) {
+    const selected = nodeOf(this.#app.look.selected);
+    const ways: Record<string, [number, number] | undefined> = {
+      ArrowLeft: [-1, 0],
+      ArrowRight: [1, 0],
+      ArrowUp: [0, -1],
+      ArrowDown: [0, 1],
+    };
+    const way = ways[key];
+    if (way && altKey) return selected === null ? undefined : this.#moveBy(selected, way);
+    if (way && ctrlKey) return this.#lens.step(way);
+    if (way && shiftKey) return this.#choosing.extend(way[1]);
+    if (key === " " && selected !== null) return this.#choosing.toggle(selected);
+    if (key === "z" || key === "Z") return this.#lens.zoomBy(shiftKey ? -1 : 1, this.#centreOf(selected));
+    if (key === "0") this.#lens.showAll();
+  }
+
+  #centreOf(node: number | null) {
+    return this.#choosing.centres().find((each) => each.node === node);
+  }
+
+  #moveBy(node: number, [dx, dy]: [number, number]) {
+    if (this.#stage.view !== "cluster") return;
+    const centre = this.#centreOf(node);
+    if (!centre) return;
+    const { x, y } = this.#lens.whole(centre);
+    const step = KEY_STEP / this.#lens.zoom;
+    this.#put(node, x + dx * step, y + dy * step);
+  }
+}
+
+/** Whether it has a state that Inspect shows. */
+const isInspected = (id: string | null) => id !== null && /^(node|message|link|entry):/.test(id);

@@ -1,0 +1,128 @@
+/** Zooming and panning the cluster, and scrolling the logs. Touch, wheel, keys and buttons all move the same viewport. */
+
+import type { Stage } from "./stage.ts";
+
+type Point = { x: number; y: number };
+
+const ZOOM_MAX = 24;
+const ZOOM_STEP = 1.4;
+/** How far one key looks: parts of what is in view. */
+const KEY_STEP = 0.12;
+/** Pixels of the wheel for one row or column of the logs. */
+const WHEEL_STEP = 40;
+
+export class Lens {
+  #stage: Stage;
+  /** Pixels that have not yet made a row or a column of the logs. */
+  #rest = { x: 0, y: 0 };
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+  }
+
+  get #app() {
+    return this.#stage.app;
+  }
+
+  get #sight() {
+    return this.#app.look.sight;
+  }
+
+  /** How large the cluster is drawn; 1 is whole. */
+  get zoom() {
+    return this.#sight.camera.zoom;
+  }
+
+  /**
+   * Parts (0 to 1) of the whole picture.
+   * @param at on the stage
+   */
+  whole({ x, y }: Point): Point {
+    const { width, height } = this.#stage.options();
+    const { zoom, x: left, y: top } = this.#sight.camera;
+    return { x: (x / width - 0.5) / zoom + left, y: (y / height - 0.5) / zoom + top };
+  }
+
+  /** @param about what stays where it is, on the stage */
+  zoomTo(zoom: number, about?: Point) {
+    const { width, height } = this.#stage.options();
+    const at = about ?? { x: width / 2, y: height / 2 };
+    const held = this.whole(at);
+    const to = Math.min(ZOOM_MAX, Math.max(1, zoom));
+    this.#lookAt(to, held.x - (at.x / width - 0.5) / to, held.y - (at.y / height - 0.5) / to);
+  }
+
+  /** @param way a step closer or farther */
+  zoomBy(way: 1 | -1, about?: Point) {
+    this.zoomTo(this.zoom * ZOOM_STEP ** way, about);
+  }
+
+  /** @param dy pixels by which the picture goes along with a hand */
+  move(dx: number, dy: number) {
+    if (this.#stage.scrolls) return this.#scroll(-dx, -dy);
+    const { width, height } = this.#stage.options();
+    const { zoom, x, y } = this.#sight.camera;
+    this.#lookAt(zoom, x - dx / width / zoom, y - dy / height / zoom);
+  }
+
+  /** @param way by a key */
+  step([dx, dy]: [number, number]) {
+    if (this.#stage.scrolls) return this.#scrollBy(dx, dy);
+    const { zoom, x, y } = this.#sight.camera;
+    this.#lookAt(zoom, x + (dx * KEY_STEP) / zoom, y + (dy * KEY_STEP) / zoom);
+  }
+
+  /** @param at on the stage */
+  wheel(event: WheelEvent, at: Point) {
+    const { scrolls, zooms } = this.#stage;
+    if (scrolls) {
+      const part = this.#app.lab?.logPart(this.#stage.options());
+      const sideways = event.shiftKey || !part || part.rows >= part.of;
+      this.#scroll(event.deltaX + (sideways ? event.deltaY : 0), sideways ? 0 : event.deltaY);
+    } else if (zooms && event.ctrlKey) {
+      this.zoomTo(this.zoom * Math.exp(-event.deltaY / 300), at);
+    } else if (zooms && this.zoom > 1) {
+      this.move(-event.deltaX, -event.deltaY);
+    } else return;
+    event.preventDefault();
+  }
+
+  /** The whole cluster; of the logs the newest entries. */
+  showAll() {
+    this.#sight.camera = { zoom: 1, x: 0.5, y: 0.5 };
+    this.#sight.log = { first: null, row: this.#sight.log.row };
+    this.#app.changed("look");
+  }
+
+  #lookAt(zoom: number, x: number, y: number) {
+    const half = 0.5 / zoom;
+    const inside = (part: number) => Math.min(1 - half, Math.max(half, part));
+    this.#sight.camera = { zoom, x: inside(x), y: inside(y) };
+    this.#app.changed("look");
+  }
+
+  /**
+   * Over the logs.
+   * @param dy pixels to the right and down
+   */
+  #scroll(dx: number, dy: number) {
+    const rest = this.#rest;
+    rest.x += dx;
+    rest.y += dy;
+    const [columns, rows] = [Math.trunc(rest.x / WHEEL_STEP), Math.trunc(rest.y / WHEEL_STEP)];
+    rest.x -= columns * WHEEL_STEP;
+    rest.y -= rows * WHEEL_STEP;
+    this.#scrollBy(columns, rows);
+  }
+
+  #scrollBy(columns: number, rows: number) {
+    if (columns === 0 && rows === 0) return;
+    const part = this.#app.lab?.logPart(this.#stage.options());
+    if (!part) return;
+    const first = Math.max(1, part.first + columns);
+    const row = Math.max(0, Math.min(part.of - part.rows, part.row + rows));
+    // At the newest entries it goes along with them.
+    this.#sight.log = { first: first >= part.newest ? null : first, row };
+    this.#app.changed("look");
+  }
+}

@@ -1,0 +1,61 @@
+/** A link between two nodes: what it is at the cursor, in both directions, and what can be done to it. */
+
+import type { App } from "../app/app.ts";
+import type { Link } from "../netsplit.js";
+import { t } from "../ui/language.ts";
+import { type Item, openMenu } from "../ui/menu.ts";
+
+/** @param id as the lab names it: `link:0:1` */
+export function linkOf(id: string | null): Link | null {
+  const [, from, to] = /^link:(\d+):(\d+)$/.exec(id ?? "") ?? [];
+  return from === undefined ? null : [Number(from), Number(to)];
+}
+
+const directions = (app: App, [a, b]: Link) =>
+  app.lab?.links().filter(({ from, to }) => (from === a && to === b) || (from === b && to === a)) ?? [];
+
+const nameOf = (app: App, id: number) => app.run.system?.nodes.find((node) => node.id === id)?.name ?? String(id);
+
+/** Its ends, and what is wrong with it. */
+export function toldLink(app: App, link: Link): { name: string; spoken: string[] } {
+  const [a, b] = link.map((id) => nameOf(app, id));
+  const spoken = directions(app, link).map((row) => row.spoken);
+  return { name: t("{a} and {b}", { a: a ?? "", b: b ?? "" }), spoken: spoken.length ? spoken : [t("This link is healthy.")] };
+}
+
+export function linkActions(app: App, link: Link): Item[] {
+  const [a, b] = link;
+  const both: Link[] = [
+    [a, b],
+    [b, a],
+  ];
+  const rows = directions(app, link);
+  const cut = rows.filter((row) => row.cut);
+  const clogged = rows.some((row) => row.clogged_until_us !== null);
+  const held = rows.some((row) => row.held);
+  const way = ([from, to]: Link) => ({ from: nameOf(app, from), to: nameOf(app, to) });
+  return [
+    ...(cut.length < 2 ? [{ label: t("Cut this link"), run: () => app.actions.act({ cut: { links: both } }) }] : []),
+    ...(cut.length === 0
+      ? both.map((one) => ({
+          label: t("Cut from {from} to {to}", way(one)),
+          run: () => app.actions.act({ cut: { links: [one] } }),
+        }))
+      : []),
+    ...(cut.length > 0 || clogged ? [{ label: t("Heal this link"), run: () => app.actions.act({ heal: both }) }] : []),
+    held
+      ? { label: t("Release"), run: () => app.actions.act({ release: both }) }
+      : { label: t("Hold"), run: () => app.actions.act({ hold: both }) },
+  ];
+}
+
+/** @param id as the lab names it */
+export function openLinkActions(app: App, id: string, at: DOMRect) {
+  const link = linkOf(id);
+  if (link)
+    openMenu(
+      toldLink(app, link).name,
+      [...linkActions(app, link), { label: t("Inspect"), run: () => app.look.openPanel("inspect") }],
+      at,
+    );
+}

@@ -1,0 +1,137 @@
+/** What can be done to a node or to a message: one list for menus and for Inspect. */
+
+import type { App } from "../app/app.ts";
+import { onlyEventsOf } from "../details/event-filter.ts";
+import type { Action, MessageRow, NodeRow } from "../netsplit.js";
+import { t } from "../ui/language.ts";
+import { type Item, openMenu } from "../ui/menu.ts";
+import { duration } from "../ui/words.ts";
+import { openLinkActions } from "./link-actions.ts";
+import { openRequest } from "./request.ts";
+import { actOnAll } from "./several.ts";
+
+export { openCrash, openRestart } from "./crash-menu.ts";
+
+const DELAYS_US = [10_000, 100_000, 1_000_000];
+
+export function nodeActions(app: App, node: NodeRow): Item[] {
+  const { id, status } = node;
+  const item: (label: string, action: Action) => Item = (label, action) => ({ label, run: () => app.actions.act(action) });
+  const up = status === "running" || status === "paused";
+  return [
+    ...(node.client && up ? [{ label: t("Send a request…"), run: () => openRequest(app, id) }] : []),
+    ...(up ? [item(t("Crash"), { crash: id })] : []),
+    ...(status !== "crashed" && status !== "halted"
+      ? []
+      : [
+          item(t("Restart"), { restart: { node: id, empty: false } }),
+          item(t("Restart with an empty disk"), { restart: { node: id, empty: true } }),
+        ]),
+    ...(status === "running" ? [item(t("Pause {node}", { node: node.name }), { pause: id })] : []),
+    ...(status === "paused" ? [item(t("Resume"), { resume: id })] : []),
+    item(t("Isolate"), { cut: { isolate: id } }),
+    ...(status === "running"
+      ? node.timers.map((timer) => item(t("Trigger {timer} timeout", { timer: timer.name }), { choose: timer.item }))
+      : []),
+    { label: t("Only events on {node}", { node: node.name }), run: () => onlyEventsOf(app, [id]) },
+    ...(app.look.view === "cluster" ? placeActions(app, [id]) : []),
+  ];
+}
+
+/** What is done to the picture, not to the run. */
+function placeActions(app: App, nodes: number[]): Item[] {
+  const { sight } = app.look;
+  const moved = sight.moved(app.look.layout);
+  const here = nodes.filter((node) => moved.has(node)).length;
+  const putBack: (nodes?: number[]) => () => void = (nodes) => () => {
+    for (const node of nodes ?? [...moved.keys()]) moved.delete(node);
+    app.changed("look");
+  };
+  const more = () => {
+    sight.chosen = new Set(nodes);
+    sight.choosing = true;
+    app.changed("look");
+  };
+  return [
+    ...(sight.choosing ? [] : [{ label: t("Select more"), run: more }]),
+    ...(here ? [{ label: t("Reset position"), run: putBack(nodes) }] : []),
+    ...(moved.size > here ? [{ label: t("Reset all positions"), run: putBack() }] : []),
+  ];
+}
+
+/** What can be done to several nodes at once: whatever can be done to one of them, to all of which that is true. */
+export function groupActions(app: App, nodes: NodeRow[]): Item[] {
+  const ids = nodes.map(({ id }) => id);
+  const each: (label: string, statuses: string[], action: (id: number) => Action) => Item[] = (label, statuses, action) => {
+    const fit = nodes.filter(({ status }) => statuses.includes(status)).map(({ id }) => id);
+    return fit.length ? [{ label: `${label} (${fit.length})`, run: () => actOnAll(app, fit.map(action)) }] : [];
+  };
+  return [
+    ...each(t("Crash"), ["running", "paused"], (id) => ({ crash: id })),
+    ...each(t("Restart"), ["crashed", "halted"], (id) => ({ restart: { node: id, empty: false } })),
+    ...each(t("Restart with an empty disk"), ["crashed", "halted"], (id) => ({ restart: { node: id, empty: true } })),
+    ...each(t("Pause"), ["running"], (id) => ({ pause: id })),
+    ...each(t("Resume"), ["paused"], (id) => ({ resume: id })),
+    { label: t("Cut off from the others"), run: () => void app.actions.act({ cut: { islands: [ids] } }) },
+    {
+      label: t("Isolate each"),
+      run: () =>
+        actOnAll(
+          app,
+          ids.map((id) => ({ cut: { isolate: id } })),
+        ),
+    },
+    { label: t("Only their events"), run: () => onlyEventsOf(app, ids) },
+    ...(app.look.view === "cluster" ? placeActions(app, ids) : []),
+  ];
+}
+
+export function messageActions(app: App, message: MessageRow): Item[] {
+  const item: (label: string, act: Extract<Action, { message: unknown }>["message"]["act"]) => Item = (label, act) => ({
+    label,
+    run: () => app.actions.act({ message: { message: message.id, act } }),
+  });
+  return [
+    item(t("Deliver now"), "deliver"),
+    item(t("Drop"), "drop"),
+    item(t("Duplicate"), "duplicate"),
+    ...DELAYS_US.map((us) => item(t("Delay by {time}", { time: duration(us) }), { delay: us })),
+    ...(othersThan(app, message).length ? [{ label: t("Swap with…"), run: () => openSwap(app, message) }] : []),
+  ];
+}
+
+/** What else is on its way now. */
+const othersThan = (app: App, message: MessageRow): MessageRow[] =>
+  app.lab?.messages().filter((other) => other.id !== message.id) ?? [];
+
+function openSwap(app: App, message: MessageRow) {
+  const items = othersThan(app, message)
+    .slice(0, 12)
+    .map((other) => ({
+      label: other.spoken,
+      run: () => void app.actions.act({ message: { message: message.id, act: { swap: other.id } } }),
+    }));
+  const at = document.activeElement ?? document.body;
+  openMenu(t("Swap arrival times with"), items, at);
+}
+
+/** The nodes that are selected together, if they are several, in order. */
+export function severalOf({ lab, look: { sight, selectedNode } }: App): NodeRow[] {
+  const { chosen } = sight;
+  if (chosen.size < 2 || selectedNode === null || !chosen.has(selectedNode)) return [];
+  return [...chosen].sort((a, b) => a - b).flatMap((id) => lab?.node(id) ?? []);
+}
+
+/** Opens the menu of what is selected, as the lab names it. */
+export function openActions(app: App, id: string, at: DOMRect) {
+  const number = id.startsWith("node:") ? Number(id.slice("node:".length)) : null;
+  const node = number === null ? null : app.lab?.node(number);
+  const message = app.lab?.messages().find((row) => `message:${row.id}` === id);
+  const inspect: Item = { label: t("Inspect"), run: () => app.look.openPanel("inspect") };
+  const nodes = node && app.look.sight.chosen.has(node.id) ? severalOf(app) : [];
+  if (nodes.length > 0) openMenu(t("{n} {n|node|nodes}", { n: nodes.length }), [...groupActions(app, nodes), inspect], at);
+  else if (node) openMenu(node.name, [...nodeActions(app, node), inspect], at);
+  else if (message) openMenu(message.kind_name, [...messageActions(app, message), inspect], at);
+  else if (id.startsWith("link:")) openLinkActions(app, id, at);
+  else app.look.openPanel("inspect");
+}

@@ -1,0 +1,84 @@
+/** Send a request: a small form, filled in so that Enter sends it. */
+
+import type { App } from "../app/app.ts";
+import type { Ask, AskedNumber } from "../netsplit.js";
+import { openDialog } from "../ui/dialog.ts";
+import { h, setText } from "../ui/dom.ts";
+import { field, select } from "../ui/fields.ts";
+import { t } from "../ui/language.ts";
+
+/** The user's values start high, so that they differ from those the workload writes. */
+let nextValue = 1001;
+
+const numberFor = (usual: AskedNumber["usual"]) => (usual === "new" ? nextValue : usual === "last" ? nextValue - 1 : usual);
+
+export function openRequest(app: App, client?: number) {
+  const { system } = app.run;
+  if (!system) return;
+  const clients = system.nodes.filter((node) => node.client);
+  const servers = system.nodes.filter((node) => !node.client);
+  // What the open variant of the system understands, and in which form, it says itself.
+  const asks = app.run.need().asks();
+  if (clients.length === 0 || asks.length === 0) return app.caption.say(t("This scenario has no clients."));
+
+  const verb = select(
+    "verb",
+    asks.map(({ verb }) => [verb, verb]),
+    (asks.find(({ usual }) => usual) ?? asks[0])?.verb,
+  );
+  const chosen = () => asks.find((ask) => ask.verb === verb.value) as Ask;
+  const from = select(
+    "client",
+    clients.map(({ id, name }) => [String(id), name]),
+    String(client ?? clients[0]?.id),
+  );
+  const key = h("input", { name: "key", value: "x", autocomplete: "off", spellcheck: "false", required: true, maxlength: 8 });
+  const targets: [string, string][] = [
+    ["", system.asked],
+    ...servers.map(({ id, name }) => [String(id), name] as [string, string]),
+  ];
+  const target = select("target", targets, "");
+  const [on, to] = [field("", key), field(t("To"), target)];
+  const numbers = h("div", { class: "fields" });
+  const draw = () => {
+    const { names_server, numbers: asked, target } = chosen();
+    setText(on.firstElementChild as Element, names_server ? t("Server") : t("Key"));
+    if (names_server) key.value = servers.at(-1)?.name ?? "";
+    to.hidden = !target;
+    numbers.replaceChildren(
+      ...asked.map(({ name, usual }) =>
+        field(
+          name,
+          h("input", { type: "number", name: "number", min: 0, step: 1, required: true, value: String(numberFor(usual)) }),
+        ),
+      ),
+    );
+  };
+  verb.addEventListener("change", draw);
+  draw();
+
+  openDialog(t("Send a request"), (close) => [
+    h(
+      "form",
+      {
+        method: "dialog",
+        onsubmit: (event: SubmitEvent) => {
+          event.preventDefault();
+          const args = [...numbers.querySelectorAll("input")].map((input) => Number(input.value));
+          nextValue = Math.max(nextValue, ...args) + 1;
+          close();
+          app.actions.request(Number(from.value), {
+            verb: verb.value,
+            key: key.value.trim(),
+            args,
+            ...(target.value === "" || to.hidden ? {} : { target: Number(target.value) }),
+          });
+        },
+      },
+      h("div", { class: "fields" }, field(t("Operation"), verb), on),
+      numbers,
+      h("div", { class: "fields" }, field(t("From"), from), to),
+      h("div", { class: "row" }, h("button", { type: "submit", autofocus: true }, t("Send"))),
+    ),
+  ]);
+}

@@ -1,0 +1,31 @@
+/** Several nodes at once: who they are, in words, and doing the same to each. */
+
+import type { App } from "../app/app.ts";
+import type { Action } from "../netsplit.js";
+import { t } from "../ui/language.ts";
+import { list } from "../ui/words.ts";
+
+/** More nodes than this are counted, not named. */
+const NAMED = 8;
+
+/** `S1, S2 and S4`; empty if they are too many to be named. */
+export function namesOf(app: App, nodes: Iterable<number>): string {
+  const wanted = new Set(nodes);
+  const names = app.run.system?.nodes.filter(({ id }) => wanted.has(id)).map(({ name }) => name) ?? [];
+  return names.length > NAMED ? "" : list(names);
+}
+
+/** Does several things as one: Undo takes them back together. Says to which nodes beside the last one. */
+export function actOnAll(app: App, actions: Action[]) {
+  const nodes = new Set(actions.map(nodeIn));
+  const [last] = [...nodes].slice(-1);
+  if (last !== undefined) nodes.delete(last);
+  const names = namesOf(app, nodes) || t("{n} others", { n: nodes.size });
+  app.actions.actAll(actions, nodes.size > 0 ? t("Also applied to {names}. Undo reverts them all.", { names }) : "");
+}
+
+/** The node to which something is done. */
+function nodeIn(action: Action) {
+  const [what] = Object.values(action);
+  return Number(typeof what === "object" ? (what.node ?? what.isolate) : what);
+}

@@ -1,0 +1,257 @@
+/**
+ * `<netsplit-stage>`: the canvas, and its live twin for keyboards and screen readers.
+ *
+ * Pointer: hovering previews, a click selects and shows what it is, a second one opens its actions. Keyboard: the stage is
+ * one Tab stop; Up and Down walk what is drawn, Enter opens the actions. Everything else that hands do here (lines that cut,
+ * dragging, zooming, selecting several) is in `gestures.ts`, which comes with the first hand.
+ *
+ * Until the lab is there, the page holds a picture of the moment at which it opens; the canvas takes its place.
+ */
+
+import { HOME, parseAddress } from "../app/address.ts";
+import type { Target, ViewName } from "../netsplit.js";
+import { h, redraw } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { Gestures } from "./gestures.ts";
+import { openActions } from "./node-actions.ts";
+import "../diagram/diagram.ts";
+
+/** Most things in the twin; of a crowd it holds those around the selected one. */
+const TWIN_MAX = 300;
+const TWIN_MAX_CROWD = 60;
+const CROWD = 60;
+/** A crowd's twin is made anew so often while the run plays and nobody is in it. */
+const CROWD_MS = 2000;
+const HANDS = [
+  "pointerenter",
+  "pointerdown",
+  "pointermove",
+  "pointerup",
+  "pointercancel",
+  "pointerleave",
+  "click",
+  "wheel",
+  "contextmenu",
+  "touchmove",
+];
+
+export class Stage extends Part {
+  #canvas = h("canvas", { "aria-hidden": "true" });
+  #twin = h("ul", {
+    role: "listbox",
+    tabindex: 0,
+    class: "twin",
+    "aria-multiselectable": "true",
+    "aria-label": t("Cluster: nodes, then messages. Up and Down move through them. Enter opens the action menu."),
+    onkeydown: (event: KeyboardEvent) => this.#key(event),
+    onfocus: () => this.#focused(),
+  });
+  #size = { width: 0, height: 0, dpr: 1 };
+  #twinAt = 0;
+  /** Made with the first hand. */
+  #gestures: Gestures | null = null;
+
+  /** Whether it shows the branch that is compared with. */
+  get #there() {
+    return "there" in this.dataset;
+  }
+
+  /** The view that it shows. */
+  get view(): ViewName {
+    return (this.dataset.beside as ViewName | undefined) ?? this.app.look.view;
+  }
+
+  /** Whether one can look closer at a part of it. */
+  get zooms() {
+    return this.app.look.viewText(this.view)?.axis === "stage";
+  }
+
+  /** Whether it shows a part of the logs, which can be scrolled. */
+  get scrolls() {
+    return this.app.look.viewText(this.view)?.axis === "positions";
+  }
+
+  setUp() {
+    const { scenario, seed } = parseAddress(location.hash);
+    if (seed !== null || (scenario ?? HOME) !== HOME) this.#dropOpening();
+    this.id ||= "stage";
+    this.append(this.#canvas, this.#twin);
+    this.onResize(() => this.#resized());
+    this.on(["settings"], () => this.#resized());
+    this.on(["open", "look"], () => this.#drawDiagram());
+    this.on(["open", "moment", "look", "mode", "settings"], () => this.#paint());
+    this.on(["open", "moment", "look", "settings"], () => this.#drawTwin(), { slow: true });
+    for (const type of HANDS) this.addEventListener(type, (event) => this.#hand(event), { passive: false });
+  }
+
+  // ---- a view that draws itself
+
+  get #diagrammed() {
+    return this.app.lab !== null && this.view === "space-time";
+  }
+
+  #drawDiagram() {
+    // It is called as the tab that shows it; one that lies within another has a name: see `split.ts`.
+    if (this.id === "stage") {
+      this.setAttribute("role", "tabpanel");
+      this.setAttribute("aria-labelledby", `view-${this.view}`);
+    }
+    const there = this.querySelector(":scope > netsplit-space-time");
+    this.toggleAttribute("data-diagram", this.#diagrammed);
+    if (this.#there) return;
+    if (!this.#diagrammed) return there?.remove();
+    if (there) return;
+    this.#dropOpening();
+    this.removeAttribute("data-loading");
+    this.append(document.createElement("netsplit-space-time"));
+  }
+
+  // ---- painting
+
+  #resized() {
+    const { width, height } = this.getBoundingClientRect();
+    const { zoom } = this.app.settings;
+    this.#size = { width: Math.round(width / zoom), height: Math.round(height / zoom), dpr: devicePixelRatio * zoom };
+    this.app.changed("look");
+  }
+
+  /** What the painter is told. */
+  options() {
+    return { ...this.app.look.paintOptions(this.#size), ...(this.#there ? { there: true } : {}) };
+  }
+
+  #paint() {
+    const { lab } = this.app;
+    const { width, height, dpr } = this.#size;
+    if (!lab || width === 0 || height === 0 || this.#diagrammed) return;
+    const [pixelsWide, pixelsHigh] = [Math.round(width * dpr), Math.round(height * dpr)];
+    if (this.#canvas.width !== pixelsWide) this.#canvas.width = pixelsWide;
+    if (this.#canvas.height !== pixelsHigh) this.#canvas.height = pixelsHigh;
+    lab.paint(this.#canvas, this.view, this.options());
+    this.#dropOpening();
+    this.removeAttribute("data-loading");
+  }
+
+  /** Takes away the picture of the opening moment: it is of another run, or the canvas is there. */
+  #dropOpening() {
+    for (const picture of this.querySelectorAll(".opening")) picture.remove();
+  }
+
+  // ---- the twin
+
+  get #crowd() {
+    return (this.app.run.system?.nodes.length ?? 0) > CROWD;
+  }
+
+  /** What can be pointed at, in reading order. */
+  targets(): Target[] {
+    const { lab } = this.app;
+    const { selected } = this.app.look;
+    return lab?.twin(this.view, this.options(), selected, this.#crowd ? TWIN_MAX_CROWD : TWIN_MAX) ?? [];
+  }
+
+  #drawTwin() {
+    const { selected, sight } = this.app.look;
+    const { playing } = this.app.run;
+    const now = performance.now();
+    if (this.#diagrammed) return;
+    if (this.#crowd && playing && now - this.#twinAt < CROWD_MS && !this.contains(document.activeElement)) return;
+    this.#twinAt = now;
+    const targets = this.targets();
+    const marked = (id: string) => id === selected || (id.startsWith("node:") && sight.chosen.has(Number(id.slice(5))));
+    redraw(this.#twin, [targets.map(({ id, label }) => [id, label]), selected, [...sight.chosen]], () =>
+      targets.map(({ id, label }) =>
+        h("li", { role: "option", id: this.#twinId(id), "aria-selected": String(marked(id)) }, label),
+      ),
+    );
+    // Each option lies where its picture is: for touch with a screen reader, and for magnifiers.
+    for (const [n, target] of targets.entries()) place(this.#twin.children[n] as HTMLElement, target, this.app.settings.zoom);
+    const active = targets.some(({ id }) => id === selected) ? selected : null;
+    if (active) this.#twin.setAttribute("aria-activedescendant", this.#twinId(active));
+    else this.#twin.removeAttribute("aria-activedescendant");
+  }
+
+  #twinId(id: string) {
+    return `${this.id}-${id.replace(/[^\w-]/g, "_")}`;
+  }
+
+  #focused() {
+    this.#withGestures();
+    if (this.app.look.selected === null && this.matches(":has(:focus-visible)")) this.walk(0);
+  }
+
+  /** @param way so many further; 0 is the first */
+  walk(way: number) {
+    const ids = this.targets().map(({ id }) => id);
+    const at = ids.indexOf(this.app.look.selected ?? "");
+    const to = way === 0 ? 0 : at < 0 ? (way > 0 ? 0 : -1) : Math.min(ids.length - 1, Math.max(0, at + way));
+    this.app.look.select(ids.at(to) ?? null);
+  }
+
+  #key(event: KeyboardEvent) {
+    const plain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey;
+    if (plain && event.key === "ArrowDown") this.walk(1);
+    else if (plain && event.key === "ArrowUp") this.walk(-1);
+    else if (
+      ((plain && event.key === "Enter") || event.key === "ContextMenu" || (event.shiftKey && event.key === "F10")) &&
+      this.app.look.selected
+    )
+      this.openSelected();
+    else if (isGesture(event)) this.#withGestures().key(event);
+    else return;
+    event.preventDefault();
+  }
+
+  openSelected() {
+    const { selected } = this.app.look;
+    if (selected) openActions(this.app, selected, this.placeOf(selected));
+  }
+
+  /** Where it is on the page. */
+  placeOf(id: string): DOMRect {
+    const box = this.getBoundingClientRect();
+    const target = this.targets().find((each) => each.id === id);
+    if (!target) return box;
+    const { zoom } = this.app.settings;
+    return new DOMRect(box.x + target.x * zoom, box.y + target.y * zoom, target.width * zoom, target.height * zoom);
+  }
+
+  // ---- hands
+
+  #withGestures() {
+    return (this.#gestures ??= new Gestures(this));
+  }
+
+  /** What is done on the stage beside it, which lies within it. */
+  #isOthers({ target }: Event) {
+    return target instanceof Element && target.closest("netsplit-stage") !== this;
+  }
+
+  #hand(event: Event) {
+    if (this.#diagrammed || this.#isOthers(event)) return;
+    // A browser zooms the page with the same wheel.
+    if (event.type === "wheel" && (event as WheelEvent).ctrlKey) event.preventDefault();
+    this.#withGestures().handle(event);
+  }
+}
+customElements.define("netsplit-stage", Stage);
+
+/** Whether `gestures.ts` knows what it means. */
+function isGesture({ key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent) {
+  if (metaKey) return false;
+  const arrow = /^Arrow/.test(key);
+  const vertical = key === "ArrowUp" || key === "ArrowDown";
+  if (arrow) return altKey || ctrlKey || (shiftKey && vertical);
+  return !altKey && !ctrlKey && (key === " " || key === "z" || key === "Z" || key === "0");
+}
+
+function place(
+  element: HTMLElement,
+  { x, y, width, height }: { x: number; y: number; width: number; height: number },
+  zoom: number,
+) {
+  element.style.translate = `${Math.round(x * zoom)}px ${Math.round(y * zoom)}px`;
+  element.style.width = `${Math.round(width * zoom)}px`;
+  element.style.height = `${Math.round(height * zoom)}px`;
+}

@@ -1,0 +1,44 @@
+/** The buttons on the stage while it is zoomed in or several nodes are selected. */
+
+import { h, redraw } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import type { Choosing } from "./choosing.ts";
+import type { Lens } from "./lens.ts";
+import { openActions } from "./node-actions.ts";
+import type { Stage } from "./stage.ts";
+
+/** Keeps itself up to date. */
+export function stageTools(stage: Stage, lens: Lens, choosing: Choosing): HTMLElement {
+  const tools = h("div", { class: "stage-tools" });
+
+  const draw = () => {
+    const { view, scrolls, zooms } = stage;
+    const { sight } = stage.app.look;
+    const { chosen, log } = sight;
+    const partly = zooms && lens.zoom > 1;
+    const older = scrolls && log.first !== null;
+    const several = view === "cluster" && (chosen.size > 1 || sight.choosing);
+    redraw(tools, [partly, older, several, chosen.size], () => [
+      several && button("chosen", t("{n} selected…", { n: chosen.size }), openChosen),
+      several && button("done", t("Clear"), () => choosing.choose([])),
+      partly && button("closer", "+", () => lens.zoomBy(1), t("Zoom in")),
+      partly && button("farther", "−", () => lens.zoomBy(-1), t("Zoom out")),
+      partly && button("all", t("Show all"), () => lens.showAll()),
+      older && button("newest", t("Newest entries"), () => lens.showAll()),
+    ]);
+  };
+
+  const openChosen = (event: Event) => {
+    const node = [...stage.app.look.sight.chosen][0];
+    const at = (event.currentTarget as HTMLElement).getBoundingClientRect();
+    if (node !== undefined) openActions(stage.app, `node:${node}`, at);
+  };
+
+  stage.on(["open", "look", "settings"], draw);
+  draw();
+  return tools;
+}
+
+/** @param spoken where the label is a sign */
+const button = (key: string, label: string, run: (event: Event) => void, spoken?: string) =>
+  h("button", { type: "button", key, "aria-label": spoken, onclick: run }, label);

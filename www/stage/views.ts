@@ -1,0 +1,102 @@
+/** `<netsplit-views>`: the views of the stage, the properties chip, and the way to the details. */
+
+import { singleKey } from "../app/preferences.ts";
+import { h, redraw, setText } from "../ui/dom.ts";
+import { verdictIcon } from "../ui/icons.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+
+/** The text of the properties chip. */
+function summary(failed: number, passed: number, unknown: number) {
+  if (failed > 0) return t("{n} of {all} {all|check|checks} failed", { n: failed, all: failed + passed + unknown });
+  if (unknown === 0 && passed > 1) return t("All {n} checks pass", { n: passed });
+  return [passed > 0 && t("{n} {n|check passes|checks pass}", { n: passed }), unknown > 0 && t("{n} unknown", { n: unknown })]
+    .filter(Boolean)
+    .join(", ");
+}
+
+class Views extends Part {
+  #tabs = h("div", { role: "tablist", "aria-label": t("View"), onkeydown: (event: KeyboardEvent) => this.#key(event) });
+  #chip = h("button", { type: "button", class: "chip", onclick: () => this.app.look.openPanel("properties") });
+  /** The picture itself says which rules are broken; this says it to those who do not see the picture. */
+  #broken = h("p", { role: "status", class: "hidden" });
+  #details = h(
+    "button",
+    { type: "button", "aria-expanded": "false", "aria-keyshortcuts": singleKey("d"), onclick: () => this.app.look.togglePanel() },
+    t("Details"),
+  );
+
+  setUp() {
+    this.append(this.#tabs, h("span", { class: "space" }), this.#broken, this.#chip, this.#details);
+    this.on(["open", "look"], () => this.#drawTabs());
+    this.on(["open", "moment"], () => this.#drawChips(), { slow: true });
+    this.on(["panel"], () => this.#details.setAttribute("aria-expanded", String(this.app.look.tab !== null)));
+  }
+
+  #drawTabs() {
+    const { system } = this.app.run;
+    const { view } = this.app.look;
+    if (!system) return;
+    const { view_texts } = system;
+    redraw(this.#tabs, [view_texts, view], () =>
+      view_texts.map(({ id, name }) =>
+        h(
+          "button",
+          {
+            type: "button",
+            role: "tab",
+            id: `view-${id}`,
+            key: id,
+            "aria-selected": String(id === view),
+            "aria-controls": "stage",
+            tabindex: id === view ? 0 : -1,
+            onclick: () => this.app.look.setView(id),
+          },
+          name,
+        ),
+      ),
+    );
+  }
+
+  #key(event: KeyboardEvent) {
+    const views = this.app.run.system?.views ?? [];
+    const way = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (!way) return;
+    const to = views.at((views.indexOf(this.app.look.view) + way) % views.length);
+    if (to === undefined) return;
+    this.app.look.setView(to);
+    this.#drawTabs();
+    document.getElementById(`view-${to}`)?.focus();
+    event.preventDefault();
+  }
+
+  #drawChips() {
+    const { lab } = this.app;
+    const { system } = this.app.run;
+    if (!lab || !system) return;
+    const verdicts = lab.verdicts();
+    const many = (status: string) => verdicts.filter((verdict) => verdict.status === status).length;
+    const [violated, unknown, holds] = [many("violated"), many("unknown"), many("holds")];
+    const text = summary(violated, holds, unknown);
+    const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
+    const most = { violated, holds, unknown }[worst];
+    redraw(this.#chip, [worst, text], () => [
+      verdictIcon(worst),
+      h("span", { class: "hidden" }, `${t("Properties")}: `),
+      h("span", { class: "chip-words" }, text),
+      // Where there is no room for words.
+      h("span", { class: "chip-count", "aria-hidden": "true" }, String(most)),
+    ]);
+    this.#chip.classList.toggle("violated", violated > 0);
+    this.#chip.hidden = verdicts.length === 0;
+
+    const foreign = this.app.run.provenance?.matches === false ? [t("This run differs from the shared run.")] : [];
+    setText(
+      this.#broken,
+      [...foreign, ...system.broken.map((mutant) => `${t("Broken rule: {rule}.", { rule: mutant.name })} ${mutant.about}`)].join(
+        " ",
+      ),
+    );
+  }
+}
+customElements.define("netsplit-views", Views);

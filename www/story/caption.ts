@@ -1,0 +1,94 @@
+/**
+ * `<netsplit-caption>`: what just happened, in one sentence. The same sentence is the spoken status, at most one every two
+ * seconds while playing: one that comes sooner waits, and the newest is spoken. A violation is spoken at once.
+ */
+
+import { singleKey } from "../app/preferences.ts";
+import { shortestRun } from "../details/failure-search.ts";
+import { h, redraw, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { time, unbroken } from "../ui/words.ts";
+import { hasReason, openWhy } from "./why.ts";
+
+const SPOKEN_MS_MIN = 2000;
+const LOADING_MS = 400;
+
+class CaptionBar extends Part {
+  #text = h("p", { class: "caption-text" });
+  #more = h("div", { class: "row" });
+  #status = h("p", { role: "status", class: "hidden" });
+  #alert = h("p", { role: "alert", class: "hidden" });
+  #spokenAt = 0;
+  /** Until the newest sentence is spoken; 0 if it was. */
+  #waits = 0;
+
+  setUp() {
+    this.append(h("div", { class: "caption-line" }, this.#text, this.#more), this.#status, this.#alert);
+    this.later(() => {
+      if (!this.app.lab && !this.app.run.failure && !this.app.caption.current.text) setText(this.#text, t("Loading the lab"));
+    }, LOADING_MS);
+    this.on(["open", "caption"], () => this.#draw());
+    // No newer sentence will come while the run is paused.
+    this.on(["moment"], () => this.#waits && !this.app.run.playing && this.#speak());
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    clearTimeout(this.#waits);
+  }
+
+  #draw() {
+    const { text, event, verdict } = this.app.caption.current;
+    setText(this.#text, unbroken(text));
+    this.classList.toggle("violated", verdict !== null);
+    const seen = verdict?.witness ? verdict : null;
+    // A run without user actions cannot be shortened.
+    const shorter = this.app.actions.doneUntil(verdict?.witness?.at_us ?? -1).length > 0;
+    const why = event !== null && hasReason(event) ? event : null;
+    const from = this.app.time.lookedUpFrom;
+    redraw(this.#more, [why, seen, shorter, from?.event], () => [
+      from && h("span", { class: "muted", key: "past" }, t("Any action here starts a new branch.")),
+      from &&
+        h(
+          "button",
+          { type: "button", key: "back", onclick: () => void this.app.time.seekEvent(from.event) },
+          t("Back to {time}", { time: time(from.at_us) }),
+        ),
+      why && h("button", { type: "button", class: "quiet", key: "why", onclick: () => openWhy(this.app, why) }, t("Why?")),
+      seen &&
+        h(
+          "button",
+          {
+            type: "button",
+            key: "witness",
+            "aria-keyshortcuts": singleKey("w"),
+            onclick: () => void this.app.look.showEvidence(seen),
+          },
+          t("Show evidence"),
+        ),
+      seen &&
+        shorter &&
+        h("button", { type: "button", key: "shortest", onclick: () => void shortestRun(this.app, seen) }, t("Shortest run")),
+    ]);
+    // Emptied in between: the same violation, met again, is news.
+    setText(this.#alert, verdict ? text : "");
+    clearTimeout(this.#waits);
+    this.#waits = 0;
+    const wait = this.app.run.playing ? this.#spokenAt + SPOKEN_MS_MIN - performance.now() : 0;
+    // Told already: what was said before is no longer so.
+    if (verdict) setText(this.#status, "");
+    else if (wait > 0) this.#waits = setTimeout(() => this.#speak(), wait);
+    else this.#speak();
+  }
+
+  #speak() {
+    clearTimeout(this.#waits);
+    this.#waits = 0;
+    // Autoplay does not interrupt a screen reader until the user has interacted with the page.
+    if (this.app.run.playing && navigator.userActivation?.hasBeenActive === false) return;
+    this.#spokenAt = performance.now();
+    setText(this.#status, this.app.caption.current.text);
+  }
+}
+customElements.define("netsplit-caption", CaptionBar);

@@ -1,0 +1,237 @@
+/**
+ * `<netsplit-story>`: the scenario's question, its steps, and what came of it. A step is done when its predicate holds in
+ * the run, however that came about. The first open step is the page's only filled button.
+ */
+
+import { HOME, isLink, linkTo, parseAddress } from "../app/address.ts";
+import type { Action, ScenarioText } from "../netsplit.js";
+import { h, redraw, setText } from "../ui/dom.ts";
+import { icon } from "../ui/icons.ts";
+import { language, t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { list } from "../ui/words.ts";
+
+class Story extends Part {
+  #head = h("div", { class: "story-head" });
+  #guess = h("div", { class: "story-guess" });
+  #steps = h("ol", { class: "steps" });
+  #end = h("div", { class: "story-end" });
+  /** Says that the goal is met to those who do not see the end appear. */
+  #said = h("p", { role: "status", class: "hidden" });
+  /** The answer that was chosen, from 0. */
+  #answer: number | null = null;
+  /** Whether the user asked for the explanation before finishing the steps. */
+  #asked = false;
+
+  setUp() {
+    // What stands there while the page loads is of the scenario that it opens with by itself, and in English.
+    const { scenario } = parseAddress(location.hash);
+    if ((scenario ?? HOME) !== HOME || isLink(location.hash) || language() !== "en") this.replaceChildren();
+    this.append(this.#head, this.#guess, this.#steps, this.#end, this.#said);
+    this.on(["open"], () => this.#opened());
+    this.on(["open", "moment"], () => this.#draw(), { slow: true });
+  }
+
+  #opened() {
+    const { scenario } = this.app.run;
+    if (!scenario) return;
+    this.#answer = null;
+    this.#asked = false;
+    this.removeAttribute("data-unfolded");
+    this.querySelector(".opening-story")?.remove();
+    // Who comes from a link of the story before goes on reading at its successor's head.
+    const focused = this.contains(document.activeElement);
+    const other = redraw(this.#head, [scenario.id, scenario.other_rules], () => [
+      h(
+        "h2",
+        { tabindex: -1 },
+        h(
+          "button",
+          { type: "button", class: "unfold", "aria-expanded": "false", onclick: () => this.#unfold() },
+          scenario.question,
+        ),
+        h("span", { class: "question" }, scenario.question),
+      ),
+      h(
+        "p",
+        null,
+        scenario.other_rules
+          ? t("You changed the rules of this run. Finish the steps to see which checks pass.")
+          : scenario.sentences,
+      ),
+    ]);
+    if (focused && other) this.#head.querySelector("h2")?.focus();
+  }
+
+  #unfold() {
+    const open = this.toggleAttribute("data-unfolded");
+    this.querySelector(".unfold")?.setAttribute("aria-expanded", String(open));
+    if (open && document.activeElement?.matches(".told, body")) this.#toEnd();
+  }
+
+  #draw() {
+    const { lab } = this.app;
+    const { scenario } = this.app.run;
+    if (!lab || !scenario) return;
+    const goal = lab.goal();
+    const steps: { done: boolean; text: string; action: Action | null }[] = lab.steps();
+    // What the steps lead to may take longer than they do.
+    if (steps[0] && !goal && steps.every((step) => step.done))
+      steps.push({ done: false, text: t("Watch how it ends"), action: null });
+    const done = steps.map((step) => step.done);
+    const open = done.indexOf(false);
+    const action = steps[open]?.action;
+    const acts = action && !this.app.actions.hasDone(action);
+    const focused = this.contains(document.activeElement);
+    const pressed = document.activeElement?.matches("[data-key=step]");
+    const watched = this.app.run.playing && this.app.time.watched !== null;
+    redraw(this.#steps, [scenario.id, done, goal, acts, watched], () =>
+      steps.map((step, n) => {
+        if (done[n])
+          return h(
+            "li",
+            { class: "done" },
+            icon("tick"),
+            h("span", null, step.text),
+            h("span", { class: "hidden" }, " ", t("Done.")),
+          );
+        if (n !== open) return h("li", null, h("span", null, step.text));
+        // While it plays until then there is nothing to do but to watch.
+        const press = () => (watched ? this.app.time.pause() : void this.app.actions.doStep(n));
+        const label = acts ? step.text : watched ? t("Stop") : t("Play to the next step");
+        const button = h(
+          "button",
+          {
+            type: "button",
+            class: goal || watched ? "" : "primary",
+            key: "step",
+            onclick: press,
+            "aria-describedby": !acts && "then",
+          },
+          label,
+        );
+        return h("li", { "aria-current": "step" }, h("div", null, !acts && h("p", { id: "then" }, step.text), button));
+      }),
+    );
+    // Before the moment that it explains it has not happened.
+    const told = goal || this.#asked;
+    // What happened stands in its place.
+    this.#head.querySelector("p")?.toggleAttribute("hidden", told);
+    this.#drawGuess(scenario, told);
+    this.#drawEnd(scenario, told, done.includes(true));
+    // One thing to press: the next step, or else this.
+    for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", goal);
+    setText(this.#said, goal ? t('The scenario is complete. See "What happened" for the explanation.') : "");
+    // Its button is gone with the last step, or with the question what happens.
+    const step = this.#steps.querySelector("[data-key=step]") as HTMLElement | null;
+    const lost = pressed ? !step : focused && document.activeElement === document.body;
+    if (lost && told) this.#toEnd();
+    else if (lost) step?.focus();
+  }
+
+  #toEnd() {
+    const [strip, heading] = this.#end.querySelectorAll(".told, h3") as NodeListOf<HTMLElement>;
+    (strip?.checkVisibility() ? strip : heading)?.focus();
+    this.#showEnd();
+  }
+
+  /** It is in view from its beginning; and where to go on, if there is room. */
+  #showEnd() {
+    this.scrollTop = this.#end.offsetTop - this.offsetTop;
+  }
+
+  /** @param told whether the answer is */
+  #drawGuess(scenario: ScenarioText, told: boolean) {
+    const { id, prediction } = scenario;
+    redraw(this.#guess, [id, this.#answer, told, scenario.other_rules], () => {
+      if (!prediction || scenario.other_rules || (told && this.#answer === null)) return [];
+      if (told && this.#answer !== null) {
+        const right = this.#answer === prediction.right;
+        const answer = prediction.answers[prediction.right] ?? "";
+        return [
+          h(
+            "p",
+            null,
+            right
+              ? t("You predicted correctly: {answer}.", { answer })
+              : t("You predicted: {guess}. What happened: {answer}.", { guess: prediction.answers[this.#answer] ?? "", answer }),
+          ),
+        ];
+      }
+      return [
+        h(
+          "details",
+          { open: this.#answer !== null },
+          h("summary", { key: "guess" }, t("Make a prediction")),
+          h(
+            "fieldset",
+            { class: "choice" },
+            h("legend", null, prediction.question),
+            prediction.answers.map((answer, n) =>
+              h(
+                "label",
+                null,
+                h("input", {
+                  type: "radio",
+                  name: "guess",
+                  key: `guess${n}`,
+                  checked: this.#answer === n,
+                  onchange: () => this.#guessed(n),
+                }),
+                answer,
+              ),
+            ),
+          ),
+        ),
+      ];
+    });
+  }
+
+  #guessed(n: number) {
+    this.#answer = n;
+    this.#draw();
+  }
+
+  /** What the checks say of a run that the scenario's own explanation is not about. */
+  #checks() {
+    const verdicts = this.app.run.need().verdicts();
+    const failed = verdicts.filter(({ status }) => status === "violated");
+    const all = verdicts.length;
+    const found = failed.length
+      ? t("{n} of {all} checks failed: {names}.", { n: failed.length, all, names: list(failed.map(({ name }) => name)) })
+      : t("None of the {all} checks failed.", { all });
+    return `${found} ${t("The scenario's explanation applies only to its original rules.")}`;
+  }
+
+  #drawEnd(scenario: ScenarioText, told: boolean, begun: boolean) {
+    const { catalogue } = this.app.wasm;
+    const tell = () => {
+      this.#asked = true;
+      this.#draw();
+    };
+    const happened = told && scenario.other_rules ? this.#checks() : scenario.happened;
+    const drawn = redraw(this.#end, [scenario.id, told ? catalogue.length : begun, told && happened], () => {
+      if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
+      const [next, ...others] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
+      return [
+        // Where the story is a strip, this unfolds it.
+        h("button", { type: "button", class: "told", onclick: () => this.#unfold() }, t("What happened")),
+        h("h3", { tabindex: -1 }, t("What happened")),
+        h("p", null, happened),
+        next && h("a", { class: "next", href: linkTo(next.id) }, t("Next:"), " ", next.title),
+        others.length > 0 &&
+          h(
+            "p",
+            null,
+            t("Or:"),
+            " ",
+            ...others.flatMap((card, n) => [n > 0 && ", ", h("a", { href: linkTo(card.id) }, card.title)]),
+            ".",
+          ),
+        scenario.sources.length > 0 && h("p", { class: "sources" }, scenario.sources.join("; ")),
+      ];
+    });
+    if (drawn && told) this.#showEnd();
+  }
+}
+customElements.define("netsplit-story", Story);

@@ -1,0 +1,93 @@
+/**
+ * Why?: the reason of an event, the rules that decided it, in words and as they stand in the protocol's source, and the
+ * earlier event that caused it.
+ */
+
+import type { App } from "../app/app.ts";
+import { ruleCode, rulesOf, ruleWords } from "../details/rule-code.ts";
+import type { EventRow, RuleSource as Rule } from "../netsplit.js";
+import { openDialog } from "../ui/dialog.ts";
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { time } from "../ui/words.ts";
+
+export function openWhy(app: App, event: EventRow) {
+  openDialog(t("Why?"), (close) => [
+    h("p", null, event.text),
+    h(
+      "ul",
+      { class: "notes" },
+      event.notes.filter((note) => note.text !== event.text).map((note) => h("li", null, note.text)),
+    ),
+    h(
+      "div",
+      { class: "decided" },
+      ...[...decided(app, event)]
+        .flatMap(([protocol, names]) => told(app, protocol, names))
+        .map((parts) => h("section", null, ...parts)),
+    ),
+    ...caused(app, event, close),
+  ]);
+}
+
+/** The rules that decided an event, by the protocol whose they are: a note's key begins with it. Locks may rest on Raft. */
+function decided(app: App, event: EventRow): Map<string, string[]> {
+  const own = app.run.system?.id ?? "";
+  const noted = event.notes.map(({ key, rule }) => ({ protocol: key.split(".")[0] ?? own, rule }));
+  const first = { protocol: noted.find(({ rule }) => rule === event.rule)?.protocol ?? own, rule: event.rule };
+  const names: Map<string, string[]> = new Map();
+  for (const { protocol, rule } of [first, ...noted]) {
+    const known = names.get(protocol) ?? [];
+    if (rule !== null && !known.includes(rule)) names.set(protocol, [...known, rule]);
+  }
+  return names;
+}
+
+function caused(app: App, event: EventRow, close: () => void) {
+  const n = event.cause_n;
+  const cause = n === null ? undefined : app.lab?.events(n, n + 1).find((row) => row.n === n);
+  if (!cause) return [];
+  const go = () => {
+    close();
+    void app.time.lookUp(cause.n + 1);
+  };
+  return [
+    h("h3", null, t("Caused by")),
+    h("p", null, `${time(cause.at_us)} ${cause.text}`),
+    h("button", { type: "button", onclick: go }, t("Go there")),
+  ];
+}
+
+function told(app: App, protocol: string, names: string[]) {
+  const { source = "", rules = [] } = rulesOf(app, protocol) ?? {};
+  return withBroken(app, names, rules).map((name) => {
+    const rule = rules.find((each) => each.name === name);
+    return rule ? tell(app, rule, source) : [h("p", null, t("Decided by the rule"), " ", h("code", null, name))];
+  });
+}
+
+/** A rule that uses a broken one is broken, too: that one is told after it. */
+function withBroken(app: App, names: string[], rules: Rule[]) {
+  const broken = (app.run.system?.broken ?? []).map((mutant) => mutant.rule);
+  const used = broken.filter((name) =>
+    rules.some((rule) => names.includes(rule.name) && rule.right.some((text) => text.includes(`self.${name}(`))),
+  );
+  return [...new Set([...names, ...used])];
+}
+
+function tell(app: App, rule: Rule, source: string) {
+  const mutant = app.run.system?.broken.find((each) => rule.wrong.some((wrong) => wrong.mutant === each.id));
+  const wrong = rule.wrong.find((each) => each.mutant === mutant?.id);
+  return [
+    h("h3", null, t("The rule"), " ", h("code", null, rule.name)),
+    ...ruleWords(rule),
+    ...(mutant ? [h("p", { class: "broken" }, t("This rule is broken in this run."), " ", mutant.about)] : []),
+    ruleCode(rule, wrong?.lines),
+    ...(wrong ? [h("p", null, t("The correct rule:")), ruleCode(rule)] : []),
+    h("p", { class: "muted" }, t("{file}, line {n}", { file: source, n: rule.line })),
+  ];
+}
+
+/** Whether there is more to say of it than its sentence: then *Why?* is offered. */
+export const hasReason = (event: EventRow) =>
+  event.rule !== null || event.cause_n !== null || event.notes.some((note) => note.text !== event.text);

@@ -1,0 +1,290 @@
+/**
+ * `<netsplit-zoom>`, in the time bar: its window of time. Once a run is long, or the user zooms, a thin line above the marks
+ * says where the window lies in all that was played: it can be dragged, and a double click shows all. From then on the marks
+ * are its own.
+ *
+ * On the scrubber + and - zoom and 0 shows all, or no longer; so does the wheel with Ctrl, or two fingers on a touchpad;
+ * sideways it moves.
+ */
+
+import type { App } from "../app/app.ts";
+import type { Mark } from "../netsplit.js";
+import { h, redraw, s, setText } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { time } from "../ui/words.ts";
+import { shape } from "./bar.ts";
+import { timeScale, timeWindow } from "./window.ts";
+
+/** More commits than this are drawn as a band. */
+const TICKS_MAX = 60;
+
+class Zoom extends Part {
+  #marks = s("svg", { class: "marks", "aria-hidden": "true" });
+  #part = h("i");
+  #cursor = h("b");
+  #whole = h(
+    "div",
+    { class: "time-whole", hidden: true, "aria-hidden": "true", ondblclick: () => this.#window.all() },
+    this.#part,
+    this.#cursor,
+  );
+  #said = h("span", { role: "status", class: "hidden" });
+  /** Where there is room below the scrubber, which has a text for ears. */
+  #key = h("ul", { "aria-hidden": "true" });
+  #switch = button(t("All"), t("Show the whole run"), () => this.#all());
+  #buttons = h(
+    "div",
+    { role: "group", hidden: true, "aria-label": t("Visible time range") },
+    button("\u2212", t("Zoom out"), () => this.#zoom(2)),
+    button("+", t("Zoom in"), () => this.#zoom(0.5)),
+    this.#switch,
+  );
+  /** The window stays fixed while the user drags the scrubber. */
+  #grasped = false;
+  /** Said to the scrubber when this is gone. */
+  #ends = new AbortController();
+
+  setUp() {
+    const { signal } = this.#ends;
+    const scrubber = this.#scrubber;
+    // The time bar draws marks as long as it has a place for them.
+    scrubber.querySelector(".marks")?.replaceWith(this.#marks);
+    scrubber.append(this.#whole);
+    this.append(this.#buttons, this.#said, this.#key);
+    scrubber.addEventListener("keydown", (event) => this.#press(event), { signal });
+    scrubber.addEventListener("wheel", (event) => this.#wheel(event), { signal, passive: false });
+    scrubber.addEventListener("pointerdown", ({ button }) => button === 0 && this.#grasp(true), { signal });
+    for (const type of ["pointerup", "pointercancel"]) addEventListener(type, () => this.#grasp(false), { signal });
+    this.#whole.addEventListener("pointerdown", (event) => this.#hold(event));
+    this.#whole.addEventListener("pointermove", (event) => this.#whole.hasPointerCapture(event.pointerId) && this.#moveTo(event));
+    this.on(["open", "moment", "look"], () => this.#draw());
+    this.on(["open", "moment", "look"], () => this.#align(), { slow: true });
+    this.on(["open", "moment"], () => this.#drawMarks(), { slow: true });
+    this.onResize(() => this.#resized(), this.#marks);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#grasp(false);
+    this.#ends.abort();
+  }
+
+  get #window() {
+    return timeWindow(this.app);
+  }
+
+  get #scrubber() {
+    return this.closest("netsplit-time")?.querySelector(".scrubber") as HTMLElement;
+  }
+
+  #resized() {
+    this.#align();
+    this.#draw();
+    this.#drawMarks();
+  }
+
+  #draw() {
+    const { lab } = this.app;
+    const width = this.#marks.clientWidth;
+    if (!lab || width === 0) return;
+    const window = this.#window;
+    window.follow();
+    const { at_us } = lab.cursor();
+    const { isPart, end } = window;
+    // A diagram has the same.
+    const elsewhere = this.app.look.diagram !== null;
+    const idle = elsewhere || (!isPart && !window.isLong);
+    // If one of these buttons had the focus, move it to the scrubber.
+    if (idle && this.#buttons.contains(document.activeElement)) this.#scrubber.querySelector("input")?.focus();
+    this.#buttons.hidden = idle;
+    this.#whole.hidden = elsewhere || !isPart;
+    this.#switch.setAttribute("aria-pressed", String(window.isAll));
+    this.#drawRange(at_us, end);
+    if (this.#whole.hidden) return;
+    const { from, to } = window.shown;
+    const share = (us: number) => Math.min(1, Math.max(0, us / end));
+    this.#part.style.left = `${100 * share(from)}%`;
+    this.#part.style.width = `${100 * (share(to) - share(from))}%`;
+    this.#cursor.style.left = `${100 * share(at_us)}%`;
+  }
+
+  /** The scrubber reaches as far as something was played: what is to come cannot be chosen. */
+  #drawRange(at_us: number, end: number) {
+    const range = this.#scrubber.querySelector("input") as HTMLInputElement;
+    const { from, to, x, thumb } = timeScale(this.app, this.#marks.clientWidth);
+    const [first, last] = [Math.max(0, Math.round(from)), Math.round(Math.min(to, end))];
+    range.min = String(first);
+    range.max = String(last);
+    range.value = String(at_us);
+    const whole = from >= 0 && to <= end;
+    range.style.marginLeft = whole ? "" : `${x(first) - thumb}px`;
+    range.style.width = whole ? "" : `${x(last) - x(first) + 2 * thumb}px`;
+  }
+
+  /** One cursor line runs through the time bar and the view above it: the scrubber begins and ends where the view's axis does. */
+  #align() {
+    const bar = this.closest("netsplit-time") as HTMLElement;
+    const axis = this.#axis();
+    bar.toggleAttribute("data-axis", axis !== null);
+    if (!axis) return;
+    const { left, right } = bar.getBoundingClientRect();
+    bar.style.setProperty("--axis-left", `${Math.round(axis.left - left)}px`);
+    bar.style.setProperty("--axis-right", `${Math.round(right - axis.right)}px`);
+  }
+
+  /** Where the axis lies in the page; null if the view has none, or if there are two. */
+  #axis() {
+    const { settings } = this.app;
+    const { view } = this.app.look;
+    const stage = this.closest("netsplit-lab")?.querySelector("netsplit-stage");
+    if (!stage || stage.querySelector("netsplit-stage")) return null;
+    // Where it is a part of the view, that is called like it.
+    const part = document.getElementById(`${stage.id}-${view}`);
+    if (part) return part.getBoundingClientRect();
+    const { painted } = this.#window;
+    const diagram = stage.querySelector(".st-plot")?.getBoundingClientRect();
+    return painted && diagram
+      ? { left: diagram.left + painted.left * settings.zoom, right: diagram.left + painted.right * settings.zoom }
+      : null;
+  }
+
+  #drawMarks() {
+    const { lab } = this.app;
+    const width = this.#marks.clientWidth;
+    if (!lab || width === 0) return;
+    const { from, to, x } = timeScale(this.app, width);
+    const marks = lab.marks().filter(({ at_us }) => at_us >= from && at_us <= to);
+    const met = timeMarks().filter(([name]) => marks.some((mark) => mark.shape === name));
+    redraw(
+      this.#key,
+      met.map(([name]) => name),
+      () =>
+        met.map(([name, label]) =>
+          h("li", null, s("svg", { class: "marks", viewBox: "-8 0 16 16" }, shape({ shape: name, label }, 0)), label),
+        ),
+    );
+    redraw(this.#marks, [width, from, to, marks.map(({ at_us, shape }) => [at_us, shape])], () => {
+      const commits = marks.filter((mark) => mark.shape === "commit");
+      const others = marks.filter((mark) => mark.shape !== "commit");
+      return [
+        commits.length > TICKS_MAX
+          ? band(
+              commits.map((mark) => x(mark.at_us)),
+              width,
+            )
+          : commits.map((mark) => shape(mark, x(mark.at_us))),
+        others.map((mark) => shape(mark, x(mark.at_us))),
+      ].flat();
+    });
+  }
+
+  // ---- zooming and moving
+
+  /**
+   * @param factor less than 1 comes nearer
+   * @param at what stays in its place; the cursor
+   */
+  #zoom(factor: number, at = this.app.lab?.cursor().at_us) {
+    this.#window.zoom(factor, at);
+    this.#say();
+  }
+
+  /** All of it, and back to the window that stands by itself. */
+  #all() {
+    if (this.#window.isAll) this.#window.free();
+    else this.#window.all();
+    this.#say();
+  }
+
+  #say() {
+    const { from, to } = this.#window.shown;
+    setText(this.#said, t("From {from} to {to}", { from: time(Math.max(0, from)), to: time(Math.min(to, this.#window.end)) }));
+  }
+
+  #press(event: KeyboardEvent) {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key === "+" || event.key === "=") this.#zoom(0.5);
+    else if (event.key === "-") this.#zoom(2);
+    else if (event.key === "0") this.#all();
+    else return;
+    event.preventDefault();
+  }
+
+  #wheel(event: WheelEvent) {
+    const { left, width } = this.#marks.getBoundingClientRect();
+    const unit = event.deltaMode === 1 ? 16 : 1;
+    const window = this.#window;
+    if (event.ctrlKey) {
+      const { at } = timeScale(this.app, width);
+      window.zoom(Math.exp(Math.max(-80, Math.min(80, event.deltaY * unit)) / 240), at(event.clientX - left));
+    } else if (window.isPart && Math.abs(event.deltaX) > Math.abs(event.deltaY)) window.pan((event.deltaX * unit) / width);
+    else return;
+    event.preventDefault();
+  }
+
+  #grasp(held: boolean) {
+    if (held === this.#grasped) return;
+    this.#grasped = this.#window.held = held;
+    if (!held) this.app.changed("moment");
+  }
+
+  #hold(event: PointerEvent) {
+    if (event.button !== 0) return;
+    this.#whole.setPointerCapture(event.pointerId);
+    this.#moveTo(event);
+  }
+
+  /** @param event its place comes into the middle */
+  #moveTo({ clientX }: PointerEvent) {
+    const { left, width } = this.#whole.getBoundingClientRect();
+    this.#window.center(((clientX - left) / width) * this.#window.end);
+  }
+}
+customElements.define("netsplit-zoom", Zoom);
+
+const button = (text: string, label: string, onclick: () => void) =>
+  h("button", { type: "button", class: "quiet", "aria-label": label, title: label, onclick }, text);
+
+/** How many commits there are along the time, as columns of different height. */
+function band(xs: number[], width: number) {
+  const step = 4;
+  const columns = new Array(Math.ceil(width / step) + 1).fill(0);
+  for (const x of xs) columns[Math.floor(x / step)] += 1;
+  const most = Math.max(...columns);
+  return columns.flatMap((n, at) => {
+    if (n === 0) return [];
+    const height = 2 + (6 * n) / most;
+    return [s("rect", { class: "commit", x: at * step, y: 8 - height / 2, width: step - 1, height })];
+  });
+}
+
+/** Gives its time bar a window, also when the bar is made anew. */
+export function offerZoom(app: App) {
+  const offer = () => {
+    const bar = document.querySelector("netsplit-time");
+    if (bar && !bar.querySelector("netsplit-zoom")) bar.querySelector(".fork")?.after(document.createElement("netsplit-zoom"));
+  };
+  app.on(["open"], offer);
+}
+
+export function prepareLongRuns(app: App) {
+  app.on(["open", "settings"], () => pauseAtAnswer(app));
+  pauseAtAnswer(app);
+  offerZoom(app);
+}
+
+/**
+ * Playback pauses at the scenario's goal at any speed, and Play continues from there. Turning off pausing at violations turns
+ * this off too, because the goal is often a violation.
+ */
+const pauseAtAnswer = (app: App) => app.lab?.pauseOn("goal", app.settings.values.stopAtViolation);
+
+/** In the order in which they are met. */
+export const timeMarks: () => [Mark["shape"], string][] = () => [
+  ["epoch", t("new leader")],
+  ["commit", t("commit")],
+  ["fault", t("fault")],
+  ["violation", t("violation")],
+  ["intervention", t("your action")],
+];

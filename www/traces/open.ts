@@ -1,0 +1,230 @@
+/**
+ * Opens a trace of another program: reads it in slices, says what is wrong with it and what was expected, and asks for the
+ * patterns where the file does not bring them.
+ */
+
+import type { App } from "../app/app.ts";
+import { Stopped } from "../app/core.ts";
+import type { OpenTrace } from "../app/runs.ts";
+import type { FindingRow, TraceFile } from "../netsplit.js";
+import { manualLink, openDialog } from "../ui/dialog.ts";
+import { h, redraw } from "../ui/dom.ts";
+import { language, t } from "../ui/language.ts";
+import { count, refusal } from "../ui/words.ts";
+import { showTraces } from "./trace.ts";
+
+type Patterns = { parser: string; delimiter: string };
+
+/** Bytes that are handed over at a time. */
+const PIECE = 1 << 20;
+const PROGRESS_MS = 200;
+const SIZE_MAX = 1 << 30;
+
+/** Traces that are kept. */
+const TRACES_MAX = 6;
+
+/** Parsers that many logs are read with. */
+const presets: () => [string, string][] = () => [
+  ["GoVector", String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`],
+  ["ShiViz", String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`],
+  ["TSViz", String.raw`(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n(?<event>.*)`],
+];
+
+/** @param patterns if the file does not begin with them */
+export async function openTrace(app: App, file: Blob, name: string, patterns: Patterns | null = null) {
+  const stop = new AbortController();
+  const bar = h("progress", { max: 1000, value: 0, "aria-label": t("Reading {file}", { file: name }) });
+  const said = h("p", { role: "status" }, t("Reading {file}", { file: name }));
+  const dialog = openDialog(t("Open {file}", { file: name }), (close) => [
+    said,
+    bar,
+    h("div", { class: "row" }, h("button", { type: "button", onclick: close }, t("Cancel"))),
+  ]);
+  dialog.addEventListener("close", () => stop.abort());
+  const trace = await read(app, file, patterns, stop.signal, (trace) => {
+    const { permille, events } = trace.progress();
+    bar.value = permille;
+    if (events > 0) said.textContent = t("Reading {file}: {n} events", { file: name, n: count(events) });
+  });
+  const cancelled = stop.signal.aborted;
+  dialog.close();
+  if (typeof trace === "string") {
+    if (!cancelled) openDialog(t("This file cannot be opened"), () => [h("p", null, trace)]);
+    return;
+  }
+  const about = trace.about(language());
+  if (about.executions.length > 0)
+    return addTrace(app, { n: (opened += 1), file: trace, source: file, name, execution: 0, event: null });
+  trace.free();
+  refuse(app, file, name, about.findings, patterns);
+}
+
+/** @param trace one more under *Your files* */
+function addTrace(app: App, trace: OpenTrace) {
+  app.runs.traces.push(trace);
+  if (app.runs.traces.length > TRACES_MAX) app.runs.traces.shift()?.file.free();
+  void showTrace(app, trace);
+}
+
+/** Shows it, or the lab's run again. */
+export function showTrace(app: App, trace: OpenTrace | null) {
+  if (trace) {
+    if (app.run.playing) app.time.pause();
+    if (!followed) showTraces(app);
+    followed = true;
+  }
+  app.runs.trace = trace;
+  app.runs.title();
+  app.changed("open", "panel", "look");
+}
+
+/** Whether the stage minds which trace is shown: from the first one on. */
+let followed = false;
+/** How many were opened. */
+let opened = 0;
+
+/** Why not. */
+async function read(
+  app: App,
+  file: Blob,
+  patterns: Patterns | null,
+  signal: AbortSignal,
+  tell: (trace: TraceFile) => void,
+): Promise<TraceFile | string> {
+  if (file.size > SIZE_MAX) return t("The file is too large. The limit is 1 GB.");
+  if (!app.wasm.core) throw new Stopped("no lab is loaded");
+  const begun = app.wasm.core.beginTrace({ size: file.size, ...patterns });
+  if (!begun.ok) return refusal(begun.error);
+  const trace = begun.value;
+  const timer = setInterval(() => tell(trace), PROGRESS_MS);
+  try {
+    for (let at = 0; at < file.size && !signal.aborted; at += PIECE) {
+      const pushed = trace.push(new Uint8Array(await file.slice(at, at + PIECE).arrayBuffer()));
+      if (!pushed.ok) return refusal(pushed.error);
+    }
+    const done = await trace.read({ signal });
+    if (done.ok) return trace;
+    trace.free();
+    return refusal(done.error);
+  } catch (error) {
+    // If the lab has crashed, the trace's memory is already gone.
+    if (!app.run.failure) trace.free();
+    return String(error);
+  } finally {
+    clearInterval(timer);
+  }
+}
+
+function refuse(app: App, file: Blob, name: string, found: FindingRow[], patterns: Patterns | null) {
+  const again = (close: () => void) => () => {
+    close();
+    openPatterns(app, { file, name }, patterns);
+  };
+  openDialog(t("This file cannot be opened"), (close) => [
+    h("p", null, t("{file} contains no readable events.", { file: name })),
+    findings(found),
+    h("div", { class: "row" }, h("button", { type: "button", onclick: again(close) }, t("Try another parser…"))),
+    h("p", { class: "manual" }, manualLink("trace-format", t("Trace format"))),
+  ]);
+}
+
+/** @param found what was found, each with its place, the line, and what was expected */
+export function findings(found: FindingRow[]) {
+  return h(
+    "ul",
+    { class: "findings" },
+    found.map((each) =>
+      h(
+        "li",
+        { class: each.weight },
+        h(
+          "p",
+          null,
+          each.line > 0 &&
+            h("strong", null, t("Line {line}, column {column}:", { line: count(each.line), column: Math.max(1, each.column) })),
+          each.line > 0 && " ",
+          each.message,
+        ),
+        each.excerpt !== "" && h("pre", { tabindex: 0 }, each.excerpt),
+        h("p", { class: "muted" }, each.hint),
+      ),
+    ),
+  );
+}
+
+/** Asks for the patterns; without a file, for the log itself, too. What is wrong with a pattern is said while it is typed. */
+export function openPatterns(app: App, source: { file: Blob; name: string } | null, patterns: Patterns | null = null) {
+  const all = presets();
+  const log = h("textarea", { rows: 8, spellcheck: "false", required: true });
+  const parser = h("input", {
+    value: patterns?.parser ?? all[0]?.[1] ?? "",
+    spellcheck: "false",
+    autocapitalize: "off",
+    autocomplete: "off",
+    "aria-describedby": "parser-wrong",
+    oninput: () => check(),
+  });
+  const delimiter = h("input", {
+    value: patterns?.delimiter ?? "",
+    spellcheck: "false",
+    autocapitalize: "off",
+    autocomplete: "off",
+    "aria-describedby": "delimiter-wrong",
+    oninput: () => check(),
+  });
+  const wrongParser = h("div", { id: "parser-wrong", role: "status" });
+  const wrongDelimiter = h("div", { id: "delimiter-wrong", role: "status" });
+  const check = () => {
+    tellPattern(app, "parser", parser, wrongParser);
+    tellPattern(app, "delimiter", delimiter, wrongDelimiter);
+  };
+  const choose = (pattern: string) => () => {
+    parser.value = pattern;
+    check();
+    parser.focus();
+  };
+  openDialog(source ? t("Read {file} with another parser", { file: source.name }) : t("Paste a trace"), (close) => [
+    h(
+      "form",
+      {
+        class: "patterns",
+        onsubmit: (event: Event) => {
+          event.preventDefault();
+          close();
+          const { file, name } = source ?? { file: new Blob([log.value]), name: t("Pasted trace") };
+          void openTrace(app, file, name, { parser: parser.value, delimiter: delimiter.value });
+        },
+      },
+      !source && h("label", { class: "field" }, t("Log"), log),
+      h("label", { class: "field" }, t("Parser: a regular expression with the groups host, clock and event"), parser),
+      wrongParser,
+      h(
+        "div",
+        { class: "row" },
+        all.map(([name, pattern]) => h("button", { type: "button", class: "quiet", onclick: choose(pattern) }, name)),
+      ),
+      h("label", { class: "field" }, t("Delimiter between executions (optional)"), delimiter),
+      wrongDelimiter,
+      h("div", { class: "row" }, h("button", { type: "submit" }, t("Open"))),
+      h("p", { class: "manual" }, manualLink("trace-format", t("Trace format"))),
+    ),
+  ]);
+  check();
+  (source ? parser : log).focus();
+}
+
+function tellPattern(app: App, which: "parser" | "delimiter", input: HTMLInputElement, said: HTMLElement) {
+  const found = app.wasm.core?.checkPattern(which, input.value) ?? [];
+  input.setAttribute("aria-invalid", String(found.length > 0));
+  redraw(said, found, () =>
+    found.map((each) =>
+      h(
+        "p",
+        null,
+        h("strong", null, t("Column {column}:", { column: each.column })),
+        ` ${each.message} `,
+        h("span", { class: "muted" }, each.hint),
+      ),
+    ),
+  );
+}

@@ -1,0 +1,50 @@
+/** Form fields. Text to copy is shown in a field too, in case the browser blocks the clipboard. */
+
+import { h } from "./dom.ts";
+import { t } from "./language.ts";
+
+export function field(label: string, control: HTMLElement) {
+  return h("label", { class: "field" }, h("span", null, label), control);
+}
+
+export function select(name: string, options: [string, string][], chosen?: string) {
+  return h(
+    "select",
+    { name },
+    options.map(([value, label]) => h("option", { value, selected: value === chosen }, label)),
+  );
+}
+
+export function lineToCopy(text: string): HTMLInputElement {
+  const input = h("input", { readonly: true, value: text, onfocus: () => input.select() });
+  return input;
+}
+
+/** @param input what it holds when it is copied */
+export function copyable(label: string, input: HTMLInputElement | HTMLTextAreaElement) {
+  const said = h("span", { role: "status" });
+  return h(
+    "div",
+    { class: "copyable" },
+    h("label", { class: "field" }, h("span", null, label), input),
+    h(
+      "button",
+      { type: "button", onclick: () => void copy(input.value, said, input), "aria-label": t("Copy: {what}", { what: label }) },
+      t("Copy"),
+    ),
+    said,
+  );
+}
+
+/** @param input where the user can copy it */
+export async function copy(text: string, said: HTMLElement, input?: HTMLInputElement | HTMLTextAreaElement) {
+  try {
+    await navigator.clipboard.writeText(text);
+    said.textContent = t("Copied.");
+  } catch {
+    input?.select();
+    said.textContent = input
+      ? t("The text is selected. Copy it with the keyboard.")
+      : t("This browser blocks copying. Save a file instead.");
+  }
+}

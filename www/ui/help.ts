@@ -1,0 +1,83 @@
+/** The Help dialog: legend, links to the manual, and keyboard shortcuts. */
+
+import type { App } from "../app/app.ts";
+import { manualLink, openDialog } from "./dialog.ts";
+import { h } from "./dom.ts";
+import { t } from "./language.ts";
+import { legend } from "./legend.ts";
+
+const manual = () => [
+  manualLink("index", t("Overview")),
+  manualLink("embedding", t("Embedding")),
+  manualLink("publishing", t("Publishing")),
+  manualLink("command-line", t("Command line")),
+  manualLink("javascript", t("JavaScript API")),
+  manualLink("performance", t("Performance")),
+  manualLink("trace-format", t("Trace format")),
+  manualLink("translating", t("Translating")),
+  manualLink("adding-a-system", t("Adding a system")),
+];
+
+const keys: () => [string[], string][] = () => [
+  [[t("Space"), "K"], t("Play or pause")],
+  [[t("Left"), t("Right")], t("One event back or forward")],
+  [[t("Shift + Left"), t("Shift + Right")], t("Previous or next key event")],
+  [[t("Page up"), t("Page down")], t("Previous or next key event (on the time bar, or anywhere in presentation mode)")],
+  [[t("Home"), t("End")], t("Go to the start or to the furthest point played")],
+  [["+", "-"], t("Faster, slower")],
+  [["F"], t("Fork: start a new branch here")],
+  [["B", t("Shift + B")], t("Next or previous fork")],
+  [[t("Ctrl + Z")], t("Undo your last action")],
+  [["C"], t("Send a request")],
+  [["D"], t("Details")],
+  [["W"], t("Show evidence of a violation")],
+  [[t("Up"), t("Down")], t("In the cluster: move through nodes, then messages")],
+  [[t("Enter"), t("Shift + F10")], t("In the cluster: open the action menu")],
+  [[t("Space"), t("Shift + Up"), t("Shift + Down")], t("In the cluster: select several nodes")],
+  [[t("Alt + arrows")], t("In the cluster: move the node")],
+  [["Z", t("Shift + Z"), "0"], t("In the cluster: zoom in, zoom out, show all")],
+  [[t("Ctrl + arrows")], t("In the cluster or logs: pan the view")],
+  [[t("Left"), t("Right"), t("Up"), t("Down")], t("In the space-time diagram: move along or between lanes")],
+  [[t("Shift + Left"), t("Shift + Right")], t("In the space-time diagram: follow a message to its cause or effect")],
+  [[t("Enter"), t("Shift + Enter")], t("In the space-time diagram: select an event, show the causal chain to another")],
+  [[t("Home"), t("End")], t("In the space-time diagram: scroll back or forward")],
+  [["+", "-", "0"], t("On the time bar or in the space-time diagram: zoom in, zoom out, show all")],
+  [["/"], t("In the space-time diagram: find events")],
+  [["N", t("Shift + N")], t("In the space-time diagram: next or previous match or difference")],
+  [["F2"], t("On a branch: rename it")],
+  [[t("Esc")], t("Close the menu, mode, comparison, panel or selection, in that order")],
+  [["?"], t("Show this help")],
+];
+
+export function openHelp(app: App) {
+  const seen = legend(app);
+  openDialog(t("Help"), () => [
+    ...(seen.length > 0 ? [h("h3", null, t("What you see")), ...seen] : []),
+    h("h3", null, t("Manual")),
+    h(
+      "ul",
+      { class: "manual" },
+      manual().map((link) => h("li", null, link)),
+    ),
+    h("h3", null, t("Keyboard shortcuts")),
+    h(
+      "dl",
+      { class: "keys" },
+      keys().flatMap(([names, does]) => [
+        h(
+          "dt",
+          null,
+          names.flatMap((key, n) => [n > 0 ? " " : null, h("kbd", null, key)]),
+        ),
+        h("dd", null, does),
+      ]),
+    ),
+    h(
+      "p",
+      null,
+      t(
+        "Draw a line across the cluster to partition the network. Hold Shift and drag around nodes to select them. You can turn off global single-key shortcuts under Display.",
+      ),
+    ),
+  ]);
+}

@@ -1,0 +1,145 @@
+/**
+ * What the shapes on the stage mean, drawn as they are there. Only what the open run has is named: the roles that its nodes
+ * play now, the kinds of messages that its system knows, a log if there is one.
+ */
+
+import type { App } from "../app/app.ts";
+import type { Mark, NodeRow, SystemText } from "../netsplit.js";
+import { shape } from "../time/bar.ts";
+import { timeMarks } from "../time/zoom.ts";
+import { h, s } from "./dom.ts";
+import { t } from "./language.ts";
+import { list } from "./words.ts";
+
+type MessageKind = SystemText["messages"][number];
+
+/** A mark, and what it says. */
+type Entry = [Element, string];
+
+/** More kinds than this of one shape are not all named. */
+const KINDS = 4;
+
+/** Nothing where no run is on the stage. */
+export function legend({ lab, run: { system }, runs: { trace } }: App): HTMLElement[] {
+  if (!lab || !system || trace) return [];
+  const nodes = lab.nodes();
+  const servers = nodes.filter(({ client }) => !client);
+  return [
+    part(t("Nodes"), [...rolesOf(servers), ...nodeMarks(nodes, servers, system.epoch_name)]),
+    part(t("Messages"), messageMarks(system.messages)),
+    part(t("Faults"), faultMarks()),
+    part(
+      t("Marks on the timeline"),
+      timeMarks().map(([name, label]) => [timeMark(name, label), label]),
+    ),
+  ];
+}
+
+function part(title: string, entries: Entry[]) {
+  return h(
+    "section",
+    null,
+    h("h4", null, title),
+    h(
+      "ul",
+      { class: "legend" },
+      entries.map(([mark, text]) => h("li", null, mark, h("span", null, text))),
+    ),
+  );
+}
+
+/** The letters at one o'clock. */
+function rolesOf(servers: NodeRow[]): Entry[] {
+  const roles = new Map(servers.filter(({ status }) => status !== "not-started").map(({ role }) => [role.key, role]));
+  return [...roles.values()].map(({ letter, name }) => [mark(circle(8), text(letter)), `${letter}: ${name}`]);
+}
+
+/** @param epoch what their numbers are */
+function nodeMarks(nodes: NodeRow[], servers: NodeRow[], epoch: string): Entry[] {
+  const marks: (Entry | false)[] = [
+    nodes.some(({ client }) => client) && [mark(s("rect", { x: -8, y: -8, width: 16, height: 16, rx: 4 })), t("A client")],
+    servers.some((node) => node.epoch !== null) && [
+      mark(circle(8, "full"), text("2", "on-full")),
+      t("Number and color: its {epoch}", { epoch }),
+    ],
+    servers.some(({ timers }) => timers.some(({ main }) => main)) && [
+      mark(circle(5), s("path", { class: "ring", d: "M0-9A9 9 0 1 1-9 0" })),
+      t("Ring: time left on its timer"),
+    ],
+    servers.some(({ log }) => log) && [
+      mark(
+        s("path", { d: "M-10 4H10" }),
+        s("rect", { class: "full", x: -10, y: -4, width: 9, height: 8 }),
+        s("rect", { x: -1, y: -4, width: 6, height: 8 }),
+      ),
+      t("Its log: committed entries are filled"),
+    ],
+  ];
+  return marks.filter((each) => each !== false);
+}
+
+/** What each shape of a message is for. */
+const purposes: () => Record<MessageKind["shape"], string> = () => ({
+  data: t("Data"),
+  control: t("Control"),
+  election: t("Election"),
+});
+
+function messageMarks(kinds: MessageKind[]): Entry[] {
+  const shapes = [...new Set(kinds.map(({ shape }) => shape))];
+  /** @param shape replies are named like what they answer */
+  const named = (shape: MessageKind["shape"]) => {
+    const same = kinds.filter((kind) => kind.shape === shape);
+    const asking = same.filter((kind) => kind.class !== "reply");
+    const names = [...new Set((asking.length > 0 ? asking : same).map(({ name }) => name))];
+    return names.length > KINDS ? `${names.slice(0, KINDS).join(", ")}..` : list(names);
+  };
+  const [first = "data"] = shapes;
+  const marks: (Entry | false)[] = [
+    ...shapes.map((shape) => [mark(glyph(shape, "full")), `${purposes()[shape]}: ${named(shape)}`] as Entry),
+    kinds.some((kind) => kind.class !== "reply") && [mark(glyph(first, "full")), t("Filled: a request or one-way message")],
+    kinds.some((kind) => kind.class === "reply") && [
+      mark(glyph(first), s("path", { d: "M-3 0H3M0-3V3" })),
+      t("Hollow: a reply; + is yes, - is no"),
+    ],
+    [mark(s("path", { class: "strong", d: "M-6-6 6 6M-6 6 6-6" })), t("Lost here")],
+    [
+      mark(
+        s("g", { transform: "translate(-4 0) scale(0.85)" }, glyph(first, "full")),
+        s("path", { class: "strong", d: "M6-5V5M10-5V5" }),
+      ),
+      t("Held or queued"),
+    ],
+  ];
+  return marks.filter((each) => each !== false);
+}
+
+const faultMarks = (): Entry[] => [
+  [mark(circle(8, "faint"), s("path", { class: "strong", d: "M-7-7-3-3M7-7 3-3M7 7 3 3M-7 7-3 3" })), t("Crashed")],
+  [mark(circle(8, "full"), s("path", { class: "on-full", d: "M-2.5-4V4M2.5-4V4" })), t("Paused")],
+  [mark(s("path", { class: "violated", d: "M-3.5-8.5h7l5 5v7l-5 5h-7l-5-5v-7Z" })), t("Halted: it broke a rule")],
+  [
+    mark(s("rect", { x: -3, y: -9, width: 6, height: 18 }), s("rect", { class: "full", x: -3, y: 0, width: 6, height: 9 })),
+    t("Slow, with its queue"),
+  ],
+  [mark(circle(8), s("path", { class: "strong", d: "M0 0 4-4" }), s("path", { d: "M0 0V-6" })), t("Clock skew or drift")],
+  [mark(s("path", { class: "cut", d: "M-11 7 11-7" })), t("A network partition")],
+  [mark(s("path", { class: "faulty", d: "M-11 0H11" })), t("A faulty link")],
+];
+
+/** @param label as the time bar draws it, larger */
+const timeMark = (name: Mark["shape"], label: string) =>
+  s("svg", { class: "marks", viewBox: "-8 0 16 16", "aria-hidden": "true" }, shape({ shape: name, label }, 0));
+
+/** @param shapes around the origin */
+const mark = (...shapes: Element[]) => s("svg", { viewBox: "-12 -12 24 24", "aria-hidden": "true" }, ...shapes);
+
+const circle = (r: number, look?: string) => s("circle", { r, class: look });
+
+const text = (content: string, look?: string) => s("text", { class: look, y: 4 }, content);
+
+/** @param look as the lab draws it */
+function glyph(shape: MessageKind["shape"], look?: string) {
+  if (shape === "data") return s("rect", { class: look, x: -6, y: -6, width: 12, height: 12, rx: 1.5 });
+  return shape === "control" ? circle(6.5, look) : s("path", { class: look, d: "M0-8.5 8.5 0 0 8.5-8.5 0Z" });
+}

@@ -1,0 +1,85 @@
+/**
+ * `<netsplit-menu>`: one list of actions at a time, at a place on the page. Arrow keys walk it, Enter does it, Esc closes
+ * it and gives the focus back.
+ */
+
+import { h } from "./dom.ts";
+
+export type Item = { label: string; run: () => void };
+
+class Menu extends HTMLElement {
+  #back: HTMLElement | null = null;
+
+  connectedCallback() {
+    this.setAttribute("popover", "auto");
+    this.setAttribute("role", "menu");
+    this.addEventListener("keydown", (event) => this.#key(event));
+    this.addEventListener("toggle", (event) => {
+      if ((event as ToggleEvent).newState === "closed") this.#closed();
+    });
+  }
+
+  /**
+   * @param title what the actions are about
+   * @param at beside this place
+   */
+  open(title: string, items: Item[], at: DOMRect) {
+    if (this.matches(":popover-open")) this.hidePopover();
+    this.#back = document.activeElement as HTMLElement | null;
+    this.setAttribute("aria-label", title);
+    const buttons = items.map(({ label, run }) =>
+      h("button", { type: "button", role: "menuitem", tabindex: -1, onclick: () => this.#run(run) }, label),
+    );
+    this.replaceChildren(h("p", { class: "menu-title", role: "presentation" }, title), ...buttons);
+    this.showPopover();
+    this.#place(at);
+    buttons[0]?.focus();
+  }
+
+  #place(at: DOMRect) {
+    const { width, height } = this.getBoundingClientRect();
+    const gap = 4;
+    const below = at.bottom + gap + height <= innerHeight;
+    const top = below ? at.bottom + gap : Math.max(gap, at.top - gap - height);
+    this.style.top = `${Math.min(top, Math.max(gap, innerHeight - height - gap))}px`;
+    this.style.left = `${Math.max(gap, Math.min(at.left, innerWidth - width - gap))}px`;
+  }
+
+  #run(run: () => void) {
+    this.hidePopover();
+    run();
+  }
+
+  #closed() {
+    if (document.activeElement === document.body || this.contains(document.activeElement)) this.#back?.focus();
+  }
+
+  #key(event: KeyboardEvent) {
+    const items = [...this.querySelectorAll("button")];
+    const at = items.indexOf(document.activeElement as HTMLButtonElement);
+    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
+    if (to !== undefined) {
+      items.at(to === items.length ? 0 : to)?.focus();
+      event.preventDefault();
+      event.stopPropagation();
+    } else if (event.key === "Tab") {
+      this.hidePopover();
+    } else if (event.key === "Escape") {
+      this.hidePopover();
+      event.preventDefault();
+      event.stopPropagation();
+    }
+  }
+}
+customElements.define("netsplit-menu", Menu);
+
+let menu: Menu | null = null;
+
+export function openMenu(title: string, items: Item[], at: Element | DOMRect) {
+  if (!menu) {
+    menu = document.createElement("netsplit-menu") as Menu;
+    // Within a landmark, where screen readers look for it; it is drawn above everything all the same.
+    document.querySelector("netsplit-lab main")?.append(menu);
+  }
+  menu.open(title, items, at instanceof Element ? at.getBoundingClientRect() : at);
+}

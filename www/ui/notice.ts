@@ -1,0 +1,125 @@
+/**
+ * `<netsplit-notice>`: reports the invalid parts of the URL above the caption, until the user dismisses it, acts, or opens
+ * another URL.
+ */
+
+import { type LookQuery, linkTo, type Problem, SEED_MAX } from "../app/address.ts";
+import type { App } from "../app/app.ts";
+import { branchesOf } from "../app/branches.ts";
+import { h, redraw } from "./dom.ts";
+import { t } from "./language.ts";
+import { Part } from "./part.ts";
+import { list } from "./words.ts";
+
+/** What can be selected, as the lab names it; nodes are counted. */
+const SELECTABLE = /^(node|message|link|entry|event|edge):./;
+
+/**
+ * That the address asks for: what it selects is selected.
+ * @param app says what is wrong by now
+ */
+export function showNotice(app: App, look?: LookQuery) {
+  const more = look ? unlike(app, look) : [];
+  app.address.problems.push(...more);
+  if (look?.select && !more.some(({ name }) => name === "select")) choose(app, look.select);
+  if (app.address.problems.length === 0 || app.run.failure) return;
+  const there = document.querySelector("netsplit-notice");
+  if (there instanceof Notice) return there.show();
+  document.querySelector("netsplit-caption")?.before(document.createElement("netsplit-notice"));
+}
+
+/** @param select as `Look.selection` names it */
+function choose(app: App, select: string) {
+  const [first = "", ...others] = select.startsWith("node:") ? select.split(",") : [select];
+  app.look.select(first);
+  app.look.sight.chosen = new Set(others.length ? [app.look.selectedNode ?? 0, ...others.map(Number)] : []);
+}
+
+/** @param look what of it the open run does not have */
+function unlike({ run: { system } }: App, { view, select }: LookQuery): Problem[] {
+  const problems: Problem[] = [];
+  if (!system) return problems;
+  if (view && !system.views.some((each) => each === view)) problems.push({ name: "view", value: view, known: system.views });
+  const [, nodes] = /^node:(.*)/.exec(select ?? "") ?? [];
+  const there =
+    nodes?.split(",").every((node) => system.nodes.some(({ id }) => String(id) === node)) ?? SELECTABLE.test(select ?? "");
+  if (select && !there) problems.push({ name: "select", value: select });
+  return problems;
+}
+
+/** All of them. */
+export function sentenceOf(problems: Problem[]): string {
+  const unknown = [...new Set(problems.filter(({ value }) => value === undefined).map(({ name }) => name))];
+  const sentences = problems.flatMap(({ name, value, known }) => {
+    if (value === undefined || name === "scenario") return [];
+    if (known)
+      return t("The URL asks for {name} {value}, but the options are: {known}.", { name, value, known: known.join(", ") });
+    if (name === "seed")
+      return t("The seed {seed} is not a whole number from 0 to {max}, so the scenario's default is used.", {
+        seed: value,
+        max: String(SEED_MAX),
+      });
+    if (name === "select") return t("The URL selects {what}, which this run does not have.", { what: value });
+    return value;
+  });
+  const names = unknown.length > 0 && t("The unknown URL parameter {name} was ignored.", { name: list(unknown) });
+  return [...new Set([...(names ? [names] : []), ...sentences])].join(" ");
+}
+
+class Notice extends Part {
+  #text = h("p", { role: "status" });
+  #run = 0;
+  #problems: Problem[] = [];
+  #done = "";
+
+  setUp() {
+    const { app } = this;
+    this.append(this.#text, h("button", { type: "button", class: "quiet", onclick: () => this.#dismiss() }, t("Dismiss")));
+    this.on(["open", "branches", "failed", "caption"], () => {
+      if (app.run.failure || app.address.problems !== this.#problems || app.run.n !== this.#run || doneIn(app) !== this.#done)
+        this.#dismiss();
+    });
+    this.#keep();
+    // Said once it stands in the page: then it is heard, too.
+    requestAnimationFrame(() => this.show());
+  }
+
+  show() {
+    this.#keep();
+    this.draw();
+  }
+
+  /** Stands for the open run and its address from now on. */
+  #keep() {
+    this.#run = this.app.run.n;
+    this.#problems = this.app.address.problems;
+    this.#done = doneIn(this.app);
+  }
+
+  draw() {
+    const { problems } = this.app.address;
+    const { catalogue } = this.app.wasm;
+    const sentence = sentenceOf(problems);
+    const scenario = problems.find(({ name }) => name === "scenario")?.value;
+    const card = catalogue.find(({ id }) => id === scenario);
+    if (!sentence && !card) return this.#dismiss();
+    redraw(this.#text, [sentence, card?.title], () => [
+      sentence,
+      " ",
+      card && h("a", { href: linkTo(card.id) }, t('Open "{scenario}"', { scenario: card.title })),
+    ]);
+  }
+
+  #dismiss() {
+    if (this.app.address.problems === this.#problems) this.app.address.problems = [];
+    const focused = this.contains(document.activeElement);
+    this.remove();
+    if (focused) (document.querySelector("netsplit-stage [role=listbox]") as HTMLElement | null)?.focus();
+  }
+}
+customElements.define("netsplit-notice", Notice);
+
+/** Tells whether the user has acted since. */
+function doneIn({ lab }: App) {
+  return JSON.stringify(lab && branchesOf(lab).map(({ id, current, interventions }) => [id, current, interventions.length]));
+}

@@ -1,0 +1,64 @@
+/** On paper: the picture as SVG, and the events that led there. */
+
+import type { App } from "../app/app.ts";
+import type { OpenTrace } from "../app/runs.ts";
+import { h } from "./dom.ts";
+import { t } from "./language.ts";
+import { time } from "./words.ts";
+
+const SIZE = { width: 720, height: 480, dpr: 1 };
+const ROWS = 40;
+
+export function preparePrint(app: App) {
+  let sheet: HTMLElement | null = null;
+  addEventListener("beforeprint", () => {
+    const { lab } = app;
+    const { scenario } = app.run;
+    if (app.runs.trace) {
+      sheet = traceSheet(app, app.runs.trace);
+      document.body.append(sheet);
+      return;
+    }
+    if (!lab || !scenario) return;
+    const options = { ...app.look.paintOptions(SIZE), theme: "light" as const, verdicts_elsewhere: false };
+    const svg = app.look.diagram?.(SIZE) ?? lab.svg(app.look.view, options);
+    const picture = svg.ok && drawn(svg.value);
+    sheet = h(
+      "section",
+      { class: "sheet" },
+      h("h2", null, scenario.question),
+      picture,
+      h(
+        "p",
+        null,
+        t("Seed {seed}, {time}, fingerprint {fingerprint}", {
+          seed: lab.seed(),
+          time: time(lab.cursor().at_us),
+          fingerprint: lab.fingerprint(),
+        }),
+      ),
+      h(
+        "table",
+        null,
+        lab.recentEvents("story", ROWS).map((row) => h("tr", null, h("td", null, time(row.at_us)), h("td", null, row.text))),
+      ),
+    );
+    document.body.append(sheet);
+  });
+  addEventListener("afterprint", () => sheet?.remove());
+}
+
+/** A trace of another program: what of it is in the picture, and what its page says of it. */
+function traceSheet(app: App, trace: OpenTrace) {
+  const svg = app.look.diagram?.(SIZE);
+  const about = document.querySelector("netsplit-foreign .foreign-body")?.cloneNode(true);
+  return h(
+    "section",
+    { class: "sheet" },
+    h("h2", null, trace.name),
+    svg?.ok && drawn(svg.value),
+    about instanceof HTMLElement && about,
+  );
+}
+
+const drawn = (svg: string) => document.importNode(new DOMParser().parseFromString(svg, "image/svg+xml").documentElement, true);

@@ -1,0 +1,92 @@
+/** Figures with units, as the page writes them. Sentences about the run come from the lab, never from here. */
+
+import { language, t } from "./language.ts";
+
+const LADDER_US_PER_MS = [1, 2, 5, 10, 20, 33, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 60_000];
+/** The lab's fastest: as many events as a frame has time for. */
+const FASTEST = 1_000_000;
+
+/** Virtual time, e.g. `1.204 s`: cut off, not rounded, as the command line writes it. */
+export function time(us: number) {
+  return `${figure(Math.floor(us / 1e3) / 1e3, 3, 3)} s`;
+}
+
+/** A length of time, with the same digits as in the lab's sentences: `850 µs`, `3.2 ms`, `214 ms`, `1.2 s`. */
+export function duration(us: number) {
+  if (us <= 0) return "0 ms";
+  if (us < 1e3) return `${Math.floor(us)} µs`;
+  const [unit, name] = us < 1e6 ? [1e3, "ms"] : [1e6, "s"];
+  const [whole, tenths] = [Math.floor(us / unit), Math.floor(((us % unit) * 10) / unit)];
+  return `${figure(whole >= 100 ? whole : whole + tenths / 10, 0, 1)} ${name}`;
+}
+
+const trimmed = (value: number) => figure(value, 0, value < 10 ? 2 : 1);
+
+/** @param n with a mark between thousands */
+export const count = (n: number) => figure(n, 0, 0, true);
+
+/** By language and form: making one takes longer than using it. */
+const formats: Map<string, Intl.NumberFormat> = new Map();
+
+/** @param least digits after the point */
+function figure(value: number, least: number, most: number, grouped = false) {
+  const name = `${language()} ${least} ${most} ${grouped}`;
+  let format = formats.get(name);
+  if (!format) {
+    format = new Intl.NumberFormat(language(), {
+      minimumFractionDigits: least,
+      maximumFractionDigits: most,
+      useGrouping: grouped,
+    });
+    formats.set(name, format);
+  }
+  return format.format(value);
+}
+
+/** @param usPerMs playback speed: virtual microseconds per real millisecond */
+export function speed(usPerMs: number) {
+  if (usPerMs === FASTEST) return t("full speed");
+  if (usPerMs === 60_000) return t("1 min per second");
+  if (usPerMs > 1000) return t("{n}× speed", { n: trimmed(usPerMs / 1000) });
+  if (usPerMs === 1000) return t("real time");
+  return t("1/{n} speed", { n: Math.round(1000 / usPerMs) });
+}
+
+/**
+ * The speeds to choose from, slowest first.
+ * @param usPerMs speeds that must be among them
+ */
+export function speeds(...usPerMs: number[]): number[] {
+  return [...new Set([...LADDER_US_PER_MS, ...usPerMs, FASTEST])].sort((a, b) => a - b);
+}
+
+/**
+ * The next faster or slower speed, or the same at the end.
+ * @param pace the scenario's own speed
+ */
+export function nextSpeed(usPerMs: number, pace: number, way: 1 | -1): number {
+  const all = speeds(usPerMs, pace);
+  return all[Math.min(all.length - 1, Math.max(0, all.indexOf(usPerMs) + way))] ?? usPerMs;
+}
+
+/** `a`, `a and b`, `a, b and c`. */
+export function list(parts: string[]) {
+  if (parts.length < 2) return parts.join("");
+  return t("{list} and {last}", { list: parts.slice(0, -1).join(", "), last: parts.at(-1) ?? "" });
+}
+
+/** @param text with its figures and their units on one line each */
+export const unbroken = (text: string) => text.replace(/(\d) (?=[mµ]?s\b|min\b|%)/g, "$1\u00a0");
+
+/** @param text with a full stop, if it has none */
+export const sentence = (text: string) => (/[.?]$/.test(text) ? text : `${text}.`);
+
+/** A refusal in one line. */
+export const refusal = ({ message, hint }: { message: string; hint?: string }) =>
+  hint ? `${sentence(message)} ${hint}` : sentence(message);
+
+/** Consequences of broken rules that no property checks, keyed by the id in `falls`. */
+export const unchecked: () => Record<string, string> = () => ({
+  liveness: t("No property is violated, but the cluster may stop making progress."),
+  linearizability: t("The history is not linearizable, but no check here detects that."),
+});
