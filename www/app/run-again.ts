@@ -31,7 +31,7 @@ function run(app: App, id: string, on: boolean) {
   if (plan.mutants.includes(id) === on) return;
   const mutants = plan.mutants.filter((each) => each !== id);
   if (on) mutants.push(id);
-  const rule = app.run.system?.mutants.find((mutant) => mutant.id === id)?.name ?? id;
+  const rule = app.lab.rules().mutants.find((mutant) => mutant.id === id)?.name ?? id;
   const said = on
     ? t('The scenario restarts with the broken rule "{rule}".', { rule })
     : t('The scenario restarts without the broken rule "{rule}".', { rule });
