@@ -110,7 +110,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("rpc.keeps.start", "{me} has recorded this start on disk to tell it apart from earlier starts."),
     // Verdicts
     ("rpc.effect-once.holds", "No call took effect more than once in this run."),
-    ("rpc.effect-once.violated", "Duplicate effect at {at}: {node} has now executed {client}'s call {n} {times} times."),
+    ("rpc.effect-once.violated", "Duplicate effect at {at}: {client}'s call {n} has now run {times} times on {node}."),
     ("rpc.ok-means-done.holds", "Every acknowledged call in this run took effect exactly once and returned its own result."),
     ("rpc.ok-means-done.violated", "False success at {at}: {node} is told that call {n} succeeded, but it never took effect."),
     (
@@ -176,7 +176,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("rpc.bounded-deliveries.holds", "No failing request exceeded the delivery limit in this run."),
     (
         "rpc.bounded-deliveries.violated",
-        "Too many deliveries at {at}: {node} has now failed to process {client}'s call {n} {times} times.",
+        "Too many deliveries at {at}: {node} has now failed {times} times to process {client}'s call {n}.",
     ),
     // Properties
     ("effect-once.name", "Effectively once"),
