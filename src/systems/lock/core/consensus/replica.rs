@@ -147,7 +147,8 @@ impl Replica {
         }
         self.observation.freed = table.freed().saturating_sub(freed);
         self.lessor.follow(table, now);
-        if leads.is_some() {
+        // Only an applied entry changes the table.
+        if leads.is_some() && self.raft.last_applied() > before {
             self.wake(out);
         }
     }

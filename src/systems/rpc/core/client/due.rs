@@ -69,7 +69,8 @@ impl Client {
             let moments = call.map(|call| self.moments(call)).unwrap_or_default();
             self.due.put(seq, moments, call.is_some_and(|call| call.phase == Phase::Held));
         }
-        debug_assert!(self.is_indexed(), "a call has changed and nobody said so");
+        // The comparison visits every call, so it would make a retry storm quadratic.
+        debug_assert!(self.calls.len() > 32 || self.is_indexed(), "a call changed without an update of the index");
     }
 
     /// When a call has to be looked at, by timer; a call that is held waits for a token besides.
