@@ -41,7 +41,8 @@ impl Sink for Teller {
 #[test]
 fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
     const EVENTS: usize = 1_500;
-    let fallback = regex_lite::Regex::new(r" (receives|empfängt) [^:,;]+ (from|von) [^:,;]+\.$| timer fires\.|Der Timer „").unwrap();
+    let fallback =
+        regex_lite::Regex::new(r" (receives|empfängt) [^:,;]+ (from|von) [^:,;]+\.$| timer fires\.|Der Timer „").unwrap();
     for scenario in library::all() {
         let mut run = systems::open(&compiled(scenario).plan).expect("it opens");
         let names = words::Names::new(run.info(), run.cluster());

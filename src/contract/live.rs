@@ -6,12 +6,13 @@ use super::inspect::{
 };
 use super::open::OpenError;
 use super::run::Run;
+use super::stored::Stored;
 use crate::base::ids::PlaceKind;
 use crate::base::{Encoder, EventId, Fingerprint, NodeId, sorted};
 use crate::contract::checker::Checker;
 use crate::contract::core::{Class, Core, Outcome, TimerName};
 use crate::sim::fired::Fired;
-use crate::sim::history::PENDING;
+use crate::sim::history::{self, PENDING};
 use crate::sim::kernel::{Flight, Process, timer_item};
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Plan, Refusal};
@@ -58,6 +59,16 @@ pub trait System: Deployment + 'static {
     /// The servers on whose disks the last write of a node's log is; `None` if there is no such write.
     fn last_write(_: &World<Self>, _node: NodeId) -> Option<Vec<NodeId>> {
         None
+    }
+
+    /// What a node stores: the cluster view draws it beside the node.
+    fn stored(_: &World<Self>, _node: NodeId) -> Stored {
+        Stored::default()
+    }
+
+    /// Whether a node counts toward a majority. The sides of a partition then say which of them has one.
+    fn is_voter(_: &World<Self>, _node: NodeId) -> bool {
+        false
     }
 
     /// How a message is shown.
@@ -278,6 +289,22 @@ impl<S: System> Live<S> {
         })
     }
 
+    fn operation_view(operation: &history::Operation<<S::Node as Core>::Request, <S::Node as Core>::Response>) -> OperationView {
+        OperationView {
+            client: operation.op.client,
+            n: operation.op.n,
+            process: operation.process,
+            request: S::request_text(&operation.request),
+            invoked_us: operation.invoked.0,
+            returned_us: operation.returned.as_ref().map(|returned| returned.0),
+            outcome: operation.returned.as_ref().map_or(PENDING, |(.., outcome)| outcome.name()),
+            response: match operation.returned.as_ref().map(|returned| &returned.2) {
+                Some(Outcome::Ok(response)) => Some(S::response_text(response)),
+                _ => None,
+            },
+        }
+    }
+
     fn enabled_view(&self, due_us: u64, item: EventId) -> Enabled {
         let place = item.place();
         let (kind, sub, node) = match place.kind() {
@@ -452,21 +479,19 @@ impl<S: System> Run for Live<S> {
 
     fn operations(&self, most: usize) -> Vec<OperationView> {
         let all = self.world.history().operations();
-        all.iter_from(all.len().saturating_sub(most))
-            .map(|operation| OperationView {
-                client: operation.op.client,
-                n: operation.op.n,
-                process: operation.process,
-                request: S::request_text(&operation.request),
-                invoked_us: operation.invoked.0,
-                returned_us: operation.returned.as_ref().map(|returned| returned.0),
-                outcome: operation.returned.as_ref().map_or(PENDING, |(.., outcome)| outcome.name()),
-                response: match operation.returned.as_ref().map(|returned| &returned.2) {
-                    Some(Outcome::Ok(response)) => Some(S::response_text(response)),
-                    _ => None,
-                },
-            })
-            .collect()
+        all.iter_from(all.len().saturating_sub(most)).map(Self::operation_view).collect()
+    }
+
+    fn latest_operations(&self, client: NodeId) -> Vec<OperationView> {
+        self.world.history().latest(client).map(Self::operation_view).collect()
+    }
+
+    fn stored(&self, id: NodeId) -> Stored {
+        if id.index() < self.world.hosts().len() { S::stored(&self.world, id) } else { Stored::default() }
+    }
+
+    fn is_voter(&self, id: NodeId) -> bool {
+        id.index() < self.world.hosts().len() && S::is_voter(&self.world, id)
     }
 
     fn is_chain(&self) -> bool {

@@ -15,4 +15,5 @@ pub mod pauses;
 pub mod promises;
 pub mod run;
 pub mod settings;
+pub mod stored;
 pub mod verdict;

@@ -3,6 +3,7 @@
 use super::inspect::{
     Enabled, EntryView, LinkView, MessageView, NodeBefore, NodeStatus, NodeView, OperationView, SystemInfo, Verdict,
 };
+use super::stored::Stored;
 use crate::base::{Fingerprint, NodeId};
 use crate::sim::fired::Fired;
 use crate::sim::naming::NodeNames;
@@ -65,6 +66,18 @@ pub trait Run {
     /// The servers on whose disks the last write of a node's log is; `None` if there is no such write.
     fn last_write(&self, _id: NodeId) -> Option<Vec<NodeId>> {
         None
+    }
+    /// What a node stores.
+    fn stored(&self, _id: NodeId) -> Stored {
+        Stored::default()
+    }
+    /// Whether a node counts toward a majority.
+    fn is_voter(&self, _id: NodeId) -> bool {
+        false
+    }
+    /// The operation of a client that returned last, then its oldest open one, as far as they exist.
+    fn latest_operations(&self, _client: NodeId) -> Vec<OperationView> {
+        Vec::new()
     }
     /// A node, before something is done to it.
     fn node_before(&self, id: NodeId) -> Option<NodeBefore> {

@@ -3,7 +3,7 @@
 //! Numbers follow the angle on rings and the columns of grids, so that neighbors by number are neighbors on the stage, and the
 //! halves of a cluster are halves of the picture.
 
-use super::geometry::{Point, direction_at};
+use super::geometry::{Area, Point, direction_at};
 use super::layout::Spot;
 
 /// Clusters with more servers than this use concentric rings.
@@ -13,35 +13,12 @@ const LARGEST: f64 = Spot::NAMED - 0.5;
 /// Minimum node radius, pixels.
 const SMALLEST: f64 = 3.0;
 
-/// An area of the stage.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Area {
-    pub(crate) left: f64,
-    pub(crate) top: f64,
-    pub(crate) width: f64,
-    pub(crate) height: f64,
-}
-
-impl Area {
-    fn middle(self) -> Point {
-        Point::new(self.left + self.width / 2.0, self.top + self.height / 2.0)
-    }
-}
-
 /// Nodes of one size.
 pub(crate) struct Crowd {
     /// Positions, indexed by node number.
     pub(crate) places: Vec<Point>,
     /// Half of a node's extent.
     pub(crate) radius: f64,
-    /// Distance between neighbors, about.
-    pub(crate) pitch: f64,
-}
-
-impl Crowd {
-    fn new(places: Vec<Point>, radius: f64) -> Crowd {
-        Crowd { places, radius, pitch: pitch(radius) }
-    }
 }
 
 /// The distance between neighbors of this radius.
@@ -73,7 +50,7 @@ pub(crate) fn rings(count: u16, area: Area) -> Crowd {
     }
     places.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
     let middle = area.middle();
-    Crowd::new(places.into_iter().map(|(.., place)| middle.by(place.x, place.y)).collect(), radius)
+    Crowd { places: places.into_iter().map(|(.., place)| middle.by(place.x, place.y)).collect(), radius }
 }
 
 /// A running track around the origin: two straights and two half circles; or the line that is left of it.
@@ -182,7 +159,7 @@ pub(crate) fn grid(count: u16, area: Area, order: Order) -> Crowd {
         };
         middle.by((column as f64 - columns_middle) * dx, (row as f64 - rows_middle) * dy)
     };
-    Crowd::new((0..count).map(place).collect(), radius)
+    Crowd { places: (0..count).map(place).collect(), radius }
 }
 
 #[cfg(test)]

@@ -1,6 +1,4 @@
-//! Points, lines and hulls, with operations that are exact to the bit on every machine.
-
-use crate::base::sorted::sort_few;
+//! Points, lines and areas, with operations that are exact to the bit on every machine.
 
 /// A point in logical pixels: x to the right, y down.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -106,10 +104,6 @@ pub(crate) fn nearest_on_segment(p: Point, a: Point, b: Point) -> Point {
     a.towards(b, part.clamp(0.0, 1.0))
 }
 
-fn cross(o: Point, a: Point, b: Point) -> f64 {
-    (a.x - o.x) * (b.y - o.y) - (a.y - o.y) * (b.x - o.x)
-}
-
 /// True if `p` is inside of the polygon.
 pub(crate) fn inside(p: Point, polygon: &[Point]) -> bool {
     let mut inside = false;
@@ -131,120 +125,75 @@ pub(crate) fn edges(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> +
     (0..polygon.len()).map(|i| (polygon[i], polygon[(i + 1) % polygon.len()]))
 }
 
-/// The smallest convex polygon around points (Andrew's monotone chain).
-pub(crate) fn hull(mut points: Vec<Point>) -> Vec<Point> {
-    sort_few(&mut points, |a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)).is_lt());
-    points.dedup();
-    if points.len() < 3 {
-        return points;
-    }
-    let half = |points: &mut dyn Iterator<Item = Point>| {
-        let mut chain: Vec<Point> = Vec::new();
-        for p in points {
-            while chain.len() >= 2 && cross(chain[chain.len() - 2], chain[chain.len() - 1], p) <= 0.0 {
-                chain.pop();
-            }
-            chain.push(p);
-        }
-        chain.pop();
-        chain
-    };
-    let mut lower = half(&mut points.iter().copied());
-    lower.extend(half(&mut points.iter().rev().copied()));
-    lower
+/// An upright rectangle.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Area {
+    pub(crate) left: f64,
+    pub(crate) top: f64,
+    pub(crate) width: f64,
+    pub(crate) height: f64,
 }
 
-/// The two nearest points of the outlines of two polygons.
-pub(crate) fn nearest_points(a: &[Point], b: &[Point]) -> (Point, Point) {
-    let mut best = (f64::INFINITY, Point::default(), Point::default());
-    for &p in a {
-        for (from, to) in edges(b) {
-            let q = nearest_on_segment(p, from, to);
-            if p.distance(q) < best.0 {
-                best = (p.distance(q), p, q);
-            }
-        }
+impl Area {
+    pub(crate) fn around(center: Point, half_width: f64, half_height: f64) -> Area {
+        Area { left: center.x - half_width, top: center.y - half_height, width: 2.0 * half_width, height: 2.0 * half_height }
     }
-    for &p in b {
-        for (from, to) in edges(a) {
-            let q = nearest_on_segment(p, from, to);
-            if p.distance(q) < best.0 {
-                best = (p.distance(q), q, p);
-            }
-        }
-    }
-    (best.1, best.2)
-}
 
-/// True if two convex polygons share a point.
-pub(crate) fn overlap(a: &[Point], b: &[Point]) -> bool {
-    let separates = |a: &[Point], b: &[Point]| {
-        edges(a).any(|(from, to)| {
-            let side = |p: &Point| cross(from, to, *p) < 0.0;
-            b.iter().all(side)
-        })
-    };
-    !separates(a, b) && !separates(b, a)
-}
-
-/// True if the line from `a` to `b` has a part inside of a convex polygon.
-pub(crate) fn crosses(a: Point, b: Point, polygon: &[Point]) -> bool {
-    if inside(a, polygon) || inside(b, polygon) {
-        return true;
+    /// The top left corner.
+    pub(crate) fn corner(self) -> Point {
+        Point::new(self.left, self.top)
     }
-    edges(polygon).any(|(p, q)| cross(a, b, p) * cross(a, b, q) < 0.0 && cross(p, q, a) * cross(p, q, b) < 0.0)
-}
 
-/// The part of the line from `a` to `b` on which `f(p) <= 0`, for a function that is linear along the line.
-pub(crate) fn clip(a: Point, b: Point, f: impl Fn(Point) -> f64) -> Option<(Point, Point)> {
-    let (fa, fb) = (f(a), f(b));
-    match (fa <= 0.0, fb <= 0.0) {
-        (true, true) => Some((a, b)),
-        (false, false) => None,
-        (true, false) => Some((a, a.towards(b, fa / (fa - fb)))),
-        (false, true) => Some((a.towards(b, fa / (fa - fb)), b)),
+    pub(crate) fn middle(self) -> Point {
+        self.corner().by(self.width / 2.0, self.height / 2.0)
     }
-}
 
-/// The part of a convex polygon in which `f(p) <= 0`, for a function that is linear along lines.
-pub(crate) fn clip_area(polygon: &[Point], f: impl Fn(Point) -> f64) -> Vec<Point> {
-    let mut kept = Vec::with_capacity(polygon.len() + 1);
-    for (a, b) in edges(polygon) {
-        let (fa, fb) = (f(a), f(b));
-        if fa <= 0.0 {
-            kept.push(a);
-        }
-        if (fa <= 0.0) != (fb <= 0.0) {
-            kept.push(a.towards(b, fa / (fa - fb)));
-        }
+    pub(crate) fn right(self) -> f64 {
+        self.left + self.width
     }
-    kept
-}
 
-/// Parallel lines, `gap` apart, inside of a convex polygon. `slope` is their direction, of length 1.
-pub(crate) fn hatching(polygon: &[Point], slope: Point, gap: f64) -> Vec<(Point, Point)> {
-    let across = slope.right();
-    let offset = |p: Point| p.x * across.x + p.y * across.y;
-    let (low, high) =
-        polygon.iter().fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), p| (low.min(offset(*p)), high.max(offset(*p))));
-    let mut lines = Vec::new();
-    // The grid is anchored to the picture, not the polygon, so the hatching does not move when the partition changes.
-    let mut step = (low / gap).ceil();
-    while step * gap < high {
-        let at = step * gap;
-        let mut crossings: Vec<Point> = Vec::new();
-        for (a, b) in edges(polygon) {
-            let (fa, fb) = (offset(a) - at, offset(b) - at);
-            if (fa <= 0.0) != (fb <= 0.0) {
-                crossings.push(a.towards(b, fa / (fa - fb)));
-            }
-        }
-        if let [p, q] = crossings[..] {
-            lines.push((p, q));
-        }
-        step += 1.0;
+    pub(crate) fn bottom(self) -> f64 {
+        self.top + self.height
     }
-    lines
+
+    /// Smaller by a margin on every side, but at least one pixel wide and high.
+    pub(crate) fn inset(self, by: f64) -> Area {
+        Area::around(self.middle(), (self.width / 2.0 - by).max(0.5), (self.height / 2.0 - by).max(0.5))
+    }
+
+    /// The upper part of this height, and the rest.
+    pub(crate) fn split_top(self, height: f64) -> (Area, Area) {
+        (Area { height, ..self }, Area { top: self.top + height, height: self.height - height, ..self })
+    }
+
+    /// The left part of this width, and the rest.
+    pub(crate) fn split_left(self, width: f64) -> (Area, Area) {
+        (Area { width, ..self }, Area { left: self.left + width, width: self.width - width, ..self })
+    }
+
+    pub(crate) fn union(self, other: Area) -> Area {
+        let (left, top) = (self.left.min(other.left), self.top.min(other.top));
+        Area { left, top, width: self.right().max(other.right()) - left, height: self.bottom().max(other.bottom()) - top }
+    }
+
+    pub(crate) fn overlaps(self, other: Area) -> bool {
+        self.left < other.right() && other.left < self.right() && self.top < other.bottom() && other.top < self.bottom()
+    }
+
+    pub(crate) fn contains(self, other: Area) -> bool {
+        self.left <= other.left && other.right() <= self.right() && self.top <= other.top && other.bottom() <= self.bottom()
+    }
+
+    /// The point of the area that is nearest to `to`.
+    pub(crate) fn nearest(self, to: Point) -> Point {
+        Point::new(to.x.min(self.right()).max(self.left), to.y.min(self.bottom()).max(self.top))
+    }
+
+    /// The shortest move that brings another area inside.
+    pub(crate) fn pull(self, other: Area) -> Point {
+        let corner = Area { width: self.width - other.width, height: self.height - other.height, ..self }.nearest(other.corner());
+        corner.by(-other.left, -other.top)
+    }
 }
 
 #[cfg(test)]
@@ -262,22 +211,5 @@ mod tests {
             let angle = turns * std::f64::consts::TAU;
             assert!((p.x - angle.sin()).abs() < 1e-6 && (p.y + angle.cos()).abs() < 1e-6, "{turns}");
         }
-    }
-
-    #[test]
-    fn a_hull_is_convex_and_holds_all_points() {
-        let square = hull(vec![
-            Point::new(0.0, 0.0),
-            Point::new(4.0, 0.0),
-            Point::new(4.0, 4.0),
-            Point::new(0.0, 4.0),
-            Point::new(2.0, 1.0),
-        ]);
-        assert_eq!(square.len(), 4);
-        assert!(inside(Point::new(2.0, 1.0), &square) && !inside(Point::new(5.0, 1.0), &square));
-        let far: Vec<Point> = square.iter().map(|p| p.by(10.0, 0.0)).collect();
-        let near: Vec<Point> = square.iter().map(|p| p.by(3.0, 0.0)).collect();
-        assert!(!overlap(&square, &far) && overlap(&square, &near));
-        assert_eq!(nearest_points(&square, &far).0.x, 4.0);
     }
 }

@@ -1,7 +1,7 @@
-//! Node layouts: a ring, a row or two sites, with servers inside and clients outside.
+//! The viewer's display options, and the positions and sizes of nodes.
 
-use super::crowd::{self, Area, Crowd, MANY, Order};
-use super::geometry::{Point, direction_at, segment_distance};
+use super::arrangement::Arrangement;
+use super::geometry::Point;
 use super::words::Lang;
 use crate::base::NodeId;
 use crate::sim::plan::Cluster;
@@ -9,10 +9,10 @@ use crate::sim::plan::Cluster;
 /// How nodes are arranged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LayoutKind {
-    /// Servers on a ring, the first at twelve o'clock, clockwise; clients at the sides.
+    /// Servers on a ring, clockwise from the top.
     #[default]
     Ring,
-    /// Servers in a row, clients in a row beneath.
+    /// Servers in a row.
     Row,
     /// The first half of the servers at one site, the rest at another, facing each other.
     TwoSites,
@@ -148,288 +148,42 @@ pub struct Spot {
 }
 
 impl Spot {
-    /// Radius of a node at full size.
+    /// The radius up to which zooming enlarges a small node.
     pub const FULL: f64 = 32.0;
-    /// Nodes of less than this radius have neither ring nor log bar: name, letter and epoch stand within.
+    /// Nodes of less than this radius have no timer ring and no badges.
     pub const NAMED: f64 = 22.0;
     /// Nodes of less than this radius have no room for name, letter and epoch.
     pub(crate) const READ: f64 = 16.0;
     /// Nodes of less than this radius show their fill only.
     pub const LETTERED: f64 = 12.0;
-    const LEAST: f64 = 5.0;
+    /// From this radius on, role and epoch are written out.
+    pub(crate) const TITLED: f64 = 30.0;
+    /// From this radius on, a client is wide enough for its name.
+    pub(crate) const WIDE_CLIENT: f64 = 15.0;
+
+    /// The radius of a server with its timer ring.
+    pub(crate) fn reach(self) -> f64 {
+        self.radius + if self.radius >= Spot::NAMED { 8.0 } else { 2.0 }
+    }
+
+    pub(crate) fn client_half_width(self) -> f64 {
+        if self.radius >= Spot::WIDE_CLIENT { self.radius.max(self.radius / 2.0 + 24.0) } else { self.radius }
+    }
+
+    /// The usual width of a stored item at this node, and the distance between two rows of items.
+    pub(crate) fn item_size(self) -> (f64, f64) {
+        if self.radius > 36.0 { (96.0, 27.0) } else { (66.0, 21.0) }
+    }
 }
 
-/// Room that a node needs beside its circle: timer ring and gap above, log bar and a line of text beneath.
-const ABOVE: f64 = 22.0;
-const BENEATH: f64 = 38.0;
-/// Least gap between the circles of neighbors, for messages to pass and be seen.
-const GAP: f64 = 44.0;
-/// Where nodes could not have their names otherwise: the least gap, and how much wider than high a ring may be.
-const CLOSE: f64 = 22.0;
-const WIDE: f64 = 1.7;
-/// Gap between the ring and a client.
-const OUTSIDE: f64 = 56.0;
-/// Stages narrower than this keep a strip at the foot for chips and legend. Wider ones keep one at the top if there are chips,
-/// and have a corner for the legend.
+/// Views use their compact form on stages narrower than this.
 pub(crate) const NARROW: f64 = 640.0;
-/// Height of that strip.
+/// Height of the strip for chips, and of that for a legend.
 pub(crate) const STRIP: f64 = 30.0;
-/// On lower stages nodes have neither names nor log bars, and the ring is as wide as there is room.
-const LOW: f64 = 170.0;
 
-/// Every node's position, indexed by node number. `head` pixels at the top are kept free.
+/// Every node's position while there is no partition, indexed by node number. `head` pixels at the top are kept free.
 pub fn place(cluster: Cluster, options: &ViewOptions, head: f64) -> Vec<Spot> {
-    let foot = if options.width < NARROW { STRIP } else { 0.0 };
-    let (width, height) = (options.width, options.height - head - foot);
-    let (mut spots, pitch) = match options.layout {
-        // Its corners are not free for a legend.
-        layout if cluster.servers > MANY => crowded(cluster, layout, width, height - (STRIP - foot)),
-        LayoutKind::Ring => (ring(cluster, width, height), None),
-        LayoutKind::Row => (row(cluster, width, height), None),
-        LayoutKind::TwoSites => (two_sites(cluster, width, height), None),
-    };
-    for spot in &mut spots {
-        spot.center.y += head;
-    }
-    for &(node, x, y) in &options.moved {
-        if let Some(spot) = spots.get_mut(node.index()) {
-            let inside = |part: f64, extent: f64| (part * extent).clamp(spot.radius, (extent - spot.radius).max(spot.radius));
-            spot.center = Point::new(inside(x, options.width), inside(y, options.height));
-        }
-    }
-    let Camera { zoom, .. } = options.camera;
-    if zoom > 1.0 {
-        for spot in &mut spots {
-            spot.center = options.camera.look(spot.center, options.width, options.height);
-            spot.radius = grown(spot.radius, zoom, pitch);
-        }
-    }
-    spots
-}
-
-/// The radius of a node that is looked at more closely. It grows to full size, and beyond what has a name only where there is
-/// room for ring, log bar and words between neighbors that are `pitch` apart.
-fn grown(radius: f64, zoom: f64, pitch: Option<f64>) -> f64 {
-    let full = (radius * zoom).min(radius.max(Spot::FULL));
-    match pitch {
-        Some(pitch) if full >= Spot::NAMED => {
-            let room = (pitch * zoom - ABOVE - BENEATH) / 2.0;
-            if room >= Spot::NAMED { full.min(room) } else { Spot::NAMED - 0.5 }
-        }
-        _ => full,
-    }
-}
-
-/// More servers than one ring has room for; clients in columns at both sides.
-fn crowded(cluster: Cluster, layout: LayoutKind, width: f64, height: f64) -> (Vec<Spot>, Option<f64>) {
-    const MARGIN: f64 = 10.0;
-    const CLIENT: f64 = 9.0;
-    const STEP: f64 = 2.0 * CLIENT + 8.0;
-    let (right, left) = (cluster.clients.div_ceil(2), cluster.clients / 2);
-    let rows = ((height - 2.0 * MARGIN) / STEP).floor().max(1.0) as u16;
-    // A little apart from the servers, so that sides keep apart, too.
-    let strip = |clients: u16| if clients > 0 { f64::from(clients.div_ceil(rows)) * STEP + 10.0 } else { 0.0 };
-    let inner = Area {
-        left: MARGIN + strip(left),
-        top: MARGIN,
-        width: (width - 2.0 * MARGIN - strip(left) - strip(right)).max(40.0),
-        height: (height - 2.0 * MARGIN).max(40.0),
-    };
-    let Crowd { places, radius, pitch } = match layout {
-        LayoutKind::Ring => crowd::rings(cluster.servers, inner),
-        LayoutKind::Row => crowd::grid(cluster.servers, inner, Order::Rows),
-        LayoutKind::TwoSites => {
-            let near = cluster.servers.div_ceil(2);
-            let half = Area { width: inner.width * 0.44, ..inner };
-            let other = Area { left: inner.left + inner.width * 0.56, ..half };
-            let mut sites = crowd::grid(near, half, Order::Columns);
-            sites
-                .places
-                .extend(crowd::grid(near, other, Order::Columns).places.into_iter().take((cluster.servers - near) as usize));
-            sites
-        }
-    };
-    let mut spots: Vec<Spot> = places.into_iter().map(|center| Spot { center, radius }).collect();
-    for i in 0..cluster.clients {
-        let (at, count) = (i / 2, if i % 2 == 0 { right } else { left });
-        let in_column = rows.min(count - at / rows * rows);
-        let y = height / 2.0 + (f64::from(at % rows) - f64::from(in_column - 1) / 2.0) * STEP;
-        let x = MARGIN + CLIENT + f64::from(at / rows) * STEP;
-        spots.push(Spot { center: Point::new(if i % 2 == 0 { width - x } else { x }, y), radius: CLIENT.min(radius.max(5.0)) });
-    }
-    (spots, Some(pitch))
-}
-
-/// On the lowest stages a ring has no room: all in one row, in turn a little higher and lower, so that the line from a node to the
-/// next but one passes above or beneath the one between them. Clients stand at the ends.
-fn zigzag(cluster: Cluster, width: f64, height: f64) -> Vec<Spot> {
-    const GAP: f64 = 8.0;
-    let left = cluster.clients / 2;
-    let step = width / cluster.nodes().max(1) as f64;
-    let radius = ((step - GAP) / 2.0).min(height / 2.0 - 6.0).clamp(Spot::LEAST, Spot::NAMED - 0.5);
-    let step = step.min(2.0 * radius + 40.0);
-    let first = width / 2.0 - step * (cluster.nodes() as f64 - 1.0) / 2.0;
-    let swing = (height / 2.0 - radius - 4.0).clamp(0.0, radius);
-    let at = |place: u16, radius: f64| {
-        let y = height / 2.0 + if place.is_multiple_of(2) { -swing } else { swing };
-        Spot { center: Point::new(first + step * f64::from(place), y), radius }
-    };
-    let clients = (0..cluster.clients).map(|i| if i % 2 == 0 { left + cluster.servers + i / 2 } else { left - 1 - i / 2 });
-    let servers = (0..cluster.servers).map(|i| at(left + i, radius));
-    servers.chain(clients.map(|place| at(place, client_radius(radius)))).collect()
-}
-
-fn ring(cluster: Cluster, width: f64, height: f64) -> Vec<Spot> {
-    let servers = cluster.servers.max(1) as f64;
-    let (right, left) = (cluster.clients.div_ceil(2), cluster.clients / 2);
-    let low = height < LOW;
-    let (above, beneath, widest) = if low { (12.0, 10.0, 3.0) } else { (ABOVE, BENEATH, 1.3) };
-    let mut radius = if low { Spot::NAMED - 0.5 } else { Spot::FULL };
-    // Smaller nodes make a wider ring: a few rounds settle it.
-    let mut extents = (0.0, 0.0);
-    for _ in 0..24 {
-        let side = |clients: u16| if clients > 0 { OUTSIDE.min(width / 7.0) + 2.0 * client_radius(radius) + 14.0 } else { 14.0 };
-        let ry = ((height - above - beneath) / 2.0 - radius).clamp(0.0, 240.0);
-        let rx = ((width - side(left) - side(right)) / 2.0 - radius).clamp(0.0, ry * widest);
-        extents = (rx, ry);
-        let chord = if low { least_chord(cluster.servers, rx, ry) } else { 2.0 * rx.min(ry) * direction_at(0.5 / servers).x };
-        let gap = if low { radius * 0.5 } else { GAP.min(radius * 1.6) };
-        if cluster.servers <= 1 || chord >= 2.0 * radius + gap || radius <= Spot::LEAST {
-            break;
-        }
-        radius = (radius - 1.5).max(Spot::LEAST);
-    }
-    // Of an even number on a flat ring the upper and the lower one nearly touch.
-    let touching = cluster.servers > 2 && cluster.servers.is_multiple_of(2) && extents.1 < radius * 1.5;
-    if low && (radius < Spot::READ || touching) {
-        let row = zigzag(cluster, width, height);
-        if row.first().is_some_and(|first| first.radius >= radius) {
-            return row;
-        }
-    }
-    // Names are worth more than wide gaps and a round ring.
-    if !low && radius < Spot::NAMED {
-        let clients = OUTSIDE.min(width / 7.0) + 2.0 * client_radius(Spot::NAMED) + 14.0;
-        let side = |count: u16| if count > 0 { clients } else { 14.0 };
-        let ry = ((height - above - beneath) / 2.0 - Spot::NAMED).clamp(0.0, 240.0);
-        let rx = ((width - side(left) - side(right)) / 2.0 - Spot::NAMED).clamp(0.0, ry * WIDE);
-        if least_chord(cluster.servers, rx, ry) >= 2.0 * Spot::NAMED + CLOSE {
-            (radius, extents) = (Spot::NAMED, (rx, ry));
-        }
-    }
-    let (rx, ry) = extents;
-    let reach =
-        |clients: u16| rx + radius + if clients > 0 { OUTSIDE.min(width / 7.0) + 2.0 * client_radius(radius) } else { 0.0 };
-    let middle = Point::new(
-        (width + reach(left) - reach(right)) / 2.0,
-        above + radius + ry + (height - above - beneath - 2.0 * (ry + radius)) / 2.0,
-    );
-    let mut spots: Vec<Spot> = (0..cluster.servers)
-        .map(|i| {
-            let unit = direction_at(i as f64 / servers);
-            Spot { center: middle.by(unit.x * rx, unit.y * ry), radius }
-        })
-        .collect();
-    // A single server stands in the middle.
-    if let [only] = &mut spots[..] {
-        only.center = middle;
-    }
-    let radius = client_radius(radius);
-    for i in 0..cluster.clients {
-        let (side, at, count) = if i % 2 == 0 { (1.0, i / 2, right) } else { (-1.0, i / 2, left) };
-        let x = middle.x + side * (reach(count) - radius);
-        let y = if count == 1 {
-            free_height(&spots[..cluster.servers as usize], x, middle.y, ry)
-        } else {
-            let spread = (ry * 2.0).min((count - 1) as f64 * (2.0 * radius + 56.0));
-            middle.y - spread / 2.0 + spread * at as f64 / (count - 1) as f64
-        };
-        spots.push(Spot { center: Point::new(x, y), radius });
-    }
-    spots
-}
-
-/// The least distance between neighbors on a flat ring.
-fn least_chord(servers: u16, rx: f64, ry: f64) -> f64 {
-    let at = |i: u16| {
-        let unit = direction_at(f64::from(i) / f64::from(servers.max(1)));
-        Point::new(unit.x * rx, unit.y * ry)
-    };
-    (0..servers).map(|i| at(i).distance(at(i + 1))).fold(f64::INFINITY, f64::min)
-}
-
-/// The height beside the ring from which the lines to all servers pass the others and their log bars: the nearest to the middle
-/// that is good enough.
-fn free_height(servers: &[Spot], x: f64, middle: f64, ry: f64) -> f64 {
-    let clearance = |y: f64| {
-        let passes = servers.iter().enumerate().flat_map(|(i, to)| {
-            let others = servers.iter().enumerate().filter(move |(j, _)| i != *j);
-            others.map(move |(_, Spot { center, radius })| {
-                let gap = |p: Point, extent: f64| segment_distance(p, Point::new(x, y), to.center) - extent;
-                let bar = [-0.8, 0.0, 0.8].map(|part| gap(center.by(radius * part, radius + 15.0), 6.0));
-                bar.into_iter().fold(gap(*center, *radius), f64::min)
-            })
-        });
-        passes.fold(f64::INFINITY, f64::min)
-    };
-    let heights = (0..13).map(|step| middle + ry * 0.1 * ((step + 1) / 2) as f64 * if step % 2 == 0 { 1.0 } else { -1.0 });
-    let mut best = (f64::NEG_INFINITY, middle);
-    for y in heights {
-        let room = clearance(y).min(12.0);
-        if room > best.0 {
-            best = (room, y);
-        }
-    }
-    best.1
-}
-
-fn client_radius(server: f64) -> f64 {
-    (server * 0.8).max(Spot::LEAST)
-}
-
-fn row(cluster: Cluster, width: f64, height: f64) -> Vec<Spot> {
-    let line = |count: u16, y: f64, full: f64, bowed: bool| -> Vec<Spot> {
-        let step = width / count.max(1) as f64;
-        let radius = full.min(step / 2.0 - 10.0).min(height / 9.0).max(Spot::LEAST);
-        let step = step.min(2.0 * radius + 140.0);
-        let middle = (count as f64 - 1.0) / 2.0;
-        // A row is an arch, so that the line between two nodes does not run through those between them.
-        let needed = (radius + 12.0) * middle * middle;
-        let bow = if bowed && count > 2 { needed.min(height * 0.4) } else { 0.0 };
-        (0..count)
-            .map(|i| {
-                let part = if middle > 0.0 { (i as f64 - middle) / middle } else { 0.0 };
-                let center = Point::new(width / 2.0 + step * (i as f64 - middle), y + bow * (part * part - 0.5));
-                Spot { center, radius }
-            })
-            .collect()
-    };
-    let servers = if cluster.clients > 0 { height * 0.38 } else { height * 0.46 };
-    let mut spots = line(cluster.servers, servers, Spot::FULL, true);
-    spots.extend(line(cluster.clients, height * 0.82, client_radius(Spot::FULL), false));
-    spots
-}
-
-fn two_sites(cluster: Cluster, width: f64, height: f64) -> Vec<Spot> {
-    let (near, far) = (cluster.servers.div_ceil(2), cluster.servers / 2);
-    let site = |count: u16, x: f64, outwards: f64| -> Vec<Spot> {
-        let step = (height - 28.0) / count.max(1) as f64;
-        let radius = Spot::FULL.min((step - BENEATH) / 2.0).min(width / 12.0).max(Spot::LEAST);
-        (0..count)
-            .map(|i| {
-                // Bowed outwards, so that the lines of one site do not run through each other.
-                let part = if count > 1 { 2.0 * i as f64 / (count - 1) as f64 - 1.0 } else { 0.0 };
-                let bow = (1.0 - part * part) * width * 0.06 * outwards;
-                Spot { center: Point::new(x + bow, 8.0 + step * (i as f64 + 0.5) - 8.0), radius }
-            })
-            .collect()
-    };
-    let mut spots = site(near, width * 0.24, -1.0);
-    spots.extend(site(far, width * 0.76, 1.0));
-    let radius = client_radius(spots.first().map_or(Spot::FULL, |spot| spot.radius));
-    let step = (height - 28.0) / cluster.clients.max(1) as f64;
-    spots.extend((0..cluster.clients).map(|i| Spot { center: Point::new(width / 2.0, step * (i as f64 + 0.5)), radius }));
-    spots
+    Arrangement::new(cluster, options, head, &[]).spots
 }
 
 #[cfg(test)]
@@ -463,8 +217,8 @@ mod tests {
     }
 
     #[test]
-    fn five_nodes_keep_their_full_size_on_a_desktop() {
-        assert!(spots(5, 1, 1140.0, 600.0, LayoutKind::Ring).iter().take(5).all(|spot| spot.radius == Spot::FULL));
+    fn five_nodes_take_a_sixth_of_the_height_on_a_desktop() {
+        assert!(spots(5, 1, 1140.0, 600.0, LayoutKind::Ring).iter().take(5).all(|spot| spot.radius >= 50.0));
         assert!(spots(5, 1, 360.0, 280.0, LayoutKind::Ring)[0].radius >= 16.0);
     }
 
@@ -535,7 +289,7 @@ mod tests {
             assert!(spots[0].radius >= last, "{zoom}");
             last = spots[0].radius;
             if last >= Spot::NAMED {
-                assert!(nearest(&spots) >= 2.0 * last + ABOVE, "at {zoom} names and bars have room");
+                assert!(nearest(&spots) >= 2.0 * last + 22.0, "at {zoom} rings have room");
             }
         }
         assert!(at(1.0)[0].radius < Spot::NAMED && last == Spot::FULL);

@@ -3,7 +3,7 @@
 //! Interactive shapes have an id (`node:0`, `message:...`, `link:0:1`, `entry:0:5`) and an accessible label. All other shapes are
 //! decoration, which the pointer and screen readers ignore.
 
-use super::geometry::{self, Point};
+use super::geometry::{self, Area, Point};
 use std::collections::BTreeSet;
 
 /// What a color stands for. A palette says which color that is.
@@ -104,9 +104,20 @@ impl Text {
     /// How much wider the heavier weight is.
     pub const BOLD: f64 = 1.1;
 
-    /// A rough width in pixels: no fonts are measured, so that every machine lays out alike.
+    /// The width in pixels in a wide system font. No fonts are measured, so that every machine lays out alike.
     pub fn width_of(content: &str, size: f64) -> f64 {
-        content.chars().map(|c| if "iljtf.,:;|'()[] 1".contains(c) { 0.36 } else { 0.61 }).sum::<f64>() * size
+        let em = |c: char| match c {
+            'i' | 'j' | 'l' | 'I' | 'J' | '\'' => 0.28,
+            ' ' | '.' | ',' | ':' | ';' | '|' | '/' => 0.33,
+            'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '-' => 0.39,
+            'c' | 's' | 'z' | 'F' | 'L' => 0.55,
+            'w' | 'M' | '=' | '+' | '#' | '<' | '>' | '×' | '±' => 0.84,
+            'm' | 'W' | '%' | '…' | '@' => 0.98,
+            '0'..='9' | 'E' | 'P' | 'S' | 'T' => 0.64,
+            'A'..='Z' => 0.73,
+            _ => 0.62,
+        };
+        content.chars().map(em).sum::<f64>() * size
     }
 }
 
@@ -313,7 +324,11 @@ impl Shape {
             }
             Form::Hatch { lines } => geometry::bounds(lines.iter().flat_map(|(a, b)| [*a, *b])),
             Form::Text(text) => {
-                let width = Text::width_of(&text.content, text.size) * if text.bold { Text::BOLD } else { 1.0 };
+                let width = if text.mono {
+                    text.content.chars().count() as f64 * text.size * 0.6
+                } else {
+                    Text::width_of(&text.content, text.size) * if text.bold { Text::BOLD } else { 1.0 }
+                };
                 let left = match text.anchor {
                     Anchor::Start => text.at.x,
                     Anchor::Middle => text.at.x - width / 2.0,
@@ -322,6 +337,12 @@ impl Shape {
                 (left, text.at.y - text.size * 0.8, left + width, text.at.y + text.size * 0.25)
             }
         }
+    }
+
+    /// The bounding box as an area.
+    pub(crate) fn area(&self) -> Area {
+        let (left, top, right, bottom) = self.bounds();
+        Area { left, top, width: right - left, height: bottom - top }
     }
 
     /// Translates the shape right and down.

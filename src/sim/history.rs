@@ -40,12 +40,14 @@ struct Client {
     invoked: u32,
     process: u32,
     open: Vec<(u32, usize)>,
+    /// The place of the operation that returned last.
+    returned: Option<usize>,
 }
 
 impl<Q: Clone, A: Clone> History<Q, A> {
     /// An empty history for clients `first_client..first_client + clients`.
     pub fn new(first_client: u16, clients: u16) -> History<Q, A> {
-        let client = |n| Client { invoked: 0, process: u32::from(n), open: Vec::new() };
+        let client = |n| Client { invoked: 0, process: u32::from(n), open: Vec::new(), returned: None };
         History { operations: Chunked::new(), clients: (0..clients).map(client).collect(), first_client, returned: [0; 3] }
     }
 
@@ -68,6 +70,7 @@ impl<Q: Clone, A: Clone> History<Q, A> {
         let Some(entry) = self.clients.get_mut(index) else { return false };
         let Some(open) = entry.open.iter().position(|(n, _)| *n == op.n) else { return false };
         let (_, place) = entry.open.swap_remove(open);
+        entry.returned = Some(place);
         if matches!(outcome, Outcome::Unknown) {
             entry.process += clients;
         }
@@ -85,6 +88,13 @@ impl<Q: Clone, A: Clone> History<Q, A> {
         for (n, _) in open {
             self.complete(OpId { client, n }, Outcome::Unknown, at_us, event);
         }
+    }
+
+    /// The operation of a client that returned last, then its oldest open one.
+    pub(crate) fn latest(&self, client: NodeId) -> impl Iterator<Item = &Operation<Q, A>> {
+        let entry = self.clients.get(client.0.wrapping_sub(self.first_client) as usize);
+        let places = entry.map(|entry| [entry.returned, entry.open.iter().map(|(_, place)| *place).min()]);
+        places.into_iter().flatten().filter_map(|place| self.operations.get(place?))
     }
 
     /// All operations, in order of invocation.

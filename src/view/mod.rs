@@ -13,7 +13,6 @@ pub mod playback;
 pub mod problem;
 pub mod report;
 pub mod space_time;
-mod territory;
 pub mod trace_diff;
 pub mod trace_report;
 

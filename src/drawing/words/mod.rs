@@ -8,6 +8,7 @@ mod english;
 mod everyday;
 pub(crate) mod lang;
 pub(crate) mod render;
+pub(crate) mod stage;
 mod world;
 
 use crate::base::ids::PlaceKind;
@@ -502,7 +503,7 @@ pub fn message_short(lang: Lang, message: &MessageView, names: &Names) -> String
 }
 
 /// The `stamp` field of a node or message, if it is short enough for a label.
-fn stamp(fields: &[Field]) -> Option<String> {
+pub(crate) fn stamp(fields: &[Field]) -> Option<String> {
     const LONGEST: usize = 44;
     let stamp = fields.iter().find(|field| field.key.ends_with(".stamp"))?;
     match &stamp.value {

@@ -154,7 +154,7 @@ fn cut_words(lang: Lang, cut: &Cut, names: &Names) -> (&'static str, Args) {
                 .collect();
             match all.as_slice() {
                 [here, there] => ("world.cut.halves", vec![("here", here.clone().into()), ("there", there.clone().into())]),
-                _ => ("world.cut.islands", vec![("islands", all.join(" | ").into())]),
+                _ => ("world.cut.islands", vec![("islands", all.join(super::word(lang, "list.versus")).into())]),
             }
         }
         Cut::Bridge { bridge, left, right } => {

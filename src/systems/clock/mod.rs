@@ -19,6 +19,7 @@ use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises};
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting, special_setting};
+use crate::contract::stored::Stored;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
@@ -176,6 +177,10 @@ impl System for Clocks {
 
     fn checks(&self, cluster: Cluster) -> ClockChecks {
         ClockChecks::new(self.config.mode, cluster.servers)
+    }
+
+    fn stored(world: &World<Clocks>, node: NodeId) -> Stored {
+        show::stored(world, node)
     }
 
     fn portray(world: &World<Clocks>, node: NodeId) -> Portrait {

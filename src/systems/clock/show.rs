@@ -4,6 +4,7 @@ use crate::base::{LocalTime, NodeId};
 use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
 use crate::contract::live::{Description, Portrait};
+use crate::contract::stored::{Item, Stored};
 use crate::sim::World;
 use crate::sim::plan::Cluster;
 use crate::systems::clock::Clocks;
@@ -287,6 +288,12 @@ fn portray_client(client: &Client) -> Portrait {
         fields.push(field("clock.field.has-read", FieldValue::Data(text)));
     }
     Portrait::plain(CLIENT, fields, client.open().map(|_| Timer::Deadline))
+}
+
+/// A replica's keys with their siblings.
+pub(super) fn stored(world: &World<Clocks>, node: NodeId) -> Stored {
+    let Node::Replica(replica) = world.core(node) else { return Stored::default() };
+    replica.objects().map(|(key, object)| Item::new(key, object.iter().map(|(_, value)| int(*value)))).collect()
 }
 
 /// How a message is shown.

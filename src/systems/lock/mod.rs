@@ -19,6 +19,7 @@ use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises, Recovery};
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
+use crate::contract::stored::Stored;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::lock::checks::{LockChecks, PROPERTIES};
@@ -172,6 +173,14 @@ impl System for Locks {
 
     fn checks(&self, _: Cluster) -> LockChecks {
         LockChecks::new(self.config.clone())
+    }
+
+    fn stored(world: &World<Locks>, node: NodeId) -> Stored {
+        show::stored(world, node)
+    }
+
+    fn is_voter(world: &World<Locks>, node: NodeId) -> bool {
+        matches!(world.core(node), Role::Node(_) | Role::Replica(_))
     }
 
     fn portray(world: &World<Locks>, node: NodeId) -> Portrait {

@@ -6,6 +6,7 @@ use crate::contract::core::TimerName;
 use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
 use crate::contract::live::{Description, Portrait, System};
+use crate::contract::stored::{Item, Stored};
 use crate::sim::World;
 use crate::sim::naming::NodeNames;
 use crate::systems::lock::Locks;
@@ -240,6 +241,36 @@ fn portray_client(client: Holder<'_>, now: LocalTime, cluster: NodeNames) -> Por
         (true, true) => (IDLE, None),
     };
     Portrait::plain(role, fields, timer)
+}
+
+/// The holder of each lock, or the resource's values with their fencing tokens.
+pub(super) fn stored(world: &World<Locks>, node: NodeId) -> Stored {
+    let held = |key: u32, client: NodeId| Item::new(key, [FieldValue::Node(Some(client))]);
+    let mut items = Vec::new();
+    match world.core(node) {
+        Role::Node(lock) => {
+            let expired = |key| lock.entry(key, world.local_time(node)).is_none();
+            items.extend(lock.keys().map(|(key, entry)| Item { deleted: expired(key), ..held(key, entry.token.client) }));
+        }
+        Role::Resource(resource) => {
+            for write in resource.last() {
+                let token = resource.fence(write.key);
+                items.push(Item::new(write.key, [int(write.value)]));
+                items.extend((token > 0).then(|| Item::number("lock.stored.token", token)));
+            }
+        }
+        Role::Replica(replica) => {
+            let Some(table) = replica.table() else { return Stored::default() };
+            for name in table.names() {
+                let (queue, holders) = (table.queue(name), table.holders(name));
+                items.extend(queue[..holders].iter().map(|holder| held(name, holder.lease.client)));
+                items
+                    .extend((holders < queue.len()).then(|| Item::number("lock.stored.waiting", (queue.len() - holders) as u64)));
+            }
+        }
+        Role::Client(_) | Role::Contender(_) => {}
+    }
+    items.into_iter().collect()
 }
 
 /// How a message is shown.

@@ -7,6 +7,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("shelf.lock", "Locks and leases"),
     ("view.leases.name", "Leases"),
     ("lock.ask.work", "Work (ms)"),
+    ("lock.stored.token", "fencing token"),
+    ("lock.stored.waiting", "waiting"),
     ("lock.role.node", "lock node"),
     ("lock.role.locked", "granted a lock"),
     ("lock.role.away", "rejoining"),

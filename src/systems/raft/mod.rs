@@ -3,6 +3,7 @@
 pub mod checks;
 pub mod core;
 pub(super) mod show;
+mod stored;
 mod words;
 
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
@@ -16,6 +17,7 @@ use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{MAX_NODES, OpenError, check_operations};
 use crate::contract::promises::{Promises, Recovery};
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
+use crate::contract::stored::Stored;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
@@ -133,6 +135,14 @@ impl System for Raft {
 
     fn checks(&self, cluster: Cluster) -> RaftChecks {
         RaftChecks::new(cluster)
+    }
+
+    fn stored(world: &World<Raft>, node: NodeId) -> Stored {
+        show::stored(world, node)
+    }
+
+    fn is_voter(world: &World<Raft>, node: NodeId) -> bool {
+        !world.plan().cluster.is_client(node)
     }
 
     fn portray(world: &World<Raft>, node: NodeId) -> Portrait {

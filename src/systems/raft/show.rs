@@ -10,6 +10,7 @@ use crate::contract::inspect::{
 };
 use crate::contract::keys;
 use crate::contract::live::{Description, Portrait};
+use crate::contract::stored::Stored;
 use crate::sim::kernel::Process;
 use crate::sim::{Deployment, World};
 use crate::systems::replicated::kv::Key;
@@ -229,6 +230,10 @@ pub(super) fn portray_all(world: &World<Raft>, detail: Detail) -> Vec<Portrait> 
         (Node::Server(server), Detail::Sketch) => sketch_server(server, conflict(server, unlike.iter().copied())),
     };
     world.hosts().iter().map(|host| portray(&host.core)).collect()
+}
+
+pub(super) fn stored(world: &World<Raft>, node: NodeId) -> Stored {
+    server(world.core(node)).map(super::stored::of).unwrap_or_default()
 }
 
 pub(super) fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: NodeId) -> Vec<Field> {

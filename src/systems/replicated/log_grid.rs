@@ -168,9 +168,13 @@ fn draw_part(scene: &mut Scene, input: &LogGridInput<'_>, rows: Range<usize>, al
         return options.width;
     }
     let last = input.window.last.min(newest);
-    // When space is tight, the node names are enough to show which rows are visible.
-    let rows = if options.width < NARROW { (1, all, all) } else { (rows.start + 1, rows.end, all) };
-    let text = words::log_part(options.lang, (input.window.first, last, newest), rows);
+    // When space is tight, hidden rows matter more: the column numbers already show which entries are visible.
+    let text = if rows.len() < all && (whole || options.width < NARROW) {
+        let [from, to, all] = [rows.start + 1, rows.end, all].map(|n| n.to_string());
+        words::filled(options.lang, "view.log.rows", &[("from", &from), ("to", &to), ("rows", &all)])
+    } else {
+        words::log_part(options.lang, (input.window.first, last, newest), (rows.start + 1, rows.end, all))
+    };
     let at = Point::new(options.width - 10.0, options.height - 13.0);
     let left = at.x - Text::width_of(&text, 12.0) - 12.0;
     scene.push(Shape::text(at, text, 12.0).filled(Role::Muted).anchored(Anchor::End));
@@ -260,8 +264,9 @@ fn draw_entry(
     if entry.state == EntryState::Applied {
         // A bar under the cell marks an applied entry.
         let y = corner.y + height + 3.5;
-        scene
-            .push(Shape::line(Point::new(corner.x, y), Point::new(corner.x + width, y)).outlined(Role::Ink, 2.0).faded(strength));
+        scene.push(
+            Shape::line(Point::new(corner.x, y), Point::new(corner.x + width, y)).outlined(Role::Line, 2.0).faded(strength),
+        );
     }
     if entry.conflict {
         scene.shapes.extend(unequal(corner.by(width - 1.0, 1.0)));
@@ -322,7 +327,7 @@ fn legend(options: &ViewOptions) -> Legend {
     let items = [
         (vec![square().filled(Role::Muted)], "log.legend.committed"),
         (vec![square().stroked(Role::Muted, 1.5, Dash::Dashed)], "log.legend.appended"),
-        (vec![Shape::line(Point::new(0.0, 3.0), Point::new(12.0, 3.0)).outlined(Role::Ink, 2.0)], "log.legend.applied"),
+        (vec![Shape::line(Point::new(0.0, 3.0), Point::new(12.0, 3.0)).outlined(Role::Line, 2.0)], "log.legend.applied"),
         (vec![triangle().filled(Role::Ink)], "log.legend.match"),
         (vec![triangle().outlined(Role::Ink, 1.2)], "log.legend.next"),
         (unequal(Point::new(6.0, 0.0)).into(), DIFFERS),

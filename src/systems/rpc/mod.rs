@@ -17,6 +17,7 @@ use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises, Recovery};
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
+use crate::contract::stored::Stored;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
@@ -190,6 +191,10 @@ impl System for Calls {
 
     fn checks(&self, _: Cluster) -> RpcChecks {
         RpcChecks::new(self.config.clone())
+    }
+
+    fn stored(world: &World<Calls>, node: NodeId) -> Stored {
+        show::stored(world, node)
     }
 
     fn portray(world: &World<Calls>, node: NodeId) -> Portrait {

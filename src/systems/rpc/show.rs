@@ -4,6 +4,7 @@ use crate::base::{LocalTime, NodeId};
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
 use crate::contract::live::{Description, Portrait};
+use crate::contract::stored::{Item, Stored};
 use crate::sim::World;
 use crate::sim::naming::NodeNames;
 use crate::systems::rpc::Calls;
@@ -221,6 +222,18 @@ fn extras(client: &Client, now: LocalTime) -> Vec<Field> {
         fields.extend(time_us.map(|time_us| field(key, FieldValue::DurationUs(time_us))));
     }
     fields
+}
+
+/// A server's queue, its balances, and the charge that it is working on.
+pub(super) fn stored(world: &World<Calls>, node: NodeId) -> Stored {
+    let Role::Server(server) = world.core(node) else { return Stored::default() };
+    let queue = Item::number("rpc.stored.queue", server.queue().len() as u64);
+    let balances = server.balances().map(|(account, balance)| Item::new(account, [int(balance)]));
+    let charge = server.working().and_then(|job| match job.attempt.ask {
+        Ask::Charge { account, amount } => Some(Item::new(account, [FieldValue::Data(format!("+{amount}"))])),
+        _ => None,
+    });
+    [queue].into_iter().chain(balances).chain(charge.map(|item| Item { pending: true, ..item })).collect()
 }
 
 /// How a message is shown.

@@ -9,6 +9,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("view.plot.name", "Plot"),
     ("rpc.ask.amount", "Amount"),
     ("rpc.ask.call", "Call number"),
+    ("rpc.stored.queue", "queue"),
     ("rpc.role.idle", "server"),
     ("rpc.role.working", "working"),
     ("rpc.role.full", "full"),

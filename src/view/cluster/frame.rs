@@ -2,6 +2,10 @@
 
 use super::{ClusterInput, FEW};
 use crate::base::NodeId;
+use crate::contract::inspect::NodeView;
+use crate::contract::run::Run;
+use crate::drawing::arrangement::{Arrangement, Notes, Panel};
+use crate::drawing::geometry::Area;
 use crate::drawing::layout::{Naming, Spot};
 use crate::drawing::scene::Shape;
 use crate::drawing::thing::Thing;
@@ -12,8 +16,11 @@ pub(super) struct Frame<'a> {
     pub(super) input: &'a ClusterInput<'a>,
     /// Where every node stands, by number.
     pub(super) spots: Vec<Spot>,
-    /// The last position of the longest log.
-    pub(super) newest: u64,
+    pub(super) notes: Vec<Notes>,
+    pub(super) panels: Vec<Panel>,
+    panel_of: Vec<usize>,
+    /// Asked for the data of only those nodes that show it.
+    pub(super) run: Option<&'a dyn Run>,
     selected: Option<Thing>,
     hovered: Option<Thing>,
     focused: Option<Thing>,
@@ -29,7 +36,8 @@ impl<'a> Deref for Frame<'a> {
 }
 
 impl<'a> Frame<'a> {
-    pub(super) fn new(input: &'a ClusterInput<'a>, spots: Vec<Spot>) -> Frame<'a> {
+    pub(super) fn new(input: &'a ClusterInput<'a>, run: Option<&'a dyn Run>, arrangement: Arrangement) -> Frame<'a> {
+        let Arrangement { spots, notes, panels, panel_of } = arrangement;
         let thing = |id: &Option<String>| id.as_deref().and_then(Thing::parse);
         let mut chosen = vec![false; spots.len()];
         for node in &input.options.chosen {
@@ -40,7 +48,10 @@ impl<'a> Frame<'a> {
         Frame {
             input,
             spots,
-            newest: input.nodes.iter().filter_map(|node| node.log).map(|log| log.last).max().unwrap_or(0),
+            notes,
+            panels,
+            panel_of,
+            run,
             selected: thing(&input.options.selected),
             hovered: thing(&input.options.hover),
             focused: thing(&input.options.focus),
@@ -48,9 +59,29 @@ impl<'a> Frame<'a> {
         }
     }
 
+    pub(super) fn panel(&self, node: NodeId) -> &Panel {
+        &self.panels[self.panel_of[node.index()]]
+    }
+
+    /// The first member of the closed group that a node is in.
+    pub(super) fn group(&self, node: NodeId) -> Option<NodeId> {
+        let panel = self.panel(node);
+        panel.clients.first().copied().filter(|_| panel.grouped && self.cluster().is_client(node))
+    }
+
+    /// The area that a node covers, with its ring and its queue.
+    pub(super) fn area(&self, node: &NodeView) -> Area {
+        let spot = self.spots[node.id.index()];
+        if node.client {
+            return Area::around(spot.center, spot.client_half_width() + 2.0, spot.radius + 2.0);
+        }
+        let queue = if node.queue.is_some() && spot.radius >= Spot::NAMED { 12.0 } else { 0.0 };
+        Area::around(spot.center.by(-queue / 2.0, 0.0), spot.reach() + queue / 2.0, spot.reach())
+    }
+
     /// Whether names come on focus and with the zoom only.
     pub(super) fn is_crowd(&self) -> bool {
-        self.spots.len() > FEW
+        usize::from(self.cluster().servers) > FEW
     }
 
     /// Whether a node, with what belongs to it, is in view.

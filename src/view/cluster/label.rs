@@ -1,67 +1,60 @@
-//! Label placement that avoids overlaps.
+//! Label placement: a label goes where nothing else is, or is left out.
 
-use crate::drawing::geometry::Point;
-use crate::drawing::layout::Spot;
-use crate::drawing::scene::{Anchor, Shape};
-
-type Area = (f64, f64, f64, f64);
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::scene::{Anchor, Role, Shape};
 
 /// Labels placed so far, and the areas that are taken.
 pub(super) struct Labels {
-    width: f64,
-    height: f64,
+    stage: Area,
     taken: Vec<Area>,
-    /// The labels, to be drawn on top.
+    /// The labels that are not in the scene yet.
     pub(super) shapes: Vec<Shape>,
 }
 
 impl Labels {
-    /// No label yet; nodes and their log bars are taken.
-    pub(super) fn new<'a>(width: f64, height: f64, spots: impl Iterator<Item = &'a Spot>) -> Labels {
-        let taken = spots.map(|spot| {
-            let (c, r) = (spot.center, spot.radius);
-            (c.x - r - 8.0, c.y - r - 8.0, c.x + r + 8.0, c.y + r + if r >= Spot::NAMED { 22.0 } else { 6.0 })
-        });
-        Labels { width, height, taken: taken.collect(), shapes: Vec::new() }
+    pub(super) fn new(width: f64, height: f64) -> Labels {
+        Labels { stage: Area { left: 0.0, top: 0.0, width, height }.inset(1.0), taken: Vec::new(), shapes: Vec::new() }
     }
 
     /// Keeps an area free of labels.
-    pub(super) fn take(&mut self, left: f64, top: f64, right: f64, bottom: f64) {
-        self.taken.push((left, top, right, bottom));
+    pub(super) fn take(&mut self, area: Area) {
+        self.taken.push(area);
     }
 
-    /// Puts a label at the first place where it fits. If none is free, it goes to the first place if it `must` be there, as far into
-    /// the stage as it takes to be read, and is left out otherwise. True if it was put.
-    pub(super) fn put(&mut self, places: &[(Point, Anchor)], label: impl Fn(Point, Anchor) -> Shape, must: bool) -> bool {
-        let shapes: Vec<Shape> = places.iter().map(|&(at, anchor)| label(at, anchor)).collect();
-        let inside = |shape: &&Shape| {
-            let (left, top, right, bottom) = shape.bounds();
-            left >= 2.0 && top >= 2.0 && right <= self.width - 2.0 && bottom <= self.height - 2.0
-        };
-        let free = |shape: &&Shape| {
-            let (left, top, right, bottom) = shape.bounds();
-            !self.taken.iter().any(|area| left < area.2 && area.0 < right && top < area.3 && area.1 < bottom)
-        };
-        let chosen = shapes
-            .iter()
-            .filter(inside)
-            .find(free)
-            .or_else(|| shapes.iter().filter(|_| must).find(inside))
-            .cloned()
-            .or_else(|| shapes.first().filter(|_| must).map(|shape| self.kept(shape.clone())));
-        let found = chosen.is_some();
-        if let Some(shape) = chosen {
-            let (left, top, right, bottom) = shape.bounds();
-            self.take(left - 2.0, top - 1.0, right + 2.0, bottom + 1.0);
-            self.shapes.push(shape);
+    /// Puts shapes that belong together, if their place is free and inside `limits`.
+    pub(super) fn put_within(&mut self, limits: Area, shapes: Vec<Shape>) -> bool {
+        let Some(area) = shapes.iter().map(Shape::area).reduce(Area::union) else { return false };
+        let fits = limits.contains(area) && self.stage.contains(area) && !self.taken.iter().any(|taken| taken.overlaps(area));
+        if fits {
+            self.take(Area { left: area.left - 4.0, width: area.width + 8.0, ..area });
+            self.shapes.extend(shapes);
         }
-        found
+        fits
     }
 
-    /// Moved until it does not go beyond the edges of the stage.
-    fn kept(&self, shape: Shape) -> Shape {
-        let (left, top, right, bottom) = shape.bounds();
-        let inside = |from: f64, to: f64, extent: f64| (2.0 - from).max(0.0) + (extent - 2.0 - to).min(0.0);
-        shape.moved(inside(left, right, self.width), inside(top, bottom, self.height))
+    /// Puts a text at the first free place. False if there is none.
+    pub(super) fn put(&mut self, places: &[(Point, Anchor)], text: &str) -> bool {
+        let label = |at, anchor| Shape::text(at, text, 12.0).filled(Role::Muted).anchored(anchor).rimmed();
+        places.iter().any(|&(at, anchor)| self.put_within(self.stage, vec![label(at, anchor)]))
     }
+
+    /// Puts a text that the user points at. If no place is free, it covers the first one with an opaque plate.
+    pub(super) fn insist(&mut self, places: &[(Point, Anchor)], text: &str) {
+        let Some(&(at, anchor)) = places.first().filter(|_| !self.put(places, text)) else { return };
+        let text = Shape::text(at, text, 12.0).anchored(anchor);
+        let shift = self.stage.pull(text.area().inset(-4.0));
+        let text = text.moved(shift.x, shift.y);
+        let plate = text.area().inset(-4.0);
+        self.take(plate);
+        self.shapes
+            .push(Shape::rect(plate.corner(), plate.width, plate.height, 4.0).filled(Role::Paper).outlined(Role::Line, 1.0));
+        self.shapes.push(text);
+    }
+}
+
+/// Breaks a text at the space nearest its middle, or after its colon.
+pub(super) fn two_lines(text: &str) -> Option<[&str; 2]> {
+    let middle = || text.match_indices(' ').map(|(at, _)| at).min_by_key(|at| at.abs_diff(text.len() / 2));
+    let at = text.find(": ").map(|at| at + 1).or_else(middle)?;
+    Some([text[..at].trim(), text[at..].trim()])
 }

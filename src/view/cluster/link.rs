@@ -1,6 +1,5 @@
 //! Links: hairlines where they are healthy, dashes, bars and words where they are not.
 
-use super::Spot;
 use super::frame::Frame;
 use super::label::Labels;
 use crate::base::NodeId;
@@ -11,7 +10,7 @@ use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::thing::Thing;
 use crate::drawing::words;
 
-/// Healthy links are drawn in clusters of up to this many nodes.
+/// Healthy links are drawn in clusters of up to this many servers.
 const DRAWN_UP_TO: usize = 7;
 /// Words stand at faulty links while there are no more than this many remarks; on a narrow stage no more than one has room.
 const WORDS_UP_TO: usize = 4;
@@ -27,9 +26,10 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, is
     let view = |from: NodeId, to: NodeId| input.links.iter().find(|link| link.from == from && link.to == to);
     let cut = |from, to| view(from, to).is_some_and(|link| link.cut);
     let island = |node: NodeId| islands.iter().position(|island| island.contains(&node));
-    if spots.len() <= DRAWN_UP_TO {
-        for a in 0..spots.len() as u16 {
-            for b in a + 1..spots.len() as u16 {
+    if usize::from(input.cluster().servers) <= DRAWN_UP_TO {
+        let drawn = if input.cluster().clients <= 4 { spots.len() as u16 } else { input.cluster().servers };
+        for a in 0..drawn {
+            for b in a + 1..drawn {
                 let (a, b) = (NodeId(a), NodeId(b));
                 // Healthy client links are not drawn, because they would cross the ring.
                 let client = input.cluster().is_client(a) || input.cluster().is_client(b);
@@ -37,13 +37,13 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, is
                 if (cut(a, b) && cut(b, a)) || (client && !spoken) {
                     continue;
                 }
-                let (from, to) = ends(spots[a.index()], spots[b.index()], 0.0);
+                let (from, to) = ends(input, a, b, 0.0);
                 let label = || words::healthy_link(input.options.lang, a, b, &input.names);
                 let pointed = input.points_at(Thing::Link(a, b));
                 let line = if pointed {
                     Shape::line(from, to).outlined(Role::Ink, 3.0)
                 } else {
-                    Shape::line(from, to).outlined(Role::Line, 1.0).faded(0.45)
+                    Shape::line(from, to).outlined(Role::Line, 1.0).faded(0.35)
                 };
                 scene.push(input.named(line, Thing::Link(a, b), label).faded(input.strength_between(a, b)));
             }
@@ -55,10 +55,17 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, is
 }
 
 /// The two ends of the line between two nodes, `lane` to the right of the way from the first to the second.
-pub(super) fn ends(from: Spot, to: Spot, lane: f64) -> (Point, Point) {
-    let way = from.center.direction(to.center);
-    let side = way.right();
-    let end = |spot: Spot, forward: f64| spot.center.along(way, forward * (spot.radius + 7.0)).along(side, lane);
+pub(super) fn ends(frame: &Frame<'_>, from: NodeId, to: NodeId, lane: f64) -> (Point, Point) {
+    let way = frame.spots[from.index()].center.direction(frame.spots[to.index()].center);
+    let end = |node: NodeId, forward: f64| {
+        let spot = frame.spots[node.index()];
+        let to_edge = if frame.cluster().is_client(node) {
+            1.0 / (way.x.abs() / spot.client_half_width()).max(way.y.abs() / spot.radius)
+        } else {
+            spot.radius
+        };
+        spot.center.along(way, forward * (to_edge.min(3.0 * spot.radius) + 9.0)).along(way.right(), lane)
+    };
     (end(from, 1.0), end(to, -1.0))
 }
 
@@ -91,35 +98,34 @@ fn draw_faults(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, hidden
     }
     let most = if input.options.width < NARROW { 1 } else { WORDS_UP_TO };
     let few = remarks.iter().map(|(_, links)| links.len()).sum::<usize>() <= most;
+    let corners = corner_places(input.options.width, input.options.height);
     for (fault, links) in &remarks {
         for link in links.iter().filter(|link| few || input.points_at(Thing::Link(link.from, link.to))) {
-            let (from, to) = ends(spots[link.from.index()], spots[link.to.index()], LANE);
+            let (from, to) = ends(input, link.from, link.to, LANE);
             let places = label_places(from, to, Point::new(input.options.width / 2.0, input.options.height / 2.0));
             let text = words::link_words(lang, fault, link.from, link.to, &input.names);
-            labels.put(
-                &places,
-                |at, anchor| Shape::text(at, text.clone(), 12.0).filled(Role::Muted).anchored(anchor).rimmed(),
-                true,
-            );
+            if input.points_at(Thing::Link(link.from, link.to)) {
+                labels.insist(&places, &text);
+            } else {
+                labels.put(&[&places[..], &corners].concat(), &text);
+            }
         }
         if !few {
-            let text = words::links_summary(lang, fault, links.len());
-            let places: Vec<(Point, Anchor)> = (0..4)
-                .map(|row| (Point::new(input.options.width - 12.0, input.options.height - 14.0 - 16.0 * row as f64), Anchor::End))
-                .collect();
-            labels.put(
-                &places,
-                |at, anchor| Shape::text(at, text.clone(), 12.0).filled(Role::Muted).anchored(anchor).rimmed(),
-                true,
-            );
+            labels.put(&corners, &words::links_summary(lang, fault, links.len()));
         }
     }
+}
+
+/// Places in the corners of the stage, from the bottom right.
+fn corner_places(width: f64, height: f64) -> Vec<(Point, Anchor)> {
+    let rows = [height - 14.0, height - 30.0, 12.0, 28.0, 44.0, height - 46.0, height - 62.0];
+    rows.iter().flat_map(|&y| [(Point::new(width - 12.0, y), Anchor::End), (Point::new(12.0, y), Anchor::Start)]).collect()
 }
 
 /// A dashed line; with a bar on the blocked side if nothing passes.
 fn draw_fault(scene: &mut Scene, input: &Frame<'_>, link: &LinkView, pointed: bool) {
     let strength = input.strength_between(link.from, link.to);
-    let (from, to) = ends(input.spots[link.from.index()], input.spots[link.to.index()], LANE);
+    let (from, to) = ends(input, link.from, link.to, LANE);
     let (role, width) = if pointed { (Role::Ink, 3.0) } else { (Role::Muted, 1.5) };
     let label = || words::link_label(input.options.lang, link, &input.names);
     let line = Shape::line(from, to).stroked(role, width, Dash::Dashed);

@@ -6,12 +6,15 @@
 use super::frame::Frame;
 use super::label::Labels;
 use super::{DIMMED, Spot, link};
+use crate::base::NodeId;
 use crate::contract::core::{Class, Shape as Glyph};
 use crate::contract::inspect::{MessageView, NodeStatus};
-use crate::drawing::geometry::Point;
+use crate::drawing::arrangement::gap;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::thing::Thing;
 use crate::drawing::words;
+use std::collections::BTreeMap;
 
 /// Kinds are written while no more than this many messages that are not routine are in view.
 const WRITTEN_UP_TO: usize = 12;
@@ -42,8 +45,16 @@ pub(super) struct Placed<'a> {
     part: f64,
     /// How many go the same way, this one included.
     crowd: usize,
+    /// The first of those, which draws their band.
+    first: bool,
     /// Drawn as a dot.
     dot: bool,
+}
+
+impl Placed<'_> {
+    fn is_vanishing(&self) -> bool {
+        self.message.lost && self.part >= 0.85
+    }
 }
 
 /// Where all messages are.
@@ -62,31 +73,62 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         }
         let spots = &input.spots;
         let (Some(&from), Some(&to)) = (spots.get(message.from.index()), spots.get(message.to.index())) else { continue };
-        let mut lane = LANE * (from.radius.min(to.radius) / Spot::FULL).max(0.45);
-        let (mut start, mut end) = link::ends(from, to, lane);
+        let mut lane = LANE * (from.radius.min(to.radius) / Spot::FULL).clamp(0.45, 1.0);
+        let (mut start, mut end) = link::ends(input, message.from, message.to, lane);
         let before = if all.len() <= APART_UP_TO { &all[..] } else { &all[run_placed..] };
         let ahead = before.iter().filter(|other| (other.message.from, other.message.to) == (message.from, message.to));
         let length = start.distance(end);
         let crowd = run_end - run;
         let waiting_before = ahead.clone().filter(|other| other.message.waiting).count();
-        let (part, way) = progress(input, message, length, waiting_before);
+        let (part, way) = progress(input, message, (start, end), waiting_before);
         // Two at the same place on one lane: the later one steps aside.
         let near = |other: &&Placed<'_>| other.at.distance(start.towards(end, way)) < HALF * 1.6 && !message.waiting;
         let beside = if crowd > BAND_FROM { 0 } else { ahead.filter(near).count() };
         if beside > 0 && length > 0.0 {
             lane += 10.0 * beside.min(3) as f64;
-            (start, end) = link::ends(from, to, lane);
+            (start, end) = link::ends(input, message.from, message.to, lane);
         }
         let much = messages.len() > DOTS_FROM || crowd > BAND_FROM;
         let routine = message.faint && (input.is_crowd() || messages.len() > GLYPHS_UP_TO);
         let dot = (much || routine) && !input.points_at(Thing::Message(message.id));
-        all.push(Placed { message, from: start, to: end, at: start.towards(end, way), part, crowd, dot });
+        all.push(Placed { message, from: start, to: end, at: start.towards(end, way), part, crowd, first: i == run, dot });
+    }
+    if input.panels.iter().any(|panel| panel.has_many_clients()) {
+        bundle(input, &mut all);
     }
     all
 }
 
+/// Many messages between a server and a group of clients become dots, on one band while the group is closed.
+fn bundle(input: &Frame<'_>, all: &mut [Placed<'_>]) {
+    let end = |node: NodeId| {
+        let panel = input.panel(node);
+        if panel.has_many_clients() && input.cluster().is_client(node) { panel.clients[0] } else { node }
+    };
+    let mut bundles: BTreeMap<(NodeId, NodeId), Vec<usize>> = BTreeMap::new();
+    for (n, placed) in all.iter().enumerate() {
+        bundles.entry((end(placed.message.from), end(placed.message.to))).or_default().push(n);
+    }
+    for ((from, to), bundle) in bundles.into_iter().filter(|(_, bundle)| bundle.len() > BAND_FROM) {
+        for &n in &bundle {
+            all[n].dot = !input.points_at(Thing::Message(all[n].message.id));
+            if input.group(from).or(input.group(to)).is_some() {
+                (all[n].crowd, all[n].first) = (bundle.len(), n == bundle[0]);
+            }
+        }
+    }
+}
+
+/// The part of its way at which a lost message ends: in the gap between two sides, if it would cross one.
+fn lost_at(input: &Frame<'_>, message: &MessageView, from: Point, to: Point) -> f64 {
+    let own = input.panel(message.from).area.inset(-gap(input.options.width) / 2.0);
+    let edge = own.nearest(to).x;
+    if edge == to.x || from.x == to.x { LOST_AT } else { ((edge - from.x) / (to.x - from.x)).clamp(0.0, 1.0) }
+}
+
 /// How much of its time has passed, and how much of its way lies behind it.
-fn progress(input: &Frame<'_>, message: &MessageView, length: f64, waiting_before: usize) -> (f64, f64) {
+fn progress(input: &Frame<'_>, message: &MessageView, (from, to): (Point, Point), waiting_before: usize) -> (f64, f64) {
+    let length = from.distance(to);
     let receiver = input.nodes.get(message.to.index());
     if message.waiting || message.due_us.is_none() {
         // A message queued at a paused or slow node waits next to that node; others wait in the middle of the link.
@@ -101,11 +143,11 @@ fn progress(input: &Frame<'_>, message: &MessageView, length: f64, waiting_befor
         // It hops: three places on the way.
         part = ((part * 3.0).floor().min(2.0) + 0.5) / 3.0;
     }
-    (part, if message.lost { part.min(0.85) / 0.85 * LOST_AT } else { part })
+    (part, if message.lost { part.min(0.85) / 0.85 * lost_at(input, message, from, to) } else { part })
 }
 
 fn hue(message: &MessageView) -> Role {
-    message.epoch.filter(|&epoch| epoch > 0).map_or(Role::Ink, Role::epoch)
+    message.epoch.filter(|&epoch| epoch > 0).map_or(Role::Muted, Role::epoch)
 }
 
 /// Whether a point, with a glyph around it, is in view.
@@ -121,15 +163,16 @@ fn band_width(count: u32) -> f64 {
 
 /// What lies beneath the nodes: bands of many requests, dotted tails of delayed messages, arrows.
 pub(super) fn draw_beneath(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'_>]) {
-    let mut banded = None;
-    for &Placed { message, from, to, at, crowd, dot, .. } in all {
+    for &Placed { message, from, to, at, crowd, first, dot, .. } in all {
         let strength = strength(input, message);
-        if crowd > BAND_FROM && banded != Some((message.from, message.to)) {
-            banded = Some((message.from, message.to));
+        if crowd > BAND_FROM && first {
             scene.push(Shape::line(from, to).outlined(hue(message), band_width(crowd as u32)).faded(0.3 * strength));
         }
         if message.count > 1 {
             scene.push(Shape::line(from, at).outlined(hue(message), band_width(message.count)).faded(0.3 * strength));
+        }
+        if message.lost && !dot && !message.faint && input.panel(message.from).side != input.panel(message.to).side {
+            scene.push(Shape::line(from, at).stroked(Role::Line, 1.0, Dash::Dashed).faded(0.5 * strength));
         }
         if message.delayed {
             scene.push(Shape::line(from, at).stroked(hue(message), 2.0, Dash::Dotted).faded(strength));
@@ -155,13 +198,20 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, al
     let seen = || all.iter().filter(|placed| !placed.dot && in_view(input, placed.at));
     let few = seen().filter(|placed| !placed.message.faint).count() <= WRITTEN_UP_TO;
     for placed in seen() {
-        labels.take(placed.at.x - HALF, placed.at.y - HALF, placed.at.x + HALF, placed.at.y + HALF);
+        labels.take(Area::around(placed.at, HALF, HALF));
     }
+    // Messages that say the same share one label.
+    let mut written: Vec<String> = Vec::new();
     for placed in seen() {
         draw_one(scene, input, placed);
-        let pointed = input.points_at(Thing::Message(placed.message.id));
-        if pointed || (few && !placed.message.faint && input.witness.is_none()) {
-            draw_label(labels, input, placed, pointed);
+        let short = || words::message_short(input.options.lang, placed.message, &input.names);
+        if input.points_at(Thing::Message(placed.message.id)) {
+            labels.insist(&label_places(placed), &short());
+        } else if few && !placed.message.faint && input.witness.is_none() {
+            let text = if placed.is_vanishing() { words::word(input.options.lang, "message.lost").to_owned() } else { short() };
+            if !written.contains(&text) && labels.put(&label_places(placed), &text) {
+                written.push(text);
+            }
         }
     }
 }
@@ -169,15 +219,14 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, al
 /// What there is on a band, and how much, while there are few bands.
 fn label_bands(labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>]) {
     const WORDS_UP_TO: usize = 6;
-    let mut bands: Vec<&Placed<'_>> = all.iter().filter(|placed| placed.crowd > BAND_FROM).collect();
-    bands.dedup_by_key(|placed| (placed.message.from, placed.message.to));
+    let bands: Vec<&Placed<'_>> = all.iter().filter(|placed| placed.crowd > BAND_FROM && placed.first).collect();
     if bands.len() > WORDS_UP_TO || input.witness.is_some() {
         return;
     }
     for band in bands {
-        let all = MessageView { count: band.crowd as u32, ..band.message.clone() };
+        let all = MessageView { count: band.crowd as u32, fields: Vec::new(), ..band.message.clone() };
         let middle = Placed { message: &all, at: band.from.towards(band.to, 0.5), ..*band };
-        draw_label(labels, input, &middle, false);
+        labels.put(&label_places(&middle), &words::message_short(input.options.lang, &all, &input.names));
     }
 }
 
@@ -210,10 +259,9 @@ fn draw_dots(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'_>]) {
 }
 
 fn draw_one(scene: &mut Scene, input: &Frame<'_>, placed: &Placed<'_>) {
-    let Placed { message, at, part, .. } = placed;
-    let vanishing = message.lost && *part >= 0.85;
+    let Placed { message, at, .. } = placed;
     let mut strength = strength(input, message);
-    if vanishing {
+    if placed.is_vanishing() {
         draw_cross(scene, *at, strength);
         strength *= 0.3;
     }
@@ -271,9 +319,8 @@ fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, message: &MessageView, at:
     }
 }
 
-/// The kind, on the outer side of the lane or wherever there is room.
-fn draw_label(labels: &mut Labels, input: &Frame<'_>, placed: &Placed<'_>, must: bool) {
-    let text = words::message_short(input.options.lang, placed.message, &input.names);
+/// Places for a message's label, first on the outer side of its lane.
+fn label_places(placed: &Placed<'_>) -> [(Point, Anchor); 6] {
     let side = placed.from.direction(placed.to).right();
     let out = |sign: f64| {
         let x = side.x * sign;
@@ -287,13 +334,12 @@ fn draw_label(labels: &mut Labels, input: &Frame<'_>, placed: &Placed<'_>, must:
     };
     let beneath = (placed.at.by(0.0, HALF + 10.0), Anchor::Middle);
     let above = (placed.at.by(0.0, -HALF - 9.0), Anchor::Middle);
-    let places = [
+    [
         out(1.0),
         out(-1.0),
         beneath,
         above,
         (placed.at.by(HALF + 6.0, 0.0), Anchor::Start),
         (placed.at.by(-HALF - 6.0, 0.0), Anchor::End),
-    ];
-    labels.put(&places, |at, anchor| Shape::text(at, text.clone(), 12.0).filled(Role::Muted).anchored(anchor).rimmed(), must);
+    ]
 }

@@ -1,31 +1,35 @@
 //! The cluster view: nodes, links, partitions and messages in flight at one moment.
 //!
-//! Drawn from below: sides, links, bands and tails, nodes, messages, labels, chips. Labels come last and look for a free place;
+//! Drawn from below: sides, links, bands and tails, nodes, their notes, messages, labels, chips. Notes and labels look for a free place;
 //! one that finds none is left out unless something points at its owner.
 //!
 //! Large clusters show less of each node and of each message ([`crate::drawing::layout::Spot`], [`message`]), and what is out of view is not
 //! drawn at all.
 
-mod cut;
 mod frame;
+mod group;
+mod inscription;
+mod item;
 mod label;
 mod link;
 mod message;
 mod node;
+mod notes;
+mod sides;
 
 use super::islands;
-use super::islands::Stage;
 use crate::base::{NodeId, sorted};
 use crate::contract::core::MessageKind;
 use crate::contract::inspect::{LinkView, MessageView, NodeView, Witness};
-use crate::drawing::geometry::Point;
+use crate::contract::run::Run;
+use crate::drawing::arrangement::Arrangement;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout;
-use crate::drawing::layout::{Naming, Spot, ViewOptions, place};
+use crate::drawing::layout::{Naming, Spot, ViewOptions};
 use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
 use crate::drawing::words;
 use crate::drawing::words::Names;
 use crate::sim::plan::{Cluster, Cut};
-use cut::Cutting;
 use frame::Frame;
 use label::Labels;
 
@@ -92,43 +96,69 @@ impl ClusterInput<'_> {
     }
 }
 
-/// Draws the cluster. Ids: `node:0`, `message:...`, `link:0:1`.
+/// Draws the cluster without stored data and results, which only a run has. Ids: `node:0`, `message:...`, `link:0:1`.
 pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
-    let options = input.options;
-    let label = match options.naming {
-        Naming::Full => words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names),
-        Naming::Ids | Naming::None => String::new(),
-    };
-    let mut scene = Scene::new(options.width, options.height, label);
-    let frame = Frame::new(input, place(input.cluster(), options, stage(input).top));
-    let mut labels = Labels::new(options.width, options.height, frame.spots.iter().filter(|spot| frame.sees(spot)));
+    run_scene(input, None)
+}
 
-    let follow = || islands::islands(frame.spots.len(), input.links, input.cuts);
+/// Draws the cluster with the data and results of its run.
+pub(super) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Scene {
+    let options = input.options;
+    let follow = || islands::islands(input.cluster().nodes(), input.links, input.cuts);
     let islands = input.islands.map_or_else(follow, <[Vec<NodeId>]>::to_vec);
-    let corners = corner_remarks(input, &mut labels);
-    let draft = options.draft.as_ref();
-    cut::draw(&mut scene, &mut labels, &frame, &islands, if draft.is_some() { Cutting::Past } else { Cutting::Done });
-    if let Some(draft) = draft {
-        let draft: Vec<Vec<NodeId>> = draft.iter().filter(|island| !island.is_empty()).cloned().collect();
-        cut::draw(&mut scene, &mut labels, &frame, &draft, Cutting::Draft);
+    let draft: Option<Vec<_>> =
+        options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
+    let head = if input.chips.is_empty() { 0.0 } else { layout::STRIP + 2.0 };
+    let frame = Frame::new(input, run, Arrangement::new(input.cluster(), options, head, draft.as_ref().unwrap_or(&islands)));
+    let mut scene = Scene::new(options.width, options.height, "");
+    if options.naming == Naming::Full {
+        scene.label = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
+        scene.label += &sides::sentences(&frame);
     }
+    let in_view = |node: &&NodeView| frame.spots.get(node.id.index()).is_some_and(|spot| frame.sees(spot));
+    let nodes: Vec<&NodeView> = input.nodes.iter().filter(in_view).collect();
+    let mut labels = Labels::new(options.width, options.height);
+    labels.take(Area { left: 0.0, top: 0.0, width: options.width, height: head });
+    nodes.iter().for_each(|node| labels.take(frame.area(node)));
+
+    sides::draw(&mut scene, &mut labels, &frame);
+    notes::draw(&mut labels, &frame, &nodes);
+    draw_legend(&mut labels, &frame);
     link::draw(&mut scene, &mut labels, &frame, &islands);
     let placed = message::place(&frame);
     message::draw_beneath(&mut scene, &frame, &placed);
-    let nodes = scene.shapes.len();
-    for node in input.nodes {
-        if let Some(spot) = frame.spots.get(node.id.index()).filter(|spot| frame.sees(spot)) {
-            node::draw(&mut scene, &frame, node, *spot);
-            node::remark(&mut labels, &frame, node, *spot);
+    draw_nodes(&mut scene, &mut labels, &frame, &nodes);
+    scene.shapes.append(&mut labels.shapes);
+    message::draw(&mut scene, &mut labels, &frame, &placed);
+    scene.shapes.append(&mut labels.shapes);
+    if frame.panels.len() > 1 {
+        remove_halos(&mut scene.shapes);
+    }
+    draw_chips(&mut scene.shapes, input.chips, Point::new(12.0, layout::STRIP / 2.0 + 4.0), options.width);
+    scene
+}
+
+fn draw_nodes(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
+    let first = scene.shapes.len();
+    for node in nodes {
+        match frame.group(node.id) {
+            None => node::draw(scene, frame, node, frame.spots[node.id.index()]),
+            Some(first) if first == node.id => group::draw(scene, labels, frame, &frame.panel(first).clients),
+            Some(_) => {}
         }
     }
     if frame.is_crowd() {
-        letters_last(&mut scene.shapes, nodes);
+        letters_last(&mut scene.shapes, first);
     }
-    message::draw(&mut scene, &mut labels, &frame, &placed);
-    scene.shapes.extend(labels.shapes);
-    scene.shapes.extend(corners);
-    scene
+}
+
+/// A halo has the color of the paper, so it would show on a tint.
+fn remove_halos(shapes: &mut [Shape]) {
+    for shape in shapes {
+        if let Form::Text(text) = &mut shape.form {
+            text.rim = false;
+        }
+    }
 }
 
 /// Nodes of a crowd do not cover each other: all their texts are drawn after all their circles, and those in one font together,
@@ -139,30 +169,6 @@ fn letters_last(shapes: &mut Vec<Shape>, from: usize) {
     let bold = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.bold);
     let (bold, plain): (Vec<Shape>, Vec<Shape>) = texts.into_iter().partition(bold);
     shapes.extend(others.into_iter().chain(bold).chain(plain));
-}
-
-/// What is left for the cluster: beneath the strip of chips if there are any, above the strip at the foot of a narrow stage.
-fn stage(input: &ClusterInput<'_>) -> Stage {
-    let ViewOptions { width, height, .. } = *input.options;
-    let narrow = width < layout::NARROW;
-    Stage {
-        width,
-        top: if input.chips.is_empty() { 0.0 } else { layout::STRIP + 6.0 },
-        bottom: if narrow { height - layout::STRIP } else { height },
-    }
-}
-
-/// Chips in the strip at the top, and the legend of hues at the foot, which on narrow stages is a strip of its own: a long caption
-/// may cover that for a while, but never a chip.
-fn corner_remarks(input: &ClusterInput<'_>, labels: &mut Labels) -> Vec<Shape> {
-    let (options, mut shapes) = (input.options, Vec::new());
-    let at = Point::new(12.0, layout::STRIP / 2.0 + 4.0);
-    let right = draw_chips(&mut shapes, input.chips, at, options.width);
-    if right > at.x {
-        labels.take(at.x, at.y - 12.0, right, at.y + 12.0);
-    }
-    draw_legend(&mut shapes, labels, input, Point::new(12.0, options.height - layout::STRIP / 2.0));
-    shapes
 }
 
 /// Chips beside each other, from the left end of the first; returns where another one would begin.
@@ -207,8 +213,11 @@ fn draw_chip(shapes: &mut Vec<Shape>, at: Point, violated: bool, words: Option<&
     width
 }
 
-/// Which hue is which epoch, from the second epoch on.
-fn draw_legend(shapes: &mut Vec<Shape>, labels: &mut Labels, input: &ClusterInput<'_>, from: Point) {
+/// Which hue is which epoch, from the second epoch on, if the nodes are too small to say so.
+fn draw_legend(labels: &mut Labels, input: &Frame<'_>) {
+    if !input.is_crowd() && input.spots.first().is_some_and(|spot| spot.radius >= Spot::READ) {
+        return;
+    }
     let mut epochs: Vec<u64> = input.nodes.iter().filter_map(|node| node.epoch).filter(|&epoch| epoch > 0).collect();
     epochs.extend(input.messages.iter().filter_map(|message| message.epoch).filter(|&epoch| epoch > 0));
     sorted::sort(&mut epochs);
@@ -217,16 +226,14 @@ fn draw_legend(shapes: &mut Vec<Shape>, labels: &mut Labels, input: &ClusterInpu
         return;
     }
     let first = epochs.len().saturating_sub(4);
-    let mut at = from;
+    let strip = Area { left: 0.0, top: input.options.height - layout::STRIP, width: input.options.width, height: layout::STRIP };
+    let mut at = Point::new(12.0, strip.middle().y);
     for &epoch in &epochs[first..] {
         let text = words::epoch(input.options.lang, input.names.system, epoch);
         let width = 18.0 + Text::width_of(&text, 12.0) + 16.0;
-        if at.x + width > input.options.width {
-            break;
-        }
-        shapes.push(Shape::rect(at.by(0.0, -6.0), 12.0, 12.0, 3.0).filled(Role::epoch(epoch)));
-        shapes.push(Shape::text(at.by(18.0, 0.0), text, 12.0).filled(Role::Muted).anchored(Anchor::Start).rimmed());
-        labels.take(at.x, at.y - 8.0, at.x + width, at.y + 8.0);
+        let swatch = Shape::rect(at.by(0.0, -6.0), 12.0, 12.0, 3.0).filled(Role::epoch(epoch));
+        let text = Shape::text(at.by(18.0, 0.0), text, 12.0).filled(Role::Muted).anchored(Anchor::Start);
+        labels.put_within(strip, vec![swatch, text]);
         at.x += width;
     }
 }

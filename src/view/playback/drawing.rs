@@ -8,7 +8,7 @@ use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
 use crate::drawing::scene::Scene;
 use crate::drawing::words;
 use crate::systems::{Look, entry};
-use crate::view::cluster::{Chip, ClusterInput, cluster_scene, draw_chips};
+use crate::view::cluster::{Chip, ClusterInput, draw_chips, run_scene};
 use crate::view::islands::islands_of;
 use crate::view::report::Speech;
 use crate::view::space_time;
@@ -89,7 +89,7 @@ impl Playback {
         let cuts = run.cuts();
         let large = run.cluster().nodes() > LISTED_LINKS;
         let islands = large.then(|| islands_of(run.cluster().nodes(), &run.cut_links(), &cuts));
-        cluster_scene(&ClusterInput {
+        let input = ClusterInput {
             nodes: &run.node_sketches(),
             messages: &run.message_sketches(),
             links: &if large { run.links_beside_cuts() } else { run.links() },
@@ -101,7 +101,8 @@ impl Playback {
             pulses: &self.pulses(options),
             witness,
             options,
-        })
+        };
+        run_scene(&input, Some(run))
     }
 
     /// Nodes whose role is new, and how much of their pulse has passed. It takes so much virtual time as goes by in

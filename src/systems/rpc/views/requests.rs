@@ -41,8 +41,6 @@ const ROW_MIN: f64 = 22.0;
 const SIZE: f64 = 12.0;
 /// Room beside a cell's text; fonts differ.
 const PAD: f64 = 8.0;
-/// How much wider than usual text is that consists of figures and signs.
-const FIGURES: f64 = 1.15;
 /// Server rows: worker, queue and effects. Dead letters add one more.
 const SERVER_ROWS: usize = 3;
 
@@ -327,7 +325,7 @@ fn draw_cells(scene: &mut Scene, row: &Row, (left, right): (f64, f64), middle: f
     let mut x = left;
     for (n, cell) in row.cells.iter().enumerate() {
         let text = if in_words { &cell.text } else { &cell.brief };
-        let width = Text::width_of(text, SIZE) * if in_words { 1.0 } else { FIGURES } + 2.0 * PAD;
+        let width = Text::width_of(text, SIZE) + 2.0 * PAD;
         let others = row.all - n - 1;
         let more = format!("+{}", others + 1);
         let reserve = if others > 0 { Text::width_of(&more, SIZE) + 8.0 } else { 0.0 };

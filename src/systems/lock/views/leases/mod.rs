@@ -63,8 +63,9 @@ impl Metrics {
         let room = options.height - HEAD - foot;
         let row = (room / rows.max(1) as f64).clamp(ROW_MIN, 54.0);
         let ttl_us = (input.leases.ttl_us as f64).max(1.0);
-        // A lease that begins now has room, and so has one that has just ended.
-        let around = ((input.now_us - 0.95 * ttl_us).max(0.0), 2.05 * ttl_us);
+        // A lease that begins now has room. The past is compressed up to a limit, so that earlier leases stay in view.
+        let past_us = input.now_us.clamp(0.95 * ttl_us, if options.width < NARROW { 2.0 } else { 6.0 } * ttl_us);
+        let around = ((input.now_us - past_us).max(0.0), past_us + 1.1 * ttl_us);
         let (from_us, span_us) = options.span.map_or(around, |(from_us, to_us)| (from_us, to_us - from_us));
         let left = if options.width < NARROW { 110.0 } else { 116.0 };
         Metrics {
@@ -330,7 +331,7 @@ fn draw_writes(scene: &mut Scene, input: &LeasesInput<'_>, top: f64, metrics: &M
             let hue = client_hue(input, write.client);
             scene.push(Shape::line(Point::new(came, middle), Point::new(x, middle)).stroked(hue, 1.5, Dash::Dashed));
         }
-        let end = writes.peek().map_or(metrics.right, |next| place(at_us(next)) - 8.0);
+        let end = writes.peek().map_or(metrics.right, |next| place(next.came_us as f64) - 10.0);
         draw_write(scene, input, write, Point::new(x, middle));
         // With its fencing token where there is room, else without, else a mark alone.
         let texts = [write_text(write), format!("= {}", write.value)];

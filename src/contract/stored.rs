@@ -1,0 +1,46 @@
+//! What a node stores, in the one form in which the cluster view draws it for all systems.
+
+use super::inspect::{FieldValue, int};
+use super::keys;
+
+/// A node's data. Frames ask for it, so it should cost no more than a few keys do.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Stored {
+    /// Committed items, then pending ones from oldest to newest.
+    pub items: Vec<Item>,
+    /// The copies that the newest pending write has, and the copies it needs, if this node counts them.
+    pub copies: Option<(usize, usize)>,
+}
+
+impl FromIterator<Item> for Stored {
+    fn from_iter<I: IntoIterator<Item = Item>>(items: I) -> Stored {
+        Stored { items: items.into_iter().collect(), copies: None }
+    }
+}
+
+/// A key with its value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Item {
+    /// The name of a key, or a word from the catalog.
+    pub key: FieldValue,
+    /// Several values conflict, and are drawn side by side.
+    pub values: Vec<FieldValue>,
+    /// The node does not know it to be committed: drawn pale.
+    pub pending: bool,
+    /// Deleted or expired: struck through.
+    pub deleted: bool,
+}
+
+impl Item {
+    /// The committed values of the key with this number.
+    pub fn new(key: u32, values: impl IntoIterator<Item = FieldValue>) -> Item {
+        Item { key: FieldValue::Data(keys::name(key)), values: values.into_iter().collect(), pending: false, deleted: false }
+    }
+
+    /// A number named by a word from the catalog, such as the length of a queue.
+    pub fn number(word: &'static str, value: u64) -> Item {
+        Item { key: FieldValue::Word(word), values: vec![int(value)], pending: false, deleted: false }
+    }
+}

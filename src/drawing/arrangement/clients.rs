@@ -1,0 +1,61 @@
+//! Places a panel's clients: in a row at its foot or, in a flat panel, in a column at its left.
+
+use super::{Notes, Panel};
+use crate::drawing::crowd::{self, Order};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::layout::{LayoutKind, Spot};
+
+/// The width of a client with its last result.
+const WITH_RESULT: f64 = 320.0;
+/// The radius of a client that shows only its number.
+const SMALL: f64 = Spot::WIDE_CLIENT - 1.0;
+
+/// The clients' places, and the area that is left for servers.
+pub(super) fn place(panel: &Panel, area: Area, layout: LayoutKind) -> (Vec<(Spot, Notes)>, Area) {
+    let count = if panel.grouped { 1 } else { panel.clients.len() };
+    let in_line = panel.servers.len() <= 2 || layout == LayoutKind::Row;
+    let flat = area.width > area.height * if in_line { 1.5 } else { 2.05 };
+    let (places, rest) = match count {
+        0 => (Vec::new(), area),
+        2.. if panel.has_many_clients() => grid(count, area),
+        _ if panel.servers.is_empty() => (column(count, area), area),
+        _ if flat && area.height >= 30.0 * count as f64 => {
+            let narrow = area.width < 480.0 && panel.servers.len() > 2;
+            let (own, rest) = area.split_left(if narrow { 40.0 } else { area.width * if in_line { 0.3 } else { 0.22 } });
+            (column(count, own), rest)
+        }
+        _ => {
+            let height = if area.height >= 340.0 { 64.0 } else { (area.height / 3.0).min(36.0) };
+            let (rest, own) = area.split_top(area.height - height);
+            (row(count, own), rest)
+        }
+    };
+    (places.into_iter().cycle().take(panel.clients.len()).collect(), rest)
+}
+
+fn grid(count: usize, area: Area) -> (Vec<(Spot, Notes)>, Area) {
+    let (rest, own) = area.split_top(area.height * 0.72);
+    let crowd = crowd::grid(count as u16, own, Order::Rows);
+    let radius = crowd.radius.min(SMALL);
+    (crowd.places.into_iter().map(|center| (Spot { center, radius }, Notes::Below(0))).collect(), rest)
+}
+
+fn column(count: usize, area: Area) -> Vec<(Spot, Notes)> {
+    let step = (area.height / count as f64).min(150.0);
+    let largest = if area.width >= 76.0 { (step / 5.0).clamp(Spot::WIDE_CLIENT, 22.0) } else { SMALL };
+    let radius = largest.min(step / 2.0 - 2.0).max(2.0);
+    // Raised a little, because the results go below.
+    let lift = (step / 2.0 - radius - 4.0).clamp(0.0, if count > 1 { 20.0 } else { 0.0 });
+    let center = |n: usize| area.middle().by(0.0, step * (n as f64 - (count - 1) as f64 / 2.0) - lift);
+    (0..count).map(|n| (Spot { center: center(n), radius }, Notes::Below(0))).collect()
+}
+
+fn row(count: usize, area: Area) -> Vec<(Spot, Notes)> {
+    let step = area.width / count as f64;
+    let largest = if step >= 200.0 { 22.0 } else { SMALL };
+    let radius = (area.height.min(step) / 2.0 - 3.0).clamp(2.0, largest);
+    let half = Spot { center: Point::default(), radius }.client_half_width();
+    let indent = (((step - WITH_RESULT) / 2.0).max(5.0) + half).min(step / 2.0);
+    let center = |n: usize| Point::new(area.left + step * n as f64 + indent, area.middle().y);
+    (0..count).map(|n| (Spot { center: center(n), radius }, Notes::Right)).collect()
+}

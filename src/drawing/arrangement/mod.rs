@@ -1,0 +1,171 @@
+//! Divides the stage: a panel for each side of a partition, and in each panel room for servers, clients and their notes.
+//!
+//! The result depends on the cluster's size, the sides and the options only, so nodes stay in place while their data changes.
+
+mod clients;
+mod servers;
+
+use super::geometry::{Area, Point};
+use super::layout::{LayoutKind, NARROW, STRIP, Spot, ViewOptions};
+use super::thing::Thing;
+use crate::base::NodeId;
+use crate::sim::plan::Cluster;
+
+/// Where a node's data and remarks go.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Notes {
+    Left,
+    Right,
+    /// With room for this many rows of data.
+    Below(u8),
+}
+
+/// The area of one side, or of the nodes that are on no side.
+pub(crate) struct Panel {
+    pub(crate) area: Area,
+    /// The side's number, from 0.
+    pub(crate) side: Option<usize>,
+    pub(crate) servers: Vec<NodeId>,
+    pub(crate) clients: Vec<NodeId>,
+    /// The clients share one spot.
+    pub(crate) grouped: bool,
+}
+
+/// Where everything is. `spots`, `notes` and `panel_of` are indexed by node number.
+pub(crate) struct Arrangement {
+    pub(crate) spots: Vec<Spot>,
+    pub(crate) notes: Vec<Notes>,
+    pub(crate) panels: Vec<Panel>,
+    pub(crate) panel_of: Vec<usize>,
+}
+
+impl Panel {
+    /// Whether the clients form a group unless one of them is selected.
+    pub(crate) fn has_many_clients(&self) -> bool {
+        self.clients.len() > 8
+    }
+
+    /// The height of the side's label: one large line, two small ones, one small one, or none.
+    pub(crate) fn header(&self) -> f64 {
+        match self.area {
+            _ if self.side.is_none() => 0.0,
+            Area { height: 360.0.., .. } => 44.0,
+            Area { height: 200.0.., width: ..300.0, .. } => 36.0,
+            Area { height: 70.0.., .. } => 22.0,
+            _ => 0.0,
+        }
+    }
+}
+
+impl Arrangement {
+    /// Keeps `head` pixels at the top free. `sides` is empty if there is no partition.
+    pub(crate) fn new(cluster: Cluster, options: &ViewOptions, head: f64, sides: &[Vec<NodeId>]) -> Arrangement {
+        // Small nodes do not show their epoch, so they need the legend at the foot.
+        let foot = if cluster.servers > 12 { STRIP } else { 0.0 };
+        let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
+        let margin = if options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
+        let panels = panels(cluster, options, stage.inset(margin), sides);
+        let mut spots = vec![Spot { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
+        let (mut notes, mut panel_of) = (vec![Notes::Below(0); spots.len()], vec![0; spots.len()]);
+        let mut put = |panel: usize, nodes: &[NodeId], places: Vec<(Spot, Notes)>| {
+            for (node, (spot, note)) in nodes.iter().zip(places) {
+                (spots[node.index()], notes[node.index()], panel_of[node.index()]) = (spot, note, panel);
+            }
+        };
+        let mut rooms = Vec::new();
+        for (n, panel) in panels.iter().enumerate() {
+            let inner = panel.area.split_top(panel.header()).1.inset(margin - 2.0);
+            let (places, rest) = clients::place(panel, inner, options.layout);
+            put(n, &panel.clients, places);
+            rooms.push((panel.servers.len(), rest));
+        }
+        let layout = if sides.is_empty() { options.layout } else { LayoutKind::Ring };
+        for (n, places) in servers::place(&rooms, layout).into_iter().enumerate() {
+            put(n, &panels[n].servers, places);
+        }
+        let mut arrangement = Arrangement { spots, notes, panels, panel_of };
+        arrangement.apply_moves(options);
+        arrangement.apply_camera(options);
+        arrangement
+    }
+
+    /// A node that the user moved stays on its side. A group moves with its first member.
+    fn apply_moves(&mut self, options: &ViewOptions) {
+        let whole = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
+        for &(node, x, y) in &options.moved {
+            let Some(spot) = self.spots.get_mut(node.index()) else { continue };
+            let area = if self.panels.len() > 1 { self.panels[self.panel_of[node.index()]].area } else { whole };
+            spot.center = area.inset(spot.radius).nearest(Point::new(x * options.width, y * options.height));
+        }
+        for panel in self.panels.iter().filter(|panel| panel.grouped) {
+            for client in &panel.clients {
+                self.spots[client.index()] = self.spots[panel.clients[0].index()];
+            }
+        }
+    }
+
+    fn apply_camera(&mut self, options: &ViewOptions) {
+        let zoom = options.camera.zoom();
+        if zoom <= 1.0 {
+            return;
+        }
+        let look = |at: Point| options.camera.look(at, options.width, options.height);
+        for (spot, notes) in self.spots.iter_mut().zip(&mut self.notes) {
+            // Nodes grow more slowly than their distances, which makes room for rings and data.
+            let radius = (spot.radius * (0.35 + 0.65 * zoom)).min(spot.radius.max(Spot::FULL));
+            *spot = Spot { center: look(spot.center), radius };
+            if *notes == Notes::Below(0) && radius >= Spot::FULL {
+                *notes = Notes::Below(2);
+            }
+        }
+        for Panel { area, .. } in &mut self.panels {
+            let corner = look(area.corner());
+            *area = Area { left: corner.x, top: corner.y, width: area.width * zoom, height: area.height * zoom };
+        }
+    }
+}
+
+/// The distance between two panels on a stage of this width.
+pub(crate) fn gap(width: f64) -> f64 {
+    if width < NARROW { 12.0 } else { 44.0 }
+}
+
+fn panels(cluster: Cluster, options: &ViewOptions, stage: Area, sides: &[Vec<NodeId>]) -> Vec<Panel> {
+    let selected = options.selected.as_deref().and_then(Thing::parse);
+    let panel = |side: Option<usize>, nodes: Vec<NodeId>| {
+        let (clients, servers): (Vec<NodeId>, _) = nodes.into_iter().partition(|node| cluster.is_client(*node));
+        let open = options.draft.is_some() || matches!(selected, Some(Thing::Node(node)) if clients.contains(&node));
+        let panel = Panel { area: stage, side, servers, clients, grouped: false };
+        Panel { grouped: panel.has_many_clients() && !open, ..panel }
+    };
+    let mut free = vec![true; cluster.nodes()];
+    let mut claim = |node: &NodeId| free.get_mut(node.index()).is_some_and(std::mem::take);
+    let mut panels: Vec<Panel> =
+        sides.iter().enumerate().map(|(n, side)| panel(Some(n), side.iter().copied().filter(&mut claim).collect())).collect();
+    let rest: Vec<NodeId> = (0..cluster.nodes() as u16).map(NodeId).filter(claim).collect();
+    if !rest.is_empty() {
+        // A bridge stands between the sides that it connects.
+        panels.insert(panels.len().min(1), panel(None, rest));
+    }
+    tile(&mut panels, stage, gap(options.width));
+    panels
+}
+
+/// Puts panels side by side, wider for more servers, and in several rows if there are many.
+fn tile(panels: &mut [Panel], stage: Area, gap: f64) {
+    let count = panels.len();
+    let columns = if count <= 4 { 4 } else { ((count as f64 * stage.width / stage.height).sqrt().ceil() as usize).max(1) };
+    let rows = count.div_ceil(columns) as f64;
+    let gap = if count <= 4 { gap } else { (stage.height / rows / 10.0).min(12.0) };
+    let height = (stage.height + gap) / rows - gap;
+    for (n, row) in panels.chunks_mut(columns).enumerate() {
+        let base = (row.iter().map(|panel| panel.servers.len()).sum::<usize>() as f64 / 4.0).max(1.0);
+        let weight = |panel: &Panel| base + panel.servers.len().max(1) as f64;
+        let unit = (stage.width - gap * (row.len() - 1) as f64).max(1.0) / row.iter().map(weight).sum::<f64>();
+        let mut left = stage.left;
+        for panel in row {
+            panel.area = Area { left, top: stage.top + n as f64 * (height + gap), width: unit * weight(panel), height };
+            left += panel.area.width + gap;
+        }
+    }
+}

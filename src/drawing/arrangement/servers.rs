@@ -1,0 +1,143 @@
+//! Places servers: tries sizes from large to small, and takes the first at which a pattern fits into every panel.
+
+use super::Notes;
+use crate::drawing::crowd::{self, Crowd, MANY, Order};
+use crate::drawing::geometry::{Area, Point, direction_at};
+use crate::drawing::layout::{LayoutKind, Spot};
+
+/// Radii and places for notes, best first. Notes beside a node go to the side that faces away from the others.
+const SIZES: [(f64, Notes); 21] = [
+    (64.0, Notes::Right),
+    (54.0, Notes::Right),
+    (48.0, Notes::Right),
+    (54.0, Notes::Below(3)),
+    (42.0, Notes::Right),
+    (46.0, Notes::Below(3)),
+    (36.0, Notes::Right),
+    (38.0, Notes::Below(2)),
+    (32.0, Notes::Below(2)),
+    (30.0, Notes::Below(2)),
+    (30.0, Notes::Right),
+    (30.0, Notes::Below(1)),
+    (22.0, Notes::Below(2)),
+    (22.0, Notes::Right),
+    (22.0, Notes::Below(1)),
+    (18.0, Notes::Below(1)),
+    (21.0, Notes::Below(0)),
+    (18.0, Notes::Below(0)),
+    (16.0, Notes::Below(0)),
+    (14.0, Notes::Below(0)),
+    (12.0, Notes::Below(0)),
+];
+
+/// The places in each room, given as a number of servers and their area.
+pub(super) fn place(rooms: &[(usize, Area)], layout: LayoutKind) -> Vec<Vec<(Spot, Notes)>> {
+    let few = rooms.iter().all(|(count, _)| *count <= usize::from(MANY));
+    let fitted = few.then(|| largest(rooms, layout)).flatten();
+    fitted.unwrap_or_else(|| {
+        let layout = if rooms.len() > 1 || few { LayoutKind::Row } else { layout };
+        let crowds: Vec<Crowd> = rooms.iter().map(|&(count, area)| crowded(count as u16, area, layout)).collect();
+        let radius = crowds.iter().map(|crowd| crowd.radius).fold(Spot::FULL, f64::min);
+        let place = |center| (Spot { center, radius }, Notes::Below(0));
+        crowds.into_iter().map(|crowd| crowd.places.into_iter().map(place).collect()).collect()
+    })
+}
+
+fn largest(rooms: &[(usize, Area)], layout: LayoutKind) -> Option<Vec<Vec<(Spot, Notes)>>> {
+    let patterns: Vec<_> = rooms.iter().map(|&(count, area)| (patterns(count, area, layout), area)).collect();
+    // In a row, notes beside a node would lie on its links.
+    let mut sizes = SIZES.into_iter().filter(|(_, notes)| layout != LayoutKind::Row || *notes != Notes::Right);
+    sizes.find_map(|size| patterns.iter().map(|(all, area)| all.iter().find_map(|pattern| fit(pattern, *area, size))).collect())
+}
+
+fn crowded(count: u16, area: Area, layout: LayoutKind) -> Crowd {
+    match layout {
+        LayoutKind::Ring => crowd::rings(count, area),
+        LayoutKind::Row => crowd::grid(count, area, Order::Rows),
+        LayoutKind::TwoSites => {
+            let site = |area| crowd::grid(count.div_ceil(2), area, Order::Columns);
+            let mut both = site(area.split_left(area.width * 0.44).0);
+            both.places.extend(site(area.split_left(area.width * 0.56).1).places);
+            both
+        }
+    }
+}
+
+/// Positions from -1 to 1 on both axes, best pattern first.
+fn patterns(count: usize, area: Area, layout: LayoutKind) -> Vec<Vec<Point>> {
+    let pattern = |at: &dyn Fn(usize) -> Point| (0..count).map(at).collect::<Vec<_>>();
+    // The nth of some evenly spaced positions around 0, of which `most` would reach from -1 to 1.
+    let spaced = |n: usize, of: usize, most: usize| (2.0 * n as f64 + 1.0 - of as f64) / (most.max(2) - 1) as f64;
+    let along = |n: usize| spaced(n, count, count);
+    let turned = |pattern: &[Point]| pattern.iter().map(|at| Point::new(at.y, at.x)).collect::<Vec<_>>();
+    if count <= 2 {
+        let row = pattern(&|n| Point::new(along(n), 0.0));
+        return if area.width > area.height * 1.3 || layout != LayoutKind::Ring { vec![row] } else { vec![turned(&row), row] };
+    }
+    let (more, fewer) = (count.div_ceil(2), count / 2);
+    let zigzag = pattern(&|n| Point::new(along(n), if n % 2 == 0 { -1.0 } else { 1.0 }));
+    match layout {
+        // Rows and sites are bowed, so that a link does not run through the nodes between its ends.
+        LayoutKind::Row => vec![pattern(&|n| Point::new(along(n), along(n) * along(n) - 0.5)), zigzag],
+        LayoutKind::TwoSites => vec![pattern(&|n| {
+            let (side, y) = if n < more { (-1.0, spaced(n, more, more)) } else { (1.0, spaced(n - more, fewer, more)) };
+            Point::new(side * (1.0 - 0.3 * y * y), y)
+        })],
+        LayoutKind::Ring => {
+            // An even number has two nodes at the top, which saves a row.
+            let start = if more == fewer { -0.5 } else { 0.0 };
+            let ring = pattern(&|n| direction_at((count as f64 + n as f64 + start) / count as f64 % 1.0));
+            let (_, top, right, bottom) = crate::drawing::geometry::bounds(ring.iter().copied());
+            let ring = pattern(&|n| Point::new(ring[n].x / right, 2.0 * (ring[n].y - top) / (bottom - top) - 1.0));
+            let rows = pattern(&|n| match n.checked_sub(fewer) {
+                None => Point::new(spaced(n, fewer, more), -1.0),
+                Some(n) => Point::new(-spaced(n, more, more), 1.0),
+            });
+            // In a straight row a link runs through a node, so only small areas fall back on rows.
+            if area.height >= 340.0 && area.width >= 480.0 { vec![ring] } else { vec![ring, rows, zigzag] }
+        }
+    }
+}
+
+/// Stretches a pattern over an area. `None` if nodes or their notes would collide, or leave no room for messages.
+fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<Vec<(Spot, Notes)>> {
+    let notes_at = |at: &Point| if notes == Notes::Right && at.x < -0.01 { Notes::Left } else { notes };
+    let cell = |at: &Point| footprint(Spot { center: Point::default(), radius }, notes_at(at));
+    let Some(margins) = pattern.iter().map(cell).reduce(Area::union) else { return Some(Vec::new()) };
+    let (width, height) = (area.width - margins.width, area.height - margins.height);
+    if width < 0.0 || height < 0.0 || radius > (area.height / 8.0).clamp(36.0, 54.0).max(area.height / 10.0) {
+        return None;
+    }
+    let most = radius * (pattern.len() as f64 + 0.5).max(3.0);
+    let (rx, ry) = ((width / 2.0).min(most.max(130.0)), (height / 2.0).min(most * 0.75));
+    let middle = area.middle().by(-margins.middle().x, -margins.middle().y);
+    let least = radius * if radius > 36.0 { 3.2 } else { 2.6 };
+    let mut places: Vec<(Spot, Notes)> = Vec::with_capacity(pattern.len());
+    for at in pattern {
+        let spot = Spot { center: middle.by(at.x * rx, at.y * ry), radius };
+        let own = footprint(spot, notes_at(at));
+        let covers = |other: Spot, its| notes != Notes::Below(0) && own.overlaps(footprint(other, its));
+        if places.iter().any(|&(other, its)| spot.center.distance(other.center) < least || covers(other, its)) {
+            return None;
+        }
+        places.push((spot, notes_at(at)));
+    }
+    Some(places)
+}
+
+/// The area of a node with its ring and notes.
+fn footprint(spot: Spot, notes: Notes) -> Area {
+    let node = Area::around(spot.center, spot.reach(), spot.reach());
+    let (width, height) = spot.item_size();
+    // Remarks and some items are wider than the usual item.
+    let beside = width + if spot.radius > 36.0 { 32.0 } else { 14.0 };
+    match notes {
+        Notes::Left => Area { left: node.left - beside, width: node.width + beside, ..node },
+        Notes::Right => Area { width: node.width + beside, ..node },
+        Notes::Below(0) => node,
+        Notes::Below(rows) => {
+            let wide = Area::around(spot.center, spot.reach().max(width / 2.0 + 3.0), spot.reach());
+            Area { height: wide.height + f64::from(rows) * height + 1.0, ..wide }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! The text on a node: name, role and epoch, written out if the node is large enough.
+
+use super::frame::Frame;
+use super::label::two_lines;
+use super::node::{hue, is_down, role_ink};
+use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::drawing::layout::Spot;
+use crate::drawing::scene::{Role, Shape, Text};
+use crate::drawing::words::{self, render::capital};
+
+pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, spot: Spot) {
+    let text = |down: f64, content: &str, size: f64| Shape::text(spot.center.by(0.0, down), content, size).filled(role_ink(node));
+    let name = || words::node_name(frame.options.lang, node.id, frame.cluster());
+    let epoch = node.epoch.filter(|_| node.status != NodeStatus::NotStarted);
+    let letter = if is_down(node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
+    if node.client {
+        let number = (node.id.0 + 1).saturating_sub(frame.cluster().servers);
+        let size = if spot.radius >= Spot::NAMED { 13.0 } else { 12.0 };
+        let names = [name(), format!("c{number}"), number.to_string()].map(|name| text(0.0, &name, size).bold());
+        shapes.extend(names.into_iter().find(|name| name.area().width <= 2.0 * spot.client_half_width() - 2.0));
+    } else if spot.radius >= Spot::TITLED {
+        let (lines, size) = fitted_title(frame, node, spot).unwrap_or_default();
+        let large = (spot.radius * 0.46).round().max(15.0);
+        let top = -(large + (size + 2.0) * lines.len() as f64) / 2.0 - if lines.is_empty() { 0.0 } else { 2.0 };
+        shapes.push(text(top + large / 2.0, &name(), large).bold());
+        shapes.extend(lines.iter().enumerate().map(|(n, line)| text(top + large + (size + 2.0) * (n as f64 + 0.55), line, size)));
+        if let Some(epoch) = epoch {
+            draw_epoch(shapes, words::epoch(frame.options.lang, frame.names.system, epoch), hue(node), spot);
+        }
+    } else {
+        // Sentences use names, so a name goes before role and epoch. In a crowd, names are too long.
+        let lines = if frame.is_crowd() && spot.radius < Spot::NAMED {
+            [letter, epoch.filter(|_| spot.radius >= 14.0).map(|epoch| epoch.to_string()).unwrap_or_default()]
+        } else {
+            let under = epoch.filter(|_| spot.radius >= Spot::READ).map(|epoch| format!("{letter} {epoch}"));
+            [name(), under.unwrap_or_default()]
+        };
+        match [lines[0].as_str(), lines[1].trim()] {
+            ["", ""] => {}
+            [only, ""] | ["", only] => shapes.push(text(0.0, only, 12.0).bold()),
+            [first, second] => shapes.extend([text(-6.5, first, 12.0).bold(), text(6.5, second, 12.0)]),
+        }
+    }
+}
+
+/// A node's role or, because a node that is down has none, its status.
+pub(super) fn title(frame: &Frame<'_>, node: &NodeView) -> &'static str {
+    let lang = frame.options.lang;
+    if is_down(node) { words::status(lang, node.status) } else { words::word(lang, node.role.key) }
+}
+
+/// Whether the title is written on the node.
+pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, spot: Spot) -> bool {
+    !node.client && spot.radius >= Spot::TITLED && fitted_title(frame, node, spot).is_some()
+}
+
+/// The title's lines and font size; `None` if it is too long for the node.
+fn fitted_title(frame: &Frame<'_>, node: &NodeView, spot: Spot) -> Option<(Vec<String>, f64)> {
+    let title = capital(title(frame, node).to_owned());
+    let fits = |line: &str, size: f64, radii: f64| Text::width_of(line, size) <= spot.radius * radii;
+    let sizes = [((spot.radius * 0.27).floor().max(12.0), 1.6), (12.0, 1.82)];
+    if let Some((size, _)) = sizes.into_iter().find(|&(size, radii)| fits(&title, size, radii)) {
+        return Some((vec![title], size));
+    }
+    let [first, second] = two_lines(&title).filter(|_| spot.radius >= 36.0)?;
+    (fits(first, 12.0, 1.82) && fits(second, 12.0, 1.6)).then(|| (vec![first.to_owned(), second.to_owned()], 12.0))
+}
+
+/// The epoch, in a capsule on the lower edge.
+fn draw_epoch(shapes: &mut Vec<Shape>, epoch: String, hue: Role, spot: Spot) {
+    let at = spot.center.by(0.0, spot.radius - 1.0);
+    let text = Shape::text(at, epoch, 12.0).filled(if hue == Role::Line { Role::Muted } else { hue }).bold();
+    let width = text.area().width + 12.0;
+    shapes.extend([Shape::rect(at.by(-width / 2.0, -8.5), width, 17.0, 8.5).filled(Role::Paper).outlined(hue, 1.0), text]);
+}

@@ -1,0 +1,41 @@
+//! One stored item: committed solid, pending pale and dashed, conflicting values side by side, deleted struck through.
+
+use crate::contract::stored::Item;
+use crate::drawing::geometry::Point;
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::words::{self, Lang, Names};
+
+/// More conflicting values than this are counted.
+const SIDE_BY_SIDE: usize = 3;
+
+/// The shapes of an item, with the top left corner at the origin. It is wider than `least` if its texts need that.
+pub(super) fn shapes(item: &Item, (least, height): (f64, f64), lang: Lang, names: &Names) -> Vec<Shape> {
+    let (size, pad) = if height >= 22.0 { (13.0, 8.0) } else { (12.0, 5.0) };
+    let left = Point::new(0.0, height / 2.0);
+    let text = |content: String| Shape::text(left, content, size).anchored(Anchor::Start);
+    let key = text(words::field_value(lang, &item.key, names)).filled(Role::Muted).moved(pad, 0.0);
+    let more = (item.values.len() > SIDE_BY_SIDE).then(|| format!("+{}", item.values.len() - SIDE_BY_SIDE));
+    let values = item.values.iter().take(SIDE_BY_SIDE).map(|value| words::field_value(lang, value, names)).chain(more);
+    let settled = !item.pending && !item.deleted;
+    let values: Vec<Shape> = values.map(text).map(|text| if settled { text.bold() } else { text.filled(Role::Muted) }).collect();
+    let all: f64 = values.iter().map(|value| value.area().width + 2.0 * pad).sum();
+    let width = least.max(key.area().right() + all.max(pad));
+
+    let ground = Shape::rect(Point::default(), width, height, 4.0);
+    let mut shapes = vec![ground.clone().filled(Role::Paper).faded(if item.pending { 0.6 } else { 1.0 })];
+    let (role, weight) = if values.len() > 1 { (Role::Ink, 1.5) } else { (Role::Line, 1.0) };
+    shapes.extend([ground.stroked(role, weight, if item.pending { Dash::Dashed } else { Dash::Solid }).faded(0.75), key]);
+    let mut x = width - all;
+    for (n, value) in values.into_iter().enumerate() {
+        if n > 0 {
+            shapes.push(Shape::line(Point::new(x, 0.0), Point::new(x, height)).outlined(role, 1.0));
+        }
+        let value = value.moved(x + pad, 0.0);
+        x = value.area().right() + pad;
+        shapes.push(value);
+    }
+    if item.deleted {
+        shapes.push(Shape::line(left.by(3.0, 0.0), left.by(width - 3.0, 0.0)).outlined(Role::Ink, 1.0));
+    }
+    shapes
+}

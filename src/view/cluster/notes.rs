@@ -1,0 +1,172 @@
+//! The column beside or below a node: what it stores, a client's last result, and remarks on its state.
+
+use super::frame::Frame;
+use super::label::{Labels, two_lines};
+use super::{inscription, item};
+use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::contract::stored::{Item, Stored};
+use crate::drawing::arrangement::Notes;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::layout::Spot;
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::thing::Thing;
+use crate::drawing::words;
+
+/// Height of a line of text.
+const LINE: f64 = 15.0;
+
+/// Draws the notes of these nodes. All data comes first, so that no remark takes its place.
+pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
+    let has_notes = |node: &&NodeView| {
+        let crowded = if node.client { frame.panel(node.id).has_many_clients() } else { frame.is_crowd() };
+        frame.group(node.id).is_none()
+            && frame.spots[node.id.index()].radius >= if crowded { Spot::NAMED } else { Spot::LETTERED }
+    };
+    let mut columns: Vec<Column<'_>> = nodes.iter().copied().filter(has_notes).map(|node| Column::new(frame, node)).collect();
+    columns.iter_mut().for_each(|column| column.draw_items(labels));
+    columns.iter_mut().for_each(|column| column.draw_remarks(labels));
+    for node in nodes.iter().filter(|node| frame.looks_at(Thing::Node(node.id))) {
+        if !has_notes(node) && frame.group(node.id).is_none() {
+            let Spot { center, radius } = frame.spots[node.id.index()];
+            let places = [-1.0, 1.0].map(|side| (center.by(0.0, side * (radius + 20.0)), Anchor::Middle));
+            labels.insist(&places, &words::node_in_short(frame.options.lang, node, &frame.names));
+        }
+    }
+}
+
+struct Column<'a> {
+    frame: &'a Frame<'a>,
+    node: &'a NodeView,
+    spot: Spot,
+    notes: Notes,
+    stored: Stored,
+    /// The number of items that are drawn.
+    shown: usize,
+    /// The top of the next row.
+    at: Point,
+}
+
+impl<'a> Column<'a> {
+    fn new(frame: &'a Frame<'a>, node: &'a NodeView) -> Column<'a> {
+        let (spot, notes, area) = (frame.spots[node.id.index()], frame.notes[node.id.index()], frame.area(node));
+        let stored = frame.run.map(|run| run.stored(node.id)).unwrap_or_default();
+        // The first row stays in place when more rows appear.
+        let top = spot.center.y - spot.radius * if node.client { 1.0 } else { 0.62 };
+        let at = match notes {
+            Notes::Left => Point::new(area.left - 5.0, top),
+            Notes::Right => Point::new(area.right() + 5.0, top),
+            Notes::Below(_) => Point::new(spot.center.x, area.bottom() + 2.0),
+        };
+        Column { frame, node, spot, notes, stored, shown: 0, at }
+    }
+
+    fn draw_items(&mut self, labels: &mut Labels) {
+        let (width, pitch) = self.spot.item_size();
+        let rows = if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.spot.radius > 40.0) };
+        let strength = if self.node.status == NodeStatus::Crashed { 0.6 } else { 1.0 };
+        for item in chosen(&self.stored.items, rows) {
+            let shapes = item::shapes(item, (width, pitch - 3.0), self.frame.options.lang, &self.frame.names);
+            if self.put(labels, shapes.into_iter().map(|shape| shape.faded(strength)).collect(), self.at, self.notes) {
+                self.at.y += pitch;
+                self.shown += 1;
+            }
+        }
+    }
+
+    fn draw_remarks(&mut self, labels: &mut Labels) {
+        let remarks = self.remarks();
+        if self.shown == 0 && !matches!(self.notes, Notes::Below(_)) {
+            let lines = if self.node.client { remarks.len().max(2) } else { remarks.len() };
+            self.at.y = self.spot.center.y - (LINE * lines as f64 / 2.0).min(self.spot.radius) + 1.0;
+        }
+        for (role, wordings) in remarks {
+            self.write(labels, role, &wordings);
+        }
+    }
+
+    /// Each remark's color and its wordings, longest first.
+    fn remarks(&self) -> Vec<(Role, Vec<String>)> {
+        let Column { frame, node, .. } = *self;
+        let lang = frame.options.lang;
+        let mut texts = words::node_remarks(lang, node, &frame.names);
+        let stamp = words::stamp(&node.fields);
+        let (title, written) = (inscription::title(frame, node), inscription::has_title(frame, node, self.spot));
+        // The items say what the stamp would say.
+        texts.retain(|text| !((self.shown > 0 && Some(text) == stamp.as_ref()) || (written && text == title)));
+        if !written && !node.client && self.spot.radius >= Spot::TITLED && !texts.iter().any(|text| text == title) {
+            texts.push(title.to_owned());
+        }
+        let left_out = self.stored.items.len() - self.shown;
+        if self.shown > 0 && left_out > 0 {
+            texts.push(words::filled(lang, "stored.more", &[("n", &left_out.to_string())]));
+        }
+        if self.shown > 0 && node.status == NodeStatus::Running {
+            texts.extend(words::stage::copies(lang, &self.stored));
+        }
+        let conflict = node.log.and_then(|log| log.conflict).filter(|_| self.spot.radius >= Spot::TITLED);
+        texts.extend(conflict.map(|from| words::filled(lang, "node.conflict.short", &[("from", &from.to_string())])));
+        let role = |text: &String| if Some(text) == stamp.as_ref() { Role::Ink } else { Role::Muted };
+        let operations = frame.run.map(|run| run.latest_operations(node.id)).unwrap_or_default();
+        let results = operations.iter().map(|operation| {
+            let role = if operation.returned_us.is_some() { Role::Ink } else { Role::Muted };
+            (role, words::stage::result(lang, operation, frame.now_us as u64).into())
+        });
+        let mut remarks: Vec<_> = results.collect();
+        // Where only one result fits, it is the open request.
+        if self.spot.radius < Spot::WIDE_CLIENT && remarks.len() > 1 {
+            remarks.remove(0);
+        }
+        remarks.extend(texts.into_iter().map(|text| (role(&text), vec![text])));
+        remarks
+    }
+
+    /// Writes the first wording that fits: on one line, on two, or else above or below a server.
+    fn write(&mut self, labels: &mut Labels, role: Role, wordings: &[String]) {
+        let size = if self.spot.radius >= if self.node.client { 22.0 } else { 48.0 } { 13.0 } else { 12.0 };
+        let block = |lines: &[&str], notes: Notes| -> Vec<Shape> {
+            let line = |(n, line): (usize, &&str)| Shape::text(Point::new(0.0, LINE * n as f64), *line, size);
+            lines.iter().enumerate().map(line).map(|text| text.filled(role).anchored(alignment(notes).0).rimmed()).collect()
+        };
+        let broken = wordings.iter().filter_map(|text| two_lines(text)).map(Vec::from);
+        for lines in wordings.iter().map(|text| vec![text.as_str()]).chain(broken) {
+            if self.put(labels, block(&lines, self.notes), self.at.by(0.0, 1.0), self.notes) {
+                self.at.y += LINE * lines.len() as f64 + size - 12.0;
+                return;
+            }
+        }
+        let Some(text) = wordings.last().filter(|_| !self.node.client && self.shown == 0) else { return };
+        let (area, centered) = (self.frame.area(self.node), Notes::Below(0));
+        for y in [area.bottom() + 1.0, area.top - LINE] {
+            if self.put(labels, block(&[text], centered), Point::new(self.spot.center.x, y), centered) {
+                return;
+            }
+        }
+    }
+
+    /// Aligns shapes with `at` and puts them there if that place is free and on the node's side.
+    fn put(&self, labels: &mut Labels, shapes: Vec<Shape>, at: Point, notes: Notes) -> bool {
+        let Some(area) = shapes.iter().map(Shape::area).reduce(Area::union) else { return false };
+        let limits = self.frame.panel(self.node.id).area;
+        let left = at.x - area.width * alignment(notes).1;
+        let left = left + limits.inset(2.0).pull(Area { left, ..area }).x;
+        let place = |shape: Shape| shape.moved(left - area.left, at.y - area.top).faded(self.frame.strength(self.node.id));
+        labels.put_within(limits, shapes.into_iter().map(place).collect())
+    }
+}
+
+/// The anchor of a column's texts, and the part of their width that lies left of it.
+fn alignment(notes: Notes) -> (Anchor, f64) {
+    match notes {
+        Notes::Left => (Anchor::End, 1.0),
+        Notes::Right => (Anchor::Start, 0.0),
+        Notes::Below(_) => (Anchor::Middle, 0.5),
+    }
+}
+
+/// The items for this many rows: the first committed ones and the newest pending ones, of which at least one gets a row.
+fn chosen(items: &[Item], rows: usize) -> Vec<&Item> {
+    let (pending, mut shown): (Vec<&Item>, Vec<&Item>) = items.iter().partition(|item| item.pending);
+    shown.truncate(rows.saturating_sub(pending.len().min(1)));
+    shown.extend(&pending[pending.len().saturating_sub(rows - shown.len())..]);
+    shown
+}

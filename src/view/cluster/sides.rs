@@ -1,0 +1,88 @@
+//! The sides of a partition: tinted panels, each labeled with its share of the servers.
+
+use super::frame::Frame;
+use super::label::Labels;
+use crate::base::NodeId;
+use crate::contract::inspect::NodeStatus;
+use crate::drawing::arrangement::Panel;
+use crate::drawing::geometry::Area;
+use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use crate::drawing::words;
+
+/// Opacity of a side's hue.
+const TINT: f64 = 0.11;
+
+/// Draws all sides. Those of a partition that is not applied yet have a dashed outline.
+pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
+    let voters = count_voters(frame);
+    for panel in &frame.panels {
+        let Some(side) = panel.side else { continue };
+        let area = panel.area;
+        let ground = Shape::rect(area.corner(), area.width, area.height, (area.width.min(area.height) / 8.0).min(14.0));
+        if !frame.options.hueless {
+            scene.push(ground.clone().filled(Role::epoch(side as u64 + 2)).faded(TINT));
+        }
+        if frame.options.draft.is_some() {
+            scene.push(ground.stroked(Role::Muted, 1.5, Dash::Dashed));
+        } else if frame.options.hueless {
+            scene.push(ground.outlined(Role::Line, 1.0));
+        }
+        if panel.header() > 0.0 {
+            label(labels, panel, words::island_letter(frame.options.lang, side), shares(frame, panel, voters));
+        }
+    }
+}
+
+/// The sides in sentences for screen readers, each after a space.
+pub(super) fn sentences(frame: &Frame<'_>) -> String {
+    let voters = count_voters(frame);
+    let sentence = |panel: &Panel| {
+        let nodes = [&panel.servers[..], &panel.clients[..]].concat();
+        let side = words::island(frame.options.lang, panel.side?, &nodes, &frame.names);
+        Some(shares(frame, panel, voters).first().map_or_else(|| format!(" {side}."), |share| format!(" {side} ({share}).")))
+    };
+    frame.panels.iter().filter_map(sentence).collect()
+}
+
+fn label(labels: &mut Labels, panel: &Panel, name: String, shares: Vec<String>) {
+    let (indent, down, size) = if panel.header() > 40.0 { (18.0, 22.0, 16.0) } else { (9.0, 12.0, 13.0) };
+    let at = panel.area.corner().by(indent, down);
+    let name = Shape::text(at, name, size).anchored(Anchor::Start).bold();
+    let places = [at.by(name.area().width + 10.0, 1.0), at.by(0.0, size + 2.0)];
+    let header = Area { height: panel.header() + 6.0, ..panel.area }.inset(2.0);
+    labels.put_within(header, vec![name]);
+    for (share, at) in shares.iter().flat_map(|share| places.map(|at| (share, at))) {
+        let text = Shape::text(at, share, f64::max(size - 3.0, 12.0)).filled(Role::Muted).anchored(Anchor::Start);
+        if labels.put_within(header, vec![text]) {
+            return;
+        }
+    }
+}
+
+fn is_voter(frame: &Frame<'_>, node: NodeId) -> bool {
+    frame.run.is_some_and(|run| run.is_voter(node))
+}
+
+fn count_voters(frame: &Frame<'_>) -> usize {
+    frame.nodes.iter().filter(|node| is_voter(frame, node.id)).count()
+}
+
+/// Whether a side has a majority, longest wording first. Empty if the system needs no majority. A bridge counts for both sides.
+fn shares(frame: &Frame<'_>, panel: &Panel, voters: usize) -> Vec<String> {
+    if voters < 2 {
+        return Vec::new();
+    }
+    let bridge = frame.panels.get(1).filter(|panel| panel.side.is_none()).map_or(&[][..], |panel| &panel.servers);
+    let own = || panel.servers.iter().chain(bridge).filter(|node| is_voter(frame, **node));
+    let down = [NodeStatus::Crashed, NodeStatus::Halted];
+    let up = own().filter(|node| frame.nodes.get(node.index()).is_some_and(|node| !down.contains(&node.status))).count();
+    let lang = frame.options.lang;
+    let verdict = words::word(lang, if 2 * up > voters { "side.majority" } else { "side.minority" });
+    let long = match bridge {
+        [] if up == own().count() => "side.share",
+        [] => "side.share.up",
+        _ => "side.share.bridge",
+    };
+    let args = [("n", &*up.to_string()), ("all", &*voters.to_string()), ("verdict", verdict)];
+    vec![words::filled(lang, long, &args), words::filled(lang, "side.share.short", &args), verdict.to_owned()]
+}
