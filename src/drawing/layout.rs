@@ -161,6 +161,11 @@ impl Spot {
     /// From this radius on, a client is wide enough for its name.
     pub(crate) const WIDE_CLIENT: f64 = 15.0;
 
+    /// Whether the node has room for larger items and for minor remarks.
+    pub(crate) fn is_large(self) -> bool {
+        self.radius > 36.0
+    }
+
     /// The radius of a server with its timer ring.
     pub(crate) fn reach(self) -> f64 {
         self.radius + if self.radius >= Spot::NAMED { 8.0 } else { 2.0 }
@@ -172,7 +177,7 @@ impl Spot {
 
     /// The usual width of a stored item at this node, and the distance between two rows of items.
     pub(crate) fn item_size(self) -> (f64, f64) {
-        if self.radius > 36.0 { (96.0, 27.0) } else { (66.0, 21.0) }
+        if self.is_large() { (96.0, 27.0) } else { (66.0, 21.0) }
     }
 }
 

@@ -4,3 +4,4 @@
 
 mod pictures;
 mod space_time;
+mod stage;

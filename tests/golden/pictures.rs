@@ -314,7 +314,7 @@ fn region_down(view: &str, options: &ViewOptions) -> Scene {
 }
 
 /// Compares with the file in `tests/golden`, or writes it.
-fn golden(name: &str, scene: &Scene, theme: Theme) {
+pub(super) fn golden(name: &str, scene: &Scene, theme: Theme) {
     compare(&format!("tests/golden/{name}.svg"), to_svg(scene, theme.palette()));
 }
 
@@ -398,7 +398,7 @@ fn other_layouts_and_reduced_motion() {
 
 /// Logs that differ: on S1 what nobody else has, on S4 and S5 what contradicts it.
 #[test]
-fn log_bars_show_what_is_committed_appended_and_contradicted() {
+fn nodes_say_where_their_logs_differ() {
     let mut moment = calm();
     moment.lead(2, 3);
     for (node, last, committed, conflict) in
@@ -427,7 +427,7 @@ fn a_crashed_leader_keeps_its_name() {
     };
     assert_eq!(above.filter(crosses).count(), 0, "nothing is drawn over the name");
     assert_eq!((scene.shapes[name].fill, scene.shapes[name].opacity), (Some(Role::Ink), 1.0));
-    assert!(at("crashed").is_some());
+    assert!(at("Crashed").is_some());
 }
 
 #[test]
@@ -437,10 +437,9 @@ fn a_new_role_pulses_once() {
     golden("cluster-pulse", &moment.picture(&ViewOptions::sized(720.0, 520.0)), Theme::Light);
 }
 
-/// Names of sides stand on their own ground, and neither on a node nor on each other; a part that lies apart has its own.
+/// Names of sides stand on their own ground, and neither on a node nor on each other.
 #[test]
 fn each_side_has_its_label_on_it() {
-    let middle = |(left, top, right, bottom): (f64, f64, f64, f64)| ((left + right) / 2.0, (top + bottom) / 2.0);
     let apart = |a: (f64, f64, f64, f64), b: (f64, f64, f64, f64)| a.0 >= b.2 || b.0 >= a.2 || a.1 >= b.3 || b.1 >= a.3;
     for (width, height) in [(1140.0, 615.0), (980.0, 435.0), (1620.0, 795.0), (768.0, 426.0), (574.0, 540.0), (384.0, 527.0)] {
         for split in [&[0u16, 1][..], &[0, 2], &[1, 3], &[4], &[0, 1, 5], &[2, 3, 4, 5]] {
@@ -464,13 +463,11 @@ fn each_side_has_its_label_on_it() {
                 assert!(name.0 >= 0.0 && name.2 <= width, "{what}: {name:?}");
                 assert!(names[..n].iter().all(|(_, other)| apart(*name, *other)), "{what}: {names:?}");
                 assert!(nodes.iter().all(|node| apart(*name, *node)), "{what}: {name:?}");
-                let (x, y) = middle(*name);
-                let distance = |node: &usize| {
-                    let (nx, ny) = middle(nodes[*node]);
-                    (nx - x) * (nx - x) + (ny - y) * (ny - y)
-                };
-                let nearest = (0..6).min_by(|a, b| distance(a).total_cmp(&distance(b))).expect("there are nodes");
-                assert_eq!(split.contains(&(nearest as u16)), *first, "{what}: {name:?}");
+                let tints = scene.shapes.iter().filter(|shape| matches!(shape.fill, Some(Role::Epoch(_))));
+                let ground = tints.map(Shape::bounds).find(|ground| !apart(*ground, *name)).expect("it is on a tint");
+                for (node, area) in (0..).zip(&nodes) {
+                    assert_eq!(!apart(ground, *area), split.contains(&node) == *first, "{what}: node {node}");
+                }
             }
         }
     }

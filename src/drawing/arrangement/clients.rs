@@ -3,7 +3,7 @@
 use super::{Notes, Panel};
 use crate::drawing::crowd::{self, Order};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{LayoutKind, Spot};
+use crate::drawing::layout::{LayoutKind, Spot, ViewOptions};
 
 /// The width of a client with its last result.
 const WITH_RESULT: f64 = 320.0;
@@ -11,10 +11,11 @@ const WITH_RESULT: f64 = 320.0;
 const SMALL: f64 = Spot::WIDE_CLIENT - 1.0;
 
 /// The clients' places, and the area that is left for servers.
-pub(super) fn place(panel: &Panel, area: Area, layout: LayoutKind) -> (Vec<(Spot, Notes)>, Area) {
+pub(super) fn place(panel: &Panel, area: Area, options: &ViewOptions) -> (Vec<(Spot, Notes)>, Area) {
     let count = if panel.grouped { 1 } else { panel.clients.len() };
-    let in_line = panel.servers.len() <= 2 || layout == LayoutKind::Row;
-    let flat = area.width > area.height * if in_line { 1.5 } else { 2.05 };
+    let in_line = panel.servers.len() <= 1 || options.layout == LayoutKind::Row;
+    // By the height of the whole stage, so that a new chip does not move the clients elsewhere.
+    let flat = area.width > options.height * if in_line { 1.5 } else { 2.05 };
     let (places, rest) = match count {
         0 => (Vec::new(), area),
         2.. if panel.has_many_clients() => grid(count, area),
@@ -27,7 +28,7 @@ pub(super) fn place(panel: &Panel, area: Area, layout: LayoutKind) -> (Vec<(Spot
         _ => {
             let height = if area.height >= 340.0 { 64.0 } else { (area.height / 3.0).min(36.0) };
             let (rest, own) = area.split_top(area.height - height);
-            (row(count, own), rest)
+            (row(panel, count, own), rest)
         }
     };
     (places.into_iter().cycle().take(panel.clients.len()).collect(), rest)
@@ -50,12 +51,13 @@ fn column(count: usize, area: Area) -> Vec<(Spot, Notes)> {
     (0..count).map(|n| (Spot { center: center(n), radius }, Notes::Below(0))).collect()
 }
 
-fn row(count: usize, area: Area) -> Vec<(Spot, Notes)> {
+fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Spot, Notes)> {
     let step = area.width / count as f64;
     let largest = if step >= 200.0 { 22.0 } else { SMALL };
     let radius = (area.height.min(step) / 2.0 - 3.0).clamp(2.0, largest);
     let half = Spot { center: Point::default(), radius }.client_half_width();
-    let indent = (((step - WITH_RESULT) / 2.0).max(5.0) + half).min(step / 2.0);
+    let spare = if panel.side.is_some() { 0.0 } else { step - WITH_RESULT };
+    let indent = ((spare / 2.0).max(5.0) + half).min(step / 2.0);
     let center = |n: usize| Point::new(area.left + step * n as f64 + indent, area.middle().y);
     (0..count).map(|n| (Spot { center: center(n), radius }, Notes::Right)).collect()
 }

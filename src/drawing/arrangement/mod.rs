@@ -75,7 +75,7 @@ impl Arrangement {
         let mut rooms = Vec::new();
         for (n, panel) in panels.iter().enumerate() {
             let inner = panel.area.split_top(panel.header()).1.inset(margin - 2.0);
-            let (places, rest) = clients::place(panel, inner, options.layout);
+            let (places, rest) = clients::place(panel, inner, options);
             put(n, &panel.clients, places);
             rooms.push((panel.servers.len(), rest));
         }

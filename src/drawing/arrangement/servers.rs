@@ -111,7 +111,7 @@ fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<V
     let most = radius * (pattern.len() as f64 + 0.5).max(3.0);
     let (rx, ry) = ((width / 2.0).min(most.max(130.0)), (height / 2.0).min(most * 0.75));
     let middle = area.middle().by(-margins.middle().x, -margins.middle().y);
-    let least = radius * if radius > 36.0 { 3.2 } else { 2.6 };
+    let least = radius * if radius > 36.0 || notes == Notes::Right { 3.2 } else { 2.6 };
     let mut places: Vec<(Spot, Notes)> = Vec::with_capacity(pattern.len());
     for at in pattern {
         let spot = Spot { center: middle.by(at.x * rx, at.y * ry), radius };
@@ -130,7 +130,7 @@ fn footprint(spot: Spot, notes: Notes) -> Area {
     let node = Area::around(spot.center, spot.reach(), spot.reach());
     let (width, height) = spot.item_size();
     // Remarks and some items are wider than the usual item.
-    let beside = width + if spot.radius > 36.0 { 32.0 } else { 14.0 };
+    let beside = width + if spot.is_large() { 32.0 } else { 14.0 };
     match notes {
         Notes::Left => Area { left: node.left - beside, width: node.width + beside, ..node },
         Notes::Right => Area { width: node.width + beside, ..node },

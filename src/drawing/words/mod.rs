@@ -243,8 +243,7 @@ pub fn fate(lang: Lang, event: &Event, names: &Names) -> Option<String> {
 
 /// A term, ballot or view with its number: `term 3`.
 pub fn epoch(lang: Lang, system: &str, epoch: u64) -> String {
-    let template = text(lang, &format!("{system}.epoch")).or_else(|| text(lang, "epoch")).unwrap_or("{n}");
-    fill(template, &[("n", Arg::Number(epoch))])
+    fill(own(lang, system, "epoch"), &[("n", Arg::Number(epoch))])
 }
 
 /// Looks up a key in the system, then in the system it is built on, then in the common texts: `raft.epoch.name`, `epoch.name`.

@@ -19,7 +19,8 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
         let names = [name(), format!("c{number}"), number.to_string()].map(|name| text(0.0, &name, size).bold());
         shapes.extend(names.into_iter().find(|name| name.area().width <= 2.0 * spot.client_half_width() - 2.0));
     } else if spot.radius >= Spot::TITLED {
-        let (lines, size) = fitted_title(frame, node, spot).unwrap_or_default();
+        let short = (epoch.is_some() && !letter.is_empty()).then_some(letter);
+        let (lines, size) = fitted_title(frame, node, spot).unwrap_or((Vec::from_iter(short), 12.0));
         let large = (spot.radius * 0.46).round().max(15.0);
         let top = -(large + (size + 2.0) * lines.len() as f64) / 2.0 - if lines.is_empty() { 0.0 } else { 2.0 };
         shapes.push(text(top + large / 2.0, &name(), large).bold());

@@ -39,3 +39,28 @@ pub(super) fn shapes(item: &Item, (least, height): (f64, f64), lang: Lang, names
     }
     shapes
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::contract::inspect::{SystemInfo, int};
+    use crate::drawing::scene::Form;
+    use crate::sim::plan::Cluster;
+
+    #[test]
+    fn every_state_has_its_own_mark() {
+        let names = Names::new(&SystemInfo::default(), Cluster { servers: 1, clients: 0 });
+        // Whether it has a dashed outline, a divider, and a line through it.
+        let marks = |item: Item| {
+            let shapes = shapes(&item, (96.0, 24.0), Lang::En, &names);
+            let lines = || shapes.iter().filter(|shape| matches!(shape.form, Form::Line { .. })).map(Shape::area);
+            let dashed = shapes.iter().filter_map(|shape| shape.stroke).any(|stroke| stroke.dash == Dash::Dashed);
+            [dashed, lines().any(|line| line.width == 0.0), lines().any(|line| line.height == 0.0)]
+        };
+        let item = || Item::new(0, [int(1)]);
+        assert_eq!(marks(item()), [false, false, false]);
+        assert_eq!(marks(Item { pending: true, ..item() }), [true, false, false]);
+        assert_eq!(marks(Item::new(0, [int(1), int(2)])), [false, true, false]);
+        assert_eq!(marks(Item { deleted: true, ..item() }), [false, false, true]);
+    }
+}

@@ -220,7 +220,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, al
 fn label_bands(labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>]) {
     const WORDS_UP_TO: usize = 6;
     let bands: Vec<&Placed<'_>> = all.iter().filter(|placed| placed.crowd > BAND_FROM && placed.first).collect();
-    if bands.len() > WORDS_UP_TO || input.witness.is_some() {
+    if bands.len() > WORDS_UP_TO {
         return;
     }
     for band in bands {

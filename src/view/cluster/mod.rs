@@ -176,13 +176,18 @@ pub(super) fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], mut at: Point,
     const CHIPS: usize = 3;
     for (i, chip) in chips.iter().take(CHIPS).enumerate() {
         // The first one has its words; the others as far as there is room, else their sign, which says what stands before a colon.
-        let room = width - at.x - (chips.len().min(CHIPS) - i - 1) as f64 * 36.0;
+        let room = width - 4.0 - at.x - (chips.len().min(CHIPS) - i - 1) as f64 * 36.0;
         let short = chip.text.split_once(": ").map_or(&*chip.text, |(_, name)| name);
         let fitting = [&*chip.text, short].into_iter().find(|words| chip_width(words) < room);
-        let words = fitting.or(Some(short).filter(|_| i == 0));
-        at.x += draw_chip(shapes, at, chip.violated, words) + 6.0;
+        let words = fitting.map(str::to_owned).or_else(|| shortened(short, room).filter(|_| i == 0));
+        at.x += draw_chip(shapes, at, chip.violated, words.as_deref()) + 6.0;
     }
     at.x
+}
+
+/// The first words that fit into a chip of this width, with an ellipsis.
+fn shortened(text: &str, room: f64) -> Option<String> {
+    text.rmatch_indices(' ').map(|(end, _)| format!("{}…", &text[..end])).find(|words| chip_width(words) < room)
 }
 
 /// Where a chip's words begin.

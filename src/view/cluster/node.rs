@@ -39,7 +39,13 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: 
         draw_badges(&mut shapes, node, spot);
     }
     let strength = input.strength(node.id);
-    scene.shapes.extend(shapes.into_iter().map(|shape| shape.faded(strength)));
+    for shape in shapes {
+        // Lines must not show through a dimmed node or its capsule.
+        if strength < 1.0 && shape.fill.is_some() && shape.stroke.is_some() {
+            scene.push(Shape { stroke: None, id: None, label: None, ..shape.clone() }.filled(Role::Paper));
+        }
+        scene.push(shape.faded(strength));
+    }
     draw_pointed(scene, input, node, spot);
 }
 

@@ -12,6 +12,8 @@ use crate::drawing::scene::{Anchor, Role, Shape};
 use crate::drawing::thing::Thing;
 use crate::drawing::words;
 
+/// Texts of up to this many bytes stay on one line.
+const UNBROKEN: usize = 12;
 /// Height of a line of text.
 const LINE: f64 = 15.0;
 
@@ -24,7 +26,8 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
     };
     let mut columns: Vec<Column<'_>> = nodes.iter().copied().filter(has_notes).map(|node| Column::new(frame, node)).collect();
     columns.iter_mut().for_each(|column| column.draw_items(labels));
-    columns.iter_mut().for_each(|column| column.draw_remarks(labels));
+    // Backward, so that the results of clients go before the remarks of servers.
+    columns.iter_mut().rev().for_each(|column| column.draw_remarks(labels));
     for node in nodes.iter().filter(|node| frame.looks_at(Thing::Node(node.id))) {
         if !has_notes(node) && frame.group(node.id).is_none() {
             let Spot { center, radius } = frame.spots[node.id.index()];
@@ -62,7 +65,7 @@ impl<'a> Column<'a> {
 
     fn draw_items(&mut self, labels: &mut Labels) {
         let (width, pitch) = self.spot.item_size();
-        let rows = if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.spot.radius > 40.0) };
+        let rows = if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.spot.is_large()) };
         let strength = if self.node.status == NodeStatus::Crashed { 0.6 } else { 1.0 };
         for item in chosen(&self.stored.items, rows) {
             let shapes = item::shapes(item, (width, pitch - 3.0), self.frame.options.lang, &self.frame.names);
@@ -93,17 +96,17 @@ impl<'a> Column<'a> {
         let (title, written) = (inscription::title(frame, node), inscription::has_title(frame, node, self.spot));
         // The items say what the stamp would say.
         texts.retain(|text| !((self.shown > 0 && Some(text) == stamp.as_ref()) || (written && text == title)));
-        if !written && !node.client && self.spot.radius >= Spot::TITLED && !texts.iter().any(|text| text == title) {
+        if !written && !node.client && self.spot.is_large() && !texts.iter().any(|text| text == title) {
             texts.push(title.to_owned());
         }
         let left_out = self.stored.items.len() - self.shown;
-        if self.shown > 0 && left_out > 0 {
+        if self.shown > 0 && left_out > 0 && self.spot.is_large() {
             texts.push(words::filled(lang, "stored.more", &[("n", &left_out.to_string())]));
         }
         if self.shown > 0 && node.status == NodeStatus::Running {
             texts.extend(words::stage::copies(lang, &self.stored));
         }
-        let conflict = node.log.and_then(|log| log.conflict).filter(|_| self.spot.radius >= Spot::TITLED);
+        let conflict = node.log.and_then(|log| log.conflict).filter(|_| self.spot.is_large());
         texts.extend(conflict.map(|from| words::filled(lang, "node.conflict.short", &[("from", &from.to_string())])));
         let role = |text: &String| if Some(text) == stamp.as_ref() { Role::Ink } else { Role::Muted };
         let operations = frame.run.map(|run| run.latest_operations(node.id)).unwrap_or_default();
@@ -127,7 +130,7 @@ impl<'a> Column<'a> {
             let line = |(n, line): (usize, &&str)| Shape::text(Point::new(0.0, LINE * n as f64), *line, size);
             lines.iter().enumerate().map(line).map(|text| text.filled(role).anchored(alignment(notes).0).rimmed()).collect()
         };
-        let broken = wordings.iter().filter_map(|text| two_lines(text)).map(Vec::from);
+        let broken = wordings.iter().filter(|text| text.len() > UNBROKEN).filter_map(|text| two_lines(text)).map(Vec::from);
         for lines in wordings.iter().map(|text| vec![text.as_str()]).chain(broken) {
             if self.put(labels, block(&lines, self.notes), self.at.by(0.0, 1.0), self.notes) {
                 self.at.y += LINE * lines.len() as f64 + size - 12.0;

@@ -1,0 +1,148 @@
+//! The cluster view of real runs: data, results, sides and groups, and that no text covers another.
+
+use super::pictures::golden;
+use netsplit::base::NodeId;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::{Form, Scene};
+use netsplit::drawing::words::Lang;
+use netsplit::scenario::{compile, library};
+use netsplit::sim::plan::{Action, Cut, PlannedAction};
+use netsplit::timeline::Session;
+use netsplit::view::playback::{Goals, Playback};
+
+const PARTITION: &str = "raft/minority-partition";
+
+/// A scenario at a time, with extra faults at 600 ms.
+fn run(id: &str, at_ms: u64, faults: &[Action]) -> Playback {
+    let scenario = library::find(id).expect("the scenario exists");
+    let mut plan =
+        compile(scenario, netsplit::systems::info(&scenario.system).expect("its system exists")).expect("it compiles").plan;
+    plan.faults.extend(faults.iter().map(|action| PlannedAction { at_us: 600_000, action: action.clone() }));
+    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
+    session.seek_time(at_ms * 1_000);
+    Playback::new(session, Lang::En, Goals::default(), 1.0)
+}
+
+fn minority() -> Action {
+    Action::Cut(Cut::Islands(vec![[0, 1, 5].map(NodeId).into()]))
+}
+
+fn desktop() -> ViewOptions {
+    ViewOptions::sized(1140.0, 600.0)
+}
+
+fn cluster(run: &Playback, options: &ViewOptions) -> Scene {
+    run.scene("cluster", options).expect("every system has this view")
+}
+
+fn texts(scene: &Scene) -> Vec<(&str, (f64, f64, f64, f64))> {
+    let texts = scene.shapes.iter().filter_map(|shape| match &shape.form {
+        Form::Text(text) => Some((text.content.as_str(), shape.bounds())),
+        _ => None,
+    });
+    texts.collect()
+}
+
+#[track_caller]
+fn assert_shows(scene: &Scene, wanted: &str) {
+    let all: Vec<&str> = texts(scene).into_iter().map(|(text, _)| text).collect();
+    assert!(all.contains(&wanted), "{wanted} is not in {all:?}");
+}
+
+#[track_caller]
+fn assert_says(scene: &Scene, id: &str, wanted: &str) {
+    let label = scene.find(id).and_then(|shape| shape.label.clone()).unwrap_or_default();
+    assert!(label.contains(wanted), "{wanted} is not in: {label}");
+}
+
+#[test]
+fn a_leader_without_a_majority_keeps_its_write_pending() {
+    let run = run(PARTITION, 800, &[minority()]);
+    let scene = cluster(&run, &desktop());
+    golden("stage-partition", &scene, Theme::Light);
+    golden("stage-partition-360", &cluster(&run, &ViewOptions::sized(360.0, 280.0)), Theme::Dark);
+    for text in ["Leader", "2 of 3 copies", "2 of 5 servers: no majority", "3 of 5 servers: a majority"] {
+        assert_shows(&scene, text);
+    }
+    assert_says(&scene, "node:0", "stores x = 3, y = 1 and x = 5 (pending)");
+    assert_says(&scene, "node:5", "put x 3: done, put x 5: waiting");
+    assert!(scene.label.contains("Side A: S1, S2, client 1 (2 of 5 servers: no majority)."), "{}", scene.label);
+}
+
+#[test]
+fn a_majority_counts_a_bridge_but_no_crashed_server() {
+    let crashed = run(PARTITION, 700, &[minority(), Action::Crash(NodeId(4))]);
+    assert_shows(&cluster(&crashed, &desktop()), "2 of 5 servers up: no majority");
+    let bridge = Cut::Bridge { bridge: NodeId(2), left: [0, 1, 5].map(NodeId).into(), right: [3, 4, 6].map(NodeId).into() };
+    let scene = cluster(&run(PARTITION, 700, &[Action::Cut(bridge)]), &desktop());
+    golden("stage-bridge", &scene, Theme::Light);
+    assert_shows(&scene, "3 of 5 with the bridge: a majority");
+}
+
+#[test]
+fn siblings_conflict() {
+    assert_says(&cluster(&run("clock/siblings", 2_000, &[]), &desktop()), "node:0", "x = 2 and 3 (conflicting)");
+}
+
+#[test]
+fn fifty_clients_are_a_group_that_a_click_opens() {
+    let run = run("lock/raft-herd", 2_500, &[]);
+    let hit = |scene: &Scene, id: &str| {
+        let (left, top, right, bottom) = scene.find(id).expect("every client has a shape").bounds();
+        scene.hit((left + right) / 2.0, (top + bottom) / 2.0).map(str::to_owned)
+    };
+    let closed = cluster(&run, &desktop());
+    assert_shows(&closed, "50 clients");
+    assert_eq!(hit(&closed, "node:55").as_deref(), Some("node:6"));
+    let open = cluster(&run, &ViewOptions { selected: hit(&closed, "node:55"), ..desktop() });
+    golden("stage-group-open", &open, Theme::Light);
+    for id in (6..56).map(|node| format!("node:{node}")) {
+        assert_eq!(hit(&open, &id), Some(id));
+    }
+}
+
+#[test]
+fn no_text_overlaps_another_or_leaves_the_stage() {
+    let faults = [[minority()], [Action::Crash(NodeId(0))]];
+    let elections = (700..1_300).step_by(50).flat_map(|at_ms| faults.iter().map(move |fault| (PARTITION, at_ms, &fault[..])));
+    let others =
+        ["lock/raft-herd", "lock/clock-jump", "rpc/three-tiers", "clock/siblings", "clock/hybrid-skew", "clock/commit-wait"];
+    for (id, at_ms, faults) in elections.chain(others.map(|id| (id, 1_205, &[][..]))) {
+        let run = run(id, at_ms, faults);
+        for (width, height) in [(1140.0, 600.0), (768.0, 420.0), (640.0, 300.0), (360.0, 280.0), (288.0, 180.0)] {
+            for lang in Lang::ALL {
+                let scene = cluster(&run, &ViewOptions { lang, ..ViewOptions::sized(width, height) });
+                let (texts, what) = (texts(&scene), format!("{id} at {at_ms} ms, {width} x {height}"));
+                assert!(texts.iter().any(|(text, _)| *text == "S1"), "{what}: nodes have no names");
+                for (n, (text, a)) in texts.iter().enumerate() {
+                    assert!(a.0 >= 0.0 && a.1 >= 0.0 && a.2 <= width && a.3 <= height, "{what}: {text} is cut off");
+                    for (other, b) in &texts[..n] {
+                        assert!(a.0 >= b.2 || b.0 >= a.2 || a.1 >= b.3 || b.1 >= a.3, "{what}: {text} overlaps {other}");
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn odd_sides_and_tiny_stages_give_finite_shapes() {
+    let run = run("lock/raft-herd", 1_205, &[]);
+    let drafts =
+        [vec![], vec![vec![NodeId(0), NodeId(0), NodeId(999)], vec![NodeId(0)]], (0..56).map(|n| vec![NodeId(n)]).collect()];
+    for draft in drafts {
+        for size in [1.0, 64.0, 600.0] {
+            for shape in cluster(&run, &ViewOptions { draft: Some(draft.clone()), ..ViewOptions::sized(size, size) }).shapes {
+                let (left, top, right, bottom) = shape.bounds();
+                assert!((left + top + right + bottom).is_finite() && left <= right && top <= bottom, "{size}: {shape:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_low_log_says_that_it_hides_servers() {
+    let scene = run(PARTITION, 700, &[]).scene("log", &ViewOptions::sized(420.0, 170.0)).expect("Raft has logs");
+    assert_shows(&scene, "servers 1 to 3 of 5");
+}
