@@ -57,7 +57,7 @@ fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Spot, Notes)> {
     let radius = (area.height.min(step) / 2.0 - 3.0).clamp(2.0, largest);
     let half = Spot { center: Point::default(), radius }.client_half_width();
     let spare = if panel.side.is_some() { 0.0 } else { step - WITH_RESULT };
-    let indent = ((spare / 2.0).max(5.0) + half).min(step / 2.0);
+    let indent = (spare.max(5.0) + half).min(step / 2.0);
     let center = |n: usize| Point::new(area.left + step * n as f64 + indent, area.middle().y);
     (0..count).map(|n| (Spot { center: center(n), radius }, Notes::Right)).collect()
 }

@@ -78,7 +78,8 @@ fn patterns(count: usize, area: Area, layout: LayoutKind) -> Vec<Vec<Point>> {
     let zigzag = pattern(&|n| Point::new(along(n), if n % 2 == 0 { -1.0 } else { 1.0 }));
     match layout {
         // Rows and sites are bowed, so that a link does not run through the nodes between its ends.
-        LayoutKind::Row => vec![pattern(&|n| Point::new(along(n), along(n) * along(n) - 0.5)), zigzag],
+        LayoutKind::Row if area.width < 60.0 * count as f64 => vec![zigzag],
+        LayoutKind::Row => vec![pattern(&|n| Point::new(along(n), along(n) * along(n) - 0.5))],
         LayoutKind::TwoSites => vec![pattern(&|n| {
             let (side, y) = if n < more { (-1.0, spaced(n, more, more)) } else { (1.0, spaced(n - more, fewer, more)) };
             Point::new(side * (1.0 - 0.3 * y * y), y)
@@ -106,6 +107,12 @@ fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<V
     let Some(margins) = pattern.iter().map(cell).reduce(Area::union) else { return Some(Vec::new()) };
     let (width, height) = (area.width - margins.width, area.height - margins.height);
     if width < 0.0 || height < 0.0 || radius > (area.height / 8.0).clamp(36.0, 54.0).max(area.height / 10.0) {
+        return None;
+    }
+    // In a flatter pattern links run through nodes. Between many small nodes, items would hide the messages.
+    let flat = pattern.len() > 2 && height < radius * 1.3;
+    let cluttered = pattern.len() > 3 && radius < Spot::NAMED;
+    if notes != Notes::Below(0) && (flat || cluttered) {
         return None;
     }
     let most = radius * (pattern.len() as f64 + 0.5).max(3.0);

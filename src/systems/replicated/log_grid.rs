@@ -52,7 +52,7 @@ pub struct LogGridInput<'a> {
     pub options: &'a ViewOptions,
 }
 
-const HEAD: f64 = 30.0;
+const HEAD: f64 = 26.0;
 /// Minimum row height; five rows fit on a phone.
 const ROW_MIN: f64 = 31.0;
 /// Rows shorter than this have no padding around a node's name and role.

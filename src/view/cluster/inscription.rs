@@ -23,7 +23,7 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
         let (lines, size) = fitted_title(frame, node, spot).unwrap_or((Vec::from_iter(short), 12.0));
         let large = (spot.radius * 0.46).round().max(15.0);
         let top = -(large + (size + 2.0) * lines.len() as f64) / 2.0 - if lines.is_empty() { 0.0 } else { 2.0 };
-        shapes.push(text(top + large / 2.0, &name(), large).bold());
+        shapes.push(text(top + large * 0.45, &name(), large).bold());
         shapes.extend(lines.iter().enumerate().map(|(n, line)| text(top + large + (size + 2.0) * (n as f64 + 0.55), line, size)));
         if let Some(epoch) = epoch {
             draw_epoch(shapes, words::epoch(frame.options.lang, frame.names.system, epoch), hue(node), spot);

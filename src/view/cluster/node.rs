@@ -173,13 +173,12 @@ fn draw_cross(shapes: &mut Vec<Shape>, spot: Spot) {
     }
 }
 
-/// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at seven.
+/// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at one.
 fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, spot: Spot) {
     let c = spot.center;
     let half_width = if node.client { spot.client_half_width() } else { spot.radius };
-    let on_edge = |turns: f64| c.by(spot.radius - half_width, 0.0).along(direction_at(turns), spot.radius + 2.0);
     if node.status == NodeStatus::Paused {
-        let at = on_edge(ELEVEN_O_CLOCK);
+        let at = c.by(spot.radius - half_width, 0.0).along(direction_at(ELEVEN_O_CLOCK), spot.radius + 2.0);
         shapes.push(Shape::circle(at, 9.5).filled(Role::Ink));
         draw_pause(shapes, at, 4.5, Role::Paper);
     }
@@ -191,7 +190,7 @@ fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, spot: Spot) {
         shapes.push(Shape::rect(at.by(0.0, height - full), width, full, 0.0).filled(Role::Ink));
     }
     if node.wall_skew_us.unsigned_abs() >= 1_000 {
-        let at = on_edge(8.0 / 12.0);
+        let at = c.by(half_width - spot.radius, 0.0).along(direction_at(1.0 / 12.0), spot.radius + 2.0);
         let ahead = node.wall_skew_us > 0;
         shapes.push(Shape::circle(at, 8.5).filled(Role::Paper).outlined(Role::Ink, 1.5));
         shapes.push(Shape::line(at, at.by(0.0, -6.0)).outlined(Role::Line, 1.5));

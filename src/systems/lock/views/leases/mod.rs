@@ -96,7 +96,7 @@ fn rows_in_view(leases: &LeasesView, height: f64) -> (Vec<&LeaseRow>, usize) {
         return (leases.rows.iter().collect(), 0);
     }
     let of = |kind| leases.rows.iter().filter(move |row| row.kind == kind);
-    let half = of(LeaseKind::Node).count().min(room / 2);
+    let half = of(LeaseKind::Node).count().min((room - 1) / 2);
     let clients = of(LeaseKind::Client).count().min(room.saturating_sub(half + 1));
     let nodes = room.saturating_sub(clients + 1);
     let rows: Vec<&LeaseRow> =
@@ -128,9 +128,6 @@ pub fn leases_scene(input: &LeasesInput<'_>) -> Scene {
             scene.push(line.outlined(Role::Line, if strong { 2.0 } else { 1.0 }).faded(if strong { 1.0 } else { 0.35 }));
         }
         bars[n].iter().for_each(|bar| bar.draw(&mut scene, client_hue(input, bar.lease.holder)));
-        if row.kind == LeaseKind::Resource {
-            draw_writes(&mut scene, input, top, &metrics);
-        }
     }
     for (row, bars) in rows.iter().zip(&bars) {
         for bar in bars {
@@ -147,6 +144,9 @@ pub fn leases_scene(input: &LeasesInput<'_>) -> Scene {
         }
     }
     draw_now(&mut scene, input, &metrics, rows.len());
+    if let Some(n) = rows.iter().position(|row| row.kind == LeaseKind::Resource) {
+        draw_writes(&mut scene, input, metrics.top + metrics.row * n as f64, &metrics);
+    }
     let right = draw_left_out(&mut scene, options, left_out);
     legend.draw(&mut scene, options, right);
     scene
@@ -336,7 +336,7 @@ fn draw_writes(scene: &mut Scene, input: &LeasesInput<'_>, top: f64, metrics: &M
         // With its fencing token where there is room, else without, else a mark alone.
         let texts = [write_text(write), format!("= {}", write.value)];
         if let Some(text) = texts.into_iter().find(|text| x + 9.0 + Text::width_of(text, 12.0) <= end) {
-            scene.push(Shape::text(Point::new(x + 9.0, middle), text, 12.0).anchored(Anchor::Start));
+            scene.push(Shape::text(Point::new(x + 9.0, middle), text, 12.0).anchored(Anchor::Start).rimmed());
         }
     }
 }
