@@ -411,7 +411,7 @@ test("the panel tells a cut once, whatever links it takes; a link that has other
   });
   const now = page.locator("netsplit-faults li");
   await now.first().waitFor();
-  assert.deepEqual(await now.allInnerTexts(), ["The network is partitioned: S1 and S2 | S3, S4, S5 and client 1."]);
+  assert.deepEqual(await now.allInnerTexts(), ["The network is partitioned: S1 and S2 versus S3, S4, S5 and client 1."]);
   const links = await openFaults(page, "Links");
   await links.locator("select").first().selectOption({ label: "S1" });
   await links.locator("select").nth(1).selectOption({ label: "S3" });

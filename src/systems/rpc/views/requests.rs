@@ -314,7 +314,7 @@ fn draw_row(scene: &mut Scene, input: &RequestsInput<'_>, row: &Row, top: f64, h
             Shape::text(Point::new(10.0, middle + 9.0), row.under.clone(), SIZE).filled(Role::Muted).anchored(Anchor::Start),
         );
     }
-    let left = if options.width < NARROW { 104.0 } else { 136.0 };
+    let left = if options.width < NARROW { 108.0 } else { 136.0 };
     draw_cells(scene, row, (left, options.width - 10.0), middle);
 }
 
