@@ -3,11 +3,13 @@
  * what waits until both are at this moment. Where there is no room for both halves, it changes between them.
  */
 
+import { html } from "lit-html";
 import { currentBranchOf, letterOf } from "../app/branches.ts";
 import type { Compared, Divergence, Lab } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import { fragment } from "../ui/templates.ts";
 import { time } from "../ui/words.ts";
 import { differenceOf, eventOf, linksIn, linksOf, type Pair, pairOf, same } from "./pair.ts";
 
@@ -123,24 +125,13 @@ export class CompareBar extends Part {
   }
 
   #side(side: "here" | "there", letter: string, name: string, latest: string, shown: string) {
-    return h(
-      "div",
-      { class: "compare-side", "data-side": side },
-      h(
-        "button",
-        {
-          type: "button",
-          key: side,
-          "aria-pressed": String(side === shown),
-          title: name,
-          onclick: () => this.app.run.comparing?.show(side),
-        },
-        h("b", null, letter),
-        h("span", null, name),
-      ),
-      h("p", { class: "compare-name", title: name }, h("b", null, letter), " ", name),
-      h("p", { class: "compare-latest muted", title: latest }, latest),
-    );
+    return fragment(html`
+      <div class="compare-side" data-side=${side}>
+        <button type="button" data-key=${side} aria-pressed=${side === shown} title=${name}
+          @click=${() => this.app.run.comparing?.show(side)}><b>${letter}</b><span>${name}</span></button>
+        <p class="compare-name" title=${name}><b>${letter}</b> ${name}</p>
+        <p class="compare-latest muted" title=${latest}>${latest}</p>
+      </div>`);
   }
 
   /** What the first difference is, as long as it is not known to its end. */

@@ -3,10 +3,12 @@
  * now, and groups whose contents are made when the first of them is opened.
  */
 
-import type { Action, LinkRow, SystemText } from "../netsplit.js";
+import { html } from "lit-html";
+import type { LinkRow, SystemText } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
+import { button, fragment } from "../ui/templates.ts";
 import { groups } from "./fault-groups.ts";
 
 /** How many faults are listed. */
@@ -70,29 +72,19 @@ class Faults extends TabPart {
     for (const draw of this.#groups) draw();
     // A cut says itself which links it takes.
     const spoken = [...lab.cuts(), ...lab.links().filter((link) => !isOnlyCut(link))].map((row) => row.spoken);
-    redraw(this.#wrong, spoken, () =>
-      spoken.length === 0
-        ? []
-        : [
-            h("h3", null, t("Active faults")),
-            h(
-              "ul",
-              null,
-              spoken.slice(0, LISTED).map((text) => h("li", null, text)),
-            ),
-            spoken.length > LISTED && h("p", { class: "muted" }, t("{n} more links are faulty.", { n: spoken.length - LISTED })),
-            h(
-              "div",
-              { class: "row" },
-              this.#button(t("Heal all links"), { heal: [] }),
-              this.#button(t("Reset all link settings"), "reset-channels"),
-            ),
-          ],
-    );
+    redraw(this.#wrong, spoken, () => [spoken.length > 0 && fragment(this.#active(spoken))]);
   }
 
-  #button(label: string, action: Action) {
-    return h("button", { type: "button", key: label, onclick: () => this.app.actions.act(action) }, label);
+  #active(faults: string[]) {
+    const more = faults.length - LISTED;
+    return html`
+      <h3>${t("Active faults")}</h3>
+      <ul>${faults.slice(0, LISTED).map((text) => html`<li>${text}</li>`)}</ul>
+      ${more > 0 ? html`<p class="muted">${t("{n} more links are faulty.", { n: more })}</p>` : null}
+      <div class="row">
+        ${button(t("Heal all links"), () => this.app.actions.act({ heal: [] }), { key: "heal" })}
+        ${button(t("Reset all link settings"), () => this.app.actions.act("reset-channels"), { key: "reset" })}
+      </div>`;
   }
 }
 customElements.define("netsplit-faults", Faults);

@@ -3,11 +3,12 @@
  * server and a client have little in common.
  */
 
+import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import type { NodeRow } from "../netsplit.js";
 import { namesOf } from "../stage/several.ts";
-import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { fieldList } from "../ui/templates.ts";
 
 /** Each value with the nodes that have it. */
 type Compared = { label: string; values: Map<string, number[]> };
@@ -49,27 +50,10 @@ export function drawCompared(app: App, compared: Compared[]) {
   const same = compared.filter(({ values }) => values.size === 1);
   const different = compared.filter(({ values }) => values.size > 1);
   const who = (nodes: number[]) => namesOf(app, nodes) || t("{n} {n|node|nodes}", { n: nodes.length });
-  return [
-    different.length > 0 && h("h4", null, t("Where they differ")),
-    different.length > 0 &&
-      h(
-        "dl",
-        { class: "fields-list" },
-        different.flatMap(({ label, values }) => [
-          h("dt", null, label),
-          h(
-            "dd",
-            null,
-            [...values].map(([value, nodes]) => h("div", null, value, " ", h("small", null, who(nodes)))),
-          ),
-        ]),
-      ),
-    same.length > 0 && h("h4", null, t("What they share")),
-    same.length > 0 &&
-      h(
-        "dl",
-        { class: "fields-list" },
-        same.flatMap(({ label, values }) => [h("dt", null, label), h("dd", null, ...values.keys())]),
-      ),
-  ];
+  const line = ([value, nodes]: [string, number[]]) => html`<div>${value} <small>${who(nodes)}</small></div>`;
+  const differences = fieldList(different.map(({ label, values }) => [label, [...values].map(line)]));
+  const shared = fieldList(same.map(({ label, values }) => [label, [...values.keys()]]));
+  return html`
+    ${different.length > 0 ? html`<h4>${t("Where they differ")}</h4>${differences}` : null}
+    ${same.length > 0 ? html`<h4>${t("What they share")}</h4>${shared}` : null}`;
 }

@@ -3,16 +3,18 @@
  * can be done to it. Of several nodes: how they differ, and what can be done to all. With nothing selected: the run itself.
  */
 
+import { html, render } from "lit-html";
 import { currentBranchOf } from "../app/branches.ts";
 import type { EventRow, Link, MessageRow, NodeRow } from "../netsplit.js";
 import { linkActions, linkOf, toldLink } from "../stage/link-actions.ts";
 import { groupActions, messageActions, nodeActions, severalOf } from "../stage/node-actions.ts";
 import { namesOf } from "../stage/several.ts";
 import { hasReason, openWhy } from "../story/why.ts";
-import { type Child, h, redraw } from "../ui/dom.ts";
+import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import type { Item } from "../ui/menu.ts";
 import { TabPart } from "../ui/part.ts";
+import { fieldList, table } from "../ui/templates.ts";
 import { count, duration, time } from "../ui/words.ts";
 import { compareNodes, drawCompared } from "./inspect-several.ts";
 
@@ -77,7 +79,7 @@ class Inspect extends TabPart {
     const { lab } = this.app;
     if (!lab) return;
     const now = lab.cursor().at_us;
-    redraw(this.#head, [node.spoken], () => [h("h3", null, node.name), h("p", null, node.spoken)]);
+    render(html`<h3>${node.name}</h3><p>${node.spoken}</p>`, this.#head);
     this.#drawActions(["node", node.id, node.status, node.timers.map((timer) => timer.item)], nodeActions(this.app, node));
     const name = (id: number) => this.app.run.system?.nodes.find((each) => each.id === id)?.name ?? String(id);
     const timers = node.timers.map((timer) => ({
@@ -94,54 +96,40 @@ class Inspect extends TabPart {
       const value = before_us === undefined ? t("not set") : t("in {time}", { time: duration(Math.max(0, before_us - now)) });
       if (before_us !== timer.due_us) this.#was.set(t("{timer} timer", { timer: timer.name }), value);
     }
-    const log = node.log;
-    const entries = log ? lab.log(node.id, Math.max(log.first, log.last - ENTRIES + 1), log.last) : [];
-    redraw(this.#state, [fields, timers, log, entries, node.peers, [...this.#was]], () => [
-      this.#table([...fields, ...timers]),
-      log &&
-        h(
-          "h4",
-          null,
-          t("Log: {last} entries, committed to {committed}, applied to {applied}", {
-            last: count(log.last),
-            committed: count(log.committed),
-            applied: count(log.applied),
-          }),
-          this.#wasOf("its log"),
-        ),
-      entries.length > 0 &&
-        table(
-          [t("Position"), this.app.run.system?.epoch_name ?? "", t("Entry"), t("State")],
-          entries.map(({ index, epoch, label, state, conflict }) => [
-            String(index),
-            String(epoch),
-            label,
-            conflict ? t("{state}, differs from another node's", { state: entryState(state) }) : entryState(state),
-          ]),
-        ),
-      node.peers.length > 0 && h("h4", null, t("Its view of the other nodes")),
-      node.peers.length > 0 &&
-        table(
-          [t("Node"), t("Next"), t("Matched"), t("In flight")],
-          node.peers.map((peer) => [
-            name(peer.node),
-            ...KNOWN.map((of) => [String(peer[of]), this.#wasOf(`${of} ${peer.node}`)]),
-          ]),
-        ),
+    render([this.#table([...fields, ...timers]), this.#log(node), this.#peers(node, name)], this.#state);
+  }
+
+  #log({ id, log }: NodeRow) {
+    if (!log) return null;
+    const entries = this.app.run.need().log(id, Math.max(log.first, log.last - ENTRIES + 1), log.last);
+    const title = t("Log: {last} entries, committed to {committed}, applied to {applied}", {
+      last: count(log.last),
+      committed: count(log.committed),
+      applied: count(log.applied),
+    });
+    const head = [t("Position"), this.app.run.system?.epoch_name ?? "", t("Entry"), t("State")];
+    const rows = entries.map(({ index, epoch, label, state, conflict }) => [
+      index,
+      epoch,
+      label,
+      conflict ? t("{state}, differs from another node's", { state: entryState(state) }) : entryState(state),
     ]);
+    return html`<h4>${title}${this.#wasOf("its log")}</h4>${rows.length > 0 ? table(head, rows) : null}`;
+  }
+
+  #peers({ peers }: NodeRow, name: (id: number) => string) {
+    if (peers.length === 0) return null;
+    const rows = peers.map((peer) => [name(peer.node), ...KNOWN.map((of) => [peer[of], this.#wasOf(`${of} ${peer.node}`)])]);
+    const head = [t("Node"), t("Next"), t("Matched"), t("In flight")];
+    return html`<h4>${t("Its view of the other nodes")}</h4>${table(head, rows)}`;
   }
 
   #drawSeveral(nodes: NodeRow[]) {
     const ids = nodes.map(({ id }) => id);
     const names = namesOf(this.app, ids);
-    redraw(this.#head, ["several", ids], () => [
-      h("h3", null, t("{n} {n|node|nodes}", { n: nodes.length }), names && `: ${names}`),
-    ]);
+    render(html`<h3>${t("{n} {n|node|nodes}", { n: nodes.length })}${names && `: ${names}`}</h3>`, this.#head);
     this.#drawActions(["several", nodes.map(({ id, status }) => [id, status])], groupActions(this.app, nodes));
-    const compared = compareNodes(nodes);
-    redraw(this.#state, ["several", compared.map(({ label, values }) => [label, ...values])], () =>
-      drawCompared(this.app, compared),
-    );
+    render(drawCompared(this.app, compareNodes(nodes)), this.#state);
   }
 
   /** A node's state before its latest event. Computed asynchronously, and only while the run is paused. */
@@ -168,7 +156,7 @@ class Inspect extends TabPart {
   }
 
   #drawMessage(message: MessageRow) {
-    redraw(this.#head, [message.spoken], () => [h("h3", null, message.kind_name), h("p", null, message.spoken)]);
+    render(html`<h3>${message.kind_name}</h3><p>${message.spoken}</p>`, this.#head);
     this.#drawActions(["message", message.id], messageActions(this.app, message));
     const fields = [
       { label: t("Sent"), value: time(message.sent_us) },
@@ -179,7 +167,7 @@ class Inspect extends TabPart {
     ];
     this.#last = { id: message.id, fields };
     this.#was = new Map();
-    redraw(this.#state, fields, () => [this.#table(fields)]);
+    render(this.#table(fields), this.#state);
   }
 
   /** A message that is not in flight becomes its delivery or its loss. */
@@ -188,24 +176,21 @@ class Inspect extends TabPart {
     if (!lab) return;
     const fate = lab.fate(id);
     const { text, event } = fate ?? { text: t("This message is not in flight at this moment."), event: null };
-    redraw(this.#head, ["gone", text, event?.text], () => [
-      h("p", null, text),
-      event !== null && event.kind === "delivered" && h("p", null, event.text),
-    ]);
+    render(html`<p>${text}</p>${event?.kind === "delivered" ? html`<p>${event.text}</p>` : null}`, this.#head);
     this.#drawActions(
       ["gone", event?.n],
       event === null ? [] : [{ label: t("Go to that event"), run: () => void this.app.time.lookUp(event.n + 1) }],
     );
     const fields = this.#last?.id === id ? this.#last.fields : [];
     this.#was = new Map();
-    redraw(this.#state, ["gone", fields], () => [fields.length > 0 && h("h4", null, t("Contents")), this.#table(fields)]);
+    render([fields.length > 0 ? html`<h4>${t("Contents")}</h4>` : null, this.#table(fields)], this.#state);
   }
 
   #drawLink(link: Link) {
     const { name, spoken } = toldLink(this.app, link);
-    redraw(this.#head, [name, spoken], () => [h("h3", null, name), ...spoken.map((each) => h("p", null, each))]);
+    render(html`<h3>${name}</h3>${spoken.map((each) => html`<p>${each}</p>`)}`, this.#head);
     this.#drawActions(["link", ...link], linkActions(this.app, link));
-    redraw(this.#state, ["link"], () => []);
+    render(null, this.#state);
   }
 
   /** @param index of one of its log's entries */
@@ -219,10 +204,7 @@ class Inspect extends TabPart {
     const entry = at(node);
     const name = namesOf(this.app, [node]);
     const title = t("Entry {index} of {node}", { index: count(index), node: name });
-    redraw(this.#head, [title, entry?.label], () => [
-      h("h3", null, title),
-      !entry && h("p", null, t("This entry is no longer in the log.")),
-    ]);
+    render(html`<h3>${title}</h3>${entry ? null : html`<p>${t("This entry is no longer in the log.")}</p>`}`, this.#head);
     this.#drawActions(
       ["entry", node],
       [{ label: t("Inspect {node}", { node: name }), run: () => this.app.look.select(`node:${node}`) }],
@@ -241,7 +223,7 @@ class Inspect extends TabPart {
             : []),
         ]
       : [];
-    redraw(this.#state, ["entry", fields], () => [this.#table(fields)]);
+    render(this.#table(fields), this.#state);
   }
 
   #drawRun() {
@@ -249,10 +231,7 @@ class Inspect extends TabPart {
     const { scenario, system } = this.app.run;
     if (!lab || !scenario || !system) return;
     const cursor = lab.cursor();
-    redraw(this.#head, ["run"], () => [
-      h("p", { class: "muted" }, t("Select a node or a message to see its state.")),
-      h("h3", null, t("This run")),
-    ]);
+    render(html`<p class="muted">${t("Select a node or a message to see its state.")}</p><h3>${t("This run")}</h3>`, this.#head);
     this.#drawActions(
       ["run", scenario.id],
       scenario.id === ""
@@ -268,7 +247,7 @@ class Inspect extends TabPart {
       { label: t("Time"), value: time(cursor.at_us) },
       { label: t("Fingerprint"), value: lab.fingerprint() },
     ];
-    redraw(this.#state, fields, () => [this.#table(fields)]);
+    render(this.#table(fields), this.#state);
   }
 
   /** @param of what they are done to, as far as it matters to what they do */
@@ -279,16 +258,12 @@ class Inspect extends TabPart {
   }
 
   #table(fields: Field[]) {
-    return h(
-      "dl",
-      { class: "fields-list" },
-      fields.flatMap(({ label, value }) => [h("dt", null, label), h("dd", null, value, this.#wasOf(label))]),
-    );
+    return fieldList(fields.map(({ label, value }) => [label, [value, this.#wasOf(label)]]));
   }
 
   #wasOf(label: string) {
     const was = this.#was.get(label);
-    return was !== undefined && h("small", null, ` (${t("was {value}", { value: was })})`);
+    return was === undefined ? null : html`<small> (${t("was {value}", { value: was })})</small>`;
   }
 }
 customElements.define("netsplit-inspect", Inspect);
@@ -329,30 +304,3 @@ function compared({ log, peers }: NodeRow): Field[] {
 /** @param state of an entry */
 const entryState = (state: string) =>
   ({ appended: t("appended"), committed: t("committed"), applied: t("applied") })[state] ?? state;
-
-function table(head: string[], rows: (Child | Child[])[][]) {
-  return h(
-    "table",
-    null,
-    h(
-      "thead",
-      null,
-      h(
-        "tr",
-        null,
-        head.map((text) => h("th", { scope: "col" }, text)),
-      ),
-    ),
-    h(
-      "tbody",
-      null,
-      rows.map((row) =>
-        h(
-          "tr",
-          null,
-          row.map((text) => h("td", null, text)),
-        ),
-      ),
-    ),
-  );
-}

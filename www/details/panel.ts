@@ -1,7 +1,8 @@
 /** `<netsplit-panel>`: details, one tab at a time. */
 
+import { html, render } from "lit-html";
 import type { Tab } from "../app/look.ts";
-import { focusNear, h, redraw } from "../ui/dom.ts";
+import { focusNear, h } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -32,20 +33,17 @@ class Panel extends Part {
 
   setUp() {
     this.hidden = true;
-    this.append(
-      // Headings of the tabs come below one of the page's own, also where the story is not shown.
-      h("h2", { class: "hidden" }, t("Details")),
-      h(
-        "div",
-        { class: "panel-head" },
-        this.#tabs,
-        h(
-          "button",
-          { type: "button", class: "quiet", "aria-label": t("Close the details"), onclick: () => this.app.look.openPanel(null) },
-          icon("close"),
-        ),
-      ),
-      this.#body,
+    // The hidden heading keeps the outline complete where the story is not shown.
+    render(
+      html`
+        <h2 class="hidden">${t("Details")}</h2>
+        <div class="panel-head">
+          ${this.#tabs}
+          <button type="button" class="quiet" aria-label=${t("Close the details")}
+            @click=${() => this.app.look.openPanel(null)}>${icon("close")}</button>
+        </div>
+        ${this.#body}`,
+      this,
     );
     this.on(["open", "panel"], () => this.#draw());
   }
@@ -62,27 +60,13 @@ class Panel extends Part {
       // What opened it may have been made anew.
       if (hadFocus && this.#back instanceof HTMLElement && this.#back.isConnected) this.#back.focus();
       else if (hadFocus) focusNear(this);
-      redraw(this.#tabs, null, () => []);
+      render(null, this.#tabs);
       return;
     }
-    redraw(this.#tabs, tab, () =>
-      tabs().map(([id, name]) =>
-        h(
-          "button",
-          {
-            type: "button",
-            role: "tab",
-            id: `tab-${id}`,
-            key: id,
-            "aria-selected": String(id === tab),
-            "aria-controls": "panel-body",
-            tabindex: id === tab ? 0 : -1,
-            onclick: () => this.app.look.openPanel(id),
-          },
-          name,
-        ),
-      ),
-    );
+    const tabButton = ([id, name]: [Tab, string]) => html`
+      <button type="button" role="tab" id="tab-${id}" aria-selected=${id === tab} aria-controls="panel-body"
+        tabindex=${id === tab ? 0 : -1} @click=${() => this.app.look.openPanel(id)}>${name}</button>`;
+    render(tabs().map(tabButton), this.#tabs);
     this.#body.setAttribute("aria-labelledby", `tab-${tab}`);
     this.#show(tab);
     if (!opened) return;

@@ -1,5 +1,6 @@
 /** Ways to hand this run on: a link that carries it, a picture, the native command, a file. */
 
+import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import { currentBranchOf } from "../app/branches.ts";
 import { textOf } from "../app/link.ts";
@@ -9,6 +10,7 @@ import { holdRun, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { copy, copyable, lineToCopy } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
+import { button } from "../ui/templates.ts";
 import { count } from "../ui/words.ts";
 import { embedOptions } from "./embed-code.ts";
 import { fileName, runText, save } from "./run-file.ts";
@@ -26,22 +28,17 @@ export async function openShare(app: App) {
   const text = link.ok ? await textOf(link.value) : null;
   const name = fileName(app.run.scenario?.id ?? "");
   const { event } = lab.cursor();
-  const dialog = openDialog(t("Share"), () => [
-    ...(text === null ? [tooLong(lab)] : linked(app, text, event)),
-    h("h3", null, t("Picture")),
-    picture(app, name),
-    h("h3", null, t("File")),
-    h(
-      "div",
-      { class: "row" },
-      h(
-        "button",
-        { type: "button", onclick: () => save(`${name}.json`, "application/json", runText(lab.plan())) },
-        t("Save the run (JSON)"),
-      ),
-      ...traces(lab, name),
-    ),
-  ]);
+  const dialog = openDialog(
+    t("Share"),
+    () => html`
+      ${text === null ? tooLong(lab) : linked(app, text, event)}
+      ${picture(app, name)}
+      <h3>${t("File")}</h3>
+      <div class="row">
+        ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText(lab.plan())))}
+        ${traces(lab, name)}
+      </div>`,
+  );
   dialog.addEventListener("close", goOn);
 }
 
@@ -61,11 +58,8 @@ function linked(app: App, text: string, event: number) {
 /** @param lab a run that no link carries */
 function tooLong(lab: Lab) {
   const done = count(currentBranchOf(lab)?.interventions.length ?? 0);
-  return h(
-    "p",
-    { role: "status" },
-    t("This run is too large for a link because it has {n} actions. Save it as a file instead.", { n: done }),
-  );
+  const text = t("This run is too large for a link because it has {n} actions. Save it as a file instead.", { n: done });
+  return html`<p role="status">${text}</p>`;
 }
 
 /** An embed is made ready on demand. */
@@ -86,25 +80,19 @@ function traces(lab: Lab, name: string) {
     else said.textContent = written.error.message;
   };
   return [
-    h("button", { type: "button", onclick: () => void write("shiviz", `${name}.log`) }, t("Save the trace (ShiViz)")),
-    h("button", { type: "button", onclick: () => void write("jsonl", `${name}.jsonl`) }, t("Save the trace (JSON Lines)")),
+    button(t("Save the trace (ShiViz)"), () => write("shiviz", `${name}.log`)),
+    button(t("Save the trace (JSON Lines)"), () => write("jsonl", `${name}.jsonl`)),
     said,
   ];
 }
 
 /** Of a trace of another program there is what it shows and its file: it is no run of the lab. */
 function shownTrace(app: App, { name, source }: OpenTrace) {
-  return [
-    h("p", null, t("Another program recorded this trace, so you cannot play or change it.")),
-    h("h3", null, t("Picture")),
-    picture(app, name.replace(/\.\w+$/, "")),
-    h("h3", null, t("File")),
-    h(
-      "div",
-      { class: "row" },
-      h("button", { type: "button", onclick: () => save(name, "text/plain", source) }, t("Save the file")),
-    ),
-  ];
+  return html`
+    <p>${t("Another program recorded this trace, so you cannot play or change it.")}</p>
+    ${picture(app, name.replace(/\.\w+$/, ""))}
+    <h3>${t("File")}</h3>
+    <div class="row">${button(t("Save the file"), () => save(name, "text/plain", source))}</div>`;
 }
 
 /** A picture is drawn on demand. */
@@ -117,15 +105,11 @@ function picture(app: App, name: string) {
     if (svg?.ok) hand(svg.value);
     else said.textContent = t("This view cannot be saved as a picture.");
   };
-  return h(
-    "div",
-    { class: "row" },
-    h(
-      "button",
-      { type: "button", onclick: () => draw((svg) => save(`${name}.svg`, "image/svg+xml", svg)) },
-      t("Save a picture (SVG)"),
-    ),
-    h("button", { type: "button", onclick: () => draw((svg) => void copy(svg, said)) }, t("Copy the picture (SVG)")),
-    said,
-  );
+  return html`
+    <h3>${t("Picture")}</h3>
+    <div class="row">
+      ${button(t("Save a picture (SVG)"), () => draw((svg) => save(`${name}.svg`, "image/svg+xml", svg)))}
+      ${button(t("Copy the picture (SVG)"), () => draw((svg) => void copy(svg, said)))}
+      ${said}
+    </div>`;
 }

@@ -3,31 +3,26 @@
  * earlier event that caused it.
  */
 
+import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import { ruleCode, rulesOf, ruleWords } from "../details/rule-code.ts";
 import type { EventRow, RuleSource as Rule } from "../netsplit.js";
 import { openDialog } from "../ui/dialog.ts";
-import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { button } from "../ui/templates.ts";
 import { time } from "../ui/words.ts";
 
 export function openWhy(app: App, event: EventRow) {
-  openDialog(t("Why?"), (close) => [
-    h("p", null, event.text),
-    h(
-      "ul",
-      { class: "notes" },
-      event.notes.filter((note) => note.text !== event.text).map((note) => h("li", null, note.text)),
-    ),
-    h(
-      "div",
-      { class: "decided" },
-      ...[...decided(app, event)]
-        .flatMap(([protocol, names]) => told(app, protocol, names))
-        .map((parts) => h("section", null, ...parts)),
-    ),
-    ...caused(app, event, close),
-  ]);
+  const notes = event.notes.filter((note) => note.text !== event.text);
+  const rules = [...decided(app, event)].flatMap(([protocol, names]) => told(app, protocol, names));
+  openDialog(
+    t("Why?"),
+    (close) => html`
+      <p>${event.text}</p>
+      <ul class="notes">${notes.map((note) => html`<li>${note.text}</li>`)}</ul>
+      <div class="decided">${rules.map((rule) => html`<section>${rule}</section>`)}</div>
+      ${caused(app, event, close)}`,
+  );
 }
 
 /** The rules that decided an event, by the protocol whose they are: a note's key begins with it. Locks may rest on Raft. */
@@ -46,23 +41,19 @@ function decided(app: App, event: EventRow): Map<string, string[]> {
 function caused(app: App, event: EventRow, close: () => void) {
   const n = event.cause_n;
   const cause = n === null ? undefined : app.lab?.events(n, n + 1).find((row) => row.n === n);
-  if (!cause) return [];
+  if (!cause) return null;
   const go = () => {
     close();
     void app.time.lookUp(cause.n + 1);
   };
-  return [
-    h("h3", null, t("Caused by")),
-    h("p", null, `${time(cause.at_us)} ${cause.text}`),
-    h("button", { type: "button", onclick: go }, t("Go there")),
-  ];
+  return html`<h3>${t("Caused by")}</h3><p>${time(cause.at_us)} ${cause.text}</p>${button(t("Go there"), go)}`;
 }
 
 function told(app: App, protocol: string, names: string[]) {
   const { source = "", rules = [] } = rulesOf(app, protocol) ?? {};
   return withBroken(app, names, rules).map((name) => {
     const rule = rules.find((each) => each.name === name);
-    return rule ? tell(app, rule, source) : [h("p", null, t("Decided by the rule"), " ", h("code", null, name))];
+    return rule ? tell(app, rule, source) : html`<p>${t("Decided by the rule")} <code>${name}</code></p>`;
   });
 }
 
@@ -78,14 +69,13 @@ function withBroken(app: App, names: string[], rules: Rule[]) {
 function tell(app: App, rule: Rule, source: string) {
   const mutant = app.run.system?.broken.find((each) => rule.wrong.some((wrong) => wrong.mutant === each.id));
   const wrong = rule.wrong.find((each) => each.mutant === mutant?.id);
-  return [
-    h("h3", null, t("The rule"), " ", h("code", null, rule.name)),
-    ...ruleWords(rule),
-    ...(mutant ? [h("p", { class: "broken" }, t("This rule is broken in this run."), " ", mutant.about)] : []),
-    ruleCode(rule, wrong?.lines),
-    ...(wrong ? [h("p", null, t("The correct rule:")), ruleCode(rule)] : []),
-    h("p", { class: "muted" }, t("{file}, line {n}", { file: source, n: rule.line })),
-  ];
+  return html`
+    <h3>${t("The rule")} <code>${rule.name}</code></h3>
+    ${ruleWords(rule)}
+    ${mutant && html`<p class="broken">${t("This rule is broken in this run.")} ${mutant.about}</p>`}
+    ${ruleCode(rule, wrong?.lines)}
+    ${wrong && html`<p>${t("The correct rule:")}</p>${ruleCode(rule)}`}
+    <p class="muted">${t("{file}, line {n}", { file: source, n: rule.line })}</p>`;
 }
 
 /** Whether there is more to say of it than its sentence: then *Why?* is offered. */

@@ -3,6 +3,7 @@
  * panel list and inspect its events. The lab's run keeps its place, one click leads back to it.
  */
 
+import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import { singleKey } from "../app/preferences.ts";
 import type { OpenTrace } from "../app/runs.ts";
@@ -10,6 +11,7 @@ import type { TraceDiagram, TraceEventRow, TraceText } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { language, t } from "../ui/language.ts";
 import { Part, TabPart } from "../ui/part.ts";
+import { button, fieldList, fragment, table } from "../ui/templates.ts";
 import { count, time } from "../ui/words.ts";
 import { executionName, others, selectEvent, selectedOf } from "./names.ts";
 import { findings, showTrace } from "./open.ts";
@@ -130,14 +132,10 @@ class Foreign extends Part {
           findings(about.findings),
           about.unlisted > 0 && h("p", null, t("{n} more are not listed.", { n: count(about.unlisted) })),
         ),
-      h(
-        "table",
-        null,
-        h("thead", null, h("tr", null, h("th", { scope: "col" }, t("Host")), h("th", { scope: "col" }, t("Events")))),
-        h(
-          "tbody",
-          null,
-          hosts.map(([name, events]) => h("tr", null, h("td", null, name), h("td", null, count(events)))),
+      fragment(
+        table(
+          [t("Host"), t("Events")],
+          hosts.map(([name, events]) => [name, count(events)]),
         ),
       ),
     ]);
@@ -174,38 +172,21 @@ class Foreign extends Part {
     if (!diagram || !diff) return;
     const listed = Math.min(this.#listed, diff.differences);
     const rows = Array.from({ length: listed }, (_, n) => diagram.diagram?.traceDifference(n)?.text ?? "");
+    const summary = t(
+      "{same} {same|event is|events are} in both, {a} only in A, {b} only in B. Shared events with different causes: {n}.",
+      { same: diff.same, a: count(diff.only[0]), b: count(diff.only[1]), n: count(diff.otherwise) },
+    );
+    const items = rows.map(
+      (text, n) => html`<li>${button(text, () => diagram.showDifference(n), { key: `difference ${n}` })}</li>`,
+    );
+    if (listed < diff.differences)
+      items.push(html`<li class="more">${button(t("More differences"), () => this.#more(), { key: "more" })}</li>`);
     redraw(this.#differences, [diff, rows, language()], () => [
-      h("h3", null, t("A: {a}, B: {b}", { a: diff.names[0], b: diff.names[1] })),
-      h(
-        "p",
-        null,
-        t("{same} {same|event is|events are} in both, {a} only in A, {b} only in B. Shared events with different causes: {n}.", {
-          same: diff.same,
-          a: count(diff.only[0]),
-          b: count(diff.only[1]),
-          n: count(diff.otherwise),
-        }),
-      ),
-      diff.rough && h("p", null, t("The executions differ so much that the comparison may have missed shared events.")),
-      rows.length === 0
-        ? h("p", null, diff.text)
-        : h(
-            "ol",
-            { class: "events" },
-            rows.map((text, n) =>
-              h(
-                "li",
-                null,
-                h("button", { type: "button", key: `difference ${n}`, onclick: () => diagram.showDifference(n) }, text),
-              ),
-            ),
-            listed < diff.differences &&
-              h(
-                "li",
-                { class: "more" },
-                h("button", { type: "button", key: "more", onclick: () => this.#more() }, t("More differences")),
-              ),
-          ),
+      fragment(html`
+        <h3>${t("A: {a}, B: {b}", { a: diff.names[0], b: diff.names[1] })}</h3>
+        <p>${summary}</p>
+        ${diff.rough ? html`<p>${t("The executions differ so much that the comparison may have missed shared events.")}</p>` : null}
+        ${rows.length === 0 ? html`<p>${diff.text}</p>` : html`<ol class="events">${items}</ol>`}`),
     ]);
   }
 
@@ -346,7 +327,7 @@ class ForeignInspect extends TabPart {
     const { file, execution } = selectedOf(trace);
     const row = trace.event === null ? undefined : file.events(execution, trace.event, trace.event + 1)[0];
     redraw(this.#body, [trace.n, execution, trace.beside && [trace.side, trace.beside.trace.n], row?.n ?? null], () =>
-      row ? this.#event(trace, row) : [h("p", { class: "muted" }, t("Select an event to see its clock."))],
+      row ? [fragment(this.#event(trace, row))] : [h("p", { class: "muted" }, t("Select an event to see its clock."))],
     );
   }
 
@@ -371,44 +352,16 @@ class ForeignInspect extends TabPart {
     const others = [...(row.before === null ? [] : [row.before]), ...row.parents].flatMap((n) =>
       file.events(execution, n, n + 1),
     );
-    return [
-      h("h3", null, row.text || t("Event with no text")),
-      h(
-        "dl",
-        { class: "fields-list" },
-        fields.flatMap(([label, value]) => [h("dt", null, label), h("dd", null, value)]),
-      ),
-      h("h4", null, t("Clock")),
-      h(
-        "table",
-        null,
-        h("thead", null, h("tr", null, h("th", { scope: "col" }, t("Host")), h("th", { scope: "col" }, t("Known events")))),
-        h(
-          "tbody",
-          null,
-          row.clock.map(([host, n]) => h("tr", null, h("td", null, host), h("td", null, count(n)))),
-        ),
-      ),
-      others.length > 0 && h("h4", null, t("Happens after")),
-      others.length > 0 &&
-        h(
-          "ol",
-          { class: "events" },
-          others.map((other) =>
-            h(
-              "li",
-              null,
-              h(
-                "button",
-                { type: "button", key: `to ${other.n}`, onclick: () => selectEvent(this.app, other.n) },
-                h("span", { class: "muted" }, `${other.host} ${other.host_n}`),
-                " ",
-                other.text,
-              ),
-            ),
-          ),
-        ),
-    ];
+    const clock = row.clock.map(([host, n]) => [host, count(n)]);
+    const item = ({ n, host, host_n, text }: TraceEventRow) => html`
+      <li><button type="button" data-key="to ${n}"
+        @click=${() => selectEvent(this.app, n)}><span class="muted">${host} ${host_n}</span> ${text}</button></li>`;
+    return html`
+      <h3>${row.text || t("Event with no text")}</h3>
+      ${fieldList(fields)}
+      <h4>${t("Clock")}</h4>
+      ${table([t("Host"), t("Known events")], clock)}
+      ${others.length > 0 ? html`<h4>${t("Happens after")}</h4><ol class="events">${others.map(item)}</ol>` : null}`;
   }
 }
 customElements.define("netsplit-foreign-inspect", ForeignInspect);

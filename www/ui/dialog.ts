@@ -3,17 +3,20 @@
  * dialog is open and resumes afterward.
  */
 
+import type { TemplateResult } from "lit-html";
+import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import type { LabRoot } from "../app/root.ts";
 import type { Lab } from "../netsplit.js";
 import { h } from "./dom.ts";
 import { icon } from "./icons.ts";
 import { t } from "./language.ts";
+import { fragment } from "./templates.ts";
 
 /** @param options a layer covers the page */
 export function openDialog(
   title: string,
-  content: (close: () => void) => (Node | string)[],
+  content: (close: () => void) => TemplateResult | (TemplateResult | Node | string)[],
   { layer = false }: { layer?: boolean } = {},
 ) {
   // Asked for twice, while its module was on its way: it is there once.
@@ -40,17 +43,14 @@ export function openDialog(
       // A click beside it: on the dialog itself, which has no padding, and so on its backdrop.
       onclick: (event: MouseEvent) => event.target === dialog && close(),
     },
-    h(
-      "div",
-      { class: "dialog-body" },
-      h(
-        "div",
-        { class: "dialog-head" },
-        h("h2", { id }, title),
-        h("button", { type: "button", class: "quiet", "aria-label": t("Close"), onclick: close }, icon("close")),
-      ),
-      ...content(close),
-    ),
+    fragment(html`
+      <div class="dialog-body">
+        <div class="dialog-head">
+          <h2 id=${id}>${title}</h2>
+          <button type="button" class="quiet" aria-label=${t("Close")} @click=${close}>${icon("close")}</button>
+        </div>
+        ${content(close)}
+      </div>`),
   );
   document.querySelector("netsplit-lab")?.append(dialog);
   dialog.showModal();

@@ -1,5 +1,6 @@
 /** The Display dialog: theme, motion, layout, language and shortcuts. */
 
+import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import type { Settings } from "../app/preferences.ts";
 import { LabRoot } from "../app/root.ts";
@@ -32,10 +33,16 @@ export function openDisplay(app: App) {
       ["row", t("Row")],
       ["two-sites", t("Two sites")],
     ]),
-    // Buttons say which keys press them.
-    toggle(settings, "shortcuts", t("Single-key shortcuts"), rebuild),
-    toggle(settings, "stopAtViolation", t("Pause when a property is violated")),
-    present(settings),
+    toggle(t("Single-key shortcuts"), settings.values.shortcuts, (on) => {
+      settings.set("shortcuts", on);
+      // Buttons announce their shortcuts.
+      rebuild();
+    }),
+    toggle(t("Pause when a property is violated"), settings.values.stopAtViolation, (on) => settings.set("stopAtViolation", on)),
+    // Presentation mode lives in the URL and is not stored, so the next visit starts without it.
+    toggle(t("Presentation mode: larger text, no instructions"), settings.values.present, (on) =>
+      settings.override("present", on),
+    ),
   ]);
   // What opened it may have been made anew.
   dialog.addEventListener("close", () => {
@@ -60,42 +67,13 @@ function languages(choose: (code: Lang) => void) {
 }
 
 function choice(settings: Settings, name: "theme" | "motion" | "layout", legend: string, options: [string, string][]) {
-  return h(
-    "fieldset",
-    { class: "choice" },
-    h("legend", null, legend),
-    options.map(([value, label]) =>
-      h(
-        "label",
-        null,
-        h("input", {
-          type: "radio",
-          name,
-          value,
-          checked: settings.values[name] === value,
-          onchange: () => settings.set(name, value as never),
-        }),
-        label,
-      ),
-    ),
-  );
+  const radio = ([value, label]: [string, string]) => html`
+    <label><input type="radio" name=${name} value=${value} .checked=${settings.values[name] === value}
+      @change=${() => settings.set(name, value as never)} />${label}</label>`;
+  return html`<fieldset class="choice"><legend>${legend}</legend>${options.map(radio)}</fieldset>`;
 }
 
-function toggle(settings: Settings, name: "shortcuts" | "stopAtViolation", label: string, then: () => void = () => {}) {
-  const change = () => {
-    settings.set(name, input.checked);
-    then();
-  };
-  const input = h("input", { type: "checkbox", checked: settings.values[name], onchange: change });
-  return h("label", { class: "toggle" }, input, label);
-}
-
-/** Presentation mode lives in the URL and is not stored, so the next visit starts without it. */
-function present(settings: Settings) {
-  const input = h("input", {
-    type: "checkbox",
-    checked: settings.values.present,
-    onchange: () => settings.override("present", input.checked),
-  });
-  return h("label", { class: "toggle" }, input, t("Presentation mode: larger text, no instructions"));
+function toggle(label: string, checked: boolean, set: (on: boolean) => void) {
+  const change = (event: Event) => set((event.target as HTMLInputElement).checked);
+  return html`<label class="toggle"><input type="checkbox" .checked=${checked} @change=${change} />${label}</label>`;
 }

@@ -1,5 +1,6 @@
 /** `<netsplit-header>`: the title of the open run, and the Scenarios, Share, Display and Help buttons. */
 
+import { html, nothing, render } from "lit-html";
 import { isCatalogue } from "../app/address.ts";
 import { singleKey } from "../app/preferences.ts";
 import { followCatalogue, openCatalogue } from "../catalogue/catalogue.ts";
@@ -9,25 +10,23 @@ import { h, setText } from "./dom.ts";
 import { openHelp } from "./help.ts";
 import { t } from "./language.ts";
 import { Part } from "./part.ts";
+import { button } from "./templates.ts";
 
 class Header extends Part {
   setUp() {
     const crumb = h("p", { class: "crumb" });
-    this.append(
-      h("h1", null, "Netsplit"),
-      crumb,
-      h(
-        "nav",
-        { "aria-label": t("Lab") },
-        h("button", { type: "button", class: "quiet", onclick: () => openCatalogue(this.app) }, t("Scenarios")),
-        h("button", { type: "button", class: "quiet", key: "share", onclick: () => void openShare(this.app) }, t("Share")),
-        h("button", { type: "button", class: "quiet", key: "display", onclick: () => openDisplay(this.app) }, t("Display")),
-        h(
-          "button",
-          { type: "button", class: "quiet", "aria-keyshortcuts": singleKey("?"), onclick: () => openHelp(this.app) },
-          t("Help"),
-        ),
-      ),
+    render(
+      html`
+        <h1>Netsplit</h1>
+        ${crumb}
+        <nav aria-label=${t("Lab")}>
+          ${button(t("Scenarios"), () => openCatalogue(this.app), { class: "quiet" })}
+          ${button(t("Share"), () => openShare(this.app), { class: "quiet", key: "share" })}
+          ${button(t("Display"), () => openDisplay(this.app), { class: "quiet", key: "display" })}
+          <button type="button" class="quiet" aria-keyshortcuts=${singleKey("?") || nothing}
+            @click=${() => openHelp(this.app)}>${t("Help")}</button>
+        </nav>`,
+      this,
     );
     const follow = () => isCatalogue(location.hash) && followCatalogue(this.app);
     this.onWindow("popstate", follow);

@@ -3,10 +3,11 @@
  * another URL.
  */
 
+import { html, render } from "lit-html";
 import { type LookQuery, linkTo, type Problem, SEED_MAX } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { branchesOf } from "../app/branches.ts";
-import { h, redraw } from "./dom.ts";
+import { h } from "./dom.ts";
 import { t } from "./language.ts";
 import { Part } from "./part.ts";
 import { list } from "./words.ts";
@@ -14,10 +15,7 @@ import { list } from "./words.ts";
 /** What can be selected, as the lab names it; nodes are counted. */
 const SELECTABLE = /^(node|message|link|entry|event|edge):./;
 
-/**
- * That the address asks for: what it selects is selected.
- * @param app says what is wrong by now
- */
+/** Applies the URL's selection, and reports the URL's problems. */
 export function showNotice(app: App, look?: LookQuery) {
   const more = look ? unlike(app, look) : [];
   app.address.problems.push(...more);
@@ -47,7 +45,7 @@ function unlike({ run: { system } }: App, { view, select }: LookQuery): Problem[
   return problems;
 }
 
-/** All of them. */
+/** One text for all problems. */
 export function sentenceOf(problems: Problem[]): string {
   const unknown = [...new Set(problems.filter(({ value }) => value === undefined).map(({ name }) => name))];
   const sentences = problems.flatMap(({ name, value, known }) => {
@@ -103,11 +101,8 @@ class Notice extends Part {
     const scenario = problems.find(({ name }) => name === "scenario")?.value;
     const card = catalogue.find(({ id }) => id === scenario);
     if (!sentence && !card) return this.#dismiss();
-    redraw(this.#text, [sentence, card?.title], () => [
-      sentence,
-      " ",
-      card && h("a", { href: linkTo(card.id) }, t('Open "{scenario}"', { scenario: card.title })),
-    ]);
+    const link = card && html`<a href=${linkTo(card.id)}>${t('Open "{scenario}"', { scenario: card.title })}</a>`;
+    render(html`${sentence} ${link}`, this.#text);
   }
 
   #dismiss() {
