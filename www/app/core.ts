@@ -12,7 +12,7 @@ import { labTexts, language } from "../ui/language.ts";
 
 type Glue = typeof import("../netsplit.js");
 
-export type Source = Parameters<Glue["Lab"]["open"]>[0];
+export type Source = Parameters<typeof Lab.open>[0];
 
 export type OnTrap = (error: unknown, report: PanicReport | null) => void;
 

@@ -7,7 +7,7 @@ import type { App } from "./app.ts";
 const NEEDS_LAB = ["netsplit-story", "netsplit-actions", "netsplit-time"].map((part) => `${part} button`).join();
 const MARKED = "button[data-key=share]";
 
-/** Of several buttons the last one counts. */
+/** Only the last press counts. */
 export function pressEarly(app: App) {
   let pressed: HTMLElement | null = null;
   let label = "";

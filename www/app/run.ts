@@ -8,11 +8,11 @@ import type { Frames } from "./frames.ts";
 import type { Again } from "./recovery.ts";
 
 export type Kept = {
-  /** Empty if none tells it. */
+  /** Empty for a run without a scenario. */
   scenario: string;
   seed: string;
   link: Uint8Array | null;
-  /** Beside the link. */
+  /** The fallback for the link. */
   plan: object | null;
   event: number;
   branch: number;
@@ -22,13 +22,13 @@ export type Kept = {
 
 export type KeptBranch = { name: string; link: Uint8Array | null };
 
-/** runs, traces: how many others there were. */
 export type Failure = {
   error: unknown;
   kept: Kept | null;
   loading: boolean;
-  /** What could not be loaded was to open. */
+  /** Where to reopen the run once the wasm loads. */
   where?: Again;
+  /** How many other runs and traces were open. */
   runs?: number;
   traces?: number;
 };
@@ -41,7 +41,7 @@ export class OpenRun {
   failure: Failure | null = null;
   /** Two branches that stand beside each other. */
   comparing: Comparison | null = null;
-  /** What the run is. */
+  /** The backup. */
   kept: Kept | null = null;
   /** What the scenario tells and asks. */
   scenario: ScenarioText | null = null;

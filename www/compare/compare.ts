@@ -41,7 +41,7 @@ export class Comparison {
     this.app.changed("look");
   }
 
-  /** @param acted says where something was not done */
+  /** Says which branch refused an action. */
   refusals({ refused, there }: Acted): string {
     const [here, other] = [currentBranchOf(this.#lab)?.name ?? "", this.#lab.compared()?.name ?? ""];
     if (refused) return t('Applied in "{there}" but not in "{here}": {why}', { here, there: other, why: sentence(refused) });

@@ -33,7 +33,7 @@ function choose(app: App, select: string) {
   app.look.sight.chosen = new Set(others.length ? [app.look.selectedNode ?? 0, ...others.map(Number)] : []);
 }
 
-/** @param look what of it the open run does not have */
+/** The parts of the query that the open run does not have. */
 function unlike({ run: { system } }: App, { view, select }: LookQuery): Problem[] {
   const problems: Problem[] = [];
   if (!system) return problems;

@@ -22,7 +22,7 @@ export function duration(us: number) {
 
 const trimmed = (value: number) => figure(value, 0, value < 10 ? 2 : 1);
 
-/** @param n with a mark between thousands */
+/** A number with thousands separators. */
 export const count = (n: number) => figure(n, 0, 0, true);
 
 /** By language and form: making one takes longer than using it. */
@@ -75,10 +75,10 @@ export function list(parts: string[]) {
   return t("{list} and {last}", { list: parts.slice(0, -1).join(", "), last: parts.at(-1) ?? "" });
 }
 
-/** @param text with its figures and their units on one line each */
+/** Keeps each number on one line with its unit. */
 export const unbroken = (text: string) => text.replace(/(\d) (?=[mµ]?s\b|min\b|%)/g, "$1\u00a0");
 
-/** @param text with a full stop, if it has none */
+/** Adds a period if there is none. */
 export const sentence = (text: string) => (/[.?]$/.test(text) ? text : `${text}.`);
 
 /** A refusal in one line. */
