@@ -251,7 +251,7 @@ test("figures that cannot be used are said at their field, and nothing is done",
   const to = links.getByLabel("Max delay (ms)", { exact: true });
   await links.getByLabel("Min delay (ms)").fill("100");
   await to.fill("5");
-  await refused(to, /less than 100/);
+  await refused(to, /at least 100/);
   await to.fill("150");
   await change.click();
   await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().interventions.length === 1);
@@ -303,7 +303,7 @@ test("a rule switched on keeps the run before, with its branches", async (t) => 
   await page.waitForFunction(() => document.querySelectorAll(".branches .branch").length === 2);
   assert.deepEqual(await branches(page), kept);
   assert.equal(await page.getByRole("switch", { name: "no_persist_vote" }).isChecked(), false);
-  await page.getByRole("button", { name: /^Back to .*with no_persist_vote/ }).click();
+  await page.getByRole("button", { name: /^Back to A server votes again after a restart/ }).click();
   await page.locator("netsplit-views [role=status]", { hasText: "Vote not saved to disk" }).waitFor();
 });
 
@@ -339,7 +339,7 @@ test("a saved run opens again from its file; a bad file is refused with line and
   await dialog.getByText(/^other\.json: /).waitFor();
   await choose("run.json", plan);
   await dialog.waitFor({ state: "detached" });
-  await page.locator(".caption-text", { hasText: "run.json is open" }).waitFor();
+  await page.locator(".caption-text", { hasText: "Opened run.json" }).waitFor();
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await page.locator("netsplit-stage [role=option]", { hasText: /crashed|down/i }).first().waitFor({ state: "attached" });

@@ -70,7 +70,7 @@ async function notice(page, text) {
 test("what cannot be used of the address is said together, while it plays, too, until it is dismissed", async (t) => {
   const { page } = await lab.visit(t, { path: "?theme=dark&foo=1&bar=2&view=leases&select=node:77&tab=ghosts#raft/leader-crash?seed=x?c" });
   const said = await notice(page, "node:77");
-  for (const what of [/names foo and bar, which/, /view leases; there is: cluster, log/, /tab ghosts; there is: inspect/, /seed x\?c is not a whole number/]) assert.match(said, what);
+  for (const what of [/not recognize foo and bar in the URL/, /view leases, but the options are: cluster, log/, /tab ghosts, but the options are: inspect/, /seed x\?c is not a whole number/]) assert.match(said, what);
   await page.waitForFunction(() => location.search.includes("foo=1&bar=2") && !location.search.includes("ghosts"));
   assert.equal(await page.getAttribute(":root", "data-theme"), "dark");
   // The run plays on, and tells what it tells.
@@ -83,7 +83,7 @@ test("what cannot be used of the address is said together, while it plays, too, 
 
 test("what cannot be used of the address is no longer said once something is done by hand", async (t) => {
   const { page } = await lab.visit(t, { path: "?foo=1#raft/leader-crash?colour=blue", calm: true });
-  assert.match(await notice(page, "foo"), /names colour and foo, which/);
+  assert.match(await notice(page, "foo"), /not recognize colour and foo in the URL/);
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("ArrowLeft");
   await drawn(page);
@@ -96,7 +96,7 @@ test("the catalogue says what it cannot use of its address, until another filter
   const { page } = await lab.visit(t, { path: "#scenarios?level=xyz&foo=1&search=leader", calm: true });
   const said = page.locator("dialog.layer [role=status]", { hasText: "foo" });
   await said.waitFor();
-  assert.match(await said.innerText(), /names foo, which.*level xyz; there is: first/);
+  assert.match(await said.innerText(), /not recognize foo in the URL.*level xyz, but the options are: first/);
   await page.getByRole("searchbox").fill("vote");
   await said.waitFor({ state: "detached" });
 });
@@ -265,7 +265,7 @@ test("details that the address opens leave the focus alone: Right steps by an ev
 
 test("a language that the lab does not speak is said, one of a country it speaks is not", async (t) => {
   const { page } = await lab.visit(t, { path: "?lang=xx#raft/leader-crash", calm: true });
-  assert.match(await notice(page, "xx"), /lang xx; there is: en, de/);
+  assert.match(await notice(page, "xx"), /lang xx, but the options are: en, de/);
   const other = await lab.visit(t, { path: "?lang=de-AT&foo=1#raft/leader-crash", calm: true });
   assert.doesNotMatch(await notice(other.page, "foo"), /lang/);
 });

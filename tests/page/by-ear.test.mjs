@@ -98,7 +98,7 @@ test("by ear alone: crash the leader, hear who takes over and that the writes ar
   const elected = await ear.hears(/becomes leader of term 2/);
   const next = /S\d/.exec(elected)?.[0] ?? "";
   assert.notEqual(next, leader);
-  await ear.walkTo(/^button: Play to the next step Look whether/, "Shift");
+  await ear.walkTo(/^button: Play to the next step Check that/, "Shift");
   await page.keyboard.press("Enter");
   await ear.hears(/The scenario is complete/);
 

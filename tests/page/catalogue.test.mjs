@@ -122,7 +122,7 @@ test("on a telephone the first scenario is in view, and the filters are one tap 
   assert.equal(await outcome.isVisible(), false);
   await layer(page).getByRole("button", { name: "Filter", exact: true }).tap();
   await outcome.selectOption("falls");
-  await layer(page).getByRole("button", { name: "Filter: 1 on" }).tap();
+  await layer(page).getByRole("button", { name: "Filter: 1 active" }).tap();
   assert.equal(await outcome.isVisible(), false);
 });
 

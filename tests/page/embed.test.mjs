@@ -171,9 +171,9 @@ test("slides: one that goes pauses, one that comes plays if the address says so"
   }
 });
 
-test("the README's script works as it stands there, and its table names what embeds send", async (t) => {
-  const readme = await readFile(new URL("../../README.md", import.meta.url), "utf8");
-  const script = /```js\n(const frame = document\.querySelector\("iframe"\);[^]*?)```/.exec(readme)?.[1] ?? "";
+test("the manual's script works as it stands there, and its table names what embeds send", async (t) => {
+  const manual = await readFile(new URL("../../docs/embedding.md", import.meta.url), "utf8");
+  const script = /```js\n(const frame = document\.querySelector\("iframe"\);[^]*?)```/.exec(manual)?.[1] ?? "";
   assert.match(script, /type: "open", address: "raft\/split-vote\?seed=11"/);
   const { page } = await course(
     t,
@@ -184,7 +184,7 @@ test("the README's script works as it stands there, and its table names what emb
   const { state } = (await got(page)).find((each) => each.type === "done");
   assert.deepEqual([state.scenario, state.seed], ["raft/split-vote", "11"]);
 
-  const table = readme.slice(readme.indexOf("| to the embed"), readme.indexOf("## In a lecture hall"));
+  const table = manual.slice(manual.indexOf("| To the embed"));
   const row = (/** @type {string} */ start) => table.split("\n").find((line) => line.startsWith(`| \`${start}`)) ?? "";
   const words = (/** @type {string} */ line) => new Set([...line.matchAll(/`([\w-]+)`/g)].map((match) => match[1]));
   assert.deepEqual([...words(row('{ type: "state", state }'))].sort(), Object.keys(state).sort());

@@ -47,8 +47,8 @@ test("the search marks what it finds and hides nothing; Enter and Shift+Enter go
   await events.getByRole("button", { name: "Everything" }).click();
   const search = events.getByRole("searchbox", { name: "Search" });
   const folds = await events.locator(".fold").count();
-  await search.fill("on disk");
-  const matches = (await all(page)).filter(({ text }) => text.includes("on disk")).map(({ n }) => n);
+  await search.fill("has saved");
+  const matches = (await all(page)).filter(({ text }) => text.includes("has saved")).map(({ n }) => n);
   assert.ok(matches.length > 5);
   await events.getByText(`${matches.length} matches`, { exact: true }).waitFor();
   assert.equal(await events.locator(".fold").count(), folds, "the rest is there still");
@@ -60,7 +60,7 @@ test("the search marks what it finds and hides nothing; Enter and Shift+Enter go
   for (let n = 0; n < matches.length; n++) {
     await page.keyboard.press("Enter");
     await cursorWhere(page, ({ event }) => event - 1 === matches[n]);
-    await events.locator("li[aria-current=true] mark", { hasText: "on disk" }).waitFor();
+    await events.locator("li[aria-current=true] mark", { hasText: "has saved" }).waitFor();
   }
   await events.getByRole("button", { name: "Previous match" }).click();
   await cursorWhere(page, ({ event }) => event - 1 === matches.at(-2));
@@ -90,7 +90,7 @@ test("the filter shows events of some nodes and kinds, offers what occurs, says 
   const writes = rows.filter(({ kind, node }) => kind === "persisted" && (node === 1 || node === 3));
   await events.getByRole("status").filter({ hasText: `${rows.length - writes.length} hidden by the filter.` }).waitFor();
   const texts = await events.locator("li:not(.fold) > button:not(.why)").allInnerTexts();
-  assert.ok(texts.length > 0 && texts.every((text) => /S[24]('s vote| has) .*on disk/.test(text)), texts.join());
+  assert.ok(texts.length > 0 && texts.every((text) => /S[24] has saved (its vote|entries)/.test(text)), texts.join());
 
   const search = events.getByRole("searchbox", { name: "Search" });
   await search.fill("S4");
@@ -104,7 +104,7 @@ test("the filter shows events of some nodes and kinds, offers what occurs, says 
   await visit.started();
   await events.getByRole("status").filter({ hasText: /hidden by the filter/ }).waitFor();
   assert.equal(await search.inputValue(), "becomes leader");
-  assert.equal(await filter.getAttribute("aria-label"), "Filter: 3 on");
+  assert.equal(await filter.getAttribute("aria-label"), "Filter: 3 active");
   await events.getByRole("button", { name: "Clear the filter" }).click();
   await events.getByText("1 match", { exact: true }).waitFor();
   assert.equal(await events.getByRole("button", { name: "Clear the filter" }).isVisible(), false);

@@ -62,7 +62,7 @@ test("a panic outside of any call of the page's shows the error screen, and keys
   await screen.locator("dl").waitFor();
   const text = await screen.innerText();
   assert.match(text, new RegExp(`The lab stopped at event ${event.toLocaleString("en")}`));
-  assert.match(text, /asked to, by panicForTest/);
+  assert.match(text, /triggered by panicForTest/);
   assert.match(text, /raft\/leader-crash/);
   assert.match(text, /Seed\s+\d+/);
   assert.equal(await page.locator("netsplit-stage").isVisible(), true, "the last picture stays");

@@ -105,7 +105,7 @@ test("what contradicts itself is opened and marked partial, with lines and what 
   await stage(page).waitFor();
   const told = await stage(page).innerText();
   assert.match(told, /Partial/);
-  assert.match(told, /Line 9, column 9:\s+The clock knows event 7 of client, which has events 1 to 2\./);
+  assert.match(told, /Line 9, column 9:\s+The clock refers to event 7 of client, which only has events 1 to 2\./);
 });
 
 test("a file that cannot be read is refused with its place, and can be read with another parser", async (t) => {
@@ -120,7 +120,7 @@ test("a file that cannot be read is refused with its place, and can be read with
   const patterns = page.getByRole("dialog", { name: "Read plain.log with another parser" });
   const parser = patterns.getByRole("textbox", { name: /^Parser/ });
   await parser.fill("(?<host>a)(?=b)");
-  assert.match(await patterns.innerText(), /Column 11:\s+Patterns here have no look-around/);
+  assert.match(await patterns.innerText(), /Column 11:\s+Look-around is not supported/);
   assert.equal(await parser.getAttribute("aria-invalid"), "true");
   await patterns.getByRole("button", { name: "GoVector" }).click();
   assert.equal(await parser.getAttribute("aria-invalid"), "false");
@@ -235,7 +235,7 @@ test("two executions stand beside each other, and the first difference is named"
   await page.keyboard.press("n");
   await said.filter({ hasText: "Difference 2 of 3: at server, \u201crefuses: the lock is taken\u201d" }).waitFor();
   await page.keyboard.press("n");
-  await said.filter({ hasText: "Difference 3 of 3: only B has events of auditor" }).waitFor();
+  await said.filter({ hasText: "Difference 3 of 3: only B has events at auditor" }).waitFor();
   await page.locator("netsplit-foreign [role=option][aria-selected=true]", { hasText: "Only in B, auditor" }).waitFor({ state: "attached" });
   await page.keyboard.press("n");
   await said.filter({ hasText: "First difference" }).waitFor();

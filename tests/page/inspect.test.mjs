@@ -109,7 +109,7 @@ test("several nodes that were moved are put back together", async (t) => {
     await page.mouse.move(x + 30, y + 40, { steps: 4 });
     await page.mouse.up();
   }
-  const back = page.locator("netsplit-inspect").getByRole("button", { name: /^Put( all)? back/ }).first();
+  const back = page.locator("netsplit-inspect").getByRole("button", { name: /^Reset (position|all positions)/ }).first();
   await back.click();
   for (const [at, name] of [/^S1\b/, /^S2\b/].entries()) {
     const { x, y } = await still(page, name);

@@ -193,7 +193,7 @@ test("opening another run does not load the page again, whatever the query says 
   await page.getByRole("button", { name: "Details" }).click();
   await page.getByRole("tab", { name: "Rules" }).click();
   // The list stands when the source is there.
-  await page.locator("netsplit-rules").getByText("Right", { exact: true }).first().waitFor();
+  await page.locator("netsplit-rules").getByText("Correct", { exact: true }).first().waitFor();
   const link = page.locator("netsplit-rules a[href]").first();
   const hash = await link.evaluate((anchor) => /** @type {HTMLAnchorElement} */ (anchor).hash);
   await page.getByRole("tab", { name: "Log" }).click();
@@ -243,7 +243,7 @@ test("a run that no link carries says so, and is handed on and kept as a file", 
   });
   await page.getByRole("button", { name: "Share" }).click();
   const dialog = page.getByRole("dialog");
-  await dialog.getByText("too large for a link: 25,000 things").waitFor();
+  await dialog.getByText("too large for a link because it has 25,000 actions").waitFor();
   assert.equal(await dialog.getByText("netsplit run --link").count(), 0);
   const saving = page.waitForEvent("download");
   await dialog.getByRole("button", { name: "Save the run (JSON)" }).click();

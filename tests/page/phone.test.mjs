@@ -18,7 +18,7 @@ for (const locale of ["en-US", "de-DE"]) {
     const { page } = await lab.visit(t, { size: { width: 320, height: 640 }, touch: true, calm: true, locale, path: "#rpc/first-call" });
     const fits = async () => assert.deepEqual(await misplaced(page, { touch: true }), []);
     await page.locator("netsplit-views [role=tab]").nth(3).waitFor();
-    await page.locator(".chip-words", { hasText: /hold|gelten/ }).waitFor();
+    await page.locator(".chip-words", { hasText: /pass|bestanden/ }).waitFor();
     const list = await box(page, "netsplit-views [role=tablist]");
     for (const tab of await page.locator("netsplit-views [role=tab]").all()) {
       const { left, right } = await tab.evaluate((element) => element.getBoundingClientRect().toJSON());
@@ -98,7 +98,7 @@ test("once there are branches, Undo and the original are in view, and the row ha
   for (const size of [{ width: 320, height: 640 }, sizes.phone, sizes.tablet]) {
     await page.setViewportSize(size);
     await drawn(page);
-    for (const shown of [page.getByRole("button", { name: "Branches" }), page.getByRole("treeitem", { name: "original" }), page.getByRole("treeitem", { name: /^Cut/ }), page.getByRole("button", { name: "Undo" })]) {
+    for (const shown of [page.getByRole("button", { name: "Branches" }), page.getByRole("treeitem", { name: "original" }), page.getByRole("treeitem", { name: /^Partition/ }), page.getByRole("button", { name: "Undo" })]) {
       const { left, right } = await shown.evaluate((each) => each.getBoundingClientRect().toJSON());
       assert.ok(left >= 0 && right <= size.width && right - left >= 24, `${size.width}: ${await shown.innerText()}: ${left} to ${right}`);
     }

@@ -25,7 +25,8 @@ test("every page has the strict policy, before anything that loads", async () =>
     const html = await readFile(`${DIST}${page}`, "utf8");
     const policy = policyOf(html);
     assert.deepEqual(policy.get("default-src"), ["'none'"], page);
-    assert.deepEqual(policy.get("script-src"), ["'self'", "'wasm-unsafe-eval'"], page);
+    // The manual allows no scripts at all: `default-src` applies.
+    assert.deepEqual(policy.get("script-src"), page.startsWith("docs/") ? undefined : ["'self'", "'wasm-unsafe-eval'"], page);
     assert.deepEqual(policy.get("base-uri"), ["'none'"], page);
     assert.deepEqual(policy.get("form-action"), ["'none'"], page);
     // Beside files of the site: the one style element, as it was published.

@@ -77,8 +77,8 @@ test("Rules shows every rule with its source, right and wrong lines beside each 
   const rules = page.locator("netsplit-rules");
   await rules.getByRole("heading", { name: "grant_vote" }).waitFor();
   const broken = rules.locator(".variant", { has: page.getByRole("switch", { name: "fig8" }) });
-  assert.match(await broken.locator("figure", { hasText: "Right" }).innerText(), /entry_term == current_term/);
-  assert.match(await broken.locator("figure", { hasText: "Wrong" }).locator("mark").innerText(), /return true;/);
+  assert.match(await broken.locator("figure", { hasText: "Correct" }).innerText(), /entry_term == current_term/);
+  assert.match(await broken.locator("figure", { hasText: /^Broken/ }).locator("mark").innerText(), /return true;/);
   assert.match(await broken.innerText(), /Leader Completeness is violated\. A committed entry is overwritten/);
   assert.equal(await rules.locator(".variant").count(), await rules.getByRole("switch").count());
   assert.equal(await rules.locator(".variant").count(), await rules.locator(".sides").count());

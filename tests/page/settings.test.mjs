@@ -27,6 +27,6 @@ test("a setting runs the scenario again, with the same seed; the run before can 
   // What cannot be is refused with its range, and the field shows what is the case.
   await heartbeat.fill("0");
   await heartbeat.press("Enter");
-  await page.getByText("Heartbeat interval can be").first().waitFor();
+  await page.getByText("Heartbeat interval must be").first().waitFor();
   assert.equal(await heartbeat.inputValue(), "80");
 });

@@ -181,7 +181,7 @@ test("while branches are compared the page says how far it is, and shows what it
     return painted;
   });
   assert.ok(painted > 1, `${painted} pictures`);
-  await page.locator(".st-note", { hasText: "Comparing the branches: 40 %." }).waitFor();
+  await page.locator(".st-note", { hasText: "Comparing the branches: 40%." }).waitFor();
   await page.evaluate(() => {
     const { lab } = /** @type {any} */ (document.querySelector("netsplit-lab")).app;
     for (const stubbed of ["spaceTimeRead", "spaceTimePaint"]) delete lab[stubbed];

@@ -41,7 +41,7 @@ test("what has done a step is told, though the story leaves it out", async (t) =
     await filled(page).click();
     await page.locator(".steps li.done").nth(step - 1).waitFor();
   }
-  assert.match(await caption(page), /^S[12] would not vote.*\. Step 3 is done\.$/);
+  assert.match(await caption(page), /^S[12] .*rejects S[12]'s pre-vote.*\. Step 3 is done\.$/);
 });
 
 test("a step's action is offered once; until the step is met, one can play on, and undo it", async (t) => {

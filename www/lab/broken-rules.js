@@ -20,7 +20,7 @@ function run(app, id, on) {
   if (plan.mutants.includes(id) === on) return;
   const mutants = plan.mutants.filter((each) => each !== id);
   if (on) mutants.push(id);
-  const rule = app.system?.mutants.find((mutant) => mutant.id === id)?.name ?? id;
+  const rule = app.lab.rules().mutants.find((mutant) => mutant.id === id)?.name ?? id;
   const said = on ? t("The scenario restarts with the broken rule \"{rule}\".", { rule }) : t("The scenario restarts without the broken rule \"{rule}\".", { rule });
   runAgain(app, { ...plan, mutants }, said);
 }

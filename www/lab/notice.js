@@ -57,7 +57,7 @@ export function sentenceOf(problems) {
     if (name === "select") return t("The URL selects {what}, which this run does not have.", { what: value });
     return value;
   });
-  const names = unknown.length > 0 && t("The unknown URL parameter {name} was ignored.", { name: list(unknown) });
+  const names = unknown.length > 0 && t("The lab does not recognize {name} in the URL, but uses the rest.", { name: list(unknown) });
   return [...new Set([...(names ? [names] : []), ...sentences])].join(" ");
 }
 
