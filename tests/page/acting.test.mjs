@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openCrowd } from "./crowd.mjs";
@@ -46,13 +45,13 @@ test("the network is cut by a line over the stage, by hand or in one of the usua
   await heal.click();
   await heal.waitFor({ state: "detached" });
 
-  for (const [preset, says] of /** @type {[string, RegExp][]} */ ([
+  for (const [preset, says] of [
     ["Split in half", /Side A: .+ Side B: /],
     ["Isolate", /Side A: S\d\. /],
     ["Bridge", /reaches both/],
     ["Ring", /two neighbors/],
     ["One-way", /in one direction only\. From: .+ To: .+/],
-  ])) {
+  ]) {
     await start.click();
     await page.locator("netsplit-cut-bar").getByRole("button", { name: preset, exact: true }).click();
     await page.locator("netsplit-cut-bar p", { hasText: says }).waitFor();
@@ -62,7 +61,7 @@ test("the network is cut by a line over the stage, by hand or in one of the usua
   }
 });
 
-/** @param {import("playwright-core").Page} page steps until a message is in flight, and selects it */
+/** @param page steps until a message is in flight, and selects it */
 async function selectMessage(page) {
   for (let n = 0; n < 60; n++) {
     const messages = (await twin(page)).filter((text) => / to (S\d|client)/.test(text));
@@ -93,12 +92,12 @@ test("a message in flight is delivered, dropped, duplicated or delayed", async (
 test("the form asks for what each system understands, and Enter sends it", async (t) => {
   const { page } = await lab.visit(t, calm);
   const form = page.getByRole("dialog", { name: "Send a request" });
-  for (const [scenario, offered] of /** @type {const} */ ([
+  for (const [scenario, offered] of [
     ["rpc/reply-lost", ["charge", "read", "poison", "faulty", "redrive", "reuse", "update"]],
     ["lock/pause-unfenced", ["acquire", "release", "extend", "write", "use"]],
     ["clock/vectors-tell", ["event", "send"]],
     ["clock/siblings", ["get", "put"]],
-  ])) {
+  ]) {
     await go(page, `#${scenario}`);
     await opens(page, scenario);
     for (const verb of offered) {
@@ -115,7 +114,7 @@ test("the form asks for what each system understands, and Enter sends it", async
   }
 });
 
-/** @param {import("playwright-core").Page} page @param {string} title opens a group of faults, whose contents are loaded with the first */
+/** @param title opens a group of faults, whose contents are loaded with the first */
 async function openFaults(page, title) {
   const details = page.locator("netsplit-faults details", { has: page.locator("summary", { hasText: title }) });
   await details.locator("summary").click();
@@ -140,9 +139,11 @@ test("every fault of the panel is taken by the lab", async (t) => {
 
 test("faults and cuts are of the nodes of the open run, and it is said if some were refused", async (t) => {
   const { page } = await lab.visit(t, { ...calm, path: "#raft/leader-crash" });
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.actAll([{ crash: 1 }, { crash: 1 }, { crash: 2 }]));
+  await page.evaluate(() =>
+    document.querySelector("netsplit-lab").app.actions.actAll([{ crash: 1 }, { crash: 1 }, { crash: 2 }]),
+  );
   await page.locator(".caption-text", { hasText: /S3\b.* Applied 2 of 3 actions\. The rest were rejected\.$/ }).waitFor();
-  const names = () => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.system.nodes.map((/** @type {any} */ { name }) => name));
+  const names = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.system.nodes.map(({ name }) => name));
   await page.getByRole("button", { name: "More faults" }).click();
   const choice = (await openFaults(page, "Nodes")).locator("select").first();
   const offered = async () => (await choice.locator("option").allInnerTexts()).filter((text) => !text.startsWith("All"));
@@ -158,15 +159,25 @@ test("faults and cuts are of the nodes of the open run, and it is said if some w
   for (const scenario of ["lock/pause-unfenced", "clock/causal-broadcast", "clock/siblings"]) {
     await go(page, `#${scenario}`);
     await opens(page, scenario);
-    await page.waitForFunction((count) => document.querySelectorAll("netsplit-faults details[open] select option:not([value=all],[value=servers],[value=clients])").length === count, (await names()).length);
+    await page.waitForFunction(
+      (count) =>
+        document.querySelectorAll("netsplit-faults details[open] select option:not([value=all],[value=servers],[value=clients])")
+          .length === count,
+      (await names()).length,
+    );
     assert.deepEqual(await offered(), await names());
     assert.deepEqual(await cut(), await names());
   }
 });
 
-/** @param {import("playwright-core").Page} page what was done by hand so far, as the plan writes it */
+/** @param page what was done by hand so far, as the plan writes it */
 const done = (page) =>
-  page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().interventions.map((/** @type {any} */ { action }) => action));
+  page.evaluate(() =>
+    document
+      .querySelector("netsplit-lab")
+      .app.lab.plan()
+      .interventions.map(({ action }) => action),
+  );
 
 test("faults are for one kind of message, for all servers, for one message, and for what comes next", async (t) => {
   const { page } = await lab.visit(t, calm);
@@ -177,10 +188,15 @@ test("faults are for one kind of message, for all servers, for one message, and 
   await links.getByLabel("Preset").selectOption({ label: "Lossy: 30% lost" });
   assert.equal(await links.getByLabel("Lost (%)").inputValue(), "30");
   await links.getByRole("button", { name: "Change these links" }).click();
-  await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().interventions.length === 1);
-  const kind = await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.system.messages.findIndex((/** @type {any} */ { name }) => name === "AppendEntriesResponse"));
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.plan().interventions.length === 1);
+  const kind = await page.evaluate(() =>
+    document.querySelector("netsplit-lab").app.run.system.messages.findIndex(({ name }) => name === "AppendEntriesResponse"),
+  );
   const [{ channel }] = await done(page);
-  assert.deepEqual([channel.select.from, channel.select.to, channel.select.kind, channel.set.loss_ppm], [[0, 1, 2, 3, 4], [], kind, 300_000]);
+  assert.deepEqual(
+    [channel.select.from, channel.select.to, channel.select.kind, channel.set.loss_ppm],
+    [[0, 1, 2, 3, 4], [], kind, 300_000],
+  );
 
   const clocks = await openFaults(page, "Clocks");
   await clocks.getByLabel("Node").selectOption({ label: "All servers" });
@@ -192,12 +208,18 @@ test("faults are for one kind of message, for all servers, for one message, and 
   const messages = await openFaults(page, "Messages");
   const before = (await done(page)).length;
   await messages.getByRole("button", { name: "Drop" }).click();
-  await page.waitForFunction((before) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().interventions.length > before, before);
+  await page.waitForFunction(
+    (before) => document.querySelector("netsplit-lab").app.lab.plan().interventions.length > before,
+    before,
+  );
   assert.equal((await done(page)).at(-1).message.act, "drop");
 
   const order = await openFaults(page, "Pending events");
   await order.getByRole("button", { name: "Trigger now" }).click();
-  await page.waitForFunction((before) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().interventions.length > before + 1, before);
+  await page.waitForFunction(
+    (before) => document.querySelector("netsplit-lab").app.lab.plan().interventions.length > before + 1,
+    before,
+  );
   assert.ok((await done(page)).at(-1).choose);
 
   const nodes = await openFaults(page, "Nodes");
@@ -221,7 +243,9 @@ test("what is left blank about links stays as it is, and the fields show what is
   await links.getByRole("button", { name: "Change these links" }).click();
   await cursorWhere(page, (at) => at.event > event);
   await loss.fill("");
-  await page.waitForFunction(() => [...document.querySelectorAll("netsplit-faults input")].some((each) => /** @type {HTMLInputElement} */ (each).placeholder === "25"));
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll("netsplit-faults input")].some((each) => each.placeholder === "25"),
+  );
   assert.deepEqual([await from.getAttribute("placeholder"), await to.getAttribute("placeholder")], delays);
 });
 
@@ -232,7 +256,6 @@ test("figures that cannot be used are said at their field, and nothing is done",
   const links = await openFaults(page, "Links");
   const change = links.getByRole("button", { name: "Change these links" });
   const loss = links.getByLabel("Lost (%)", { exact: true });
-  /** @param {import("playwright-core").Locator} field @param {RegExp} why */
   const refused = async (field, why) => {
     await change.click();
     assert.equal(await field.getAttribute("aria-invalid"), "true");
@@ -254,7 +277,7 @@ test("figures that cannot be used are said at their field, and nothing is done",
   await refused(to, /at least 100/);
   await to.fill("150");
   await change.click();
-  await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().interventions.length === 1);
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.plan().interventions.length === 1);
   assert.deepEqual((await done(page))[0].channel.set.delay_us, [100_000, 150_000]);
 
   const disks = await openFaults(page, "Disks");
@@ -316,22 +339,22 @@ test("from run to run and back, as often as one likes", async (t) => {
   await back.waitFor();
   await page.getByRole("button", { name: "Crash…", exact: true }).click();
   await page.getByRole("menuitem", { name: /^S2/ }).click();
-  const seed = () => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.seed());
+  const seed = () => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.seed());
   const first = await seed();
   await back.click();
-  await page.waitForFunction((first) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.seed() !== first, first);
+  await page.waitForFunction((first) => document.querySelector("netsplit-lab").app.lab.seed() !== first, first);
   await back.click();
-  await page.waitForFunction((first) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.seed() === first, first);
+  await page.waitForFunction((first) => document.querySelector("netsplit-lab").app.lab.seed() === first, first);
 });
 
 test("a saved run opens again from its file; a bad file is refused with line and column", async (t) => {
   const { page } = await lab.visit(t, calm);
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
-  const plan = await page.evaluate(() => JSON.stringify(/** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan(), null, 2));
+  const plan = await page.evaluate(() => JSON.stringify(document.querySelector("netsplit-lab").app.lab.plan(), null, 2));
   await page.getByRole("button", { name: "Scenarios" }).click();
   const dialog = page.getByRole("dialog");
-  const choose = (/** @type {string} */ name, /** @type {string} */ text) =>
+  const choose = (name, text) =>
     dialog.locator("input[type=file]").setInputFiles({ name, mimeType: "application/json", buffer: Buffer.from(text) });
   await choose("bad.json", '{\n  "seed": 7,\n  oops\n}');
   await dialog.getByText(/bad\.json is not JSON: line 3, column 3/).waitFor();
@@ -342,14 +365,17 @@ test("a saved run opens again from its file; a bad file is refused with line and
   await page.locator(".caption-text", { hasText: "Opened run.json" }).waitFor();
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  await page.locator("netsplit-stage [role=option]", { hasText: /crashed|down/i }).first().waitFor({ state: "attached" });
+  await page
+    .locator("netsplit-stage [role=option]", { hasText: /crashed|down/i })
+    .first()
+    .waitFor({ state: "attached" });
   await page.getByRole("button", { name: /^Back to Crash the leader/ }).click();
   await page.locator(".steps li.done").first().waitFor();
 });
 
 test("tabs change with something selected while the run plays", async (t) => {
   const { page } = await lab.visit(t);
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.select("node:0"));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.look.select("node:0"));
   await page.getByRole("button", { name: "Details" }).click();
   for (const name of ["Inspect", "Events", "Inspect", "Properties", "Faults", "Inspect", "Rules", "Events"]) {
     await page.getByRole("tab", { name, exact: true }).click();
@@ -386,7 +412,7 @@ test("what links do is shown without listing all pairs of nodes", async (t) => {
   const links = await openFaults(page, "Links");
   await links.getByLabel("Min delay (ms)").and(page.locator("[placeholder='1']")).waitFor();
   const added = await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     const { add } = Set.prototype;
     let added = 0;
     Set.prototype.add = function (value) {
@@ -405,9 +431,16 @@ test("what links do is shown without listing all pairs of nodes", async (t) => {
 test("the panel tells a cut once, whatever links it takes; a link that has other faults is told by itself", async (t) => {
   const { page } = await lab.visit(t, calm);
   await page.evaluate(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    app.act({ cut: { islands: [[0, 1], [2, 3, 4, 5]] } });
-    app.openPanel("faults");
+    const { app } = document.querySelector("netsplit-lab");
+    app.actions.act({
+      cut: {
+        islands: [
+          [0, 1],
+          [2, 3, 4, 5],
+        ],
+      },
+    });
+    app.look.openPanel("faults");
   });
   const now = page.locator("netsplit-faults li");
   await now.first().waitFor();

@@ -1,4 +1,3 @@
-// @ts-check
 // The address names what is open: back and forward find it again, what cannot be understood is said.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,9 +6,6 @@ import { drawn, go, opens } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page @param {string} name */
 const tabSelected = (page, name) => page.getByRole("tab", { name, exact: true, selected: true }).waitFor();
 
 test("back and forward go between runs also where each is looked at otherwise, and the look is found again", async (t) => {
@@ -49,18 +45,21 @@ test("back and forward open and close the catalogue also where the query differs
 test("a seek that another overtakes says nothing of itself", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
   const [before, said] = await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    const first = app.seekTime(60_000_000);
-    const second = app.seekEvent(20);
+    const { app } = document.querySelector("netsplit-lab");
+    const first = app.time.seekTime(60_000_000);
+    const second = app.time.seekEvent(20);
     await Promise.all([first, second]);
-    return [app.lab.cursor().event, app.caption.text];
+    return [app.lab.cursor().event, app.caption.current.text];
   });
   assert.equal(before, 20);
   assert.doesNotMatch(said, /was superseded/);
   assert.notEqual(said, "");
 });
 
-/** @param {Page} page @param {string} text waits for the notice that says it @returns {Promise<string>} all that it says */
+/**
+ * @param text waits for the notice that says it
+ * @returns all that it says
+ */
 async function notice(page, text) {
   const there = page.locator("netsplit-notice p", { hasText: text });
   await there.waitFor();
@@ -68,9 +67,17 @@ async function notice(page, text) {
 }
 
 test("what cannot be used of the address is said together, while it plays, too, until it is dismissed", async (t) => {
-  const { page } = await lab.visit(t, { path: "?theme=dark&foo=1&bar=2&view=leases&select=node:77&tab=ghosts#raft/leader-crash?seed=x?c" });
+  const { page } = await lab.visit(t, {
+    path: "?theme=dark&foo=1&bar=2&view=leases&select=node:77&tab=ghosts#raft/leader-crash?seed=x?c",
+  });
   const said = await notice(page, "node:77");
-  for (const what of [/not recognize foo and bar in the URL/, /view leases, but the options are: cluster, log/, /tab ghosts, but the options are: inspect/, /seed x\?c is not a whole number/]) assert.match(said, what);
+  for (const what of [
+    /not recognize foo and bar in the URL/,
+    /view leases, but the options are: cluster, log/,
+    /tab ghosts, but the options are: inspect/,
+    /seed x\?c is not a whole number/,
+  ])
+    assert.match(said, what);
   await page.waitForFunction(() => location.search.includes("foo=1&bar=2") && !location.search.includes("ghosts"));
   assert.equal(await page.getAttribute(":root", "data-theme"), "dark");
   // The run plays on, and tells what it tells.
@@ -101,10 +108,10 @@ test("the catalogue says what it cannot use of its address, until another filter
   await said.waitFor({ state: "detached" });
 });
 
-/** @param {Page} page waits until the address is a link */
+/** @param page waits until the address is a link */
 const linked = (page) => page.waitForFunction(() => location.hash.startsWith("#v1."));
 
-/** @param {Page} page a run in which the leader was crashed */
+/** @param page a run in which the leader was crashed */
 async function crashed(page) {
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
@@ -141,7 +148,7 @@ test("the catalogue and Back leave the run with what was done in it", async (t) 
   const { page } = await lab.visit(t, { path: "#raft/leader-crash", calm: true, clock: true });
   await crashed(page);
   await linked(page);
-  const run = () => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.run);
+  const run = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.n);
   const before = await run();
   await page.getByRole("button", { name: "Scenarios" }).click();
   await page.locator("dialog.layer").waitFor();
@@ -155,17 +162,17 @@ test("the catalogue and Back leave the run with what was done in it", async (t) 
 test("a run from a file is named by the address, too", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
   await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    await app.openPlan({ ...app.lab.plan(), seed: 77 }, "mine.json");
+    const { app } = document.querySelector("netsplit-lab");
+    await app.runs.openPlan({ ...app.lab.plan(), seed: 77 }, "mine.json");
   });
   await linked(page);
   await page.reload();
-  await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab?.seed() === "77");
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab?.seed() === "77");
 });
 
 test("a run with another rule is named by the address, too", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/fig8", calm: true });
-  const mended = () => page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab?.plan().mutants.length === 0);
+  const mended = () => page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab?.plan().mutants.length === 0);
   await page.keyboard.press("d");
   await page.getByRole("tab", { name: "Rules", exact: true }).click();
   await page.getByRole("switch", { name: "fig8" }).click();
@@ -181,13 +188,13 @@ test("what is done by hand is in the address while the run plays on: a reload fi
   await page.locator("button.primary").click();
   await linked(page);
   const first = page.url();
-  const { at_us, playing } = await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.cursor());
+  const { at_us, playing } = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
   assert.ok(playing, "it plays on");
   await page.waitForFunction((before) => location.href !== before, first);
   await page.reload();
   await visit.started();
   await page.locator(".steps li.done").first().waitFor();
-  await page.waitForFunction((at_us) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.cursor().at_us > at_us, at_us);
+  await page.waitForFunction((at_us) => document.querySelector("netsplit-lab").app.lab.cursor().at_us > at_us, at_us);
 });
 
 test("a page that is hidden has all of the run in its address at once", async (t) => {
@@ -195,8 +202,8 @@ test("a page that is hidden has all of the run in its address at once", async (t
   await crashed(page);
   await linked(page);
   const [before, text] = await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    app.act({ pause: 3 });
+    const { app } = document.querySelector("netsplit-lab");
+    app.actions.act({ pause: 3 });
     const before = location.hash;
     Object.defineProperty(document, "hidden", { value: true, configurable: true });
     document.dispatchEvent(new Event("visibilitychange"));
@@ -204,7 +211,7 @@ test("a page that is hidden has all of the run in its address at once", async (t
   });
   assert.notEqual(text, before);
   const other = await lab.visit(t, { path: text, calm: true });
-  await other.page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab?.plan().interventions.length === 2);
+  await other.page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab?.plan().interventions.length === 2);
 });
 
 test("back and forward find the run that was left, with all its branches, and make no copies of it", async (t) => {
@@ -256,7 +263,7 @@ test("the filter of the events and all selected nodes are in the address: reload
 test("details that the address opens leave the focus alone: Right steps by an event", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=events#raft/leader-crash", calm: true });
   await page.locator("netsplit-events li").first().waitFor();
-  const event = () => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.cursor().event);
+  const event = () => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor().event);
   const before = await event();
   await page.keyboard.press("ArrowRight");
   assert.equal(await event(), before + 1);

@@ -1,4 +1,3 @@
-// @ts-check
 // The branches of a run: a tree below the time, with a miniature of each.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,25 +6,25 @@ import { cursor, cursorWhere } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page each branch leaves the one before it */
+/** @param page each branch leaves the one before it */
 async function fork(page, times = 1) {
   for (let n = 0; n < times; n++) {
     const { event } = await cursor(page);
     const current = page.locator(".branch[aria-selected=true]");
     const before = (await page.locator(".branch").count()) > 0 ? await current.getAttribute("data-key") : null;
-    await page.evaluate(() => /** @type {HTMLElement | null} */ (document.activeElement)?.blur());
+    await page.evaluate(() => document.activeElement?.blur());
     await page.keyboard.press("ArrowRight");
     await page.keyboard.press("ArrowRight");
     await page.keyboard.press("ArrowLeft");
     await cursorWhere(page, (at) => at.event === event + 1);
     await page.keyboard.press("f");
-    await page.waitForFunction((before) => (document.querySelector(".branch[aria-selected=true]")?.getAttribute("data-key") ?? before) !== before, before);
+    await page.waitForFunction(
+      (before) => (document.querySelector(".branch[aria-selected=true]")?.getAttribute("data-key") ?? before) !== before,
+      before,
+    );
   }
 }
 
-/** @param {Page} page @returns {Promise<{ name: string, level: string | null, current: boolean }[]>} */
 const tree = (page) =>
   page.locator(".branch").evaluateAll((items) =>
     items.map((item) => ({
@@ -35,15 +34,15 @@ const tree = (page) =>
     })),
   );
 
-/** @param {Page} page whether something is painted on the canvas of this selector */
+/** @param page whether something is painted on the canvas of this selector */
 const painted = (page, selector = "canvas") =>
   page.waitForFunction((selector) => {
-    const canvas = /** @type {HTMLCanvasElement | null} */ (document.querySelector(selector));
+    const canvas = document.querySelector(selector);
     const { data } = canvas?.getContext("2d")?.getImageData(0, 0, canvas.width, canvas.height) ?? { data: [] };
     return new Set(data).size > 4;
   }, selector);
 
-/** @param {Page} page what has the focus */
+/** @param page what has the focus */
 const focused = (page) => page.evaluate(() => document.activeElement?.querySelector("span")?.firstChild?.textContent);
 
 test("branches are a tree that the keyboard walks", async (t) => {
@@ -51,7 +50,14 @@ test("branches are a tree that the keyboard walks", async (t) => {
   await fork(page, 2);
   await page.locator(".branch[aria-level='3']").waitFor();
   const items = await tree(page);
-  assert.deepEqual(items.map(({ level, current }) => [level, current]), [["1", false], ["2", false], ["3", true]]);
+  assert.deepEqual(
+    items.map(({ level, current }) => [level, current]),
+    [
+      ["1", false],
+      ["2", false],
+      ["3", true],
+    ],
+  );
   const [root = "", child = "", leaf = ""] = items.map(({ name }) => name);
   await page.locator(".branch[aria-selected=true]").focus();
   await page.keyboard.press("ArrowLeft");
@@ -82,7 +88,7 @@ test("a finger finds forks: their marks are as large as all that is pressed", as
   await original.tap();
   await page.locator(".branch[aria-level='1'][aria-selected=true]").waitFor();
   const { event } = await cursor(page);
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.step("event"));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.step("event"));
   await cursorWhere(page, (at) => at.event === event + 1);
   const mark = page.locator("netsplit-forks button");
   const box = await mark.boundingBox();
@@ -107,7 +113,9 @@ test("a miniature of its end shows on hover and on focus, and nothing moves", as
   await page.keyboard.press("ArrowUp");
   await page.locator(".branch-card").waitFor();
   await painted(page, ".branch-card canvas");
-  const described = await page.evaluate(() => document.getElementById(document.activeElement?.getAttribute("aria-describedby") ?? "")?.textContent);
+  const described = await page.evaluate(
+    () => document.getElementById(document.activeElement?.getAttribute("aria-describedby") ?? "")?.textContent,
+  );
   assert.match(described ?? "", /Played up to/);
   await page.keyboard.press("Escape");
   await page.locator(".branch-card").waitFor({ state: "hidden" });
@@ -121,7 +129,11 @@ test("of many branches the row shows a few, and the sheet all with their picture
   await more.filter({ hasText: "5 more" }).click();
   await page.waitForFunction(() => document.querySelectorAll(".branch-sheet .branch").length === 7);
   await painted(page, ".branch-sheet .branch:last-child canvas");
-  const outside = await page.evaluate(() => [...document.querySelectorAll(".branch-sheet, .branch-sheet .branch")].some((element) => element.getBoundingClientRect().right > innerWidth));
+  const outside = await page.evaluate(() =>
+    [...document.querySelectorAll(".branch-sheet, .branch-sheet .branch")].some(
+      (element) => element.getBoundingClientRect().right > innerWidth,
+    ),
+  );
   assert.ok(!outside, "nothing lies beside the window");
   await page.locator(".branch-sheet .branch").nth(2).click({ button: "right" });
   await page.getByRole("menuitem", { name: "Rename" }).click();
@@ -143,21 +155,25 @@ test("forks hang from the time with the letters of their branches; B and Shift+B
   await page.keyboard.press("b");
   await page.locator(".caption-text", { hasText: "only one branch" }).waitFor();
   const forks = page.locator("netsplit-forks text");
-  /** @type {number[]} */
   const left = [];
   for (const back of [12, 30]) {
     const { event } = await cursor(page);
-    await page.evaluate((event) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.seekEvent(event), event - back);
+    await page.evaluate((event) => document.querySelector("netsplit-lab").app.time.seekEvent(event), event - back);
     left.push((await cursorWhere(page, (at) => at.event === event - back)).event);
-    await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.act({ crash: 4 }));
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 4 }));
     await page.locator(".branch[aria-selected=true]", { hasText: /S5/ }).waitFor();
-    await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.switchBranch(0));
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.switchBranch(0));
     await page.locator(".branch[aria-level='1'][aria-selected=true]").waitFor();
-    await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.seekTime(/** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.cursor().end_us));
+    await page.evaluate(() =>
+      document.querySelector("netsplit-lab").app.time.seekTime(document.querySelector("netsplit-lab").app.lab.cursor().end_us),
+    );
   }
   await page.waitForFunction(() => document.querySelectorAll("netsplit-forks text").length > 0);
   assert.equal((await forks.allTextContents()).join(""), "CB", "in the order of time");
-  assert.deepEqual(await page.locator(".branch > span").evaluateAll((names) => names.map((name) => name.getAttribute("data-letter"))), ["A", "B", "C"]);
+  assert.deepEqual(
+    await page.locator(".branch > span").evaluateAll((names) => names.map((name) => name.getAttribute("data-letter"))),
+    ["A", "B", "C"],
+  );
 
   const [later = 0, earlier = 0] = left;
   await page.keyboard.press("Shift+B");
@@ -190,7 +206,9 @@ test("forks hang from the time with the letters of their branches; B and Shift+B
 
   // On a branch that left, the original parts, and so does the one that left it earlier.
   await page.locator(".branch", { hasText: /S5/ }).first().click();
-  await page.waitForFunction(() => [...document.querySelectorAll("netsplit-forks text")].map((text) => text.textContent).join("") === "CA");
+  await page.waitForFunction(
+    () => [...document.querySelectorAll("netsplit-forks text")].map((text) => text.textContent).join("") === "CA",
+  );
 });
 
 test("a change reads the branches once for everybody, and of a long list only what is in view is painted", async (t) => {
@@ -198,7 +216,7 @@ test("a change reads the branches once for everybody, and of a long list only wh
   await fork(page);
   await page.locator("netsplit-forks").waitFor({ state: "attached" });
   const reads = await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     const { lab } = app;
     const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
     const { branches } = lab;
@@ -209,10 +227,10 @@ test("a change reads the branches once for everybody, and of a long list only wh
     };
     const found = [];
     for (let n = 0; n < 40; n++) {
-      await app.seekEvent(5 + n);
+      await app.time.seekEvent(5 + n);
       await frame();
       reads = 0;
-      app.fork();
+      app.actions.fork();
       await frame();
       await frame();
       found.push(reads);
@@ -222,15 +240,15 @@ test("a change reads the branches once for everybody, and of a long list only wh
   });
   // Once before it, for the name of the branch that is left, and once after it.
   assert.ok(Math.max(...reads) <= 2, `${reads}`);
-  assert.equal(await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.branches().length), 42);
+  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.branches().length), 42);
 
   await page.evaluate(() => {
-    const { lab } = /** @type {any} */ (document.querySelector("netsplit-lab")).app;
+    const { lab } = document.querySelector("netsplit-lab").app;
     const { glance } = lab;
-    const painted = /** @type {number[]} */ ([]);
+    const painted = [];
     Reflect.set(window, "painted", painted);
-    lab.glance = (/** @type {unknown[]} */ ...args) => {
-      painted.push(/** @type {number} */ (args[0]));
+    lab.glance = (...args) => {
+      painted.push(args[0]);
       return glance(...args);
     };
   });
@@ -239,11 +257,17 @@ test("a change reads the branches once for everybody, and of a long list only wh
   await page.evaluate(async () => {
     for (let n = 0; n < 60; n++) await new Promise((resolve) => requestAnimationFrame(resolve));
   });
-  const some = await page.evaluate(() => /** @type {number[]} */ (Reflect.get(window, "painted")));
+  const some = await page.evaluate(() => Reflect.get(window, "painted"));
   assert.ok(some.length > 0 && some.length < 42, `${some.length} pictures`);
   assert.equal(new Set(some).size, some.length, "each once");
-  const rest = await page.locator(".branch-sheet .branch").evaluateAll((items, some) => items.map((item) => Number(item.getAttribute("data-key")?.slice("branch".length))).filter((id) => !some.includes(id)), some);
+  const rest = await page
+    .locator(".branch-sheet .branch")
+    .evaluateAll(
+      (items, some) =>
+        items.map((item) => Number(item.getAttribute("data-key")?.slice("branch".length))).filter((id) => !some.includes(id)),
+      some,
+    );
   const out = rest[0] ?? 0;
   await page.locator(`.branch-sheet [data-key=branch${out}]`).scrollIntoViewIfNeeded();
-  await page.waitForFunction((out) => /** @type {number[]} */ (Reflect.get(window, "painted")).includes(out), out);
+  await page.waitForFunction((out) => Reflect.get(window, "painted").includes(out), out);
 });

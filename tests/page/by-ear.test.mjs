@@ -1,4 +1,3 @@
-// @ts-check
 // One whole scenario with the screen switched off: nothing is used but keys, what is announced, and what the browser tells a
 // screen reader about the thing that has the focus.
 import assert from "node:assert/strict";
@@ -8,14 +7,17 @@ import { drawn } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** Somebody who hears the page. @param {import("playwright-core").Page} page */
+/** Somebody who hears the page. */
 async function listener(page) {
   await page.evaluate(() => {
-    /** @type {{ text: string, urgent: boolean, at: number }[]} */
     const heard = [];
     Object.assign(window, { heard });
     new MutationObserver((changes) => {
-      const regions = new Set(changes.map(({ target }) => (target instanceof Element ? target : target.parentElement)?.closest("[role=status], [role=alert]")));
+      const regions = new Set(
+        changes.map(({ target }) =>
+          (target instanceof Element ? target : target.parentElement)?.closest("[role=status], [role=alert]"),
+        ),
+      );
       for (const region of regions) {
         const text = region?.textContent?.trim();
         if (region && text) heard.push({ text, urgent: region.getAttribute("role") === "alert", at: performance.now() });
@@ -25,19 +27,19 @@ async function listener(page) {
   const session = await page.context().newCDPSession(page);
   await session.send("Accessibility.enable");
   return {
-    /** @returns {Promise<{ text: string, urgent: boolean, at: number }[]>} everything announced so far */
+    /** @returns everything announced so far */
     heard: () => page.evaluate(() => Reflect.get(window, "heard")),
 
-    /** @param {RegExp} what waits until it is announced @returns {Promise<string>} */
+    /** @param what waits until it is announced */
     async hears(what) {
       const found = await page.waitForFunction(
-        ({ source, flags }) => Reflect.get(window, "heard").find((/** @type {any} */ each) => new RegExp(source, flags).test(each.text)),
+        ({ source, flags }) => Reflect.get(window, "heard").find((each) => new RegExp(source, flags).test(each.text)),
         { source: what.source, flags: what.flags },
       );
-      return /** @type {any} */ (await found.jsonValue()).text;
+      return (await found.jsonValue()).text;
     },
 
-    /** What a screen reader says of the thing that has the focus: of a list, of its active option. @returns {Promise<string>} */
+    /** What a screen reader says of the thing that has the focus: of a list, of its active option. */
     async focus() {
       const { result } = await session.send("Runtime.evaluate", {
         expression: `(() => {
@@ -46,14 +48,17 @@ async function listener(page) {
           return active ? document.getElementById(active) : focused;
         })()`,
       });
-      const { nodes } = await session.send("Accessibility.getPartialAXTree", { objectId: result.objectId ?? "", fetchRelatives: false });
+      const { nodes } = await session.send("Accessibility.getPartialAXTree", {
+        objectId: result.objectId ?? "",
+        fetchRelatives: false,
+      });
       const node = nodes[0];
       // Nothing has the focus, or something that is not told.
       if (!node || node.ignored) return "nothing";
       return `${node.role?.value}: ${node.name?.value ?? ""} ${node.description?.value ?? ""}`.trim();
     },
 
-    /** @param {RegExp} what presses Tab until the focus is on it @returns {Promise<string>} */
+    /** @param what presses Tab until the focus is on it */
     async tabTo(what) {
       const passed = [];
       for (let n = 0; n < 40; n += 1) {
@@ -65,7 +70,7 @@ async function listener(page) {
       throw new Error(`Tab never comes to ${what}: ${passed.join("; ")}`);
     },
 
-    /** @param {RegExp} what walks with a key until the focus is on it @param {string} key @returns {Promise<string>} */
+    /** @param what walks with a key until the focus is on it */
     async walkTo(what, key = "ArrowDown") {
       for (let n = 0; n < 40; n += 1) {
         await drawn(page);
@@ -124,7 +129,7 @@ test("by ear alone: crash the leader, hear who takes over and that the writes ar
   await ear.tabTo(/^button: Why/);
   await page.keyboard.press("Enter");
   await page.waitForFunction(() => document.querySelector("dialog[open]") !== null);
-  const reasons = await page.evaluate(() => /** @type {HTMLElement} */ (document.querySelector("dialog[open]")).innerText);
+  const reasons = await page.evaluate(() => document.querySelector("dialog[open]").innerText);
   assert.match(reasons, /majority|votes/);
   await page.keyboard.press("Escape");
   assert.match(await ear.focus(), /^button: Why/);
@@ -135,7 +140,6 @@ test("whoever opens the page can listen to its story: what plays by itself is an
     started: false,
     prepare: async (page) => {
       await page.addInitScript(() => {
-        /** @type {string[]} */
         const heard = [];
         Object.assign(window, { heard });
         let told = 0;
@@ -153,19 +157,19 @@ test("whoever opens the page can listen to its story: what plays by itself is an
   await page.waitForEvent("console");
   assert.deepEqual(await page.evaluate(() => Reflect.get(window, "heard").filter(Boolean)), []);
   await page.locator("button.primary").click();
-  await page.waitForFunction(() => Reflect.get(window, "heard").some((/** @type {string} */ text) => text.startsWith("You crash S1")));
+  await page.waitForFunction(() => Reflect.get(window, "heard").some((text) => text.startsWith("You crash S1")));
 });
 
 test("while it plays, a sentence that comes within two seconds is spoken later, and the last one in the end", async (t) => {
   const { page } = await lab.visit(t, { calm: true, clock: true });
   const ear = await listener(page);
-  const say = (/** @type {string} */ text) => page.evaluate((text) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.say(text), text);
+  const say = (text) => page.evaluate((text) => document.querySelector("netsplit-lab").app.caption.say(text), text);
   const heard = async () => (await ear.heard()).map(({ text }) => text).filter((text) => /^(one|two|three|four)$/.test(text));
   // What the run tells keeps out of the way, and time passes when it is let.
   await page.evaluate(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    app.tellSoon = () => {};
-    app.play();
+    const { app } = document.querySelector("netsplit-lab");
+    app.caption.tellSoon = () => {};
+    app.time.play();
   });
   await page.clock.pauseAt(new Date(Date.now() + 3_600_000));
   await say("one");
@@ -196,7 +200,7 @@ test("the same violation, met again, is announced again", async (t) => {
   await page.waitForFunction(() => document.querySelector("netsplit-caption [role=alert]")?.textContent === "");
   await page.keyboard.press("k");
   await page.waitForFunction(
-    (text) => Reflect.get(window, "heard").filter((/** @type {any} */ each) => each.urgent && each.text === text).length === 2,
+    (text) => Reflect.get(window, "heard").filter((each) => each.urgent && each.text === text).length === 2,
     violation,
   );
 });

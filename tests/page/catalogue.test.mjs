@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
@@ -7,9 +6,7 @@ import { cursor } from "./reading.mjs";
 const lab = laboratory();
 const calm = { calm: true };
 
-/** @param {import("playwright-core").Page} page */
 const layer = (page) => page.getByRole("dialog", { name: "Scenarios" });
-/** @param {import("playwright-core").Page} page */
 const cards = (page) => layer(page).locator(".card");
 
 test("shelves by what one wants; the whole card is one link; the run keeps its place", async (t) => {
@@ -18,15 +15,26 @@ test("shelves by what one wants; the whole card is one link; the run keeps its p
   await page.getByRole("button", { name: "Scenarios" }).click();
   await cards(page).first().waitFor();
   assert.match(page.url(), /#scenarios$/);
-  assert.deepEqual(await layer(page).getByRole("heading", { level: 3 }).allInnerTexts(), ["Start here", "Consensus", "Time and ordering", "Locks and leases", "Requests and retries", "Route users to regions", "Break a rule"]);
+  assert.deepEqual(await layer(page).getByRole("heading", { level: 3 }).allInnerTexts(), [
+    "Start here",
+    "Consensus",
+    "Time and ordering",
+    "Locks and leases",
+    "Requests and retries",
+    "Route users to regions",
+    "Break a rule",
+  ]);
   const first = layer(page).locator("section").first().locator(".card a").first();
   assert.match(await first.innerText(), /^Crash the leader\s+The leader crashes.*\s+Raft, 5 min, beginner/);
   for (const shelf of await layer(page).locator("section").all()) assert.ok((await shelf.locator(".card").count()) <= 6);
   // Of the broken rules one sees a variety: each lets another property fall.
-  const broken = await layer(page).locator("section", { has: page.getByRole("heading", { name: "Break a rule" }) }).locator("a").evaluateAll((links) => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    return links.map((link) => app.catalogue.find((/** @type {{ id: string }} */ { id }) => link.getAttribute("href")?.endsWith(id))?.falls[0]);
-  });
+  const broken = await layer(page)
+    .locator("section", { has: page.getByRole("heading", { name: "Break a rule" }) })
+    .locator("a")
+    .evaluateAll((links) => {
+      const { app } = document.querySelector("netsplit-lab");
+      return links.map((link) => app.wasm.catalogue.find(({ id }) => link.getAttribute("href")?.endsWith(id))?.falls[0]);
+    });
   assert.equal(new Set(broken.filter(Boolean)).size, 6);
   await page.keyboard.press("Escape");
   await layer(page).waitFor({ state: "detached" });
@@ -44,16 +52,23 @@ test("six cards on a shelf stand in whole rows, however wide the window is", asy
   const { page } = await lab.visit(t, { path: "#scenarios", ...calm });
   await cards(page).first().waitFor();
   const shelf = layer(page).locator("section", { has: page.getByRole("heading", { name: "Break a rule" }) });
-  for (const [width, columns] of /** @type {const} */ ([[1920, 6], [1440, 3], [768, 2], [360, 1]])) {
+  for (const [width, columns] of [
+    [1920, 6],
+    [1440, 3],
+    [768, 2],
+    [360, 1],
+  ]) {
     await page.setViewportSize({ width, height: 900 });
-    const lefts = await shelf.locator(".card").evaluateAll((all) => all.map((card) => Math.round(card.getBoundingClientRect().left)));
+    const lefts = await shelf
+      .locator(".card")
+      .evaluateAll((all) => all.map((card) => Math.round(card.getBoundingClientRect().left)));
     assert.equal(lefts.length, 6);
     assert.equal(new Set(lefts).size, columns, `${width} wide`);
   }
 });
 
 test("every card has its picture, in the colours of the page", async (t) => {
-  for (const theme of /** @type {const} */ (["light", "dark"])) {
+  for (const theme of ["light", "dark"]) {
     const visit = await lab.visit(t, { path: "#scenarios?shelf=break", theme, ...calm });
     const { page } = visit;
     await cards(page).first().waitFor();
@@ -98,13 +113,20 @@ test("search and filters are kept in the address, and say what they leave", asyn
   await layer(page).getByRole("button", { name: "Clear the filter" }).click();
   assert.match(page.url(), /#scenarios$/);
   await layer(page).getByRole("heading", { name: "Start here" }).waitFor();
-  assert.ok(await layer(page).getByRole("searchbox").evaluate((input) => input === document.activeElement));
+  assert.ok(
+    await layer(page)
+      .getByRole("searchbox")
+      .evaluate((input) => input === document.activeElement),
+  );
 });
 
 test("a card opens its scenario, and Back leads to the run that was there before", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/split-vote", ...calm });
   await page.getByRole("button", { name: "Scenarios" }).click();
-  await layer(page).getByRole("link", { name: /^Cut off the minority/ }).first().click();
+  await layer(page)
+    .getByRole("link", { name: /^Cut off the minority/ })
+    .first()
+    .click();
   await page.locator(".crumb", { hasText: "Cut off the minority" }).waitFor();
   await layer(page).waitFor({ state: "detached" });
   assert.match(page.url(), /#raft\/minority-partition$/);
@@ -117,7 +139,8 @@ test("on a telephone the first scenario is in view, and the filters are one tap 
   const { page } = await lab.visit(t, { path: "#scenarios", size: sizes.phone, touch: true, ...calm });
   await cards(page).first().waitFor();
   // The first scenario and the way to one's own files are there at once; filters are one tap away, which says how many are on.
-  for (const first of [layer(page).getByRole("button", { name: "Open a file…" }), cards(page).first()]) assert.ok(((await first.boundingBox())?.y ?? Infinity) < sizes.phone.height / 2);
+  for (const first of [layer(page).getByRole("button", { name: "Open a file…" }), cards(page).first()])
+    assert.ok(((await first.boundingBox())?.y ?? Infinity) < sizes.phone.height / 2);
   const outcome = layer(page).getByLabel("Outcome");
   assert.equal(await outcome.isVisible(), false);
   await layer(page).getByRole("button", { name: "Filter", exact: true }).tap();
@@ -131,20 +154,25 @@ test("whoever has chosen a scenario with the keyboard goes on at its question", 
   await page.getByRole("button", { name: "Scenarios" }).press("Enter");
   await cards(page).getByText("Cut off the minority").first().waitFor();
   await layer(page).locator(".card a", { hasText: "Cut off the minority" }).first().press("Enter");
-  await page.waitForFunction(() => document.activeElement?.matches("netsplit-story h2") && document.activeElement.textContent?.includes("Which side can still write?"));
+  await page.waitForFunction(
+    () =>
+      document.activeElement?.matches("netsplit-story h2") &&
+      document.activeElement.textContent?.includes("Which side can still write?"),
+  );
 });
 
-/** @param {import("playwright-core").Page} page @param {string} text @returns {Promise<string[]>} the ids of the scenarios found, in order */
+/** @returns the ids of the scenarios found, in order */
 async function search(page, text) {
   await layer(page).getByRole("searchbox").fill(text);
-  return cards(page).locator("a").evaluateAll((links) => links.map((link) => link.getAttribute("href")?.split("#")[1] ?? ""));
+  return cards(page)
+    .locator("a")
+    .evaluateAll((links) => links.map((link) => link.getAttribute("href")?.split("#")[1] ?? ""));
 }
 
 test("search finds the phrases that people type, best matches first, regardless of case and hyphens", async (t) => {
   const { page } = await lab.visit(t, { path: "#scenarios", ...calm });
   await cards(page).first().waitFor();
-  /** @type {{ id: string, title: string, keywords: string[] }[]} */
-  const all = await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.catalogue);
+  const all = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
   const systems = {
     raft: ["split brain", "network partition", "two leaders", "beginner"],
     lock: ["fencing", "thundering herd"],
@@ -155,8 +183,14 @@ test("search finds the phrases that people type, best matches first, regardless 
     for (const phrase of phrases) {
       const found = await search(page, phrase);
       assert.ok(found.some((id) => id.startsWith(system)) && found.length < all.length, `${phrase}: ${found}`);
-      const best = all.filter(({ title, keywords }) => [title, ...keywords].some((text) => text.toLowerCase().replaceAll("-", " ").includes(phrase)));
-      assert.deepEqual(found.slice(0, best.length), best.map(({ id }) => id), phrase);
+      const best = all.filter(({ title, keywords }) =>
+        [title, ...keywords].some((text) => text.toLowerCase().replaceAll("-", " ").includes(phrase)),
+      );
+      assert.deepEqual(
+        found.slice(0, best.length),
+        best.map(({ id }) => id),
+        phrase,
+      );
       assert.deepEqual(await search(page, phrase.toUpperCase().replaceAll(" ", "-")), found, phrase);
     }
   }
@@ -174,7 +208,11 @@ test("searching for the label of a filter finds at least what that filter finds"
       await filter.selectOption("");
       for (const text of label === "network partitions" ? ["partition", "network partition"] : [label]) {
         const found = await search(page, text);
-        assert.deepEqual(filtered.filter((id) => !found.includes(id)), [], text);
+        assert.deepEqual(
+          filtered.filter((id) => !found.includes(id)),
+          [],
+          text,
+        );
       }
     }
   }

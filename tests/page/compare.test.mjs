@@ -1,4 +1,3 @@
-// @ts-check
 // Two branches beside each other: one cursor, interventions in both, the first difference named.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -9,9 +8,7 @@ import { openComparisons } from "./states.mjs";
 
 const lab = laboratory();
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page a branch in which S1 is down, some events before the end; it has the cursor */
+/** @param page a branch in which S1 is down, some events before the end; it has the cursor */
 async function branch(page) {
   const { event } = await cursor(page);
   for (let n = 0; n < 5; n++) await page.keyboard.press("ArrowLeft");
@@ -21,7 +18,6 @@ async function branch(page) {
   await page.locator(".branch").nth(1).waitFor();
 }
 
-/** @param {Page} page */
 async function compare(page) {
   await branch(page);
   await openComparisons(page);
@@ -30,20 +26,27 @@ async function compare(page) {
   await page.waitForFunction(() => /^#v1\.[\w-]+\*v1\.[\w-]+\*$/.test(location.hash));
 }
 
-/** @param {Page} page @param {RegExp} pattern something on the stage of the branch that is compared with */
-const thereIs = (page, pattern) => page.locator("[data-there] [role=option]", { hasText: pattern }).first().waitFor({ state: "attached" });
+/** @param pattern something on the stage of the branch that is compared with */
+const thereIs = (page, pattern) =>
+  page.locator("[data-there] [role=option]", { hasText: pattern }).first().waitFor({ state: "attached" });
 
-/** @param {Page} page @param {RegExp} pattern */
-const hereIs = (page, pattern) => page.locator("#stage > .twin [role=option]", { hasText: pattern }).first().waitFor({ state: "attached" });
+const hereIs = (page, pattern) =>
+  page.locator("#stage > .twin [role=option]", { hasText: pattern }).first().waitFor({ state: "attached" });
 
 test("the stage splits, one cursor moves both, and the first difference is named and one click away", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await compare(page);
   await thereIs(page, /^S1.*(leader|follower)/);
   assert.match(await caption(page), /^The first difference is at .+ s, in B: You crash S1/);
-  assert.doesNotMatch((await page.locator("netsplit-compare").textContent()) ?? "", /The first difference is/, "the sentence is said once");
+  assert.doesNotMatch(
+    (await page.locator("netsplit-compare").textContent()) ?? "",
+    /The first difference is/,
+    "the sentence is said once",
+  );
   await hereIs(page, /^S1.*(crashed|down)/i);
-  const [a, b] = await Promise.all(["#stage > canvas", "[data-there] > canvas"].map((canvas) => page.locator(canvas).boundingBox()));
+  const [a, b] = await Promise.all(
+    ["#stage > canvas", "[data-there] > canvas"].map((canvas) => page.locator(canvas).boundingBox()),
+  );
   assert.ok(a && b && Math.abs(a.width - b.width) < 2 && a.x >= b.x + b.width - 2, "two halves, the original at the left");
   assert.match((await page.locator(".compare-side").first().textContent()) ?? "", /^A/);
   for (let n = 0; n < 12; n++) await page.getByRole("button", { name: "One event forward" }).click();
@@ -55,7 +58,11 @@ test("the stage splits, one cursor moves both, and the first difference is named
   // Before it both are the same world.
   await hereIs(page, /^S1.*(leader|follower)/);
   // The other half follows, some frames later.
-  await until(page, () => twin(page), (halves) => isDeepStrictEqual(halves.slice(halves.length / 2), halves.slice(0, halves.length / 2)));
+  await until(
+    page,
+    () => twin(page),
+    (halves) => isDeepStrictEqual(halves.slice(halves.length / 2), halves.slice(0, halves.length / 2)),
+  );
   await page.keyboard.press("Escape");
   await page.locator(".caption-text", { hasText: /^The comparison has ended\.$/ }).waitFor();
   assert.equal(await page.locator("netsplit-compare").count(), 0);
@@ -74,7 +81,9 @@ test("what is done by hand is done in both, and where it cannot be, that is said
   await page.getByRole("button", { name: "Restart…" }).click();
   await page.getByRole("menuitem", { name: "S1", exact: true }).click();
   await hereIs(page, /^S1.*follower/);
-  await page.waitForFunction(() => /Not applied in ".+": The node is running/.test(document.querySelector(".caption-text")?.textContent ?? ""));
+  await page.waitForFunction(() =>
+    /Not applied in ".+": The node is running/.test(document.querySelector(".caption-text")?.textContent ?? ""),
+  );
 });
 
 test("the comparison is in the address: reload, back and forward", async (t) => {
@@ -96,9 +105,15 @@ test("the comparison is in the address: reload, back and forward", async (t) => 
   await cursorWhere(page, (at) => at.event === event);
   await thereIs(page, /^S1.*(leader|follower)/);
   await hereIs(page, /^S1.*(crashed|down)/i);
-  await until(page, () => twin(page), (now) => isDeepStrictEqual(now, before));
+  await until(
+    page,
+    () => twin(page),
+    (now) => isDeepStrictEqual(now, before),
+  );
   assert.deepEqual(await letters(), named, "each has the letter and the name it had");
-  await page.waitForFunction(() => /^The first difference is at /.test(document.querySelector(".caption-text")?.textContent ?? ""));
+  await page.waitForFunction(() =>
+    /^The first difference is at /.test(document.querySelector(".caption-text")?.textContent ?? ""),
+  );
 });
 
 test("a comparison stands where no server sees it; an address that has it in the query still opens it", async (t) => {
@@ -153,7 +168,7 @@ test("the space-time diagram draws both, and the comparison is still there on th
     return (stage ?? 0) > (main ?? 0) * 0.9;
   });
   await page.waitForFunction(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     return app.lab.spaceTimeDiff()?.only_there > 0;
   });
   await page.getByRole("tab", { name: "Cluster" }).click();
@@ -191,18 +206,24 @@ test("with the keyboard alone: from the tree to the comparison, to the first dif
   await page.keyboard.press("Enter");
   await page.locator("netsplit-compare").waitFor();
   await thereIs(page, /^S1.*(leader|follower)/);
-  assert.equal(await page.evaluate(() => document.activeElement?.textContent), "End the comparison", "the focus stays where it was");
+  assert.equal(
+    await page.evaluate(() => document.activeElement?.textContent),
+    "End the comparison",
+    "the focus stays where it was",
+  );
   const acted = await cursor(page);
   await page.keyboard.press("ArrowRight");
   const { event } = await cursorWhere(page, (at) => at.event === acted.event + 1);
   const go = page.getByRole("button", { name: "Go to the first difference" });
-  for (let tabs = 0; tabs < 60 && !(await go.evaluate((button) => button === document.activeElement)); tabs++) await page.keyboard.press("Shift+Tab");
+  for (let tabs = 0; tabs < 60 && !(await go.evaluate((button) => button === document.activeElement)); tabs++)
+    await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Enter");
   await cursorWhere(page, (at) => at.event !== event);
   // Both halves are stops of their own, each with its own branch's nodes.
   for (const half of ["#stage > .twin", "[data-there] > .twin"]) {
     await page.keyboard.press("Tab");
-    for (let tabs = 0; tabs < 10 && !(await page.locator(half).evaluate((twin) => twin === document.activeElement)); tabs++) await page.keyboard.press("Tab");
+    for (let tabs = 0; tabs < 10 && !(await page.locator(half).evaluate((twin) => twin === document.activeElement)); tabs++)
+      await page.keyboard.press("Tab");
     assert.ok(await page.locator(half).evaluate((twin) => twin === document.activeElement), half);
   }
   await page.keyboard.press("Escape");
@@ -213,14 +234,14 @@ test("with the keyboard alone: from the tree to the comparison, to the first dif
 test("acting while the other branch is far behind waits until it has come, says how far it is, and can be called off", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await compare(page);
-  /** @param {number} at_us what is to be seen right after S2 is crashed there, before a frame has passed */
+  /** @param at_us what is to be seen right after S2 is crashed there, before a frame has passed */
   const crashAt = (at_us) =>
     page.evaluate(async (at_us) => {
-      const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-      await app.seekTime(at_us);
-      app.act({ crash: 1 });
-      const { hidden } = /** @type {HTMLElement} */ (document.querySelector("netsplit-compare progress"));
-      return { hidden, said: app.caption.text, down: app.lab.census().down };
+      const { app } = document.querySelector("netsplit-lab");
+      await app.time.seekTime(at_us);
+      app.actions.act({ crash: 1 });
+      const { hidden } = document.querySelector("netsplit-compare progress");
+      return { hidden, said: app.caption.current.text, down: app.lab.census().down };
     }, at_us);
   const waiting = await crashAt(150_000_000);
   assert.deepEqual([waiting.hidden, waiting.down], [false, 1], "only S1 is down, and has been");
@@ -231,27 +252,31 @@ test("acting while the other branch is far behind waits until it has come, says 
 
   // The other branch stands still while something else is asked for.
   await page.evaluate(() => {
-    const { lab } = /** @type {any} */ (document.querySelector("netsplit-lab")).app;
+    const { lab } = document.querySelector("netsplit-lab").app;
     lab.tick = () => ({ moved: false, events: 0, paused_by: null, paused_there: false, behind: true, story: null });
   });
   const { hidden } = await crashAt(900_000_000);
   assert.equal(hidden, false);
-  await page.evaluate(() => void (/** @type {any} */ (document.querySelector("netsplit-lab")).app.act({ crash: 2 })));
+  await page.evaluate(() => void document.querySelector("netsplit-lab").app.actions.act({ crash: 2 }));
   await page.locator(".caption-text", { hasText: 'another action is already waiting for "original"' }).waitFor();
   const bar = page.locator("netsplit-compare");
   await bar.getByRole("button", { name: "Cancel" }).focus();
   await page.keyboard.press("Enter");
   await page.locator(".caption-text", { hasText: "Action canceled." }).waitFor();
   await bar.locator("progress").waitFor({ state: "hidden" });
-  assert.equal(await page.evaluate(() => document.activeElement?.textContent), "End the comparison", "the focus stays in the bar");
-  await page.evaluate(() => delete (/** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.tick));
+  assert.equal(
+    await page.evaluate(() => document.activeElement?.textContent),
+    "End the comparison",
+    "the focus stays in the bar",
+  );
+  await page.evaluate(() => delete document.querySelector("netsplit-lab").app.lab.tick);
 });
 
 test("another language changes the words of a comparison and nothing else", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await compare(page);
   await page.evaluate(async () => {
-    const root = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const root = document.querySelector("netsplit-lab");
     await root.app.speak("de");
     root.rebuild();
   });

@@ -1,9 +1,4 @@
-// @ts-check
-/**
- * Clusters of hundreds of servers for page tests and benchmarks: a plan as Share saves it, opened as a file is.
- *
- * @param {number} servers @param {number} [clients]
- */
+/** Clusters of hundreds of servers for page tests and benchmarks: a plan as Share saves it, opened as a file is. */
 export const plan = (servers, clients = 1) => ({
   system: "raft",
   cluster: { servers, clients },
@@ -18,7 +13,10 @@ export const plan = (servers, clients = 1) => ({
       mix: [["put", 1]],
     },
   },
-  network: { default: { delay_us_min: 1_000, delay_us_max: 5_000, loss_ppm: 0, duplicate_ppm: 0, reorder_ppm: 0, reorder_us_max: 0 }, rules: [] },
+  network: {
+    default: { delay_us_min: 1_000, delay_us_max: 5_000, loss_ppm: 0, duplicate_ppm: 0, reorder_ppm: 0, reorder_us_max: 0 },
+    rules: [],
+  },
   disk: { fsync_us_min: 500, fsync_us_max: 1_000, lose_unsynced_ppm: 1_000_000, torn_tail_ppm: 0 },
   clocks: [],
   // Wide for the time that a message takes: so seldom two stand for election at once.
@@ -32,19 +30,15 @@ export const plan = (servers, clients = 1) => ({
   interventions: [],
 });
 
-/**
- * Opens such a cluster in the page, at a time when it has a leader and a client that writes.
- *
- * @param {import("playwright-core").Page} page @param {number} servers
- */
+/** Opens such a cluster in the page, at a time when it has a leader and a client that writes. */
 export async function openCrowd(page, servers) {
   const why = await page.evaluate(
     async ({ plan, servers }) => {
-      const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-      const refused = await app.openPlan(plan, `${servers} servers`);
+      const { app } = document.querySelector("netsplit-lab");
+      const refused = await app.runs.openPlan(plan, `${servers} servers`);
       if (refused !== null) return refused;
-      await app.seekTime(2_000_000);
-      app.setSpeed(33);
+      await app.time.seekTime(2_000_000);
+      app.time.setSpeed(33);
       return null;
     },
     { plan: plan(servers), servers },

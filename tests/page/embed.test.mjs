@@ -1,4 +1,3 @@
-// @ts-check
 // The embed in a page of another site: what it loads, what it shows, whom it listens to.
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -17,10 +16,8 @@ const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-popups allow-
 
 /**
  * A page of another site with embeds in it, which keeps what they send.
- *
- * @param {import("node:test").TestContext} t
- * @param {(origins: { lab: string, host: string }) => string} body its HTML
- * @param {Record<string, string>} [files] that stand beside it
+ * @param body its HTML
+ * @param [files] that stand beside it
  */
 async function course(t, body, files = {}) {
   const folder = await mkdtemp(join(tmpdir(), "course-"));
@@ -33,24 +30,30 @@ async function course(t, body, files = {}) {
   const host = site.url.replace("127.0.0.1", "localhost");
   const origins = { lab: lab.url, host: new URL(host).origin };
   for (const [name, content] of Object.entries(files)) await writeFile(join(folder, name), content);
-  await writeFile(join(folder, "keep.js"), "window.got = []; addEventListener('message', ({ data, origin }) => got.push({ ...data, origin }));");
-  await writeFile(join(folder, "index.html"), `<!doctype html><html lang="en"><title>Course</title><script src="keep.js"></script><link rel="icon" href="data:,"><body>${body(origins)}`);
+  await writeFile(
+    join(folder, "keep.js"),
+    "window.got = []; addEventListener('message', ({ data, origin }) => got.push({ ...data, origin }));",
+  );
+  await writeFile(
+    join(folder, "index.html"),
+    `<!doctype html><html lang="en"><title>Course</title><script src="keep.js"></script><link rel="icon" href="data:,"><body>${body(origins)}`,
+  );
   const visit = await lab.visit(t, { started: false, path: host, sites: [new URL(host).origin] });
   return { ...origins, visit, page: visit.page };
 }
 
-/** @param {string} src @param {string} [more] */
-const frame = (src, more = 'width="640" height="420"') => `<iframe src="${src}" title="Lab" sandbox="${SANDBOX}" ${more}></iframe>`;
+const frame = (src, more = 'width="640" height="420"') =>
+  `<iframe src="${src}" title="Lab" sandbox="${SANDBOX}" ${more}></iframe>`;
 
-/** @param {import("playwright-core").Page} page @param {unknown} message sends it and waits for the answer */
+/** @param message sends it and waits for the answer */
 async function ask(page, message) {
   const id = Math.floor(Math.random() * 1e9);
-  await page.evaluate(([message, id]) => frames[0]?.postMessage({ netsplit: 1, id, .../** @type {object} */ (message) }, "*"), /** @type {const} */ ([message, id]));
-  const answer = await page.waitForFunction((id) => Reflect.get(window, "got").find((/** @type {any} */ each) => each.id === id), id);
-  return /** @type {any} */ (await answer.jsonValue());
+  await page.evaluate(([message, id]) => frames[0]?.postMessage({ netsplit: 1, id, ...message }, "*"), [message, id]);
+  const answer = await page.waitForFunction((id) => Reflect.get(window, "got").find((each) => each.id === id), id);
+  return await answer.jsonValue();
 }
 
-/** @param {import("playwright-core").Page} page @returns {Promise<any[]>} all that came from embeds */
+/** @returns all that came from embeds */
 const got = (page) => page.evaluate(() => Reflect.get(window, "got"));
 
 test("before Play an embed loads its picture, its words and little else; Play brings the lab, which opens at the scenario's opening", async (t) => {
@@ -62,10 +65,15 @@ test("before Play an embed loads its picture, its words and little else; Play br
   assert.notEqual(await embed.getByRole("heading").innerText(), "Netsplit", "the scenario's title");
   await page.waitForLoadState("networkidle");
   const loaded = visit.requests.filter((url) => url.startsWith(lab.url)).map((url) => url.slice(lab.url.length));
-  assert.deepEqual(loaded.filter((path) => /wasm|^netsplit|data\/words/.test(path)), []);
+  assert.deepEqual(
+    loaded.filter((path) => /wasm|^netsplit|data\/words/.test(path)),
+    [],
+  );
   assert.equal(loaded.filter((path) => /data\/pictures\/.*svg$/.test(path)).length, 1, "one picture");
   const sizes = await Promise.all(
-    loaded.filter((path) => !path.endsWith(".svg")).map(async (path) => gzipSync(await (await fetch(`${lab.url}${path}`)).text()).length),
+    loaded
+      .filter((path) => !path.endsWith(".svg"))
+      .map(async (path) => gzipSync(await (await fetch(`${lab.url}${path}`)).text()).length),
   );
   const sum = sizes.reduce((a, b) => a + b, 0);
   t.diagnostic(`before Play, without the picture: ${sum} bytes (gzip)`);
@@ -75,11 +83,16 @@ test("before Play an embed loads its picture, its words and little else; Play br
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
   assert.ok(visit.requests.some((url) => url.endsWith(".wasm")));
   assert.equal(await embed.locator(".poster").count(), 0);
-  assert.ok(await embed.locator("netsplit-time .play").evaluate((button) => button === document.activeElement), "the focus is on the button that took its place");
+  assert.ok(
+    await embed.locator("netsplit-time .play").evaluate((button) => button === document.activeElement),
+    "the focus is on the button that took its place",
+  );
 });
 
 test("an embed that is asked for more shows it; what it cannot use it says", async (t) => {
-  const { page } = await course(t, ({ lab }) => frame(`${lab}embed.html?story=1&actions=1&views=1&parent=course&theme=dark`, 'width="800" height="560"'));
+  const { page } = await course(t, ({ lab }) =>
+    frame(`${lab}embed.html?story=1&actions=1&views=1&parent=course&theme=dark`, 'width="800" height="560"'),
+  );
   const embed = page.frameLocator("iframe");
   await embed.getByRole("button", { name: "Play" }).click();
   await embed.locator("netsplit-notice", { hasText: "URL has an invalid value for parent" }).waitFor();
@@ -101,15 +114,18 @@ test("Open in the full lab: the same run at the same event, in a window of its o
   const whole = await opened;
   await whole.waitForSelector(":root[data-lab=ready]");
   const here = await embed.getByRole("slider").getAttribute("aria-valuetext");
-  const place = (/** @type {string | null} */ text) => text?.split(" of ")[0];
-  await whole.waitForFunction((text) => document.querySelector("input[type=range]")?.getAttribute("aria-valuetext")?.split(" of ")[0] === text, place(here));
+  const place = (text) => text?.split(" of ")[0];
+  await whole.waitForFunction(
+    (text) => document.querySelector("input[type=range]")?.getAttribute("aria-valuetext")?.split(" of ")[0] === text,
+    place(here),
+  );
   await whole.getByRole("button", { name: "Restart…" }).waitFor();
   assert.deepEqual(visit.complaints, []);
 });
 
 test("messages: the parent's are obeyed and answered, and it is told what happens", async (t) => {
   const { page } = await course(t, ({ lab, host }) => frame(`${lab}embed.html?parent=${host}`));
-  await page.waitForFunction(() => Reflect.get(window, "got").some((/** @type {any} */ each) => each.type === "ready"));
+  await page.waitForFunction(() => Reflect.get(window, "got").some((each) => each.type === "ready"));
   const idle = await ask(page, { type: "state" });
   assert.deepEqual([idle.type, idle.state.loaded, idle.origin], ["done", false, new URL(lab.url).origin]);
 
@@ -126,31 +142,41 @@ test("messages: the parent's are obeyed and answered, and it is told what happen
   assert.match(later.state.fingerprint, /^[0-9a-f]+$/);
 
   assert.equal((await ask(page, { type: "play" })).state.playing, true);
-  await page.waitForFunction(() => Reflect.get(window, "got").some((/** @type {any} */ each) => each.type === "event"));
+  await page.waitForFunction(() => Reflect.get(window, "got").some((each) => each.type === "event"));
   const { event } = (await got(page)).find((each) => each.type === "event");
   assert.match(event.text, /S\d/);
   assert.equal((await ask(page, { type: "pause" })).state.playing, false);
   const opened = await ask(page, { type: "open", address: "raft/split-vote?seed=11" });
   assert.deepEqual([opened.state.scenario, opened.state.seed, opened.state.playing], ["raft/split-vote", "11", false]);
-  await page.waitForFunction(() => Reflect.get(window, "got").some((/** @type {any} */ each) => each.type === "state" && each.state.scenario === "raft/split-vote"));
+  await page.waitForFunction(() =>
+    Reflect.get(window, "got").some((each) => each.type === "state" && each.state.scenario === "raft/split-vote"),
+  );
 });
 
 test("messages: the page is told of changed verdicts, of a goal that is met, and how high the frame should be", async (t) => {
   const { page } = await course(t, ({ lab, host }) => frame(`${lab}embed.html?parent=${host}#raft/even-majority`));
-  const heights = async () => (await got(page)).filter(({ type, subject }) => type === "resize" || subject === "lti.frameResize").map(({ type, height }) => [type, height]);
-  await page.waitForFunction(() => Reflect.get(window, "got").some((/** @type {any} */ each) => each.subject));
-  assert.deepEqual(await heights(), [["resize", 440], [undefined, 440]]);
+  const heights = async () =>
+    (await got(page))
+      .filter(({ type, subject }) => type === "resize" || subject === "lti.frameResize")
+      .map(({ type, height }) => [type, height]);
+  await page.waitForFunction(() => Reflect.get(window, "got").some((each) => each.subject));
+  assert.deepEqual(await heights(), [
+    ["resize", 440],
+    [undefined, 440],
+  ]);
   await page.evaluate(() => void (document.querySelector("iframe") ?? document.body).setAttribute("width", "400"));
-  await page.waitForFunction(() => Reflect.get(window, "got").filter((/** @type {any} */ each) => each.subject).length === 2);
+  await page.waitForFunction(() => Reflect.get(window, "got").filter((each) => each.subject).length === 2);
   assert.deepEqual((await heights()).at(-1), [undefined, 320]);
   await page.evaluate(() => void (document.querySelector("iframe") ?? document.body).setAttribute("height", "320"));
 
   await ask(page, { type: "play" });
-  await page.waitForFunction(() => Reflect.get(window, "got").some((/** @type {any} */ each) => each.type === "verdict" && each.verdict.status === "violated"));
+  await page.waitForFunction(() =>
+    Reflect.get(window, "got").some((each) => each.type === "verdict" && each.verdict.status === "violated"),
+  );
   const { verdict } = (await got(page)).find((each) => each.type === "verdict" && each.verdict.status === "violated");
   assert.match(verdict.text, /violated/);
   assert.ok(verdict.property && verdict.name && verdict.event > 0 && verdict.at_us > 0, JSON.stringify(verdict));
-  await page.waitForFunction(() => Reflect.get(window, "got").some((/** @type {any} */ each) => each.type === "completed"));
+  await page.waitForFunction(() => Reflect.get(window, "got").some((each) => each.type === "completed"));
   const completed = (await got(page)).filter((each) => each.type === "completed");
   assert.equal(completed.length, 1);
   assert.equal(completed[0].state.goal, true);
@@ -158,7 +184,7 @@ test("messages: the page is told of changed verdicts, of a goal that is met, and
 });
 
 test("slides: one that goes pauses, one that comes plays if the address says so", async (t) => {
-  const say = (/** @type {string} */ word) => frames[0]?.postMessage(word, "*");
+  const say = (word) => frames[0]?.postMessage(word, "*");
   for (const slides of [true, false]) {
     const { page } = await course(t, ({ lab, host }) => frame(`${lab}embed.html?parent=${host}${slides ? "&slides=1" : ""}`));
     await page.waitForFunction(() => Reflect.get(window, "got").length > 0);
@@ -173,23 +199,27 @@ test("slides: one that goes pauses, one that comes plays if the address says so"
 
 test("the manual's script works as it stands there, and its table names what embeds send", async (t) => {
   const manual = await readFile(new URL("../../docs/embedding.md", import.meta.url), "utf8");
-  const script = /```js\n(const frame = document\.querySelector\("iframe"\);[^]*?)```/.exec(manual)?.[1] ?? "";
+  const script = /```js\n(const frame = document\.querySelector\("iframe"\);[\s\S]*?)```/.exec(manual)?.[1] ?? "";
   assert.match(script, /type: "open", address: "raft\/split-vote\?seed=11"/);
   const { page } = await course(
     t,
     ({ lab, host }) => `${frame(`${lab}embed.html?parent=${host}`)}<script src="example.js"></script>`,
     { "example.js": script.replaceAll("https://example.org", new URL(lab.url).origin) },
   );
-  await page.waitForFunction(() => Reflect.get(window, "got").some((/** @type {any} */ each) => each.type === "done" && each.id === 1));
+  await page.waitForFunction(() => Reflect.get(window, "got").some((each) => each.type === "done" && each.id === 1));
   const { state } = (await got(page)).find((each) => each.type === "done");
   assert.deepEqual([state.scenario, state.seed], ["raft/split-vote", "11"]);
 
   const table = manual.slice(manual.indexOf("| To the embed"));
-  const row = (/** @type {string} */ start) => table.split("\n").find((line) => line.startsWith(`| \`${start}`)) ?? "";
-  const words = (/** @type {string} */ line) => new Set([...line.matchAll(/`([\w-]+)`/g)].map((match) => match[1]));
+  const row = (start) => table.split("\n").find((line) => line.startsWith(`| \`${start}`)) ?? "";
+  const words = (line) => new Set([...line.matchAll(/`([\w-]+)`/g)].map((match) => match[1]));
   assert.deepEqual([...words(row('{ type: "state", state }'))].sort(), Object.keys(state).sort());
-  const sources = await Promise.all(["embed-messages.js", "embed-commands.js"].map((name) => readFile(new URL(`../../www/lab/${name}`, import.meta.url), "utf8")));
-  const codes = new Set([...sources.join("\n").matchAll(/code: "([\w-]+)"|refuse\(\w+, "([\w-]+)"/g)].map((match) => match[1] ?? match[2]));
+  const sources = await Promise.all(
+    ["messages.ts", "commands.ts"].map((name) => readFile(new URL(`../../www/embed/${name}`, import.meta.url), "utf8")),
+  );
+  const codes = new Set(
+    [...sources.join("\n").matchAll(/code: "([\w-]+)"|refuse\(\w+, "([\w-]+)"/g)].map((match) => match[1] ?? match[2]),
+  );
   assert.deepEqual([...words(row('{ type: "done", id, state }'))].sort(), [...codes].sort());
 });
 
@@ -197,7 +227,6 @@ test("messages that are malformed, too long or cannot be obeyed are answered wit
   const { page } = await course(t, ({ lab, host }) => frame(`${lab}embed.html?parent=${host}`));
   await page.waitForFunction(() => Reflect.get(window, "got").length > 0);
   const before = (await ask(page, { type: "seek", event: 40 })).state;
-  /** @type {[object, string][]} */
   const refused = [
     [{ type: "explode" }, "unknown-type"],
     [{ type: ["play"] }, "unknown-type"],
@@ -226,11 +255,24 @@ test("messages that are malformed, too long or cannot be obeyed are answered wit
     assert.ok(answer.message.length > 10);
   }
   // Without an id that can be sent back: answered all the same.
-  for (const message of ["play", 7, null, [1], { netsplit: 1, type: "play", id: { deep: 1 } }, Object.fromEntries([..."abcdefghijkl"].map((key) => [key, 1]))]) {
+  for (const message of [
+    "play",
+    7,
+    null,
+    [1],
+    { netsplit: 1, type: "play", id: { deep: 1 } },
+    Object.fromEntries([..."abcdefghijkl"].map((key) => [key, 1])),
+  ]) {
     const n = (await got(page)).length;
     await page.evaluate((message) => frames[0]?.postMessage(message, "*"), message);
     // What the page is told of the run may come in between.
-    await page.waitForFunction((n) => Reflect.get(window, "got").slice(n).some((/** @type {any} */ each) => each.type === "error"), n);
+    await page.waitForFunction(
+      (n) =>
+        Reflect.get(window, "got")
+          .slice(n)
+          .some((each) => each.type === "error"),
+      n,
+    );
   }
   const { state } = await ask(page, { type: "state" });
   assert.deepEqual({ ...state, caption: "" }, { ...before, caption: "" });
@@ -260,12 +302,12 @@ test("an embed whose lab cannot be fetched says so, and tries again", async (t) 
   const embed = page.frameLocator("iframe");
   await embed.locator(".poster img").waitFor();
   await page.waitForFunction(() => Reflect.get(window, "got").length > 0);
-  await page.route(/lab\/embed-lab/, (route) => route.abort());
+  await page.route(/lab\/lab-/, (route) => route.abort());
   await embed.getByRole("button", { name: "Play" }).click();
   await embed.getByRole("status").filter({ hasText: "could not be loaded" }).waitFor();
   const answer = await ask(page, { type: "play" });
   assert.deepEqual([answer.type, answer.code], ["error", "stopped"]);
-  await page.unroute(/lab\/embed-lab/);
+  await page.unroute(/lab\/lab-/);
   await embed.getByRole("button", { name: "Play" }).click();
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
 });
@@ -280,41 +322,73 @@ test("messages of another origin, or of another frame of the right one, are not 
   await silent.page.frameLocator("iframe").locator(".poster img").waitFor();
   await silent.page.evaluate(play);
   // The right origin, but a sibling.
-  const sibling = await course(t, ({ lab, host }) => `${frame(`${lab}embed.html?parent=${host}`)}<iframe src="/sibling.html" title="Sibling"></iframe>`, {
-    "sibling.html": '<!doctype html><title>Sibling</title><script src="sibling.js"></script>',
-    "sibling.js": 'setInterval(() => (parent.frames[0]?.postMessage({ netsplit: 1, type: "play", id: 1 }, "*"), (parent.asked = (parent.asked ?? 0) + 1)), 50);',
-  });
+  const sibling = await course(
+    t,
+    ({ lab, host }) => `${frame(`${lab}embed.html?parent=${host}`)}<iframe src="/sibling.html" title="Sibling"></iframe>`,
+    {
+      "sibling.html": '<!doctype html><title>Sibling</title><script src="sibling.js"></script>',
+      "sibling.js":
+        'setInterval(() => (parent.frames[0]?.postMessage({ netsplit: 1, type: "play", id: 1 }, "*"), (parent.asked = (parent.asked ?? 0) + 1)), 50);',
+    },
+  );
   await sibling.page.frameLocator("iframe >> nth=0").locator(".poster img").waitFor();
   // The sibling asks several times.
   await sibling.page.waitForFunction(() => Reflect.get(window, "asked") > 5);
   for (const { page } of [strange, silent, sibling]) {
     await drawn(page);
     // The right page is told that it listens, and how high it would like to be.
-    const told = page === sibling.page ? (await got(page)).filter(({ type, subject }) => type !== "ready" && type !== "resize" && !subject) : await got(page);
+    const told =
+      page === sibling.page
+        ? (await got(page)).filter(({ type, subject }) => type !== "ready" && type !== "resize" && !subject)
+        : await got(page);
     assert.deepEqual(told, []);
     assert.equal(await page.frameLocator("iframe >> nth=0").locator(".poster-play").getAttribute("aria-disabled"), null);
   }
 });
 
 test("out of view nothing loads and nothing plays", async (t) => {
-  const { page, visit } = await course(t, ({ lab, host }) => `<p style="height: 3000px"></p>${frame(`${lab}embed.html?parent=${host}`)}<p style="height: 3000px"></p>`);
+  const { page, visit } = await course(
+    t,
+    ({ lab, host }) => `<p style="height: 3000px"></p>${frame(`${lab}embed.html?parent=${host}`)}<p style="height: 3000px"></p>`,
+  );
   await page.waitForFunction(() => Reflect.get(window, "got").length > 0);
   const refused = await ask(page, { type: "play" });
   assert.equal(refused.code, "out-of-view");
   assert.ok(!visit.requests.some((url) => url.endsWith(".wasm")));
   await page.locator("iframe").scrollIntoViewIfNeeded();
   // A frame learns a little later that it is in view.
-  await until(page, () => ask(page, { type: "play" }), ({ state }) => state?.playing);
+  await until(
+    page,
+    () => ask(page, { type: "play" }),
+    ({ state }) => state?.playing,
+  );
   await page.evaluate(() => scrollTo(0, 0));
-  await page.waitForFunction(() => Reflect.get(window, "got").findLast((/** @type {any} */ each) => each.state)?.state.playing === false);
+  await page.waitForFunction(() => Reflect.get(window, "got").findLast((each) => each.state)?.state.playing === false);
   assert.equal((await ask(page, { type: "state" })).state.playing, false);
 });
 
 test("a frame of any size has room for all of the embed, with what was asked for, too", async (t) => {
-  for (const { more, touch, frames } of /** @type {const} */ ([
-    { more: "", touch: true, frames: [[320, 280], [480, 360], [960, 600]] },
-    { more: "?story=1&actions=1&views=1", touch: false, frames: [[320, 280], [320, 400], [640, 420], [1280, 720]] },
-  ])) {
+  for (const { more, touch, frames } of [
+    {
+      more: "",
+      touch: true,
+      frames: [
+        [320, 280],
+        [480, 360],
+        [960, 600],
+      ],
+    },
+    {
+      more: "?story=1&actions=1&views=1",
+      touch: false,
+      frames: [
+        [320, 280],
+        [320, 400],
+        [640, 420],
+        [1280, 720],
+      ],
+    },
+  ]) {
     const visit = await lab.visit(t, { path: `embed.html${more}#raft/leader-crash`, touch, calm: true, started: false });
     const { page } = visit;
     for (const [width, height] of frames) {
@@ -327,7 +401,7 @@ test("a frame of any size has room for all of the embed, with what was asked for
     await page.getByRole("button", { name: "Pause", exact: true }).click();
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     // Sentences have two lines, or three: always the same one is looked at.
-    await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.seekTime(800_000));
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(800_000));
     await page.locator(".caption-text", { hasText: "commits entry 3" }).waitFor();
     for (const [width, height] of frames) {
       await page.setViewportSize({ width, height });
@@ -335,10 +409,16 @@ test("a frame of any size has room for all of the embed, with what was asked for
       const frame = `${width} x ${height}${more}`;
       assert.deepEqual(await misplaced(page), [], frame);
       const boxes = await page.evaluate(() =>
-        [".chip", "netsplit-full a", "netsplit-stage", ".caption-text", ".play", ".scrubber"].map((name) => ({ name, ...document.querySelector(name)?.getBoundingClientRect().toJSON() })),
+        [".chip", "netsplit-full a", "netsplit-stage", ".caption-text", ".play", ".scrubber"].map((name) => ({
+          name,
+          ...document.querySelector(name)?.getBoundingClientRect().toJSON(),
+        })),
       );
       for (const { name, left, right, top, bottom } of boxes) {
-        assert.ok(left >= 0 && top >= 0 && right <= width + 0.5 && bottom <= height + 0.5, `${frame}: ${name}: ${left}, ${top}, ${right}, ${bottom}`);
+        assert.ok(
+          left >= 0 && top >= 0 && right <= width + 0.5 && bottom <= height + 0.5,
+          `${frame}: ${name}: ${left}, ${top}, ${right}, ${bottom}`,
+        );
       }
       const stage = boxes.find(({ name }) => name === "netsplit-stage");
       assert.ok(stage.height >= (more ? 80 : 120), `${frame}: the stage is ${stage.height} high`);
@@ -370,7 +450,8 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
   await lines.focus();
   const snippet = await lines.inputValue();
   assert.match(snippet, /^<iframe src="[^"<>]*embed\.html\?actions=1&amp;theme=dark&amp;parent=https:\/\/course\.example#v1\./);
-  for (const attribute of ['title="Netsplit: ', 'loading="lazy"', `sandbox="${SANDBOX}"`, 'width="320"', 'height="280"']) assert.ok(snippet.includes(attribute), attribute);
+  for (const attribute of ['title="Netsplit: ', 'loading="lazy"', `sandbox="${SANDBOX}"`, 'width="320"', 'height="280"'])
+    assert.ok(snippet.includes(attribute), attribute);
   // The run that is shared, where it stands, and no other picture of its scenario; the same with Play.
   const here = await page.locator("#stage > .twin").innerText();
   const preview = page.frameLocator(".embed-preview iframe");
@@ -386,5 +467,8 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
   const there = await embed.getByRole("slider").getAttribute("aria-valuetext");
   assert.equal(there?.split(" of ")[0]?.startsWith("event"), true);
-  assert.ok(Number(/event ([\d,]+)/.exec(there ?? "")?.[1]?.replaceAll(",", "")) >= Number(/event ([\d,]+)/.exec(at ?? "")?.[1]?.replaceAll(",", "")));
+  assert.ok(
+    Number(/event ([\d,]+)/.exec(there ?? "")?.[1]?.replaceAll(",", "")) >=
+      Number(/event ([\d,]+)/.exec(at ?? "")?.[1]?.replaceAll(",", "")),
+  );
 });

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
@@ -6,7 +5,7 @@ import { cursorWhere, drawn, go } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @param {import("node:test").TestContext} t a run played to 4 s, its list of events open */
+/** @param t a run played to 4 s, its list of events open */
 async function list(t) {
   const visit = await lab.visit(t, { path: "#raft/leader-crash", calm: true });
   const { page } = visit;
@@ -16,7 +15,7 @@ async function list(t) {
 }
 
 test("equal neighbours are one entry that can be opened", async (t) => {
-  const { visit, page, events } = await list(t);
+  const { events } = await list(t);
   await events.getByRole("button", { name: "Everything" }).click();
   const folds = events.getByRole("button", { name: /^and \d+ more like it, until/ });
   await folds.first().waitFor();
@@ -35,15 +34,15 @@ test("equal neighbours are one entry that can be opened", async (t) => {
   assert.equal(await folds.count(), 0, "story events are told one by one");
 });
 
-/** @param {import("playwright-core").Page} page @returns {Promise<import("../../www/netsplit.js").EventRow[]>} all events of the branch */
+/** @returns all events of the branch */
 const all = (page) =>
   page.evaluate(() => {
-    const { lab } = /** @type {any} */ (document.querySelector("netsplit-lab")).app;
+    const { lab } = document.querySelector("netsplit-lab").app;
     return lab.events(0, lab.eventCount());
   });
 
 test("the search marks what it finds and hides nothing; Enter and Shift+Enter go from match to match, also into a fold", async (t) => {
-  const { visit, page, events } = await list(t);
+  const { page, events } = await list(t);
   await events.getByRole("button", { name: "Everything" }).click();
   const search = events.getByRole("searchbox", { name: "Search" });
   const folds = await events.locator(".fold").count();
@@ -64,14 +63,18 @@ test("the search marks what it finds and hides nothing; Enter and Shift+Enter go
   }
   await events.getByRole("button", { name: "Previous match" }).click();
   await cursorWhere(page, ({ event }) => event - 1 === matches.at(-2));
-  const inView = () => events.locator("li[aria-current=true] mark").evaluate((mark) => {
-    const { x, y, height } = mark.getBoundingClientRect();
-    return mark.contains(document.elementFromPoint(x + 2, y + height / 2));
-  });
+  const inView = () =>
+    events.locator("li[aria-current=true] mark").evaluate((mark) => {
+      const { x, y, height } = mark.getBoundingClientRect();
+      return mark.contains(document.elementFromPoint(x + 2, y + height / 2));
+    });
   assert.ok(await inView(), "nothing lies over it");
 
   await search.fill("S9");
-  await events.getByRole("status").filter({ hasText: /^No event matches S9\.$/ }).waitFor();
+  await events
+    .getByRole("status")
+    .filter({ hasText: /^No event matches S9\.$/ })
+    .waitFor();
   assert.equal(await events.locator("mark").count(), 0);
 });
 
@@ -88,7 +91,10 @@ test("the filter shows events of some nodes and kinds, offers what occurs, says 
   await events.getByRole("group", { name: "Nodes" }).getByRole("button", { name: "S4" }).click();
   const rows = await all(page);
   const writes = rows.filter(({ kind, node }) => kind === "persisted" && (node === 1 || node === 3));
-  await events.getByRole("status").filter({ hasText: `${rows.length - writes.length} hidden by the filter.` }).waitFor();
+  await events
+    .getByRole("status")
+    .filter({ hasText: `${rows.length - writes.length} hidden by the filter.` })
+    .waitFor();
   const texts = await events.locator("li:not(.fold) > button:not(.why)").allInnerTexts();
   assert.ok(texts.length > 0 && texts.every((text) => /S[24] has saved (its vote|entries)/.test(text)), texts.join());
 
@@ -96,13 +102,19 @@ test("the filter shows events of some nodes and kinds, offers what occurs, says 
   await search.fill("S4");
   await events.getByText(`${writes.filter(({ node }) => node === 3).length} matches`, { exact: true }).waitFor();
   await search.fill("becomes leader");
-  await events.getByRole("status").filter({ hasText: /^No event matches becomes leader; \d+ are hidden by the filter\.$/ }).waitFor();
+  await events
+    .getByRole("status")
+    .filter({ hasText: /^No event matches becomes leader; \d+ are hidden by the filter\.$/ })
+    .waitFor();
 
   // The browser hears of a new address a little after the page has it.
   await page.waitForURL(/becomes/);
   await page.reload();
   await visit.started();
-  await events.getByRole("status").filter({ hasText: /hidden by the filter/ }).waitFor();
+  await events
+    .getByRole("status")
+    .filter({ hasText: /hidden by the filter/ })
+    .waitFor();
   assert.equal(await search.inputValue(), "becomes leader");
   assert.equal(await filter.getAttribute("aria-label"), "Filter: 3 active");
   await events.getByRole("button", { name: "Clear the filter" }).click();
@@ -113,8 +125,8 @@ test("the filter shows events of some nodes and kinds, offers what occurs, says 
 test("of a run with faults one sees what was done alone, and of one node what was done to the network, too", async (t) => {
   const { page, events } = await list(t);
   await page.evaluate(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    for (const action of [{ crash: 0 }, { cut: { isolate: 1 } }, { restart: { node: 0, empty: false } }]) app.act(action);
+    const { app } = document.querySelector("netsplit-lab");
+    for (const action of [{ crash: 0 }, { cut: { isolate: 1 } }, { restart: { node: 0, empty: false } }]) app.actions.act(action);
   });
   await cursorWhere(page, ({ text }) => /restart/.test(text));
   const rows = events.locator("li > button:not(.why)");
@@ -144,12 +156,12 @@ test("whoever chooses kinds of events keeps the focus, however much there is to 
   const { page, events } = await list(t);
   await events.getByRole("button", { name: "Everything" }).click();
   await page.evaluate(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    app.act({ crash: 0 });
+    const { app } = document.querySelector("netsplit-lab");
+    app.actions.act({ crash: 0 });
     const { lab } = app;
     /** As slow as with many more events: at most 16 in one look. */
     const slow = lab.events.bind(lab);
-    lab.events = (/** @type {number} */ from, /** @type {number} */ to) => {
+    lab.events = (from, to) => {
       const until = performance.now() + 9;
       while (performance.now() < until);
       return slow(from, to);
@@ -179,14 +191,14 @@ test("an address with words alone, as it was written once, searches for them", a
 test("a list that events come to faster than it reads them reads once in a frame, and few at a time", async (t) => {
   const { page } = await list(t);
   const seen = await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     const { lab } = app;
     const read = lab.events;
-    const frames = /** @type {Map<unknown, number>} */ (new Map());
+    const frames = new Map();
     let most = 0;
     lab.eventCount = () => 1_000_000;
     // As slow as for a thousand servers.
-    lab.events = (/** @type {number} */ from, /** @type {number} */ to) => {
+    lab.events = (from, to) => {
       const until = performance.now() + 3;
       while (performance.now() < until);
       const frame = document.timeline.currentTime;
@@ -215,40 +227,54 @@ test("a list that events come to faster than it reads them reads once in a frame
 test("a search through many events reads few at a time, too", async (t) => {
   const { page, events } = await list(t);
   await page.evaluate(() => {
-    const { lab } = /** @type {any} */ (document.querySelector("netsplit-lab")).app;
+    const { lab } = document.querySelector("netsplit-lab").app;
     const [row] = lab.events(0, 1);
-    const slices = /** @type {Map<unknown, number>} */ (new Map());
+    const slices = new Map();
     Object.assign(window, { slices });
     lab.eventCount = () => 2000;
-    lab.events = (/** @type {number} */ from, /** @type {number} */ to) => {
+    lab.events = (from, to) => {
       const until = performance.now() + 3;
       while (performance.now() < until);
       const frame = document.timeline.currentTime;
       slices.set(frame, (slices.get(frame) ?? 0) + 1);
-      return Array.from({ length: Math.min(to, 2000) - from }, (_, k) => ({ ...row, n: from + k, id: `event:${from + k}`, level: "protocol", key: "same", text: `row ${from + k}` }));
+      return Array.from({ length: Math.min(to, 2000) - from }, (_, k) => ({
+        ...row,
+        n: from + k,
+        id: `event:${from + k}`,
+        level: "protocol",
+        key: "same",
+        text: `row ${from + k}`,
+      }));
     };
   });
   await events.getByRole("button", { name: "Protocol" }).click();
   await events.getByRole("button", { name: /^and 1,999 more like it/ }).waitFor();
-  await page.evaluate(() => /** @type {any} */ (window).slices.clear());
+  await page.evaluate(() => window.slices.clear());
   await events.getByRole("searchbox").fill("row 15");
   // 15, 150 to 159, 1500 to 1599.
   await events.getByText("111 matches", { exact: true }).waitFor();
-  const calls = await page.evaluate(() => [.../** @type {any} */ (window).slices.values()]);
+  const calls = await page.evaluate(() => [...window.slices.values()]);
   assert.ok(calls.length > 5 && Math.max(...calls) <= 8, `${calls} calls in a frame`);
 });
 
 test("an open fold of thousands has a window of rows in the page, which are read together", async (t) => {
   const { page, events } = await list(t);
   await page.evaluate(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     const { lab } = app;
     const [row] = lab.events(0, 1);
     Reflect.set(window, "calls", 0);
     lab.eventCount = () => 5000;
-    lab.events = (/** @type {number} */ from, /** @type {number} */ to) => {
+    lab.events = (from, to) => {
       Reflect.set(window, "calls", Reflect.get(window, "calls") + 1);
-      return Array.from({ length: Math.min(to, 5000) - from }, (_, k) => ({ ...row, n: from + k, id: `event:${from + k}`, level: "protocol", key: "same", text: `row ${from + k}` }));
+      return Array.from({ length: Math.min(to, 5000) - from }, (_, k) => ({
+        ...row,
+        n: from + k,
+        id: `event:${from + k}`,
+        level: "protocol",
+        key: "same",
+        text: `row ${from + k}`,
+      }));
     };
   });
   await events.getByRole("button", { name: "Protocol" }).click();
@@ -256,7 +282,11 @@ test("an open fold of thousands has a window of rows in the page, which are read
   await fold.waitFor();
   await page.evaluate(() => Reflect.set(window, "calls", 0));
   await fold.click();
-  await events.getByRole("button", { name: "Earlier events" }).or(events.getByRole("button", { name: "Later events" })).first().waitFor();
+  await events
+    .getByRole("button", { name: "Earlier events" })
+    .or(events.getByRole("button", { name: "Later events" }))
+    .first()
+    .waitFor();
   const rows = await events.locator("li").count();
   assert.ok(rows > 50 && rows < 70, `${rows} rows`);
   const calls = await page.evaluate(() => Reflect.get(window, "calls"));

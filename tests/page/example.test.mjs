@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -13,7 +12,7 @@ const run = promisify(execFile);
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
 const readme = await readFile(join(ROOT, "README.md"), "utf8");
-const [, example = ""] = /```js\n(import init, \{ Lab \}[^]*?)```/.exec(readme) ?? [];
+const [, example = ""] = /```js\n(import init, \{ Lab \}[\s\S]*?)```/.exec(readme) ?? [];
 // `tests/sessions/playback.rs` does the same natively, and holds the fingerprint in the README against that.
 const [, said = ""] = /"([0-9a-f]{32})"/.exec(example) ?? [];
 assert(said, "the README has an example in JavaScript, which names a fingerprint");
@@ -40,10 +39,12 @@ test("the README's example ends as it says there in Node, and Node with it", asy
 
 test("the README's example ends as it says there in a plain page, however slow the machine is", async (t) => {
   const script = example.replace('"netsplit"', '"./node_modules/netsplit/netsplit.js"');
-  await writeFile(join(project, "index.html"), `<!doctype html><link rel="icon" href="data:," /><script type="module">${script}</script>`);
+  await writeFile(
+    join(project, "index.html"),
+    `<!doctype html><link rel="icon" href="data:," /><script type="module">${script}</script>`,
+  );
   const site = await serve(project);
   t.after(site.stop);
-  /** @type {Promise<import("playwright-core").ConsoleMessage> | undefined} */
   let printed;
   await lab.visit(t, {
     path: site.url,

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
@@ -6,7 +5,7 @@ import { cursor, cursorWhere } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @param {import("playwright-core").Page} page makes the next step end as a trap in wasm does */
+/** @param page makes the next step end as a trap in wasm does */
 const trapOnStep = (page) =>
   page.evaluate(async () => {
     const { Lab } = await import(new URL("netsplit.js", location.href).href);
@@ -15,7 +14,7 @@ const trapOnStep = (page) =>
     };
   });
 
-/** @param {import("playwright-core").Page} page @param {string} [instance] panics in the wasm, not within a call of the page's */
+/** @param [instance] panics in the wasm, not within a call of the page's */
 const panic = (page, instance = "") =>
   page.evaluate(async (instance) => {
     const { panicForTest } = await import(new URL(`netsplit.js${instance}`, location.href).href);
@@ -95,11 +94,11 @@ test("a trap in a later slice of a promise: the error screen, and whoever waits 
   const { page } = await lab.visit(t, { calm: true });
   const ended = await page.evaluate(async () => {
     const { panicForTest } = await import(new URL("netsplit.js", location.href).href);
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     const now = performance.now;
-    const seek = app.seekEvent(500_000).then(
+    const seek = app.time.seekEvent(500_000).then(
       () => "reached",
-      (/** @type {Error} */ error) => error.message,
+      (error) => error.message,
     );
     // The next slice asks for the time from within the wasm.
     performance.now = () => {
@@ -132,18 +131,22 @@ test("a lab that cannot be loaded says why, and tries again on request", async (
   await visit.page.getByRole("button", { name: "Try again" }).click();
   await screen.waitFor({ state: "hidden" });
   await cursorWhere(visit.page, (at) => at.event > 0);
-  assert.equal(await visit.page.locator("netsplit-events").getByRole("searchbox").inputValue(), "S3", "it is looked at as the address says");
+  assert.equal(
+    await visit.page.locator("netsplit-events").getByRole("searchbox").inputValue(),
+    "S3",
+    "it is looked at as the address says",
+  );
 });
 
 test("starting over keeps a rule that was broken by hand", async (t) => {
   const visit = await lab.visit(t, { calm: true, path: "?tab=rules" });
   visit.expectComplaint(/panic|unreachable/);
   const { page } = visit;
-  const broken = () => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.system.broken.map((/** @type {any} */ { id }) => id));
+  const broken = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.system.broken.map(({ id }) => id));
   await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     const plan = app.lab.plan();
-    app.openBeside({ plan: { ...plan, mutants: ["no_persist_vote"] }, scenario: app.scenario.id });
+    app.runs.openBeside({ plan: { ...plan, mutants: ["no_persist_vote"] }, scenario: app.run.scenario.id });
   });
   assert.deepEqual(await broken(), ["no_persist_vote"]);
   await panic(page);
@@ -166,34 +169,39 @@ test("if the way back after a crash cannot be loaded, trying again leads there a
   await page.unroute("**/netsplit.js*");
   await again.click();
   await page.locator("netsplit-failure").waitFor({ state: "hidden" });
-  await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab?.branches().some((/** @type {any} */ { interventions }) => interventions.length === 1));
+  await page.waitForFunction(() =>
+    document
+      .querySelector("netsplit-lab")
+      .app.lab?.branches()
+      .some(({ interventions }) => interventions.length === 1),
+  );
 });
 
-/** @param {import("playwright-core").Page} page all branches, whatever their order: what they are called and what was done on them */
+/** @param page all branches, whatever their order: what they are called and what was done on them */
 const grown = (page) =>
   page.evaluate(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    /** @type {any[]} */
+    const { app } = document.querySelector("netsplit-lab");
     const branches = app.lab?.branches() ?? [];
-    return branches.map(({ name, interventions }) => `${name}: ${interventions.map((/** @type {any} */ done) => `${done.text} ${done.at_us}`)}`).sort();
+    return branches
+      .map(({ name, interventions }) => `${name}: ${interventions.map((done) => `${done.text} ${done.at_us}`)}`)
+      .sort();
   });
 
-/** @param {import("playwright-core").Page} page @param {string[]} wanted */
 const grownAgain = (page, wanted) =>
   page.waitForFunction((wanted) => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    const names = (app.lab?.branches() ?? []).map((/** @type {any} */ branch) => branch.name).sort();
+    const { app } = document.querySelector("netsplit-lab");
+    const names = (app.lab?.branches() ?? []).map((branch) => branch.name).sort();
     return JSON.stringify(names) === JSON.stringify(wanted.map((each) => each.slice(0, each.indexOf(": "))).sort());
   }, wanted);
 
 test("what stood beside a run outlives a trap: its other branches, and runs that were left", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    app.act({ crash: 0 });
-    await app.seekTime(app.lab.cursor().at_us + 300_000);
-    await app.seekTime(app.lab.cursor().at_us - 100_000);
-    app.act({ crash: 1 });
+    const { app } = document.querySelector("netsplit-lab");
+    app.actions.act({ crash: 0 });
+    await app.time.seekTime(app.lab.cursor().at_us + 300_000);
+    await app.time.seekTime(app.lab.cursor().at_us - 100_000);
+    app.actions.act({ crash: 1 });
   });
   const before = await grown(page);
   assert.equal(before.length, 2, before.join(" | "));
@@ -221,17 +229,20 @@ test("what stood beside a run outlives a trap: its other branches, and runs that
 test("runs that were left are kept without their memory, and made again when they are wanted", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const kept = await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     for (let n = 0; n < 5; n++) {
-      app.act({ crash: n });
-      app.openBeside({ scenario: "raft/leader-crash", seed: String(n + 1) });
+      app.actions.act({ crash: n });
+      app.runs.openBeside({ scenario: "raft/leader-crash", seed: String(n + 1) });
     }
-    return app.runs.map((/** @type {any} */ run) => run.lab !== null);
+    return app.runs.saved.map((run) => run.lab !== null);
   });
   assert.deepEqual(kept, [false, false, false, true, true]);
-  await page.getByRole("button", { name: /^Back to/ }).first().click();
+  await page
+    .getByRole("button", { name: /^Back to/ })
+    .first()
+    .click();
   await page.waitForFunction(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     return app.lab?.branches()[0]?.interventions.length === 1 && app.lab.plan().interventions[0].action.crash === 0;
   });
 });

@@ -1,4 +1,3 @@
-// @ts-check
 // Traces of other programs: opened, refused with a reason, looked at, left again.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -19,26 +18,25 @@ const EVENTS = [
 const LOG = `${EVENTS.join("\n")}\n`;
 const FILE = `${PARSER}\n\n${LOG}`;
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page @param {string} name @param {string | Buffer} content opens it from the catalogue */
+/** @param content opens it from the catalogue */
 async function open(page, name, content) {
   await page.getByRole("button", { name: "Scenarios" }).click();
   await page.locator(".open-file input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(content) });
 }
 
-/** @param {Page} page @param {string} name @param {string} content lets it fall on the page */
+/** @param content lets it fall on the page */
 const drop = (page, name, content) =>
   page.evaluate(
     ({ name, content }) => {
       const data = new DataTransfer();
       data.items.add(new File([content], name));
-      for (const type of ["dragover", "drop"]) document.body.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
+      for (const type of ["dragover", "drop"])
+        document.body.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
     },
     { name, content },
   );
 
-const stage = (/** @type {Page} */ page) => page.locator("netsplit-foreign");
+const stage = (page) => page.locator("netsplit-foreign");
 
 test("a trace lies over the run, which keeps its place", async (t) => {
   const visit = await lab.visit(t, calm);
@@ -94,7 +92,7 @@ test("its events are listed, searched and inspected", async (t) => {
   const inspect = page.locator("netsplit-foreign-inspect");
   await inspect.getByRole("heading", { name: "Received the call" }).waitFor();
   assert.match(await inspect.innerText(), /client\s+2\s+server\s+2/);
-  assert.match(await inspect.innerText(), /Happens after[^]*Initialization Complete[^]*Making a call/);
+  assert.match(await inspect.innerText(), /Happens after[\s\S]*Initialization Complete[\s\S]*Making a call/);
   await page.getByRole("tab", { name: "Faults" }).click();
   assert.match(await page.locator("netsplit-foreign-none").innerText(), /no simulation to play/);
 });
@@ -158,7 +156,9 @@ test("on a telephone it has all of the window, and the panel leaves the diagram 
   await stage(page).getByRole("button", { name: "Details" }).click();
   // It slides in.
   await page.waitForFunction(() => {
-    const [stage, panel] = ["netsplit-foreign", "netsplit-panel"].map((name) => document.querySelector(name)?.getBoundingClientRect());
+    const [stage, panel] = ["netsplit-foreign", "netsplit-panel"].map((name) =>
+      document.querySelector(name)?.getBoundingClientRect(),
+    );
     return stage && panel && panel.height > 100 && stage.bottom <= panel.top + 1;
   });
 });
@@ -174,15 +174,17 @@ test("what it is stands on the page once, and in its picture all the same", asyn
   for await (const chunk of await (await saved).createReadStream()) chunks.push(chunk);
   assert.match(Buffer.concat(chunks).toString(), />Imported</);
   // Where the diagram's own words would stand is paper, and nothing but paper; beside it, the picture is painted.
-  const colours = await stage(page).locator("canvas").evaluate((/** @type {HTMLCanvasElement} */ canvas) => {
-    const { width, height } = canvas;
-    const context = canvas.getContext("2d", { willReadFrequently: true });
-    const colours = (/** @type {[number, number, number, number]} */ ...box) => {
-      const { data } = context?.getImageData(...box) ?? { data: [] };
-      return [...new Set(Array.from({ length: data.length / 4 }, (_, n) => data.slice(4 * n, 4 * n + 4).join(" ")))];
-    };
-    return { corner: colours(width - 90, 24, 76, 16), all: colours(0, 0, width, height) };
-  });
+  const colours = await stage(page)
+    .locator("canvas")
+    .evaluate((canvas) => {
+      const { width, height } = canvas;
+      const context = canvas.getContext("2d", { willReadFrequently: true });
+      const colours = (...box) => {
+        const { data } = context?.getImageData(...box) ?? { data: [] };
+        return [...new Set(Array.from({ length: data.length / 4 }, (_, n) => data.slice(4 * n, 4 * n + 4).join(" ")))];
+      };
+      return { corner: colours(width - 90, 24, 76, 16), all: colours(0, 0, width, height) };
+    });
   assert.equal(colours.corner.length, 1, "nothing stands in the corner");
   assert.match(colours.corner[0] ?? "", / 255$/, "the corner is painted: an unpainted one is transparent");
   assert.ok(colours.all.length > 10, "the diagram is painted");
@@ -221,13 +223,21 @@ test("two executions stand beside each other, and the first difference is named"
   await stage(page).getByRole("combobox", { name: "Execution" }).selectOption({ label: "monday (4)" });
   await stage(page).getByRole("combobox", { name: "Compare with" }).selectOption({ label: "tuesday" });
   const said = diagram.getByRole("group", { name: "Differences" }).getByRole("status");
-  await said.filter({ hasText: "First difference, 1 of 3: at server, A has \u201cgives the lock to alice\u201d (event 1), and B has \u201cgives the lock to bob\u201d (event 1)." }).waitFor();
+  await said
+    .filter({
+      hasText:
+        "First difference, 1 of 3: at server, A has \u201cgives the lock to alice\u201d (event 1), and B has \u201cgives the lock to bob\u201d (event 1).",
+    })
+    .waitFor();
   await diagram.and(page.locator("[data-ready]")).waitFor();
   const options = () => diagram.getByRole("option").allInnerTexts();
   await diagram.getByRole("option", { name: "Only in B, auditor: looks on" }).waitFor({ state: "attached" });
   const all = await options();
   assert.equal(all.length, 9);
-  assert.ok(all.some((text) => text.startsWith("A, server: refuses: the lock is taken (depends on different events in B)")), all.join("\n"));
+  assert.ok(
+    all.some((text) => text.startsWith("A, server: refuses: the lock is taken (depends on different events in B)")),
+    all.join("\n"),
+  );
   await visit.assertAccessible();
 
   // With the keyboard: to the next difference, round the end, and back.
@@ -236,17 +246,23 @@ test("two executions stand beside each other, and the first difference is named"
   await said.filter({ hasText: "Difference 2 of 3: at server, \u201crefuses: the lock is taken\u201d" }).waitFor();
   await page.keyboard.press("n");
   await said.filter({ hasText: "Difference 3 of 3: only B has events at auditor" }).waitFor();
-  await page.locator("netsplit-foreign [role=option][aria-selected=true]", { hasText: "Only in B, auditor" }).waitFor({ state: "attached" });
+  await page
+    .locator("netsplit-foreign [role=option][aria-selected=true]", { hasText: "Only in B, auditor" })
+    .waitFor({ state: "attached" });
   await page.keyboard.press("n");
   await said.filter({ hasText: "First difference" }).waitFor();
   await page.keyboard.press("Shift+N");
   await said.filter({ hasText: "Difference 3 of 3" }).waitFor();
 
   // From the list of all, with Enter.
-  await stage(page).getByRole("button", { name: /^First difference/ }).focus();
+  await stage(page)
+    .getByRole("button", { name: /^First difference/ })
+    .focus();
   await page.keyboard.press("Enter");
   await said.filter({ hasText: "First difference" }).waitFor();
-  await page.locator("netsplit-foreign [role=option][aria-selected=true]", { hasText: "gives the lock to alice" }).waitFor({ state: "attached" });
+  await page
+    .locator("netsplit-foreign [role=option][aria-selected=true]", { hasText: "gives the lock to alice" })
+    .waitFor({ state: "attached" });
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing scrolls sideways");
 
   await stage(page).getByRole("combobox", { name: "Execution B" }).selectOption({ label: "nothing" });
@@ -262,10 +278,18 @@ test("an execution is compared with one of another file", async (t) => {
   await stage(page).getByRole("heading", { name: "rpc.log" }).waitFor();
   await stage(page).getByRole("combobox", { name: "Compare with" }).selectOption({ label: "other.log" });
   const said = stage(page).getByRole("group", { name: "Differences" }).getByRole("status");
-  await said.filter({ hasText: "First difference, 1 of 1: at client, A has \u201cMaking a call\u201d (event 2), and B has \u201cHanging up\u201d (event 2)." }).waitFor();
+  await said
+    .filter({
+      hasText:
+        "First difference, 1 of 1: at client, A has \u201cMaking a call\u201d (event 2), and B has \u201cHanging up\u201d (event 2).",
+    })
+    .waitFor();
   // Whose events are listed and inspected can be chosen.
   await stage(page).getByRole("button", { name: "Details" }).click();
-  await page.locator("netsplit-foreign-events").getByRole("combobox", { name: "Execution" }).selectOption({ label: "B: other.log" });
+  await page
+    .locator("netsplit-foreign-events")
+    .getByRole("combobox", { name: "Execution" })
+    .selectOption({ label: "B: other.log" });
   await page.locator("netsplit-foreign-events li", { hasText: "Hanging up" }).getByRole("button").click();
   await page.getByRole("tab", { name: "Inspect" }).click();
   await page.locator("netsplit-foreign-inspect").getByRole("heading", { name: "Hanging up" }).waitFor();
@@ -293,10 +317,10 @@ test("an execution is compared with one of another file", async (t) => {
 test("while a large trace is read, the page says how far it is", async (t) => {
   const { page } = await lab.visit(t, calm);
   await page.evaluate(() => {
-    const told = /** @type {string[]} */ ([]);
+    const told = [];
     Object.assign(window, { told });
     new MutationObserver(() => {
-      const diagram = /** @type {HTMLElement | null} */ (document.querySelector("netsplit-foreign netsplit-space-time"));
+      const diagram = document.querySelector("netsplit-foreign netsplit-space-time");
       const note = diagram?.querySelector(".st-note:not([hidden])")?.textContent;
       if (note && told.at(-1) !== note) told.push(note);
     }).observe(document.documentElement, { subtree: true, childList: true, attributes: true, characterData: true });
@@ -306,8 +330,11 @@ test("while a large trace is read, the page says how far it is", async (t) => {
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer: data, bubbles: true, cancelable: true }));
   });
   await stage(page).locator("netsplit-space-time[data-ready][data-read='200000']").waitFor();
-  const told = await page.evaluate(() => /** @type {{ told: string[] }} */ (/** @type {unknown} */ (window)).told);
-  assert.ok(told.some((text) => /^Reading events: [\d,]+ of 200,000\.$/.test(text)), told.join("\n"));
+  const told = await page.evaluate(() => window.told);
+  assert.ok(
+    told.some((text) => /^Reading events: [\d,]+ of 200,000\.$/.test(text)),
+    told.join("\n"),
+  );
   assert.equal(await stage(page).locator(".st-note").isVisible(), false, "at the end there is nothing more to say");
 });
 
@@ -345,11 +372,19 @@ test("it has the space-time diagram, which shares the selection with list and in
   await drop(page, "rpc.log", FILE);
   const diagram = stage(page).locator("netsplit-space-time");
   await diagram.and(page.locator("[data-ready]")).waitFor();
-  assert.deepEqual(await diagram.getByRole("option").allInnerTexts().then((texts) => texts.map((text) => text.replace(/ .*/, "")).sort()), ["client:", "client:", "server:", "server:"]);
+  assert.deepEqual(
+    await diagram
+      .getByRole("option")
+      .allInnerTexts()
+      .then((texts) => texts.map((text) => text.replace(/ .*/, "")).sort()),
+    ["client:", "client:", "server:", "server:"],
+  );
   await stage(page).getByRole("button", { name: "Details" }).click();
   const rows = page.locator("netsplit-foreign-events .events li");
   await rows.filter({ hasText: "Received the call" }).getByRole("button").click();
-  await page.locator("netsplit-foreign [role=option][aria-selected=true]", { hasText: "Received the call" }).waitFor({ state: "attached" });
+  await page
+    .locator("netsplit-foreign [role=option][aria-selected=true]", { hasText: "Received the call" })
+    .waitFor({ state: "attached" });
 
   const call = diagram.getByRole("option", { name: /Making a call/ });
   const box = await call.boundingBox();
@@ -359,7 +394,10 @@ test("it has the space-time diagram, which shares the selection with list and in
   await page.keyboard.down("Shift");
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await page.keyboard.up("Shift");
-  await diagram.getByRole("status").filter({ hasText: "The shortest chain has 1 message and 2 events." }).waitFor({ state: "attached" });
+  await diagram
+    .getByRole("status")
+    .filter({ hasText: "The shortest chain has 1 message and 2 events." })
+    .waitFor({ state: "attached" });
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await page.locator("netsplit-foreign-events li[aria-current=true]", { hasText: "Making a call" }).waitFor();
 });

@@ -1,4 +1,3 @@
-// @ts-check
 /**
  * What a page test stands on: the built page on a static host, and a Chromium that
  * looks at it.
@@ -55,10 +54,9 @@ const MIME = {
   ".wasm": "application/wasm",
 };
 
-/** Compressed files by their content's path: a host compresses a file once. @type {Map<string, Promise<Buffer>>} */
+/** Compressed files by their content's path: a host compresses a file once. */
 const compressed = new Map();
 
-/** @param {string} file @param {Buffer} content */
 function compress(file, content) {
   const known = compressed.get(file) ?? promisify(gzip)(content);
   compressed.set(file, known);
@@ -68,10 +66,9 @@ function compress(file, content) {
 /**
  * Serves a folder as a static host does: the right type for each file, compressed with gzip, 404 for what is not
  * there, no fallback, no special headers.
- *
- * @param {string} [folder] what to serve; by default the built page
- * @param {string} [base] the path below which it stands, with slashes at both ends
- * @returns {Promise<{ url: string, stop: () => Promise<void> }>} the address of `base`
+ * @param [folder] what to serve; by default the built page
+ * @param [base] the path below which it stands, with slashes at both ends
+ * @returns the address of `base`
  */
 export async function serve(folder = DIST, base = BASE) {
   const server = createServer(async (request, response) => {
@@ -80,16 +77,17 @@ export async function serve(folder = DIST, base = BASE) {
     try {
       if (!path.startsWith(base)) throw new Error("outside of the site");
       const content = await readFile(file);
-      const type = MIME[/** @type {keyof typeof MIME} */ (extname(file))] ?? "application/octet-stream";
+      const type = MIME[extname(file)] ?? "application/octet-stream";
       const headers = { "content-type": type, "cache-control": "no-store" };
-      if (type === MIME[".png"] || !request.headers["accept-encoding"]?.includes("gzip")) response.writeHead(200, headers).end(content);
+      if (type === MIME[".png"] || !request.headers["accept-encoding"]?.includes("gzip"))
+        response.writeHead(200, headers).end(content);
       else response.writeHead(200, { ...headers, "content-encoding": "gzip" }).end(await compress(file, content));
     } catch {
       response.writeHead(404, { "content-type": "text/plain" }).end("not found");
     }
   });
   await new Promise((listening) => server.listen(0, "127.0.0.1", () => listening(undefined)));
-  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  const { port } = server.address();
   return {
     url: `http://127.0.0.1:${port}${base}`,
     stop: () =>
@@ -129,11 +127,9 @@ export const launch = () =>
  * One server and one browser for all tests of a file. Call it once, at its top.
  */
 export function laboratory() {
-  /** @type {Awaited<ReturnType<typeof serve>>} */
   let site;
-  /** @type {import("playwright-core").Browser} */
   let browser;
-  /** Profiles that nobody uses just now: one costs as much as all that the page does to start. @type {Map<string, import("playwright-core").BrowserContext[]>} */
+  /** Profiles that nobody uses just now: one costs as much as all that the page does to start. */
   const free = new Map();
 
   before(async () => {
@@ -185,7 +181,10 @@ export function laboratory() {
       const session = await context.newCDPSession(page);
       await session.send("Storage.clearDataForOrigin", { origin: new URL(site.url).origin, storageTypes: "all" });
       await page.setViewportSize(options.size ?? sizes.desktop);
-      await page.emulateMedia({ colorScheme: options.theme ?? "light", reducedMotion: options.calm ? "reduce" : "no-preference" });
+      await page.emulateMedia({
+        colorScheme: options.theme ?? "light",
+        reducedMotion: options.calm ? "reduce" : "no-preference",
+      });
       const visit = new Visit(page, [new URL(site.url).origin, ...(options.sites ?? [])]);
       t.after(async () => {
         await visit.end(t);
@@ -202,17 +201,13 @@ export function laboratory() {
 
 /** The page in one window, and everything that went wrong in it. */
 class Visit {
-  /** What went wrong and was not expected, a line each. @type {string[]} */
+  /** What went wrong and was not expected, a line each. */
   complaints = [];
-  /** Addresses that the page asked for, in order. @type {string[]} */
+  /** Addresses that the page asked for, in order. */
   requests = [];
-  /** @type {RegExp[]} */
   #expected = [];
 
-  /**
-   * @param {import("playwright-core").Page} page
-   * @param {string[]} origins of the sites that may be asked for something
-   */
+  /** @param origins of the sites that may be asked for something */
   constructor(page, origins) {
     /** Playwright's page: click, type, look. */
     this.page = page;
@@ -236,16 +231,11 @@ class Visit {
     });
   }
 
-  /** @param {string} what */
   #complain(what) {
     if (!this.#expected.some((pattern) => pattern.test(what))) this.complaints.push(what);
   }
 
-  /**
-   * From now on a complaint that matches is part of the story (a panic on purpose).
-   *
-   * @param {RegExp} pattern
-   */
+  /** From now on a complaint that matches is part of the story (a panic on purpose). */
   expectComplaint(pattern) {
     this.#expected.push(pattern);
   }
@@ -267,9 +257,9 @@ class Visit {
     const problems = await this.page.evaluate(async () => {
       // Style sheets that others import axe would copy into the page, which the page's policy does not allow.
       const preload = !document.querySelector("link[href*=embed-lab]");
-      const { violations } = await /** @type {any} */ (window).axe.run(":root", { preload, resultTypes: ["violations"] });
-      return violations.flatMap((/** @type {any} */ violation) =>
-        violation.nodes.map((/** @type {any} */ node) => `${violation.id}: ${node.target.join(" ")}: ${node.failureSummary}`),
+      const { violations } = await window.axe.run(":root", { preload, resultTypes: ["violations"] });
+      return violations.flatMap((violation) =>
+        violation.nodes.map((node) => `${violation.id}: ${node.target.join(" ")}: ${node.failureSummary}`),
       );
     });
     assert.deepEqual(problems, [], "accessibility problems");
@@ -277,8 +267,7 @@ class Visit {
 
   /**
    * Closes the window, and fails if anything went wrong in it. The harness calls this.
-   *
-   * @param {import("node:test").TestContext} t the test that ends
+   * @param t the test that ends
    */
   async end(t) {
     // One more round trip: what the page said before it has then arrived.

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
@@ -8,12 +7,10 @@ const lab = laboratory();
 const calm = { calm: true };
 const phone = { calm: true, touch: true, size: sizes.phone };
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page @param {string} name waits until Inspect shows it */
+/** @param name waits until Inspect shows it */
 const inspects = (page, name) => page.locator("netsplit-inspect h3", { hasText: name }).waitFor();
 
-/** @param {Page} page @returns {Promise<string>} how the pointer looks on the stage */
+/** @returns how the pointer looks on the stage */
 const pointer = (page) => page.locator("netsplit-stage").evaluate((stage) => getComputedStyle(stage).cursor);
 
 test("a click shows a node in Inspect, and the focus stays; the next click shows another, whatever tab was open", async (t) => {
@@ -29,7 +26,11 @@ test("a click shows a node in Inspect, and the focus stays; the next click shows
 
   const { event } = await cursor(page);
   await page.keyboard.press("ArrowRight");
-  await page.waitForFunction((event) => !document.querySelector("[role=slider], input[type=range]")?.getAttribute("aria-valuetext")?.startsWith(`event ${event} `), event);
+  await page.waitForFunction(
+    (event) =>
+      !document.querySelector("[role=slider], input[type=range]")?.getAttribute("aria-valuetext")?.startsWith(`event ${event} `),
+    event,
+  );
   await inspects(page, "S1");
 
   await page.getByRole("tab", { name: "Events", exact: true }).click();
@@ -70,9 +71,13 @@ test("of several nodes Inspect says who they are and how they differ; what is do
   }
   await page.keyboard.up("Shift");
   await inspects(page, "3 nodes: S1, S2 and S4");
-  /** @param {string} label @returns {Promise<string>} */
   const field = async (label) => (await inspect.locator(`dt:text-is("${label}") + dd`).innerText()).replaceAll("\n", "; ");
-  const leader = await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.nodes().findIndex((/** @type {any} */ node) => node.role.letter === "L"));
+  const leader = await page.evaluate(() =>
+    document
+      .querySelector("netsplit-lab")
+      .app.lab.nodes()
+      .findIndex((node) => node.role.letter === "L"),
+  );
   assert.equal(leader, 0);
   assert.equal(await field("role"), "leader S1; follower S2 and S4");
   assert.equal(await field("term"), "1");
@@ -109,11 +114,17 @@ test("several nodes that were moved are put back together", async (t) => {
     await page.mouse.move(x + 30, y + 40, { steps: 4 });
     await page.mouse.up();
   }
-  const back = page.locator("netsplit-inspect").getByRole("button", { name: /^Reset (position|all positions)/ }).first();
+  const back = page
+    .locator("netsplit-inspect")
+    .getByRole("button", { name: /^Reset (position|all positions)/ })
+    .first();
   await back.click();
   for (const [at, name] of [/^S1\b/, /^S2\b/].entries()) {
     const { x, y } = await still(page, name);
-    assert.ok(Math.abs(x - (home[at]?.x ?? 0)) < 1 && Math.abs(y - (home[at]?.y ?? 0)) < 1, `${name}: ${JSON.stringify([home[at], { x, y }])}`);
+    assert.ok(
+      Math.abs(x - (home[at]?.x ?? 0)) < 1 && Math.abs(y - (home[at]?.y ?? 0)) < 1,
+      `${name}: ${JSON.stringify([home[at], { x, y }])}`,
+    );
   }
 });
 
@@ -164,9 +175,9 @@ test("what a click does something with has the pointer of what can be pressed", 
   const { x, y } = await placeOf(page, /^S1\b/);
   await page.mouse.move(box.x + 8, box.y + 8);
   await page.mouse.move(x, y, { steps: 3 });
-  await page.waitForFunction(() => getComputedStyle(/** @type {Element} */ (document.querySelector("netsplit-stage"))).cursor === "pointer");
+  await page.waitForFunction(() => getComputedStyle(document.querySelector("netsplit-stage")).cursor === "pointer");
   await page.mouse.move(box.x + 8, box.y + 8, { steps: 3 });
-  await page.waitForFunction(() => getComputedStyle(/** @type {Element} */ (document.querySelector("netsplit-stage"))).cursor === "auto");
+  await page.waitForFunction(() => getComputedStyle(document.querySelector("netsplit-stage")).cursor === "auto");
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x + 40, y + 40, { steps: 4 });
@@ -214,7 +225,12 @@ test("without a pointer: Enter opens the actions, Inspect among them takes the f
 });
 
 test("in an embed, which has no room beside its stage, a click selects, and a second one opens the actions", async (t) => {
-  const { page } = await lab.visit(t, { path: "embed.html#raft/leader-crash", size: { width: 640, height: 400 }, started: false, ...calm });
+  const { page } = await lab.visit(t, {
+    path: "embed.html#raft/leader-crash",
+    size: { width: 640, height: 400 },
+    started: false,
+    ...calm,
+  });
   await page.locator(".poster-play").click();
   await page.waitForSelector(":root[data-lab=ready]", { state: "attached" });
   const { x, y } = await still(page, /^S1\b/);
@@ -230,26 +246,26 @@ test("what the last event changed is told, also to somebody who comes after it",
   const { page } = await lab.visit(t, { path: "#raft/first-election", ...calm });
   // Who has just become a leader was none, and knew of none.
   const leader = await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    for (let n = 0; n < 40 && app.caption.event?.key !== "raft.becomes-leader"; n++) await app.step("story");
-    return app.caption.event.node;
+    const { app } = document.querySelector("netsplit-lab");
+    for (let n = 0; n < 40 && app.caption.current.event?.key !== "raft.becomes-leader"; n++) await app.time.step("story");
+    return app.caption.current.event.node;
   });
   await page.evaluate((leader) => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    app.select(`node:${leader}`);
-    app.openPanel("inspect");
+    const { app } = document.querySelector("netsplit-lab");
+    app.look.select(`node:${leader}`);
+    app.look.openPanel("inspect");
   }, leader);
   await page.locator("netsplit-inspect dt", { hasText: /^leader$/ }).waitFor();
   await page.locator("netsplit-inspect dt:text-is('leader') + dd small", { hasText: /^ \(was .+\)$/ }).waitFor();
   await page.getByRole("columnheader", { name: "term" }).waitFor();
   // Not what stood there when somebody looked from later on.
   const [at, told] = await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     const { event } = app.lab.cursor();
     const told = document.querySelector("netsplit-inspect")?.textContent ?? "";
-    await app.seekEvent(event + 300);
+    await app.time.seekEvent(event + 300);
     await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
-    await app.seekEvent(event);
+    await app.time.seekEvent(event);
     return [event, told];
   });
   await page.waitForFunction((told) => document.querySelector("netsplit-inspect")?.textContent === told, told);

@@ -1,4 +1,3 @@
-// @ts-check
 // The key sheet and the keys that there are: one as long as the other.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,16 +6,40 @@ import { go, opens } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** What the sheet calls keys. @type {Record<string, string>} */
-const NAMES = { Space: " ", Left: "ArrowLeft", Right: "ArrowRight", Up: "ArrowUp", Down: "ArrowDown", "Page up": "PageUp", "Page down": "PageDown", Esc: "Escape" };
+/** What the sheet calls keys. */
+const NAMES = {
+  Space: " ",
+  Left: "ArrowLeft",
+  Right: "ArrowRight",
+  Up: "ArrowUp",
+  Down: "ArrowDown",
+  "Page up": "PageUp",
+  "Page down": "PageDown",
+  Esc: "Escape",
+};
 
 /** Every key of a usual keyboard, alone, with Shift, with Ctrl and with Alt. */
 const KEYS = [..."abcdefghijklmnopqrstuvwxyz0123456789+-=?.,;:!\"#$%&/()[]{}<>|\\'`~^*_@ "].concat(
-  ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End", "PageUp", "PageDown", "Enter", "Escape", "Tab", "Delete", "Backspace", "Insert"],
+  [
+    "ArrowLeft",
+    "ArrowRight",
+    "ArrowUp",
+    "ArrowDown",
+    "Home",
+    "End",
+    "PageUp",
+    "PageDown",
+    "Enter",
+    "Escape",
+    "Tab",
+    "Delete",
+    "Backspace",
+    "Insert",
+  ],
   Array.from({ length: 12 }, (_, n) => `F${n + 1}`),
 );
 
-/** @param {string} text as the sheet writes it: `Shift + Left` */
+/** @param text as the sheet writes it: `Shift + Left` */
 function keyOf(text) {
   const parts = text.split(" + ");
   const name = parts.at(-1) ?? "";
@@ -25,8 +48,7 @@ function keyOf(text) {
 
 /**
  * The keys that the page takes for itself while the focus is on something: those whose default it prevents.
- *
- * @param {import("playwright-core").Page} page @param {string} selector @param {string[]} [keys] that are tried
+ * @param [keys] that are tried
  */
 const takenOn = (page, selector, keys = KEYS) =>
   page.evaluate(
@@ -34,15 +56,22 @@ const takenOn = (page, selector, keys = KEYS) =>
       const taken = [];
       for (const modifier of ["", "Shift", "Ctrl", "Alt"]) {
         for (const key of keys) {
-          const target = /** @type {HTMLElement} */ (document.querySelector(selector));
+          const target = document.querySelector(selector);
           target.focus();
-          const event = new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true, shiftKey: modifier === "Shift", ctrlKey: modifier === "Ctrl", altKey: modifier === "Alt" });
+          const event = new KeyboardEvent("keydown", {
+            key,
+            bubbles: true,
+            cancelable: true,
+            shiftKey: modifier === "Shift",
+            ctrlKey: modifier === "Ctrl",
+            altKey: modifier === "Alt",
+          });
           if (target.dispatchEvent(event)) continue;
           taken.push(modifier ? `${modifier}+${key}` : key);
           // What a key opens is loaded and drawn before it is closed again.
           await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
           for (const dialog of document.querySelectorAll("dialog")) dialog.close();
-          for (const menu of document.querySelectorAll("[popover]:popover-open")) /** @type {HTMLElement} */ (menu).hidePopover();
+          for (const menu of document.querySelectorAll("[popover]:popover-open")) menu.hidePopover();
         }
       }
       return taken;
@@ -54,7 +83,7 @@ const takenOn = (page, selector, keys = KEYS) =>
  * Written with Shift on some keyboards, and the same without: `+` and `=` share a key; letters mean the same as capitals. The
  * cluster's list and Escape do not ask for modifiers.
  */
-const same = (/** @type {string} */ key) =>
+const same = (key) =>
   key
     .replace(/^(Ctrl|Alt)\+(?=Enter|Escape|Home|End|Page)/, "")
     .replace(/^(Ctrl|Alt)\+Arrow\w+$/, "$1+arrows")
@@ -87,9 +116,14 @@ test("the sheet names every key that the page takes, and no other", async (t) =>
 test("with single keys switched off, those that are no letters are left, and no button says that another presses it", async (t) => {
   const visit = await lab.visit(t, { calm: true });
   const { page } = visit;
-  const keys = () => page.locator("[aria-keyshortcuts]").evaluateAll((all) => all.map((each) => each.getAttribute("aria-keyshortcuts")));
+  const keys = () =>
+    page.locator("[aria-keyshortcuts]").evaluateAll((all) => all.map((each) => each.getAttribute("aria-keyshortcuts")));
   const all = await keys();
-  for (const key of ["k", "d", "?", "c"]) assert.ok(all.some((said) => said?.split(" ").includes(key)), key);
+  for (const key of ["k", "d", "?", "c"])
+    assert.ok(
+      all.some((said) => said?.split(" ").includes(key)),
+      key,
+    );
   await page.getByRole("button", { name: "Display" }).click();
   await page.getByLabel("Single-key shortcuts").uncheck();
   await page.keyboard.press("Escape");
@@ -99,7 +133,11 @@ test("with single keys switched off, those that are no letters are left, and no 
   await visit.started();
   assert.deepEqual(await keys(), ["Control+Z"]);
   const taken = await takenOn(page, "main");
-  assert.deepEqual(taken.filter((key) => /^(Shift\+)?.$/.test(key)), [], "keys that write something");
+  assert.deepEqual(
+    taken.filter((key) => /^(Shift\+)?.$/.test(key)),
+    [],
+    "keys that write something",
+  );
   assert.ok(taken.includes("ArrowLeft") && taken.includes("Ctrl+z"));
 });
 
@@ -112,7 +150,15 @@ test("Help explains letters, ring, log and messages first, as the open run has t
     return marks.allInnerTexts();
   };
   const raft = await legend();
-  for (const said of ["L: leader", "F: follower", "Number and color: its term", "Ring: time left on its timer", "Control: Heartbeat", "Crashed"]) assert.ok(raft.includes(said), `${said}: ${raft.join(", ")}`);
+  for (const said of [
+    "L: leader",
+    "F: follower",
+    "Number and color: its term",
+    "Ring: time left on its timer",
+    "Control: Heartbeat",
+    "Crashed",
+  ])
+    assert.ok(raft.includes(said), `${said}: ${raft.join(", ")}`);
   assert.ok(raft.some((text) => text.startsWith("Its log")));
   await go(page, "#lock/pause-unfenced");
   await opens(page, "lock/pause-unfenced");

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
@@ -6,7 +5,7 @@ import { branches, caption, cursor, cursorWhere, drawn, go, selected, twin } fro
 
 const lab = laboratory();
 
-/** @param {import("playwright-core").Page} page @param {string} selector presses Tab until it has the focus */
+/** @param selector presses Tab until it has the focus */
 async function tabTo(page, selector) {
   for (let n = 0; n < 40; n++) {
     await page.keyboard.press("Tab");
@@ -59,8 +58,14 @@ test("the actions are one stop for Tab: arrows walk them, round and round, and T
   const { page } = await lab.visit(t, { calm: true });
   const at = () => page.evaluate(() => document.activeElement?.getAttribute("data-key"));
   await tabTo(page, "netsplit-actions button");
-  /** @type {[string, string][]} */
-  const walk = [["ArrowLeft", "faults"], ["ArrowRight", "crash"], ["End", "faults"], ["Home", "crash"], ["ArrowRight", "cut"], ["ArrowRight", "request"]];
+  const walk = [
+    ["ArrowLeft", "faults"],
+    ["ArrowRight", "crash"],
+    ["End", "faults"],
+    ["Home", "crash"],
+    ["ArrowRight", "cut"],
+    ["ArrowRight", "request"],
+  ];
   for (const [key, to] of walk) {
     await page.keyboard.press(key);
     assert.equal(await at(), to, key);
@@ -72,11 +77,11 @@ test("the actions are one stop for Tab: arrows walk them, round and round, and T
   assert.equal(await at(), "request");
   assert.equal((await cursor(page)).event, event, "no arrow was the lab's");
   // What comes and goes leaves the toolbar a stop.
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.act({ crash: 0 }));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
   await page.locator("[data-key=restart]").waitFor();
   assert.equal(await page.locator("netsplit-actions button[tabindex='0']").count(), 1);
   // What was mended last has no button any more; whoever pressed it is still in the toolbar.
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.act({ cut: { isolate: 1 } }));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ cut: { isolate: 1 } }));
   const heal = page.locator("netsplit-actions [data-key=heal]");
   await heal.focus();
   await page.keyboard.press("Enter");
@@ -134,7 +139,7 @@ test("single keys are ignored in fields", async (t) => {
 
 test("whoever follows a story's next one by keyboard is at its question", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.doStep(0));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.doStep(0));
   await page.getByRole("button", { name: "Show the explanation" }).click();
   const next = page.locator(".story-end a").first();
   await next.waitFor();
@@ -144,16 +149,19 @@ test("whoever follows a story's next one by keyboard is at its question", async 
   await page.locator("netsplit-story h2", { hasNotText: before }).waitFor();
   assert.ok(await page.evaluate(() => document.activeElement?.matches("netsplit-story h2")));
   await page.keyboard.press("Tab");
-  assert.ok(await page.evaluate(() => document.activeElement?.matches("netsplit-story button, netsplit-story summary")), "its first step, or its question to guess, is next");
+  assert.ok(
+    await page.evaluate(() => document.activeElement?.matches("netsplit-story button, netsplit-story summary")),
+    "its first step, or its question to guess, is next",
+  );
 });
 
 test("a button that gives way to another hands it the focus; a dialog returns it also to a page made anew", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const focused = () => page.evaluate(() => document.activeElement?.textContent);
   await page.evaluate(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    app.select("node:1");
-    app.openPanel("inspect");
+    const { app } = document.querySelector("netsplit-lab");
+    app.look.select("node:1");
+    app.look.openPanel("inspect");
   });
   const inspect = page.locator("netsplit-inspect");
   await inspect.getByRole("button", { name: "Crash", exact: true }).press("Enter");
@@ -171,7 +179,7 @@ test("a dialog is there once, however often it is asked for, and goes with the r
   const { page } = await lab.visit(t, { calm: true });
   await page.evaluate(() => {
     const share = [...document.querySelectorAll("netsplit-header button")].find((button) => button.textContent === "Share");
-    for (let n = 0; n < 3; n++) /** @type {HTMLElement} */ (share).click();
+    for (let n = 0; n < 3; n++) share.click();
   });
   const dialogs = page.locator("dialog");
   await dialogs.first().waitFor();
@@ -183,7 +191,10 @@ test("a dialog is there once, however often it is asked for, and goes with the r
 
 test("what is gone once it was pressed leaves the focus where one goes on", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
-  /** @param {string} name of a button @param {string} then where the focus is to be @param {string} [within] */
+  /**
+   * @param name of a button
+   * @param then where the focus is to be
+   */
   const press = async (name, then, within = "netsplit-lab") => {
     await page.locator(within).getByRole("button", { name, exact: true }).focus();
     await page.keyboard.press("Enter");

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
@@ -6,7 +5,7 @@ import { caption } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @param {import("playwright-core").Page} page @param {string} display @param {string} code chooses a language by keyboard */
+/** @param code chooses a language by keyboard */
 async function choose(page, display, code) {
   await page.getByRole("button", { name: display, exact: true }).focus();
   await page.keyboard.press("Enter");
@@ -18,7 +17,11 @@ async function choose(page, display, code) {
 test("the page becomes German by keyboard, with the run as it is, and English again", async (t) => {
   const visit = await lab.visit(t, { calm: true });
   const { page } = visit;
-  assert.deepEqual(visit.requests.filter((url) => url.includes("/data/words/")), [], "English loads nothing");
+  assert.deepEqual(
+    visit.requests.filter((url) => url.includes("/data/words/")),
+    [],
+    "English loads nothing",
+  );
   await page.keyboard.press("d");
   await page.locator("netsplit-events li button").first().waitFor();
   const events = () => page.locator("netsplit-events li").allInnerTexts();

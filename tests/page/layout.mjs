@@ -1,17 +1,16 @@
-// @ts-check
 /**
  * What is wrong with where things stand in the window, whatever it shows.
- *
- * @param {import("playwright-core").Page} page
- * @param {{ touch?: boolean }} [window] by touch whatever is pressed is as large as a finger
- * @returns {Promise<string[]>} a line for each fault
+ * @param [window] by touch whatever is pressed is as large as a finger
+ * @returns a line for each fault
  */
 export const misplaced = (page, { touch = false } = {}) =>
   page.evaluate((touch) => {
-    const name = (/** @type {Element} */ each) => `${each.localName} "${(each.getAttribute("aria-label") ?? each.textContent ?? "").trim().slice(0, 30)}"`;
-    const layer = (/** @type {Element | null} */ each) => each?.closest("dialog, [popover], .cut-sheet, .branch-sheet, netsplit-panel, netsplit-failure") ?? null;
+    const name = (each) =>
+      `${each.localName} "${(each.getAttribute("aria-label") ?? each.textContent ?? "").trim().slice(0, 30)}"`;
+    const layer = (each) =>
+      each?.closest("dialog, [popover], .cut-sheet, .branch-sheet, netsplit-panel, netsplit-failure") ?? null;
     const above = document.querySelector("dialog[open], :popover-open, netsplit-failure:not([hidden])") !== null;
-    /** Whether a point is scrolled out of what shows the element. @param {Element} each @param {number} x @param {number} y */
+    /** Whether a point is scrolled out of what shows the element. */
     const scrolledOut = (each, x, y) => {
       if (x < 0 || y < 0 || x >= innerWidth || y >= innerHeight) return true;
       for (let outer = each.parentElement; outer; outer = outer.parentElement) {
@@ -20,29 +19,34 @@ export const misplaced = (page, { touch = false } = {}) =>
       }
       return false;
     };
-    /** @param {Element} each what is seen at its middle */
+    /** @param each what is seen at its middle */
     const seenAt = (each) => {
       const { left, top, width, height } = each.getBoundingClientRect();
       const [x, y] = [left + width / 2, top + height / 2];
       return scrolledOut(each, x, y) ? null : document.elementFromPoint(x, y);
     };
-    /** @param {Element} each @param {Element | null} seen whether something of the same layer lies over it */
+    /** @param seen whether something of the same layer lies over it */
     const covered = (each, seen) => seen !== null && !each.contains(seen) && !seen.contains(each) && layer(seen) === layer(each);
     const found = [];
     if (document.documentElement.scrollWidth > innerWidth) found.push("it scrolls sideways");
-    const controls = [...document.querySelectorAll("button, select, summary, a[href], input:not([type=radio], [type=checkbox], [type=file])")];
+    const controls = [
+      ...document.querySelectorAll("button, select, summary, a[href], input:not([type=radio], [type=checkbox], [type=file])"),
+    ];
     for (const each of controls.filter((each) => each.checkVisibility({ visibilityProperty: true, opacityProperty: true }))) {
-      const { left, top, width, height } = each.getBoundingClientRect();
+      const { width, height } = each.getBoundingClientRect();
       if (width === 0) continue;
       // Links within sentences are as high as their line.
       const inText = each.matches("a") && each.closest("p, li, dd");
       // On a telephone the diagram's buttons share one row.
       const wide = each.closest(".st-bar, .st-find") ? height : width;
-      if (!inText && (touch ? Math.min(wide, height) < 43.5 : height < 24 && !each.closest("label"))) found.push(`${name(each)} is small: ${Math.round(width)} x ${Math.round(height)}`);
-      if (each.matches("netsplit-actions button, [role=tab]") && each.scrollWidth > each.clientWidth) found.push(`${name(each)} is cut off`);
+      if (!inText && (touch ? Math.min(wide, height) < 43.5 : height < 24 && !each.closest("label")))
+        found.push(`${name(each)} is small: ${Math.round(width)} x ${Math.round(height)}`);
+      if (each.matches("netsplit-actions button, [role=tab]") && each.scrollWidth > each.clientWidth)
+        found.push(`${name(each)} is cut off`);
       const seen = seenAt(each);
       // Whatever sheet is open, the run can be paused.
-      if (each.matches("netsplit-time .play, netsplit-time .scrubber input") && !above && !each.contains(seen)) found.push(`${name(each)} cannot be reached`);
+      if (each.matches("netsplit-time .play, netsplit-time .scrubber input") && !above && !each.contains(seen))
+        found.push(`${name(each)} cannot be reached`);
       if (!covered(each, seen)) continue;
       // What lies under the time's bar can be scrolled to.
       const before = scrollY;

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -19,9 +18,7 @@ const BINARY = fileURLToPath(new URL("../../target/debug/netsplit", import.meta.
 /** What stands before the fingerprint: see `src/scenario/link/phrases.rs`. */
 const FINGERPRINT = 22;
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page opens Share and reads a field of it */
+/** @param page opens Share and reads a field of it */
 async function shared(page, label = "Link") {
   await page.getByRole("button", { name: "Share" }).click();
   const value = await page.getByRole("textbox", { name: label, exact: true }).inputValue();
@@ -29,10 +26,10 @@ async function shared(page, label = "Link") {
   return value;
 }
 
-/** @param {string} url the part of an address that is the link */
+/** @param url the part of an address that is the link */
 const hashOf = (url) => new URL(url).hash;
 
-/** @param {Page} page a run in which the leader was crashed */
+/** @param page a run in which the leader was crashed */
 async function crashed(page) {
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
@@ -40,8 +37,7 @@ async function crashed(page) {
 
 /**
  * Makes a link whose packed form was changed.
- *
- * @param {Page} page @param {string} hash @param {{ at: number, to: number } | { after: number }} change after: the digit after this byte becomes another one
+ * @param change after: the digit after this byte becomes another one
  */
 const changed = (page, hash, change) =>
   page.evaluate(
@@ -55,8 +51,13 @@ const changed = (page, hash, change) =>
     { hash, change },
   );
 
-/** @param {Page} page @param {RegExp} what waits for the caption to say it */
-const says = (page, what) => until(page, () => caption(page), (text) => what.test(text));
+/** @param what waits for the caption to say it */
+const says = (page, what) =>
+  until(
+    page,
+    () => caption(page),
+    (text) => what.test(text),
+  );
 
 test("a link opens the run that was sent: its interventions, its moment, its fingerprint", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
@@ -80,14 +81,19 @@ test("an unlike run says so on the stage, and why", async (t) => {
   await crashed(page);
   const hash = hashOf(await shared(page));
   await go(page, await changed(page, hash, { after: FINGERPRINT }));
-  await says(page, /^This run differs from the shared run, starting (between events \d+ and|before event) \d+\. The link is damaged/);
+  await says(
+    page,
+    /^This run differs from the shared run, starting (between events \d+ and|before event) \d+\. The link is damaged/,
+  );
   const broken = page.locator("netsplit-views [role=status]");
   assert.match((await broken.textContent()) ?? "", /This run differs from the shared run/);
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("button", { name: "Save a picture (SVG)" }).waitFor();
   await page.keyboard.press("Escape");
   await go(page, hash);
-  await page.waitForFunction(() => !document.querySelector("netsplit-views [role=status]")?.textContent?.includes("differs from the shared run"));
+  await page.waitForFunction(
+    () => !document.querySelector("netsplit-views [role=status]")?.textContent?.includes("differs from the shared run"),
+  );
 });
 
 test("the native command gives the same fingerprint", async (t) => {
@@ -111,7 +117,10 @@ test("a bad link says where it is wrong; the lab stays as it was", async (t) => 
   const stays = async () => assert.deepEqual(await at(), before);
 
   await go(page, hash.slice(0, -20));
-  await says(page, new RegExp(`This link ends after ${hash.length - 20} of ${hash.length} characters. Ask for the link again, or open`));
+  await says(
+    page,
+    new RegExp(`This link ends after ${hash.length - 20} of ${hash.length} characters. Ask for the link again, or open`),
+  );
   await stays();
   await go(page, `${hash.slice(0, 30)}!${hash.slice(31)}`);
   await says(page, /Character 31 of this link, "!", is not valid/);
@@ -161,7 +170,9 @@ test("a link that is cut off leads to its scenario, as far as it tells which; th
   const hash = hashOf(await shared(page));
   const cutOff = await lab.visit(t, { path: hash.slice(0, -8), calm: true });
   const notice = cutOff.page.locator("netsplit-notice");
-  await notice.getByText(/This link ends after .* Ask for the link again, or open the scenario without the sender's actions\./).waitFor();
+  await notice
+    .getByText(/This link ends after .* Ask for the link again, or open the scenario without the sender's actions\./)
+    .waitFor();
   await go(cutOff.page, "#raft/nonsense");
   await says(cutOff.page, /There is no scenario raft\/nonsense/);
   await notice.waitFor({ state: "detached" });
@@ -195,7 +206,7 @@ test("opening another run does not load the page again, whatever the query says 
   // The list stands when the source is there.
   await page.locator("netsplit-rules").getByText("Correct", { exact: true }).first().waitFor();
   const link = page.locator("netsplit-rules a[href]").first();
-  const hash = await link.evaluate((anchor) => /** @type {HTMLAnchorElement} */ (anchor).hash);
+  const hash = await link.evaluate((anchor) => anchor.hash);
   await page.getByRole("tab", { name: "Log" }).click();
   await link.click();
   await page.waitForFunction((hash) => location.hash === hash, hash);
@@ -235,10 +246,14 @@ test("what a link names is text, never markup", async (t) => {
 test("a run that no link carries says so, and is handed on and kept as a file", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     const plan = app.lab.plan();
-    plan.interventions = Array.from({ length: 25_000 }, (_, n) => ({ at: { at_us: 9e9 + n * 1000, executed: 0 }, n: n + 1e6, action: { pause: 0 } }));
-    const wrong = await app.openPlan(plan, "long.json");
+    plan.interventions = Array.from({ length: 25_000 }, (_, n) => ({
+      at: { at_us: 9e9 + n * 1000, executed: 0 },
+      n: n + 1e6,
+      action: { pause: 0 },
+    }));
+    const wrong = await app.runs.openPlan(plan, "long.json");
     if (wrong) throw new Error(wrong);
   });
   await page.getByRole("button", { name: "Share" }).click();
@@ -253,7 +268,10 @@ test("a run that no link carries says so, and is handed on and kept as a file", 
 
   // What was saved can be opened again.
   await page.getByRole("button", { name: "Scenarios" }).click();
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByRole("button", { name: "Open a file…" }).click()]);
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    page.getByRole("button", { name: "Open a file…" }).click(),
+  ]);
   await chooser.setFiles({ name: "again.json", mimeType: "application/json", buffer: await readFile(file) });
   await says(page, /again\.json is open/);
 
@@ -275,10 +293,10 @@ test("a run that no link carries says so, and is handed on and kept as a file", 
 test("the picture that Share offers is drawn when it is asked for", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await page.evaluate(() => {
-    const { lab } = /** @type {any} */ (document.querySelector("netsplit-lab")).app;
+    const { lab } = document.querySelector("netsplit-lab").app;
     const { svg } = lab;
     Reflect.set(window, "drawn", 0);
-    lab.svg = (/** @type {unknown[]} */ ...args) => {
+    lab.svg = (...args) => {
       Reflect.set(window, "drawn", Reflect.get(window, "drawn") + 1);
       return svg(...args);
     };

@@ -1,4 +1,3 @@
-// @ts-check
 /** What a visitor waits for, on a slow telephone and on a desktop: the first picture, and a stage that reacts; and what is transferred until then. */
 import { readdirSync, readFileSync } from "node:fs";
 import { brotliCompressSync, gzipSync } from "node:zlib";
@@ -8,15 +7,17 @@ import { slow, transfers } from "./network.mjs";
 /** Of so many visits the medians are told. */
 const VISITS = Number(process.env.VISITS ?? 5);
 
-/** @param {string} name @param {number} value @param {string} unit */
-const figure = (name, value, unit) => console.log(JSON.stringify({ name: `page: ${name}`, value, unit, peer: null, peer_value: null }));
-/** @param {number[]} values */
+const figure = (name, value, unit) =>
+  console.log(JSON.stringify({ name: `page: ${name}`, value, unit, peer: null, peer_value: null }));
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
 
 const site = await serve();
 const browser = await launch();
 try {
-  for (const [where, size, prepare] of /** @type {const} */ ([["a desktop, local host", sizes.desktop, null], ["a slow telephone (CPU 4 times slower, fast 3G)", sizes.phone, slow]])) {
+  for (const [where, size, prepare] of [
+    ["a desktop, local host", sizes.desktop, null],
+    ["a slow telephone (CPU 4 times slower, fast 3G)", sizes.phone, slow],
+  ]) {
     const visits = [];
     for (let n = 0; n < VISITS; n++) visits.push(await visit(size, prepare));
     figure(`first picture on ${where}`, Math.round(median(visits.map(({ picture }) => picture))), "ms");
@@ -35,20 +36,29 @@ figure("wasm", wasm.length, "B");
 figure("wasm, gzip", gzipSync(wasm).length, "B");
 figure("wasm, brotli", brotliCompressSync(wasm).length, "B");
 const modules = readdirSync(new URL("lab/", dist)).filter((name) => name.endsWith(".js"));
-figure("all modules of the page, gzip", modules.reduce((sum, name) => sum + gzipSync(readFileSync(new URL(`lab/${name}`, dist))).length, 0), "B");
+figure(
+  "all modules of the page, gzip",
+  modules.reduce((sum, name) => sum + gzipSync(readFileSync(new URL(`lab/${name}`, dist))).length, 0),
+  "B",
+);
 
-/** @param {{ width: number, height: number }} size @param {typeof slow | null} prepare */
 async function visit(size, prepare) {
   const page = await (await browser.newContext({ viewport: size })).newPage();
   const transferred = await transfers(page);
   await prepare?.(page);
   await page.addInitScript(() => {
-    new MutationObserver(() => document.documentElement.dataset.lab === "ready" && performance.mark("ready")).observe(document, { attributes: true, subtree: true, attributeFilter: ["data-lab"] });
+    new MutationObserver(() => document.documentElement.dataset.lab === "ready" && performance.mark("ready")).observe(document, {
+      attributes: true,
+      subtree: true,
+      attributeFilter: ["data-lab"],
+    });
   });
   await page.goto(site.url);
   await page.waitForFunction(() => performance.getEntriesByName("ready").length > 0, null, { timeout: 120_000 });
   const ended = transferred();
-  const [picture = NaN, reacts = NaN] = await page.evaluate(() => ["first-contentful-paint", "ready"].map((name) => performance.getEntriesByName(name)[0]?.startTime));
+  const [picture = NaN, reacts = NaN] = await page.evaluate(() =>
+    ["first-contentful-paint", "ready"].map((name) => performance.getEntriesByName(name)[0]?.startTime),
+  );
   await page.context().close();
   return { picture, reacts, bytes: ended.reduce((sum, { bytes }) => sum + bytes, 0), requests: ended.length };
 }

@@ -1,4 +1,3 @@
-// @ts-check
 // What the page is while the lab is on its way, and once another version was published.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,9 +6,11 @@ import { cursorWhere } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @param {import("playwright-core").Page} page holds the wasm back @returns {Promise<() => void>} hands it over */
+/**
+ * @param page holds the wasm back
+ * @returns hands it over
+ */
 async function late(page) {
-  /** @type {() => void} */
   let deliver = () => {};
   const delivered = new Promise((done) => (deliver = () => done(undefined)));
   await page.route("**/*.wasm", async (route) => {
@@ -38,7 +39,7 @@ test("Play that is pressed before the lab is there does not pause a run that pla
   await cursorWhere(page, (at) => at.event > event);
 });
 
-for (const when of /** @type {const} */ (["before the lab is there", "while the run plays"])) {
+for (const when of ["before the lab is there", "while the run plays"]) {
   test(`what is typed right after the click on Scenarios is searched for, ${when}`, async (t) => {
     const early = when === "before the lab is there";
     let deliver = () => {};
@@ -48,19 +49,31 @@ for (const when of /** @type {const} */ (["before the lab is there", "while the 
     await page.keyboard.type("fence crash");
     deliver();
     const search = page.getByRole("searchbox", { name: "Search" });
-    await page.getByRole("dialog", { name: "Scenarios" }).getByText(/^(\d+ scenarios?|No scenario matches .*)$/).first().waitFor();
+    await page
+      .getByRole("dialog", { name: "Scenarios" })
+      .getByText(/^(\d+ scenarios?|No scenario matches .*)$/)
+      .first()
+      .waitFor();
     assert.equal(await search.inputValue(), "fence crash");
     assert.equal(await page.getByRole("dialog").count(), 1);
     await page.keyboard.press("Escape");
     await visit.started();
-    assert.equal(await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.branches().length), 1, "no key was taken for a shortcut");
+    assert.equal(
+      await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.branches().length),
+      1,
+      "no key was taken for a shortcut",
+    );
   });
 }
 
 test("a tab that was open before a new version was published says so, goes on, and loads it on request", async (t) => {
   const visit = await lab.visit(t, { calm: true });
   const { page } = visit;
-  assert.deepEqual(visit.requests.filter((url) => url.endsWith(".wasm")), [`${lab.url}netsplit_bg.wasm`], "one module, loaded once");
+  assert.deepEqual(
+    visit.requests.filter((url) => url.endsWith(".wasm")),
+    [`${lab.url}netsplit_bg.wasm`],
+    "one module, loaded once",
+  );
   const comeBack = () => page.evaluate(() => void document.dispatchEvent(new Event("visibilitychange")));
   const version = () => page.locator("meta[name=version]").getAttribute("content");
   const offer = page.getByRole("button", { name: "Reload" });

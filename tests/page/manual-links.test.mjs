@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
@@ -7,18 +6,31 @@ const lab = laboratory();
 
 test("Help, Share and the trace dialog link to published pages of the manual", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
-  /** @param {string[]} names the pages that the open dialog links to */
+  /** @param names the pages that the open dialog links to */
   const linksTo = async (names) => {
     const links = page.locator("dialog .manual a");
     await links.first().waitFor();
-    const urls = await links.evaluateAll((all) => all.map((link) => /** @type {HTMLAnchorElement} */ (link).href));
-    assert.deepEqual(urls, names.map((name) => `${lab.url}docs/${name}.html`));
+    const urls = await links.evaluateAll((all) => all.map((link) => link.href));
+    assert.deepEqual(
+      urls,
+      names.map((name) => `${lab.url}docs/${name}.html`),
+    );
     for (const url of urls) assert.equal((await fetch(url, { method: "HEAD" })).status, 200, url);
     await page.keyboard.press("Escape");
     await links.first().waitFor({ state: "detached" });
   };
   await page.getByRole("button", { name: "Help" }).click();
-  await linksTo(["index", "embedding", "publishing", "command-line", "javascript", "performance", "trace-format", "translating", "adding-a-system"]);
+  await linksTo([
+    "index",
+    "embedding",
+    "publishing",
+    "command-line",
+    "javascript",
+    "performance",
+    "trace-format",
+    "translating",
+    "adding-a-system",
+  ]);
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("dialog").getByText("Embed", { exact: true }).click();
   await linksTo(["embedding"]);
@@ -28,7 +40,10 @@ test("Help, Share and the trace dialog link to published pages of the manual", a
 });
 
 test("the manual is accessible and fits a phone", async (t) => {
-  for (const [name, theme] of /** @type {const} */ ([["index", "light"], ["embedding", "dark"]])) {
+  for (const [name, theme] of [
+    ["index", "light"],
+    ["embedding", "dark"],
+  ]) {
     const visit = await lab.visit(t, { path: `docs/${name}.html`, size: sizes.phone, theme, started: false });
     await visit.assertAccessible();
     assert.ok(await visit.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
@@ -40,7 +55,9 @@ test("the manual's links within the site lead to existing files and headings", a
   const pages = new Set([page.url()]);
   for (const from of pages) {
     await page.goto(from);
-    const urls = new Set(await page.evaluate(() => [...document.links].filter((link) => link.origin === location.origin).map((link) => link.href)));
+    const urls = new Set(
+      await page.evaluate(() => [...document.links].filter((link) => link.origin === location.origin).map((link) => link.href)),
+    );
     for (const url of urls) {
       const [file = "", heading] = url.split("#");
       const response = await fetch(file);

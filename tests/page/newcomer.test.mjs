@@ -1,4 +1,3 @@
-// @ts-check
 // Somebody who has never been here: one thing to press, and a minute later they know why the cluster survived.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -6,7 +5,6 @@ import { laboratory, sizes } from "./harness.mjs";
 
 const lab = laboratory();
 
-/** @type {[string, { size: { width: number, height: number }, touch?: boolean }][]} */
 const WINDOWS = [
   ["a desktop", { size: sizes.desktop }],
   ["a telephone", { size: sizes.phone, touch: true }],
@@ -19,7 +17,9 @@ for (const [name, window] of WINDOWS) {
     const pressed = [];
     for (;;) {
       await page.waitForFunction(
-        () => [...document.querySelectorAll("button.primary")].some((each) => each.checkVisibility()) || document.querySelector(".story-end h3")?.checkVisibility(),
+        () =>
+          [...document.querySelectorAll("button.primary")].some((each) => each.checkVisibility()) ||
+          document.querySelector(".story-end h3")?.checkVisibility(),
       );
       if ((await filled.count()) === 0) break;
       assert.equal(await filled.count(), 1, "one thing to press");
@@ -45,7 +45,7 @@ for (const [name, window] of WINDOWS) {
   });
 }
 
-/** Whether the beginning of something can be seen, and nothing lies over it. @param {import("playwright-core").Page} page @param {string} selector */
+/** Whether the beginning of something can be seen, and nothing lies over it. */
 const inView = (page, selector) =>
   page.evaluate((selector) => {
     const element = [...document.querySelectorAll(selector)].find((each) => each.checkVisibility());

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
@@ -34,13 +33,13 @@ test("with reduced motion it opens paused, and paused means still", async (t) =>
 test("the first load is bare: at most 20 Tab stops, one filled button, three regions, 60 words of prose", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const found = await page.evaluate(() => {
-    const visible = (/** @type {Element} */ element) => element.checkVisibility({ visibilityProperty: true });
+    const visible = (element) => element.checkVisibility({ visibilityProperty: true });
     const controls = [...document.querySelectorAll("button, a[href], input, select, summary, [tabindex]")];
-    const stops = controls.filter((each) => visible(each) && /** @type {HTMLElement} */ (each).tabIndex >= 0);
+    const stops = controls.filter((each) => visible(each) && each.tabIndex >= 0);
     // Radio buttons of one group are one stop.
     const groups = new Set(stops.map((each) => (each instanceof HTMLInputElement && each.type === "radio" ? each.name : each)));
     const prose = [...document.querySelectorAll("h2, p, legend")].filter((each) => visible(each) && !each.matches(".hidden"));
-    const text = prose.map((each) => /** @type {HTMLElement} */ (each).innerText).join(" ");
+    const text = prose.map((each) => each.innerText).join(" ");
     return {
       stops: groups.size,
       words: text.split(/\s+/).filter(Boolean).length,
@@ -62,7 +61,6 @@ test("the first load is bare: at most 20 Tab stops, one filled button, three reg
 test("before the lab is there, its opening moment is; the canvas takes its place without a jump", async (t) => {
   const visit = await lab.visit(t, { calm: true });
   const { page } = visit;
-  /** @type {() => void} */
   let deliver = () => {};
   const delivered = new Promise((done) => (deliver = () => done(undefined)));
   await page.route("**/*.wasm", async (route) => {
@@ -75,7 +73,10 @@ test("before the lab is there, its opening moment is; the canvas takes its place
   await page.locator(".caption-text", { hasText: "Loading the lab" }).waitFor();
   const before = await page.locator("netsplit-stage").boundingBox();
   const name = await picture.locator("text", { hasText: /^S1$/ }).boundingBox();
-  const fill = await picture.locator(".f-ink").first().evaluate((text) => getComputedStyle(text).fill);
+  const fill = await picture
+    .locator(".f-ink")
+    .first()
+    .evaluate((text) => getComputedStyle(text).fill);
   assert.equal(fill, "rgb(27, 31, 36)", "its colours are the page's");
   const [story, step] = [page.locator("netsplit-story"), page.getByRole("button", { name: "Crash the leader" })];
   const [text, box] = [await story.innerText(), await step.boundingBox()];

@@ -1,4 +1,3 @@
-// @ts-check
 // What has to fit on a telephone held upright, and what may not move there.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -8,14 +7,21 @@ import { drawn, go, opens } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page @param {string} selector @returns {Promise<{ left: number, right: number, top: number, bottom: number, height: number }>} */
-const box = (page, selector) => page.locator(selector).first().evaluate((element) => element.getBoundingClientRect().toJSON());
+const box = (page, selector) =>
+  page
+    .locator(selector)
+    .first()
+    .evaluate((element) => element.getBoundingClientRect().toJSON());
 
 for (const locale of ["en-US", "de-DE"]) {
   test(`the smallest telephone has room for every view, the speed, tabs, actions and a verdict, in ${locale}`, async (t) => {
-    const { page } = await lab.visit(t, { size: { width: 320, height: 640 }, touch: true, calm: true, locale, path: "#rpc/first-call" });
+    const { page } = await lab.visit(t, {
+      size: { width: 320, height: 640 },
+      touch: true,
+      calm: true,
+      locale,
+      path: "#rpc/first-call",
+    });
     const fits = async () => assert.deepEqual(await misplaced(page, { touch: true }), []);
     await page.locator("netsplit-views [role=tab]").nth(3).waitFor();
     await page.locator(".chip-words", { hasText: /pass|bestanden/ }).waitFor();
@@ -28,8 +34,8 @@ for (const locale of ["en-US", "de-DE"]) {
     for (const fastest of [false, true]) {
       if (fastest) await speed.selectOption({ index: (await speed.locator("option").count()) - 1 });
       const [is, needs] = await speed.evaluate((select) => {
-        const copy = /** @type {HTMLSelectElement} */ (select.cloneNode(true));
-        copy.selectedIndex = /** @type {HTMLSelectElement} */ (select).selectedIndex;
+        const copy = select.cloneNode(true);
+        copy.selectedIndex = select.selectedIndex;
         copy.style.cssText = "position: absolute; width: auto; min-width: 0; field-sizing: content";
         select.parentElement?.append(copy);
         const widths = [select, copy].map((each) => each.getBoundingClientRect().width);
@@ -53,9 +59,9 @@ for (const locale of ["en-US", "de-DE"]) {
     await go(page, "#raft/leader-crash");
     await opens(page, "raft/leader-crash");
     await page.evaluate(async () => {
-      const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-      await app.stepBack("story");
-      app.act({ cut: { isolate: 0 } });
+      const { app } = document.querySelector("netsplit-lab");
+      await app.time.stepBack("story");
+      app.actions.act({ cut: { isolate: 0 } });
     });
     await page.locator("netsplit-branches .branch").first().waitFor();
     await fits();
@@ -63,12 +69,19 @@ for (const locale of ["en-US", "de-DE"]) {
     await go(page, "#raft/even-majority");
     await opens(page, "raft/even-majority");
     // Something is done by hand that could be left out.
-    await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.act({ clog: { links: [[0, 1]], for_us: 1 } }));
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ clog: { links: [[0, 1]], for_us: 1 } }));
     await speed.selectOption("1000");
     await page.keyboard.press("k");
     await page.locator("netsplit-caption.violated [data-key=shortest]").waitFor();
-    const [stage, text, button] = [await box(page, "netsplit-stage"), await box(page, ".caption-text"), await box(page, "netsplit-caption [data-key=shortest]")];
-    assert.ok(text.top >= stage.bottom && button.top >= text.bottom, `${stage.bottom}, ${text.top} to ${text.bottom}, ${button.top}`);
+    const [stage, text, button] = [
+      await box(page, "netsplit-stage"),
+      await box(page, ".caption-text"),
+      await box(page, "netsplit-caption [data-key=shortest]"),
+    ];
+    assert.ok(
+      text.top >= stage.bottom && button.top >= text.bottom,
+      `${stage.bottom}, ${text.top} to ${text.bottom}, ${button.top}`,
+    );
     assert.ok(stage.height >= 140 && button.right <= 320, `${stage.height}, ${button.right}`);
     await fits();
   });
@@ -77,8 +90,11 @@ for (const locale of ["en-US", "de-DE"]) {
 test("a caption of many lines grows over the stage: the actions stay where they are, above the time", async (t) => {
   const { page } = await lab.visit(t, { size: sizes.phone, touch: true, calm: true });
   const before = await Promise.all(["netsplit-stage", "netsplit-actions"].map((selector) => box(page, selector)));
-  const text = "Election Safety is violated at 3.210 s: S1 and S4 both lead term 2, and whoever asks one of them does not hear of the other.".repeat(2);
-  await page.evaluate((text) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.say(text), text);
+  const text =
+    "Election Safety is violated at 3.210 s: S1 and S4 both lead term 2, and whoever asks one of them does not hear of the other.".repeat(
+      2,
+    );
+  await page.evaluate((text) => document.querySelector("netsplit-lab").app.caption.say(text), text);
   await page.locator(".caption-text", { hasText: text }).waitFor();
   const line = await box(page, ".caption-line");
   assert.ok(line.height > 110, `more than three lines: ${line.height}`);
@@ -90,17 +106,32 @@ test("a caption of many lines grows over the stage: the actions stay where they 
 test("once there are branches, Undo and the original are in view, and the row has no hidden part", async (t) => {
   const { page } = await lab.visit(t, { size: { width: 320, height: 640 }, touch: true, calm: true });
   await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    await app.stepBack("story");
-    app.act({ cut: { islands: [[0, 1], [2, 3, 4, 5]] } });
+    const { app } = document.querySelector("netsplit-lab");
+    await app.time.stepBack("story");
+    app.actions.act({
+      cut: {
+        islands: [
+          [0, 1],
+          [2, 3, 4, 5],
+        ],
+      },
+    });
   });
   await page.getByRole("treeitem", { name: "original" }).waitFor();
   for (const size of [{ width: 320, height: 640 }, sizes.phone, sizes.tablet]) {
     await page.setViewportSize(size);
     await drawn(page);
-    for (const shown of [page.getByRole("button", { name: "Branches" }), page.getByRole("treeitem", { name: "original" }), page.getByRole("treeitem", { name: /^Partition/ }), page.getByRole("button", { name: "Undo" })]) {
+    for (const shown of [
+      page.getByRole("button", { name: "Branches" }),
+      page.getByRole("treeitem", { name: "original" }),
+      page.getByRole("treeitem", { name: /^Partition/ }),
+      page.getByRole("button", { name: "Undo" }),
+    ]) {
       const { left, right } = await shown.evaluate((each) => each.getBoundingClientRect().toJSON());
-      assert.ok(left >= 0 && right <= size.width && right - left >= 24, `${size.width}: ${await shown.innerText()}: ${left} to ${right}`);
+      assert.ok(
+        left >= 0 && right <= size.width && right - left >= 24,
+        `${size.width}: ${await shown.innerText()}: ${left} to ${right}`,
+      );
     }
     assert.ok(await page.locator(".branches").evaluate((row) => row.scrollWidth <= row.clientWidth));
   }
@@ -123,12 +154,20 @@ test("a verdict is read whole, whatever the stage shows; nothing of the stage or
   await page.keyboard.press("k");
   await page.locator("netsplit-caption.violated [data-key=witness]").waitFor();
   for (const view of ["space-time", "leases"]) {
-    await page.evaluate((view) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.setView(view), view);
+    await page.evaluate((view) => document.querySelector("netsplit-lab").app.look.setView(view), view);
     await page.locator(`#view-${view}[aria-selected=true]`).waitFor();
     await drawn(page);
-    const [stage, text, actions, time] = [await box(page, "netsplit-stage"), await box(page, ".caption-text"), await box(page, "netsplit-actions"), await box(page, "netsplit-time")];
+    const [stage, text, actions, time] = [
+      await box(page, "netsplit-stage"),
+      await box(page, ".caption-text"),
+      await box(page, "netsplit-actions"),
+      await box(page, "netsplit-time"),
+    ];
     assert.ok(stage.bottom <= text.top + 0.5, `${view}: ${stage.bottom}, ${text.top}`);
-    assert.ok(text.bottom <= actions.top && actions.bottom <= time.top + 0.5, `${view}: ${text.bottom}, ${JSON.stringify(actions)}, ${time.top}`);
+    assert.ok(
+      text.bottom <= actions.top && actions.bottom <= time.top + 0.5,
+      `${view}: ${text.bottom}, ${JSON.stringify(actions)}, ${time.top}`,
+    );
     assert.deepEqual(await misplaced(page, { touch: true }), [], view);
   }
 });

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
@@ -10,7 +9,7 @@ const lab = laboratory();
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 
-/** @param {string} html @returns {Map<string, string[]>} the directives of its security policy */
+/** @returns the directives of its security policy */
 function policyOf(html) {
   const [, content = ""] = /http-equiv="Content-Security-Policy"\s+content="([^"]*)"/.exec(html) ?? [];
   const directives = content.split(";").map((directive) => directive.trim().split(/\s+/));
@@ -30,7 +29,9 @@ test("every page has the strict policy, before anything that loads", async () =>
     assert.deepEqual(policy.get("base-uri"), ["'none'"], page);
     assert.deepEqual(policy.get("form-action"), ["'none'"], page);
     // Beside files of the site: the one style element, as it was published.
-    const styles = [...html.matchAll(/<style>([^]*?)<\/style>/g)].map(([, style = ""]) => `'sha256-${createHash("sha256").update(style).digest("base64")}'`);
+    const styles = [...html.matchAll(/<style>([\s\S]*?)<\/style>/g)].map(
+      ([, style = ""]) => `'sha256-${createHash("sha256").update(style).digest("base64")}'`,
+    );
     assert.deepEqual(policy.get("style-src"), ["'self'", ...styles], page);
     assert.ok(styles.length <= 1, page);
     const own = ["'self'", "'none'", "data:", "blob:", "'wasm-unsafe-eval'", ...styles];

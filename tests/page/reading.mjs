@@ -1,34 +1,22 @@
-// @ts-check
-/**
- * What a page test reads from the page, as a visitor would: the sentence, the place in time, the branches, the nodes.
- *
- * @typedef {import("playwright-core").Page} Page
- */
+/** What a page test reads from the page, as a visitor would: the sentence, the place in time, the branches, the nodes. */
 
-/** @param {Page} page @returns {Promise<string>} the caption, with plain spaces */
+/** @returns the caption, with plain spaces */
 export const caption = async (page) => (await page.locator(".caption-text").innerText()).replaceAll("\u00a0", " ");
 
-/**
- * Where the cursor stands, as the scrubber says it.
- *
- * @param {Page} page
- * @returns {Promise<{ event: number, events: number, text: string }>}
- */
+/** Where the cursor stands, as the scrubber says it. */
 export async function cursor(page) {
   const text = (await page.getByRole("slider").getAttribute("aria-valuetext")) ?? "";
   const [, event = "", events = ""] = /^event ([\d,]+) of ([\d,]+)/.exec(text) ?? [];
   return { event: Number(event.replaceAll(",", "")), events: Number(events.replaceAll(",", "")), text };
 }
 
-/** @param {Page} page waits until it has handled all that came so far, and has drawn it */
-export const drawn = (page) => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))).then(() => {});
+/** @param page waits until it has handled all that came so far, and has drawn it */
+export const drawn = (page) =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))).then(() => {});
 
 /**
  * Reads from the page, once for each picture that it draws, until what is read is wanted.
- *
- * @template T
- * @param {Page} page @param {() => Promise<T>} read @param {(value: T) => boolean} wanted
- * @returns {Promise<T>} what was read last
+ * @returns what was read last
  */
 export async function until(page, read, wanted) {
   let value = await read();
@@ -40,33 +28,36 @@ export async function until(page, read, wanted) {
   return value;
 }
 
-/** @param {Page} page @param {(at: { event: number, events: number, text: string }) => boolean} wanted waits for it */
+/** @param wanted waits for it */
 export const cursorWhere = (page, wanted) => until(page, () => cursor(page), wanted);
 
-/** @param {Page} page @param {string} hash goes there without loading the page again */
+/** @param hash goes there without loading the page again */
 export const go = (page, hash) => page.evaluate((hash) => void (location.hash = hash), hash);
 
-/** @param {Page} page @param {string} scenario waits until it is open */
+/** @param scenario waits until it is open */
 export const opens = (page, scenario) =>
-  page.waitForFunction((id) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.scenario?.id === id, scenario).then(() => {});
+  page.waitForFunction((id) => document.querySelector("netsplit-lab").app.run.scenario?.id === id, scenario).then(() => {});
 
-/** @param {Page} page @returns {Promise<string[]>} names of the branches, as the time bar lists them */
+/** @returns names of the branches, as the time bar lists them */
 export const branches = (page) => page.locator(".branches .branch").allInnerTexts();
 
-/** @param {Page} page @returns {Promise<string[]>} what the twin of the canvas says */
+/** @returns what the twin of the canvas says */
 export const twin = (page) => page.locator("netsplit-stage [role=option]").allInnerTexts();
 
-/** @param {Page} page the option of the twin that is selected, or none */
+/** @param page the option of the twin that is selected, or none */
 export const selected = (page) => page.locator("netsplit-stage [role=option][aria-selected=true]");
 
-/** @param {Page} page @param {string} name pauses, if it plays, and waits until the page says so */
+/** @param name pauses, if it plays, and waits until the page says so */
 export async function pause(page, name = "Pause") {
   const button = page.getByRole("button", { name, exact: true });
   if (await button.isVisible()) await button.click();
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
 }
 
-/** @param {Page} page @param {RegExp} what the twin says of it @returns {Promise<{ x: number, y: number }>} where it is drawn */
+/**
+ * @param what the twin says of it
+ * @returns where it is drawn
+ */
 export async function placeOf(page, what) {
   const option = page.locator("netsplit-stage [role=option]", { hasText: what }).first();
   let box = null;
@@ -79,7 +70,10 @@ export async function placeOf(page, what) {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** @param {Page} page @param {RegExp} what waits until it stands still, after the stage has changed its size @returns {Promise<{ x: number, y: number }>} where */
+/**
+ * @param what waits until it stands still, after the stage has changed its size
+ * @returns where
+ */
 export async function still(page, what) {
   let before = await placeOf(page, what);
   const same = await until(

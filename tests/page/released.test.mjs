@@ -1,18 +1,23 @@
-// @ts-check
 // What pages around an embed could say and hear at 96ed6b2 is still understood and said; more may come.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
 
 // As much of a browser as the module asks for when it is loaded.
-Object.defineProperties(globalThis, { location: { value: new URL("http://localhost/") }, navigator: { value: { languages: [] } }, document: { value: { documentElement: { dataset: {} } } } });
-const { readCommand } = await import("../../www/lab/embed-commands.js");
+Object.defineProperties(globalThis, {
+  location: { value: new URL("http://localhost/") },
+  navigator: { value: { languages: [] } },
+  document: { value: { documentElement: { dataset: {} } } },
+});
+const entryPoints = [fileURLToPath(new URL("../../www/embed/commands.ts", import.meta.url))];
+const { outputFiles } = await build({ entryPoints, bundle: true, format: "esm", write: false });
+const { readCommand } = await import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`);
 
-/** @param {string} path */
 const read = (path) => readFile(new URL(`../../${path}`, import.meta.url), "utf8");
 const released = JSON.parse(await read("tests/released/96ed6b2/embed.json"));
 
-/** @param {string} text @param {string} word */
 const names = (text, word) => new RegExp(`(?<![\\w.-])${word}(?![\\w-])`).test(text);
 
 test("every message of version 1 is still understood", () => {
@@ -22,10 +27,13 @@ test("every message of version 1 is still understood", () => {
 });
 
 test("an embed still says what it said, under the same keys", async () => {
-  const messages = await read("www/lab/embed-messages.js");
-  const source = messages + (await read("www/lab/embed-commands.js"));
+  const messages = await read("www/embed/messages.ts");
+  const source = messages + (await read("www/embed/commands.ts"));
   for (const [type, keys] of Object.entries(released.answers)) {
-    const told = messages.split("\n").filter((line) => line.includes(`tell("${type}", {`)).join("\n");
+    const told = messages
+      .split(";\n")
+      .flatMap((statement) => statement.split(`tell("${type}", {`).slice(1))
+      .join("\n");
     for (const key of keys) assert.ok(names(told, key), `${type}: ${key}`);
   }
   const state = messages.slice(messages.indexOf("function stateOf"), messages.indexOf("function notice"));

@@ -1,4 +1,3 @@
-// @ts-check
 // Where the lab is looked at: in a lecture hall, on a telephone on its side, on paper.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,15 +6,18 @@ import { cursor, cursorWhere } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page @param {string} selector @returns {Promise<{ left: number, right: number, top: number, bottom: number, height: number, width: number }>} */
-const box = (page, selector) => page.locator(selector).first().evaluate((element) => element.getBoundingClientRect().toJSON());
+const box = (page, selector) =>
+  page
+    .locator(selector)
+    .first()
+    .evaluate((element) => element.getBoundingClientRect().toJSON());
 
 test("in a lecture hall there is the stage, large, and what is said; a clicker goes from story event to story event", async (t) => {
   const { page } = await lab.visit(t, { path: "?present=1", size: { width: 1280, height: 720 }, calm: true });
   for (const gone of ["netsplit-story", ".fork", ".branches"]) assert.ok(!(await page.locator(gone).isVisible()), gone);
-  const [stage, caption, time] = await Promise.all(["netsplit-stage", ".caption-text", "netsplit-time"].map((selector) => box(page, selector)));
+  const [stage, caption, time] = await Promise.all(
+    ["netsplit-stage", ".caption-text", "netsplit-time"].map((selector) => box(page, selector)),
+  );
   assert.ok(stage && caption && time);
   assert.ok(stage.width >= 1278 && stage.height >= 380, `the stage is ${stage.width} x ${stage.height}`);
   assert.ok(time.height <= 100, `no empty row below the time: ${time.height}`);
@@ -27,29 +29,42 @@ test("in a lecture hall there is the stage, large, and what is said; a clicker g
   await page.keyboard.press("PageUp");
   await cursorWhere(page, (at) => at.event < next.event);
   // Once there are branches, they have their row.
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.act({ crash: 0 }));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
   await page.locator(".branches .branch").nth(1).waitFor();
 });
 
 test("on a telephone on its side all regions are in view at once, also with branches, cut and panel", async (t) => {
   const [width, height] = [640, 360];
   const { page } = await lab.visit(t, { size: { width, height }, touch: true, calm: true });
-  const all = ["netsplit-story", "netsplit-views", "netsplit-stage", "netsplit-actions", "netsplit-caption", "netsplit-time", ".scrubber"];
-  /** @param {string[]} regions */
+  const all = [
+    "netsplit-story",
+    "netsplit-views",
+    "netsplit-stage",
+    "netsplit-actions",
+    "netsplit-caption",
+    "netsplit-time",
+    ".scrubber",
+  ];
   const inView = async (regions) => {
     for (const region of regions) {
       const { left, right, top, bottom } = await box(page, region);
-      assert.ok(left >= 0 && top >= 0 && right <= width + 0.5 && bottom <= height + 0.5, `${region}: ${left}, ${top}, ${right}, ${bottom}`);
+      assert.ok(
+        left >= 0 && top >= 0 && right <= width + 0.5 && bottom <= height + 0.5,
+        `${region}: ${left}, ${top}, ${right}, ${bottom}`,
+      );
     }
-    assert.deepEqual(await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]), [width, height]);
+    assert.deepEqual(await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]), [
+      width,
+      height,
+    ]);
     const { height: high } = await box(page, "netsplit-stage");
     assert.ok(high >= 120, `the stage is ${high} high`);
   };
   await inView(all);
   await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    await app.stepBack("story");
-    app.act({ cut: { isolate: 0 } });
+    const { app } = document.querySelector("netsplit-lab");
+    await app.time.stepBack("story");
+    app.actions.act({ cut: { isolate: 0 } });
   });
   await page.locator("[data-key=heal]").waitFor();
   await page.locator(".branches .branch").first().waitFor({ state: "attached" });

@@ -1,4 +1,3 @@
-// @ts-check
 /** The router in the page, with 21 regions and 21,000 requests per second: a simulated hour, and the map's frame rate with 200 bands. */
 import { plan } from "./crowd.mjs";
 import { launch, serve, sizes } from "./harness.mjs";
@@ -22,41 +21,49 @@ try {
   await site.stop();
 }
 
-/** @param {import("playwright-core").Page} page @param {Record<string, number>} more further settings */
+/** @param more further settings */
 async function open(page, more) {
-  const settings = Object.entries({ regions: 21, requests: 1_000, capacity: 2_000, ...more }).map(([name, value]) => ({ name, value }));
+  const settings = Object.entries({ regions: 21, requests: 1_000, capacity: 2_000, ...more }).map(([name, value]) => ({
+    name,
+    value,
+  }));
   const world = { ...plan(39, 21), system: "router", workload: { operations: [], generator: null }, settings };
-  const refused = await page.evaluate((world) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.openPlan(world, "21 regions"), world);
+  const refused = await page.evaluate(
+    (world) => document.querySelector("netsplit-lab").app.runs.openPlan(world, "21 regions"),
+    world,
+  );
   if (refused !== null) throw new Error(refused);
   await page.locator("#view-map").click();
 }
 
-/** @param {import("playwright-core").Page} page @param {number} seconds of virtual time @returns {Promise<number>} milliseconds taken */
+/**
+ * @param seconds of virtual time
+ * @returns milliseconds taken
+ */
 function seek(page, seconds) {
   return page.evaluate(async (seconds) => {
     const begin = performance.now();
-    await /** @type {any} */ (document.querySelector("netsplit-lab")).app.seekTime(seconds * 1e6);
+    await document.querySelector("netsplit-lab").app.time.seekTime(seconds * 1e6);
     return performance.now() - begin;
   }, seconds);
 }
 
-/** Plays at ten times real time, as the scenarios do. @param {import("playwright-core").Page} page */
+/** Plays at ten times real time, as the scenarios do. */
 function frameRate(page) {
   return page.evaluate(async (seconds) => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    app.setSpeed(10_000);
-    app.play();
+    const { app } = document.querySelector("netsplit-lab");
+    app.time.setSpeed(10_000);
+    app.time.play();
     // The first second is for warming up.
     await new Promise((resolve) => setTimeout(resolve, 1000));
     const begin = performance.now();
     let frames = 0;
     for (; performance.now() - begin < seconds * 1000; frames++) await new Promise(requestAnimationFrame);
-    app.pause();
+    app.time.pause();
     return (frames * 1000) / (performance.now() - begin);
   }, SECONDS);
 }
 
-/** @param {string} name @param {number} value @param {string} unit */
 function figure(name, value, unit) {
   console.log(JSON.stringify({ name, value: Number(value.toFixed(2)), unit, peer: null, peer_value: null }));
 }

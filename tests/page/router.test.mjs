@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
@@ -10,7 +9,8 @@ test("take a region down by keyboard on a small screen, and read when its last u
   const { page } = await lab.visit(t, { path: "#router/region-down", size: sizes.phone, calm: true });
   await pause(page);
   const list = page.locator("netsplit-stage [role=listbox]");
-  const active = () => list.evaluate((list) => document.getElementById(list.getAttribute("aria-activedescendant") ?? "")?.textContent ?? "");
+  const active = () =>
+    list.evaluate((list) => document.getElementById(list.getAttribute("aria-activedescendant") ?? "")?.textContent ?? "");
   await list.focus();
   for (let presses = 0; !(await active()).includes("us-east-1"); presses++) {
     assert(presses < 60, "the arrow key reaches Virginia");
@@ -19,7 +19,7 @@ test("take a region down by keyboard on a small screen, and read when its last u
   }
   await page.keyboard.press("Enter");
   await page.getByRole("menuitem", { name: "Crash", exact: true }).press("Enter");
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.seekTime(900e6));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(900e6));
   const said = await until(
     page,
     async () => (await twin(page)).find((text) => text.includes("us-east-1"))?.replaceAll("\u00a0", " ") ?? "",

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
@@ -7,13 +6,12 @@ import { caption, cursor, cursorWhere, placeOf } from "./reading.mjs";
 const lab = laboratory();
 const calm = { calm: true };
 
-/** @param {import("playwright-core").Page} page @param {string} tab */
 async function openTab(page, tab) {
   await page.getByRole("button", { name: "Details" }).click();
   await page.getByRole("tab", { name: tab, exact: true }).click();
 }
 
-/** @param {import("playwright-core").Page} page @param {RegExp} sentence goes on by story events until the caption says it */
+/** @param sentence goes on by story events until the caption says it */
 async function stepTo(page, sentence) {
   for (let n = 0; n < 40; n++) {
     if (sentence.test(await caption(page))) return;
@@ -78,15 +76,22 @@ test("Rules shows every rule with its source, right and wrong lines beside each 
   await rules.getByRole("heading", { name: "grant_vote" }).waitFor();
   const broken = rules.locator(".variant", { has: page.getByRole("switch", { name: "fig8" }) });
   assert.match(await broken.locator("figure", { hasText: "Correct" }).innerText(), /entry_term == current_term/);
-  assert.match(await broken.locator("figure", { hasText: /^Broken/ }).locator("mark").innerText(), /return true;/);
+  assert.match(
+    await broken
+      .locator("figure", { hasText: /^Broken/ })
+      .locator("mark")
+      .innerText(),
+    /return true;/,
+  );
   assert.match(await broken.innerText(), /Leader Completeness is violated\. A committed entry is overwritten/);
   assert.equal(await rules.locator(".variant").count(), await rules.getByRole("switch").count());
   assert.equal(await rules.locator(".variant").count(), await rules.locator(".sides").count());
-  const apart = await rules.locator(".sides").evaluateAll((all) =>
-    all.filter((sides) => {
-      const [right, wrong] = [...sides.querySelectorAll("figure")].map((side) => side.getBoundingClientRect());
-      return !right || !wrong || right.right > wrong.left || right.top !== wrong.top;
-    }).length,
+  const apart = await rules.locator(".sides").evaluateAll(
+    (all) =>
+      all.filter((sides) => {
+        const [right, wrong] = [...sides.querySelectorAll("figure")].map((side) => side.getBoundingClientRect());
+        return !right || !wrong || right.right > wrong.left || right.top !== wrong.top;
+      }).length,
   );
   assert.equal(apart, 0, "right and wrong lines stand beside each other");
   const wider = await page.locator(".panel-body").evaluate((body) => body.scrollWidth - body.clientWidth);

@@ -1,4 +1,3 @@
-// @ts-check
 // Two views of one run beside each other, where the window is wide enough.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -8,13 +7,11 @@ import { placeOf } from "./reading.mjs";
 const lab = laboratory();
 const wide = { width: 1600, height: 900 };
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page @param {string} shows waits for the second half */
+/** @param shows waits for the second half */
 const second = (page, shows) => page.locator(`#stage > [data-beside="${shows}"]`).waitFor();
 
-/** @param {Page} page */
-const halves = (page) => page.locator("netsplit-stage").evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+const halves = (page) =>
+  page.locator("netsplit-stage").evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
 
 test("another view stands beside the first, at the same moment, with the same selection", async (t) => {
   const { page } = await lab.visit(t, { size: wide, calm: true });
@@ -22,7 +19,15 @@ test("another view stands beside the first, at the same moment, with the same se
   await page.getByRole("combobox", { name: "Second view" }).selectOption("Log");
   await second(page, "log");
   const [left, right] = await halves(page);
-  assert.ok(left && right && Math.abs(left.width - whole / 2) <= 1 && right.left >= left.right - 0.5 && right.right <= wide.width && right.height === left.height, JSON.stringify([left, right]));
+  assert.ok(
+    left &&
+      right &&
+      Math.abs(left.width - whole / 2) <= 1 &&
+      right.left >= left.right - 0.5 &&
+      right.right <= wide.width &&
+      right.height === left.height,
+    JSON.stringify([left, right]),
+  );
 
   // A node that is chosen at the left is chosen at the right; the cursor moves both.
   const entries = () => page.locator("[data-beside] [role=option]").allInnerTexts();
@@ -34,7 +39,10 @@ test("another view stands beside the first, at the same moment, with the same se
   await there.locator("[role=option][aria-selected=true]", { hasText: /^S2\b/ }).waitFor({ state: "attached" });
   await page.getByRole("slider").focus();
   for (let n = 0; n < 4; n++) await page.keyboard.press("PageDown");
-  await page.waitForFunction((before) => [...document.querySelectorAll("[data-beside] [role=option]")].map((each) => /** @type {HTMLElement} */ (each).innerText).join() !== before, before);
+  await page.waitForFunction(
+    (before) => [...document.querySelectorAll("[data-beside] [role=option]")].map((each) => each.innerText).join() !== before,
+    before,
+  );
 });
 
 test("the keyboard walks either half, and what is done in one is done to the run", async (t) => {
@@ -85,7 +93,7 @@ test("another language leaves both views where they are", async (t) => {
   const { page } = await lab.visit(t, { size: wide, calm: true, path: "?beside=log" });
   await second(page, "log");
   await page.evaluate(async () => {
-    const root = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const root = document.querySelector("netsplit-lab");
     await root.app.speak("de");
     root.rebuild();
   });

@@ -1,12 +1,10 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
 
 const lab = laboratory();
 
-/** @param {import("playwright-core").Page} page @returns {Promise<{ cluster: { servers: number, clients: number }, settings: { name: string, value: number }[] }>} */
-const plan = (page) => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan());
+const plan = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
 test("a setting runs the scenario again, with the same seed; the run before can be had back", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
@@ -16,13 +14,18 @@ test("a setting runs the scenario again, with the same seed; the run before can 
   assert.equal(await heartbeat.inputValue(), "50", "in milliseconds");
   await heartbeat.fill("80");
   await heartbeat.press("Enter");
-  await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().settings.some((/** @type {any} */ each) => each.name === "heartbeat_us"));
+  await page.waitForFunction(() =>
+    document
+      .querySelector("netsplit-lab")
+      .app.lab.plan()
+      .settings.some((each) => each.name === "heartbeat_us"),
+  );
   assert.equal((await plan(page)).settings.find((each) => each.name === "heartbeat_us")?.value, 80_000);
 
   // Clients stay clients when there are fewer servers.
   await page.getByLabel("Servers").fill("3");
   await page.getByLabel("Servers").press("Enter");
-  await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.plan().cluster.servers === 3);
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.plan().cluster.servers === 3);
 
   // What cannot be is refused with its range, and the field shows what is the case.
   await heartbeat.fill("0");

@@ -1,4 +1,3 @@
-// @ts-check
 // The space-time diagram on the page: found, walked, asked, searched and compared, by hand and by keyboard.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -8,14 +7,12 @@ import { cursor, cursorWhere, pause, until } from "./reading.mjs";
 const lab = laboratory();
 const there = { calm: true, path: "?view=space-time#raft/leader-crash" };
 
-/** @typedef {import("playwright-core").Page} Page */
+const diagram = (page) => page.locator("netsplit-space-time");
+const ready = (page) => page.locator("netsplit-space-time[data-ready]").waitFor();
+const events = (page) => diagram(page).getByRole("option");
+const note = (page) => diagram(page).locator(".st-note");
 
-const diagram = (/** @type {Page} */ page) => page.locator("netsplit-space-time");
-const ready = (/** @type {Page} */ page) => page.locator("netsplit-space-time[data-ready]").waitFor();
-const events = (/** @type {Page} */ page) => diagram(page).getByRole("option");
-const note = (/** @type {Page} */ page) => diagram(page).locator(".st-note");
-
-/** @param {Page} page @returns {Promise<Buffer>} what the canvas shows */
+/** @returns what the canvas shows */
 const pixels = (page) => diagram(page).locator("canvas").screenshot();
 
 test("it is a view of the stage", async (t) => {
@@ -31,7 +28,7 @@ test("it is a view of the stage", async (t) => {
 
 test("a long run opens at its cursor, not where its events begin to be read", async (t) => {
   const { page } = await lab.visit(t, { calm: true, path: "#rpc/metastable" });
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.seekTime(25_000_000));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(25_000_000));
   // While it plays, the diagram is read a slice at a time: its first picture comes long before the cursor's events.
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await page.getByRole("tab", { name: "Space-time" }).click();
@@ -67,7 +64,9 @@ test("a selected event dims what is concurrent with it; two have a chain between
   const { page } = await lab.visit(t, there);
   await ready(page);
   const before = await pixels(page);
-  await events(page).nth(5).evaluate((option) => option.scrollIntoView());
+  await events(page)
+    .nth(5)
+    .evaluate((option) => option.scrollIntoView());
   const box = await events(page).nth(5).boundingBox();
   assert.ok(box);
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
@@ -82,7 +81,6 @@ test("a selected event dims what is concurrent with it; two have a chain between
   await status.filter({ hasText: /shortest chain has \d+ message|concurrent/ }).waitFor({ state: "attached" });
 });
 
-/** @param {{ x: number, y: number }} at @param {{ x: number, y: number, width: number, height: number }} box */
 const isBeside = (at, box) => at.x < box.x || at.x > box.x + box.width || at.y < box.y || at.y > box.y + box.height;
 
 test("the note hides neither the event that it is about nor the selected one, on any side, on any screen", async (t) => {
@@ -91,8 +89,14 @@ test("the note hides neither the event that it is about nor the selected one, on
     await ready(page);
     const plot = await diagram(page).locator(".st-plot").boundingBox();
     assert.ok(plot);
-    const boxes = await events(page).evaluateAll((all) => all.map((option) => option.getBoundingClientRect()).map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 })));
-    const inside = boxes.filter(({ x, y }) => x > plot.x + 70 && x < plot.x + plot.width - 20 && y > plot.y && y < plot.y + plot.height);
+    const boxes = await events(page).evaluateAll((all) =>
+      all
+        .map((option) => option.getBoundingClientRect())
+        .map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 })),
+    );
+    const inside = boxes.filter(
+      ({ x, y }) => x > plot.x + 70 && x < plot.x + plot.width - 20 && y > plot.y && y < plot.y + plot.height,
+    );
     const corners = new Set();
     const spread = inside.filter((_, n) => n % Math.ceil(inside.length / 12) === 0);
     assert.ok(spread.length >= 8);
@@ -100,7 +104,11 @@ test("the note hides neither the event that it is about nor the selected one, on
       await page.mouse.move(plot.x + plot.width / 2, plot.y + plot.height - 5);
       await page.mouse.move(at.x, at.y);
       // The note of the place before may still be there for a frame or two.
-      await until(page, () => note(page).boundingBox(), (box) => box !== null && isBeside(at, box));
+      await until(
+        page,
+        () => note(page).boundingBox(),
+        (box) => box !== null && isBeside(at, box),
+      );
       corners.add(await note(page).getAttribute("data-corner"));
     }
     assert.ok(corners.size > 1, "it has gone out of the way");
@@ -114,7 +122,13 @@ test("words are found, one match after the other; so is a drawn pattern", async 
   await page.keyboard.type("becomes leader");
   const matches = diagram(page).locator("output");
   await matches.filter({ hasText: /^1 match$/ }).waitFor();
-  const [field, above, below] = await Promise.all([diagram(page).getByRole("searchbox"), diagram(page).getByRole("button", { name: "Time" }), diagram(page).locator(".st-plot")].map((each) => each.boundingBox()));
+  const [field, above, below] = await Promise.all(
+    [
+      diagram(page).getByRole("searchbox"),
+      diagram(page).getByRole("button", { name: "Time" }),
+      diagram(page).locator(".st-plot"),
+    ].map((each) => each.boundingBox()),
+  );
   assert.ok(field && above && below);
   assert.ok(field.y - (above.y + above.height) >= 6 && below.y - (field.y + field.height) >= 4, "there is room for the focus");
   await page.getByRole("searchbox", { name: "Search event text" }).fill("no such words");
@@ -150,9 +164,17 @@ test("lanes are hidden, local events collapsed, order is an axis", async (t) => 
   await page.getByRole("menuitem", { name: "Lanes…" }).click();
   await page.getByRole("checkbox", { name: /^S2/ }).uncheck();
   await page.keyboard.press("Escape");
-  const without = await until(page, () => pixels(page), (now) => !now.equals(whole));
+  const without = await until(
+    page,
+    () => pixels(page),
+    (now) => !now.equals(whole),
+  );
   await diagram(page).getByRole("button", { name: "Order" }).click();
-  await until(page, () => pixels(page), (now) => !now.equals(without));
+  await until(
+    page,
+    () => pixels(page),
+    (now) => !now.equals(without),
+  );
 });
 
 test("two branches are compared, and where they part is said", async (t) => {
@@ -163,19 +185,26 @@ test("two branches are compared, and where they part is said", async (t) => {
   await page.getByRole("menuitem", { name: /^S2/ }).click();
   await diagram(page).getByRole("button", { name: "More…" }).click();
   await page.getByRole("menuitem", { name: /^Compare with/ }).click();
-  await page.locator(".caption-text, [role=status]").filter({ hasText: /The branches diverge at event [\d,]+/ }).first().waitFor({ state: "attached" });
+  await page
+    .locator(".caption-text, [role=status]")
+    .filter({ hasText: /The branches diverge at event [\d,]+/ })
+    .first()
+    .waitFor({ state: "attached" });
 });
 
 test("while branches are compared the page says how far it is, and shows what it has", async (t) => {
   const { page } = await lab.visit(t, there);
   await ready(page);
   const painted = await page.evaluate(async () => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     const all = app.lab.eventCount();
     let painted = 0;
     app.lab.spaceTimeRead = () => ({ ok: true, value: { read: all, all, drawn: all, compared: 407 } });
     const { spaceTimePaint } = app.lab;
-    app.lab.spaceTimePaint = (/** @type {unknown[]} */ ...args) => (painted++, spaceTimePaint.apply(app.lab, args));
+    app.lab.spaceTimePaint = (...args) => {
+      painted++;
+      return spaceTimePaint.apply(app.lab, args);
+    };
     app.changed("look");
     while (painted < 2) await new Promise(requestAnimationFrame);
     return painted;
@@ -183,7 +212,7 @@ test("while branches are compared the page says how far it is, and shows what it
   assert.ok(painted > 1, `${painted} pictures`);
   await page.locator(".st-note", { hasText: "Comparing the branches: 40%." }).waitFor();
   await page.evaluate(() => {
-    const { lab } = /** @type {any} */ (document.querySelector("netsplit-lab")).app;
+    const { lab } = document.querySelector("netsplit-lab").app;
     for (const stubbed of ["spaceTimeRead", "spaceTimePaint"]) delete lab[stubbed];
   });
   await page.locator(".st-note", { hasText: "Comparing" }).waitFor({ state: "hidden" });

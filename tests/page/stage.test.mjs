@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
@@ -8,20 +7,18 @@ import { branches, caption, cursor, cursorWhere, placeOf, twin, until } from "./
 
 const lab = laboratory();
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page @param {string} name @returns {Promise<{ x: number, y: number }>} the middle of a node, on the page */
+/** @returns the middle of a node, on the page */
 async function middle(page, name) {
   return placeOf(page, new RegExp(`^${name}:`));
 }
 
-/** @param {Page} page @returns {Promise<string[]>} the names of the nodes that are marked as selected */
+/** @returns the names of the nodes that are marked as selected */
 async function marked(page) {
   const texts = await page.locator("netsplit-stage [role=option][aria-selected=true]").allInnerTexts();
   return texts.map((text) => text.split(":")[0] ?? "").sort();
 }
 
-/** @param {Page} page @param {() => Promise<unknown>} read @param {unknown} wanted waits until that is read */
+/** @param wanted waits until that is read */
 const becomes = (page, read, wanted) => until(page, read, (value) => isDeepStrictEqual(value, wanted));
 
 test("several nodes are selected with Shift and done to as one, and Undo takes back all of it", async (t) => {
@@ -83,8 +80,8 @@ test("a dragged node stays where it is put, in its layout, until it is put back"
   await becomes(page, () => near(page, "S1", { x: from.x + 60, y: from.y + 90 }), true);
   assert.deepEqual(await marked(page), [], "dragging is not selecting");
 
-  const set = (/** @type {string} */ layout) =>
-    page.evaluate((layout) => /** @type {any} */ (document.querySelector("netsplit-lab")).app.settings.set("layout", layout), layout);
+  const set = (layout) =>
+    page.evaluate((layout) => document.querySelector("netsplit-lab").app.settings.set("layout", layout), layout);
   await set("row");
   await becomes(page, () => near(page, "S1", { x: from.x + 60, y: from.y + 90 }), false);
   await set("ring");
@@ -123,7 +120,6 @@ test("without a pointer: several selected, moved, looked at closely", async (t) 
 test("on a touch screen: a long press opens the actions, Select more adds, a finger drags", async (t) => {
   const { page } = await lab.visit(t, { calm: true, touch: true, size: sizes.phone });
   const touch = await page.context().newCDPSession(page);
-  /** @param {"touchStart" | "touchMove" | "touchEnd"} type @param {{ x: number, y: number }[]} touchPoints */
   const send = (type, touchPoints) => touch.send("Input.dispatchTouchEvent", { type, touchPoints });
   const at = await middle(page, "S2");
   await send("touchStart", [at]);
@@ -183,17 +179,23 @@ test("two hundred servers can be seen, selected and cut by keyboard and pointer"
   await page.locator("netsplit-stage [role=listbox]").focus();
   // The twin holds those around the selected one: all can be walked to.
   for (let n = 0; n < 70; n++) await page.keyboard.press("ArrowDown");
-  await becomes(page, async () => /^S\d+$/.test((await marked(page))[0] ?? "") && Number((await marked(page))[0]?.slice(1)) > 65, true);
+  await becomes(
+    page,
+    async () => /^S\d+$/.test((await marked(page))[0] ?? "") && Number((await marked(page))[0]?.slice(1)) > 65,
+    true,
+  );
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Partition…" }).click();
-  await page.locator("netsplit-cut-bar").getByText(/Side A: S1, S2, S3 and 97 others/).waitFor();
+  await page
+    .locator("netsplit-cut-bar")
+    .getByText(/Side A: S1, S2, S3 and 97 others/)
+    .waitFor();
   await page.locator("netsplit-cut-bar").getByRole("button", { name: "Apply" }).click();
   await page.getByRole("button", { name: "Heal the network" }).waitFor();
 });
 
-/** @param {{ x: number, y: number }} at @returns {[number, number]} */
 const xy = ({ x, y }) => [x, y];
-/** @param {Page} page @param {string} name @param {{ x: number, y: number }} at whether a node stands there, to three pixels */
+/** @param at whether a node stands there, to three pixels */
 async function near(page, name, at) {
   const { x, y } = await middle(page, name);
   return Math.hypot(x - at.x, y - at.y) <= 3;

@@ -1,4 +1,3 @@
-// @ts-check
 /**
  * The states in which the page is looked at, by axe and by people: how to get into each from the page as it opens, and
  * back. They are walked in order, in one window.
@@ -7,20 +6,18 @@
  * @typedef {{ name: string, enter: (page: Page) => Promise<void>, leave?: (page: Page) => Promise<void> }} State
  */
 
-/** @param {Page} page */
-const escape = (page) => page.keyboard.press("Escape");
+const pressEscape = (page) => page.keyboard.press("Escape");
 
-/** @param {Page} page no dialog is there: one that is hidden takes keys until it is gone */
+/** @param page no dialog is there: one that is hidden takes keys until it is gone */
 const gone = (page) => page.waitForFunction(() => !document.querySelector("dialog"));
 
-/** @param {Page} page @param {string} name */
 async function closeDialog(page, name) {
-  await escape(page);
+  await pressEscape(page);
   await page.getByRole("dialog", { name, exact: true }).waitFor({ state: "detached" });
   await gone(page);
 }
 
-/** @param {string} button @param {(page: Page) => Promise<unknown>} [ready] @returns {State} one of the header's dialogs */
+/** @returns one of the header's dialogs */
 const dialog = (button, ready = async () => {}) => ({
   name: `dialog ${button.toLowerCase()}`,
   enter: async (page) => {
@@ -29,12 +26,11 @@ const dialog = (button, ready = async () => {}) => ({
     await ready(page);
   },
   leave: async (page) => {
-    await escape(page);
+    await pressEscape(page);
     await gone(page);
   },
 });
 
-/** @param {string} name @param {(page: Page) => Promise<unknown>} [ready] @returns {State} */
 const tab = (name, ready = async () => {}) => ({
   name: `tab ${name.toLowerCase()}`,
   enter: async (page) => {
@@ -44,12 +40,12 @@ const tab = (name, ready = async () => {}) => ({
     await ready(page);
   },
   leave: async (page) => {
-    await escape(page);
+    await pressEscape(page);
     await page.locator("netsplit-panel").waitFor({ state: "hidden" });
   },
 });
 
-/** @param {Page} page the story's next step, as its button does it */
+/** @param page the story's next step, as its button does it */
 async function nextStep(page) {
   // In a lecture hall there is no story: the lecturer does it by menu.
   if (await page.locator("button.primary").isVisible()) await page.locator("button.primary").click();
@@ -60,7 +56,7 @@ async function nextStep(page) {
   await page.locator(".steps li.done").first().waitFor({ state: "attached" });
 }
 
-/** @param {Page} page where the row of branches is short, the way there is in the sheet with all of them */
+/** @param page where the row of branches is short, the way there is in the sheet with all of them */
 export async function openComparisons(page) {
   const button = page.locator("netsplit-branches [data-key=compare]");
   await button.waitFor({ state: "attached" });
@@ -68,7 +64,7 @@ export async function openComparisons(page) {
   await button.click();
 }
 
-/** What can be seen of one run of the default scenario. @type {State[]} */
+/** What can be seen of one run of the default scenario. */
 export const states = [
   { name: "opening", enter: async () => {} },
   {
@@ -89,7 +85,7 @@ export const states = [
       await page.getByRole("menu").waitFor();
     },
     leave: async (page) => {
-      await escape(page);
+      await pressEscape(page);
       await page.getByRole("menu").waitFor({ state: "hidden" });
     },
   },
@@ -100,7 +96,7 @@ export const states = [
       await page.locator(".cut-sheet").waitFor();
     },
     leave: async (page) => {
-      await escape(page);
+      await pressEscape(page);
       await page.locator(".cut-sheet").waitFor({ state: "hidden" });
     },
   },
@@ -117,7 +113,7 @@ export const states = [
     name: "dialog why",
     enter: async (page) => {
       // What was done by hand has no reason but that: the event after it does. Arrows are the toolbar's own while it has the focus.
-      await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur());
+      await page.evaluate(() => document.activeElement.blur());
       await page.keyboard.press("Shift+ArrowRight");
       await page.locator("netsplit-caption").getByRole("button", { name: "Why?" }).click();
       await page.getByRole("dialog", { name: "Why?", exact: true }).waitFor();
@@ -147,7 +143,7 @@ export const states = [
       await page.locator(".branch-sheet .branch").nth(1).waitFor();
     },
     leave: async (page) => {
-      await escape(page);
+      await pressEscape(page);
       await page.locator(".branch-sheet").waitFor({ state: "hidden" });
       await page.locator("netsplit-branches > .branch-tree").waitFor({ state: "attached" });
     },
@@ -156,12 +152,15 @@ export const states = [
     name: "two branches compared",
     enter: async (page) => {
       await openComparisons(page);
-      await page.getByRole("menuitem", { name: /^Compare with / }).first().click();
+      await page
+        .getByRole("menuitem", { name: /^Compare with / })
+        .first()
+        .click();
       await page.locator("netsplit-compare .compare-text").waitFor({ state: "attached" });
       await page.waitForFunction(() => location.hash.includes("*"));
     },
     leave: async (page) => {
-      await escape(page);
+      await pressEscape(page);
       await page.locator("netsplit-compare").waitFor({ state: "detached" });
     },
   },
@@ -174,7 +173,7 @@ export const states = [
       await page.getByRole("menu").waitFor();
     },
     leave: async (page) => {
-      await escape(page);
+      await pressEscape(page);
       await page.getByRole("menu").waitFor({ state: "hidden" });
     },
   },
@@ -246,12 +245,12 @@ export const states = [
   },
 ];
 
-/** @param {Page} page a violation: another scenario, played out */
+/** @param page a violation: another scenario, played out */
 export async function violate(page) {
   await page.goto(new URL("#raft/even-majority", page.url()).href);
   await page.locator("netsplit-views [role=status]", { hasText: "Half is a majority" }).waitFor({ state: "attached" });
   await page.evaluate(() => {
-    const speed = /** @type {HTMLSelectElement} */ (document.querySelector("netsplit-time select"));
+    const speed = document.querySelector("netsplit-time select");
     speed.value = "1000";
     speed.dispatchEvent(new Event("change"));
   });

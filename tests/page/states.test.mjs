@@ -1,4 +1,3 @@
-// @ts-check
 // Every state of the page in every kind of window: nothing is out of place, and axe finds nothing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -8,7 +7,6 @@ import { states, violate } from "./states.mjs";
 
 const lab = laboratory();
 
-/** @type {{ name: string, size: { width: number, height: number }, touch?: boolean, text?: string, path?: string, theme?: "dark", axe?: boolean }[]} */
 const WINDOWS = [
   { name: "a desktop", size: sizes.desktop, axe: true },
   { name: "a small telephone", size: { width: 320, height: 640 }, touch: true, theme: "dark", axe: true },
@@ -23,9 +21,8 @@ for (const { name, text = "", axe, ...window } of WINDOWS) {
     const visit = await lab.visit(t, { ...window, calm: true });
     const { page } = visit;
     await page.evaluate((text) => (document.documentElement.style.fontSize = text), text);
-    /** @type {string[]} */
     const found = [];
-    const look = async (/** @type {string} */ state) => {
+    const look = async (state) => {
       found.push(...(await misplaced(page, window)).map((fault) => `${state}: ${fault}`));
       if (axe) await visit.assertAccessible().catch((error) => found.push(`${state}: ${error.actual ?? error.message}`));
     };
@@ -35,7 +32,9 @@ for (const { name, text = "", axe, ...window } of WINDOWS) {
       await look(state.name);
       await state.leave?.(page);
       // Whatever was open: the focus is somewhere, and what has it is there.
-      const lost = await page.evaluate(() => document.activeElement !== document.body && !document.activeElement?.checkVisibility());
+      const lost = await page.evaluate(
+        () => document.activeElement !== document.body && !document.activeElement?.checkVisibility(),
+      );
       if (lost) found.push(`${state.name}: the focus is on something that is gone`);
     }
     await violate(page);
@@ -54,14 +53,19 @@ test("whatever can be pressed looks so, also in a theme that was chosen against 
   await page.keyboard.press("Escape");
   await page.locator("dialog").waitFor({ state: "detached" });
 
-  await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur());
+  await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press("Shift+ArrowLeft");
   await page.locator("button.primary").click();
   await page.locator(".branches .branch").nth(1).waitFor();
   // It has a frame, or is underlined, or stands in a row of nothing else.
   const plain = await page.locator("button").evaluateAll((all) =>
     all
-      .filter((each) => each.checkVisibility({ visibilityProperty: true }) && each.textContent?.trim() !== "" && !each.closest("nav, [role=tablist], [role=toolbar]"))
+      .filter(
+        (each) =>
+          each.checkVisibility({ visibilityProperty: true }) &&
+          each.textContent?.trim() !== "" &&
+          !each.closest("nav, [role=tablist], [role=toolbar]"),
+      )
       .filter((each) => {
         const { borderTopColor, textDecorationLine } = getComputedStyle(each);
         return textDecorationLine !== "underline" && /, 0\)$|transparent/.test(borderTopColor);

@@ -1,4 +1,3 @@
-// @ts-check
 // How the story leads through a scenario: something to press until its question is answered, and then the answer and where to go on.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,18 +6,22 @@ import { caption, drawn, pause } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page */
 const filled = (page) => page.locator("button.primary").filter({ visible: true });
 
-/** @param {Page} page what was done by hand in the open run */
-const done = (page) => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.branches().flatMap((/** @type {any} */ branch) => branch.interventions).length);
+/** @param page what was done by hand in the open run */
+const done = (page) =>
+  page.evaluate(
+    () =>
+      document
+        .querySelector("netsplit-lab")
+        .app.lab.branches()
+        .flatMap((branch) => branch.interventions).length,
+  );
 
 test("a story that begins with watching waits for who is to watch it; one that begins with a deed plays until then", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority" });
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-  assert.equal(await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.playing), false);
+  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
   assert.equal(await filled(page).innerText(), "Play to the next step");
   await page.evaluate(() => void (location.hash = "#raft/minority-partition"));
   await page.getByRole("button", { name: "Cut off S1, S2 and client 1" }).waitFor();
@@ -39,7 +42,10 @@ test("what has done a step is told, though the story leaves it out", async (t) =
   const { page } = await lab.visit(t, { path: "#raft/pre-vote-hides-term", calm: true });
   for (let step = 1; step <= 3; step++) {
     await filled(page).click();
-    await page.locator(".steps li.done").nth(step - 1).waitFor();
+    await page
+      .locator(".steps li.done")
+      .nth(step - 1)
+      .waitFor();
   }
   assert.match(await caption(page), /^S[12] .*rejects S[12]'s pre-vote.*\. Step 3 is done\.$/);
 });
@@ -62,7 +68,7 @@ test("after the last step there is something to press until the question is answ
   for (let pressed = 0; await filled(page).count(); pressed++) {
     assert.ok(pressed < 12, "it comes to an end");
     await filled(page).click();
-    await page.waitForFunction(() => !(/** @type {any} */ (document.querySelector("netsplit-lab")).app.playing));
+    await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.playing);
     // The story is drawn in the frame after.
     await drawn(page);
   }
@@ -73,7 +79,7 @@ test("after the last step there is something to press until the question is answ
 test("while it plays, the caption says who takes over, and stays with it for a while", async (t) => {
   const { page } = await lab.visit(t);
   await filled(page).click();
-  await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.steps()[1].done);
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.steps()[1].done);
   // The leader's first commit ends the step, sooner than its sentence could be read.
   assert.match(await page.locator(".caption-text").innerText(), /becomes leader of term [2-9]/);
 });
@@ -87,14 +93,14 @@ test("who takes over is said also where the next commit comes within the same fr
 
 test("whoever has a dialog before them misses nothing: the run stands still, and goes on if it played", async (t) => {
   const { page } = await lab.visit(t);
-  const plays = () => page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.playing);
+  const plays = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing);
   for (const name of ["Send a request…", "Display", "Share", "Help", "Scenarios"]) {
     await page.getByRole("button", { name, exact: true }).click();
     await page.locator("dialog[open]").waitFor();
     assert.equal(await plays(), false, name);
     await page.keyboard.press("Escape");
     await page.locator("dialog").waitFor({ state: "detached" });
-    await page.waitForFunction(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.playing);
+    await page.waitForFunction(() => document.querySelector("netsplit-lab").app.run.playing);
   }
   // What pauses by itself does so, too; and what stood still stays so.
   await page.getByRole("button", { name: "Why?" }).click();
@@ -115,7 +121,7 @@ test("who goes back to before the end is told of it again when it comes, and has
     assert.ok(pressed < 8, "it comes to an end");
     await filled(page).focus();
     await page.keyboard.press("Enter");
-    await page.waitForFunction(() => !(/** @type {any} */ (document.querySelector("netsplit-lab")).app.playing));
+    await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.playing);
     await drawn(page);
   }
   assert.ok(await end.evaluate((element) => element === document.activeElement), "the focus is on it");
@@ -129,12 +135,15 @@ test("who goes back to before the end is told of it again when it comes, and has
 test("who reads for a while and crashes the leader late is not told the answer before somebody leads again", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await pause(page);
-  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.seekTime(1_600_000));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(1_600_000));
   await page.getByText("1.600 s").waitFor();
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   for (let n = 1; n <= 3; n++) {
     await filled(page).click();
-    await page.locator(".steps li.done").nth(n - 1).waitFor();
+    await page
+      .locator(".steps li.done")
+      .nth(n - 1)
+      .waitFor();
     assert.equal(await page.locator(".story-end h3").count(), n === 3 ? 1 : 0, `after step ${n}`);
   }
   assert.equal(await page.getByRole("option", { name: /leader, term [2-9], running/ }).count(), 1);
@@ -147,7 +156,10 @@ test("a story whose broken rule was put right comes to its end and tells what th
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   for (let n = 1; n <= 2; n++) {
     await filled(page).click();
-    await page.locator(".steps li.done").nth(n - 1).waitFor();
+    await page
+      .locator(".steps li.done")
+      .nth(n - 1)
+      .waitFor();
   }
   await page.getByRole("heading", { name: "What happened" }).waitFor();
   const told = await page.locator("netsplit-story").innerText();
@@ -160,7 +172,10 @@ test("a story that waits for a time can be finished though nothing happens meanw
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   for (let n = 1; n <= 3; n++) {
     await filled(page).click();
-    await page.locator(".steps li.done").nth(n - 1).waitFor();
+    await page
+      .locator(".steps li.done")
+      .nth(n - 1)
+      .waitFor();
   }
   await page.getByRole("heading", { name: "What happened" }).waitFor();
 });

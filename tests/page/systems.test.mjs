@@ -1,4 +1,3 @@
-// @ts-check
 // What each system shows of itself: drawn, told to those who do not see it, and with room on a telephone.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -8,11 +7,14 @@ import { go, opens, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @type {[scenario: string, view: string, told: RegExp[]][]} */
 const SHOWN = [
   ["clock/vectors-tell", "cluster", [/\(0, 5, 2\)/]],
   ["clock/siblings", "cluster", [/running/]],
-  ["lock/clock-jump", "leases", [/Client 1 believes it holds x until/, /Client 2 believes it holds x until/, /S3 keeps x for client 2/]],
+  [
+    "lock/clock-jump",
+    "leases",
+    [/Client 1 believes it holds x until/, /Client 2 believes it holds x until/, /S3 keeps x for client 2/],
+  ],
   ["rpc/reply-lost", "requests", [/1 took effect more than once/]],
   ["rpc/metastable", "plot", [/In second (9|1\d),/]],
   ["router/region-down", "map", [/Virginia \(us-east-1\) gets \d+ requests/, /Checker \w+ finds every region healthy/]],
@@ -31,14 +33,14 @@ test("what a system shows is told, too, and fits a telephone", async (t) => {
       async () => {
         // It pauses by itself where something is to be read.
         await page.evaluate(() => {
-          const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-          if (!app.playing) app.play();
+          const { app } = document.querySelector("netsplit-lab");
+          if (!app.run.playing) app.time.play();
         });
         return twin(page);
       },
       (texts) => told.every((says) => texts.some((text) => says.test(text))),
     );
-    await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.pause());
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
     assert.deepEqual(await misplaced(page, { touch: true }), [], scenario);
     await visit.assertAccessible();
   }

@@ -1,4 +1,3 @@
-// @ts-check
 // The window of time that the time bar shares with every view along it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,21 +6,19 @@ import { cursor, cursorWhere, go, pause, until } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @typedef {import("playwright-core").Page} Page */
-
-/** @param {Page} page what the scrubber reaches, microseconds, and where its thumb is in the page */
+/** @param page what the scrubber reaches, microseconds, and where its thumb is in the page */
 const bar = (page) =>
   page.getByRole("slider").evaluate((element) => {
-    const range = /** @type {HTMLInputElement} */ (element);
+    const range = element;
     const [from, to, at] = [range.min, range.max, range.value].map(Number);
     const { left, width } = range.getBoundingClientRect();
     return { from, to, at, x: left + 8 + ((at - from) / (to - from)) * (width - 16) };
   });
 
-/** @param {Page} page @param {(bar: { from: number, to: number, at: number, x: number }) => boolean} wanted waits for it */
+/** @param wanted waits for it */
 const barWhere = (page, wanted) => until(page, () => bar(page), wanted);
 
-/** @param {Page} page plays as fast as possible, far beyond what can be looked at as a whole */
+/** @param page plays as fast as possible, far beyond what can be looked at as a whole */
 async function playLong(page) {
   await page.locator("netsplit-zoom").waitFor({ state: "attached" });
   await page.getByLabel("Speed").selectOption({ label: "full speed" });
@@ -31,8 +28,8 @@ async function playLong(page) {
   await pause(page);
 }
 
-const whole = (/** @type {Page} */ page) => page.locator(".time-whole");
-const buttons = (/** @type {Page} */ page) => page.getByRole("group", { name: "Visible time range" });
+const whole = (page) => page.locator(".time-whole");
+const buttons = (page) => page.getByRole("group", { name: "Visible time range" });
 
 test("a short run is seen as a whole, and nothing offers to zoom", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
@@ -159,9 +156,9 @@ test("the space-time diagram has the time bar's window, and one cursor line runs
   /** Where the diagram has the cursor's time, in the page. */
   const line = () =>
     diagram.evaluate((element) => {
-      const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-      const [from, to] = app.sight.span;
-      const plot = /** @type {HTMLElement} */ (element.querySelector(".st-plot"));
+      const { app } = document.querySelector("netsplit-lab");
+      const [from, to] = app.look.sight.span;
+      const plot = element.querySelector(".st-plot");
       const { left, width } = plot.getBoundingClientRect();
       const axis = parseFloat(plot.style.getPropertyValue("--left"));
       return left + axis + ((app.lab.cursor().at_us - from) / (to - from)) * (width - 12 - axis);
@@ -195,7 +192,11 @@ test("a window that somebody has chosen is the diagram's, too, and the time bar 
   const chosen = await barWhere(page, ({ from }) => from > 0);
   await page.getByRole("tab", { name: "Space-time" }).click();
   await page.locator("netsplit-time[data-axis]").waitFor();
-  const [scrubber, diagram] = await Promise.all([".scrubber input", ".st-plot"].map((each) => page.locator(each).evaluate((element) => element.getBoundingClientRect().toJSON())));
+  const [scrubber, diagram] = await Promise.all(
+    [".scrubber input", ".st-plot"].map((each) =>
+      page.locator(each).evaluate((element) => element.getBoundingClientRect().toJSON()),
+    ),
+  );
   assert.ok(scrubber.left > diagram.left && scrubber.right <= diagram.right, JSON.stringify([scrubber, diagram]));
   assert.equal((await bar(page)).from, chosen.from);
 });
@@ -203,16 +204,21 @@ test("a window that somebody has chosen is the diagram's, too, and the time bar 
 test("a plot and leases show the time bar's window", async (t) => {
   const { page } = await lab.visit(t, { path: "#rpc/metastable", calm: true });
   await page.locator("netsplit-zoom").waitFor({ state: "attached" });
-  /** Where the picture has its cursor, in the page. @param {string} view */
+  /** Where the picture has its cursor, in the page. */
   const line = (view) =>
     page.locator("#stage").evaluate((element, view) => {
-      const stage = /** @type {any} */ (element);
+      const stage = element;
       const svg = stage.app.lab.svg(view, stage.options()).value;
       const lines = [...new DOMParser().parseFromString(svg, "image/svg+xml").querySelectorAll("polyline[stroke-width='2']")];
       const [x] = lines.map((line) => line.getAttribute("points")?.split(" ") ?? []).find(([from, , to]) => from === to) ?? [];
       return stage.getBoundingClientRect().left + Number(x);
     }, view);
-  const same = () => until(page, async () => Math.abs((await line("plot")) - (await bar(page)).x), (pixels) => pixels < 2);
+  const same = () =>
+    until(
+      page,
+      async () => Math.abs((await line("plot")) - (await bar(page)).x),
+      (pixels) => pixels < 2,
+    );
   await same();
   await page.getByRole("slider").focus();
   await page.keyboard.press("+");

@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
@@ -40,7 +39,7 @@ test("the scrubber seeks as it is dragged, and by click", async (t) => {
 test("the speed is said in words, and keys change it", async (t) => {
   const { page } = await lab.visit(t, calm);
   const speed = page.getByLabel("Speed");
-  const label = () => speed.evaluate((element) => /** @type {HTMLSelectElement} */ (element).selectedOptions[0]?.text ?? "");
+  const label = () => speed.evaluate((element) => element.selectedOptions[0]?.text ?? "");
   const before = await label();
   assert.match(before, /^1\/\d+ speed$/);
   await page.keyboard.press("+");
@@ -95,9 +94,9 @@ test("playing goes on from the past through what was played, then further", asyn
 test("a run that goes on without a story is not said to have ended", async (t) => {
   const { page } = await lab.visit(t, calm);
   const crashed = await page.evaluate(() => {
-    const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
-    const client = app.lab.nodes().find((/** @type {any} */ node) => /client/i.test(node.name));
-    app.act({ crash: client.id });
+    const { app } = document.querySelector("netsplit-lab");
+    const client = app.lab.nodes().find((node) => /client/i.test(node.name));
+    app.actions.act({ crash: client.id });
     return client.name;
   });
   await page.waitForFunction((name) => document.querySelector(".caption-text")?.textContent?.includes(name), crashed);
@@ -118,8 +117,14 @@ test("marks stand above the thumb, and what they mean is said below", async (t) 
   const { page } = await lab.visit(t, { calm: true, size: { width: 768, height: 1024 } });
   await page.locator("netsplit-zoom li", { hasText: "new leader" }).waitFor();
   const { marks, track, key, stage, bar } = await page.evaluate(() => {
-    const box = (/** @type {string} */ selector) => /** @type {DOMRect} */ (document.querySelector(selector)?.getBoundingClientRect().toJSON());
-    return { marks: box(".scrubber .marks path"), track: box(".scrubber input"), key: box("netsplit-zoom ul"), stage: box("netsplit-views > :last-child"), bar: box("netsplit-time") };
+    const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
+    return {
+      marks: box(".scrubber .marks path"),
+      track: box(".scrubber input"),
+      key: box("netsplit-zoom ul"),
+      stage: box("netsplit-views > :last-child"),
+      bar: box("netsplit-time"),
+    };
   });
   const thumb = track.top + track.height / 2 - 8;
   assert.ok(marks.bottom <= thumb + 1, JSON.stringify({ marks, thumb }));

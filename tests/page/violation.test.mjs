@@ -1,4 +1,3 @@
-// @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "./harness.mjs";
@@ -6,7 +5,7 @@ import { caption, cursor, cursorWhere, drawn } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @param {import("playwright-core").Page} page plays fast until it is paused */
+/** @param page plays fast until it is paused */
 async function playOut(page) {
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   await page.keyboard.press("k");
@@ -43,7 +42,6 @@ test("a violation pauses, is the caption, is spoken at once, and its witness is 
 test("the stage says which rule is broken, the page how many properties fell; a picture alone says both", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
   await page.addInitScript(() => {
-    /** @type {Set<string>} */
     const painted = new Set();
     Object.assign(window, { painted });
     const paint = CanvasRenderingContext2D.prototype.fillText;
@@ -55,10 +53,12 @@ test("the stage says which rule is broken, the page how many properties fell; a 
   await page.reload();
   await playOut(page);
   await page.getByRole("button", { name: /1 of \d+ checks failed/ }).waitFor();
-  /** @type {string[]} */
   const painted = await page.evaluate(() => [...Reflect.get(window, "painted")]);
   assert.ok(painted.includes("Rule broken: Half is a majority"), painted.join(", "));
-  assert.deepEqual(painted.filter((text) => text.includes("violated")), []);
+  assert.deepEqual(
+    painted.filter((text) => text.includes("violated")),
+    [],
+  );
   await page.emulateMedia({ media: "print" });
   // What is printed is made ready once nothing else is to do.
   await page.waitForFunction(() => {
