@@ -88,7 +88,7 @@ fn of_a_leader_that_crashes_it_is_told_who_has_its_last_write() {
             _ => "So far, its last write is only on S".to_owned(),
         };
         let crash = format!("You crash S{}, the leader of term 1. {write}", leader.0 + 1);
-        assert!(sentence.starts_with(&crash) && sentence.ends_with(" only.") == (1..3).contains(&copies), "{copies}: {sentence}");
+        assert!(sentence.starts_with(&crash) && sentence.contains(" only ") == (1..3).contains(&copies), "{copies}: {sentence}");
         told.insert(copies);
     }
     assert!([0, 1, 5].iter().all(|copies| told.contains(copies)), "{told:?}");
@@ -140,7 +140,7 @@ fn of_a_request_it_is_told_whom_it_goes_to_and_what_keeps_it() {
     assert_eq!(ask(&mut lab), queued);
     let targets = lab.scene("cluster", &ViewOptions::sized(800.0, 600.0)).expect("a picture").targets();
     let client = targets.into_iter().find(|target| target.id == "node:5").expect("the client").label;
-    assert!(client.ends_with("1 request queued"), "{client}");
+    assert!(client.ends_with("1 request queued, put x 1001: waiting"), "{client}");
     let scene = lab.scene("cluster", &ViewOptions::sized(800.0, 600.0)).expect("a picture");
     let waits = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.content == "1 request queued");
     assert!(scene.shapes.iter().any(waits), "it is seen beneath the client");

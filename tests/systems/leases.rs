@@ -217,7 +217,7 @@ fn what_is_too_much_is_hatched_although_the_others_have_no_room() {
         scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Hatch { .. })).count()
     };
     // One is in the legend.
-    assert_eq!([hatched(500.0), hatched(170.0)], [3 + 1, 1 + 1]);
+    assert_eq!([hatched(500.0), hatched(150.0)], [3 + 1, 1 + 1]);
     at(&mut lab, 1_150 * MS);
     let scene = lab.scene("leases", &ViewOptions::sized(800.0, 500.0)).expect("there is such a view");
     let hatched = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Hatch { .. })).count();
