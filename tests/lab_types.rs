@@ -241,6 +241,7 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
     let mut seen = Seen { types: declarations(DECLARED), count: BTreeMap::new() };
     seen.check("SystemText", &lab.system());
     seen.check("RulesText", &lab.rules());
+    seen.check("HelpText", &lab.help());
     seen.check("TickResult", &TickRow::default());
     lab.set_playing(true);
     lab.set_speed(500.0);

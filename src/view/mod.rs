@@ -8,6 +8,7 @@ pub mod compare;
 pub mod failure;
 pub mod findings;
 mod groups;
+pub mod help;
 mod islands;
 pub mod playback;
 pub mod problem;

@@ -267,6 +267,12 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.system())
     }
 
+    /// The legends of the system's views, and its glossary.
+    #[wasm_bindgen(unchecked_return_type = "HelpText")]
+    pub fn help(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.help())
+    }
+
     /// The operations that clients support in this run, with their arguments.
     #[wasm_bindgen(unchecked_return_type = "Ask[]")]
     pub fn asks(&self) -> JsValue {

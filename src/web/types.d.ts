@@ -117,6 +117,11 @@ export interface SystemText {
  */
 export interface ViewText { id: ViewName; name: string; axis: "stage" | "positions" | "time" | "ahead" | null; least_us: Microseconds }
 
+/** What the symbols of a system's views mean (except the cluster's), and what its terms mean. */
+export interface HelpText { legend: LegendRow[]; glossary: GlossaryRow[] }
+export interface LegendRow { view: ViewName; symbol: string; text: string }
+export interface GlossaryRow { term: string; text: string }
+
 /** A system's breakable rules, settings and properties. */
 export interface RulesText {
   properties: { id: string; name: string; about: string }[];

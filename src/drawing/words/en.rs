@@ -5,6 +5,23 @@
 
 /// Keys and templates. `{me}` is the event's node; the other placeholders are the arguments that the key declares.
 pub(super) static TEXTS: &[(&str, &str)] = &[
+    // Help
+    ("legend.space-time.line", "One lane per node; time runs to the right"),
+    ("legend.space-time.arrow", "A message, from sender to receiver"),
+    ("legend.space-time.cross", "A lost message or a fault"),
+    ("legend.space-time.diamond", "A key event"),
+    ("legend.space-time.ring", "A message arrives, or an event of an imported trace"),
+    ("legend.space-time.square", "A client starts an operation"),
+    ("legend.space-time.small-square", "A timer fires or a disk write completes"),
+    ("legend.space-time.shade", "The node has a special role, such as leader"),
+    ("legend.space-time.dashed-bar", "The node is down, or in transition (in color)"),
+    ("legend.space-time.pale-disc", "Concurrent with the selected event"),
+    ("legend.log.bar", "A committed entry, with its command and term"),
+    ("legend.log.dashed-bar", "An entry that this server does not know to be committed"),
+    ("legend.log.tick", "The server's commit index"),
+    ("legend.log.line", "Applied to the state machine"),
+    ("legend.log.triangle", "Match index: the leader knows that the logs agree up to here"),
+    ("legend.log.hollow-triangle", "Next index: the entry that the leader sends next"),
     // Small words
     ("number.point", "."),
     ("name.client", "client {n}"),

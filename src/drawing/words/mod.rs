@@ -185,6 +185,11 @@ pub fn word(lang: Lang, key: &str) -> &str {
     text(lang, key).unwrap_or_else(|| key.rsplit('.').next().unwrap_or(key))
 }
 
+/// The texts whose keys start with `prefix`, in table order, each with the rest of its key.
+pub(crate) fn with_prefix(lang: Lang, prefix: &str) -> Vec<(&'static str, &'static str)> {
+    english::all().filter_map(|(key, _)| Some((key.strip_prefix(prefix)?, word(lang, key)))).collect()
+}
+
 /// The published name of a property: `Election Safety`.
 pub fn property_name(lang: Lang, property: &str) -> &str {
     text(lang, &format!("{property}.name")).unwrap_or(property)

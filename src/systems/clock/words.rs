@@ -2,6 +2,22 @@
 
 /// Keys and templates.
 pub(super) static TEXTS: &[(&str, &str)] = &[
+    // Help
+    ("glossary.clock.before", "Happened before: A chain of local steps and messages leads from one event to the other."),
+    ("glossary.clock.concurrent", "Concurrent: Neither of two events happened before the other."),
+    ("glossary.clock.lamport", "Lamport clock: A counter that is always higher at an effect than at its cause."),
+    (
+        "glossary.clock.vector",
+        "Vector clock: One counter per process. Comparing two vectors shows whether events are concurrent.",
+    ),
+    ("glossary.clock.version", "Version vector: One counter per replica, summarizing the writes that a value has seen."),
+    ("glossary.clock.dot", "Dot: The id of one write, made of the replica that accepted it and that replica's counter."),
+    ("glossary.clock.sibling", "Siblings: Values of concurrent writes, kept side by side until a later write replaces them."),
+    ("glossary.clock.matrix", "Matrix clock: A process's own vector clock, plus the latest one it knows of every other process."),
+    ("glossary.clock.tree", "Interval tree clock: A causal clock whose ids split and merge as processes join and leave."),
+    ("glossary.clock.hybrid", "Hybrid logical clock: The highest physical time seen so far, plus a counter that breaks ties."),
+    ("glossary.clock.wait", "Commit wait: Delaying a reply until the commit's timestamp is certainly in the past."),
+    ("glossary.clock.skew", "Skew and drift: Skew is the offset between two clocks. Drift is the difference in their rates."),
     // Roles and fields
     ("system.clock", "Clock"),
     ("shelf.order", "Time and ordering"),

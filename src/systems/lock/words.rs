@@ -2,6 +2,29 @@
 
 /// Keys and templates.
 pub(super) static TEXTS: &[(&str, &str)] = &[
+    // Help
+    ("legend.leases.bar", "A client believes it holds the lock, or a node keeps its key. Each client has a color"),
+    ("legend.leases.dashed-bar", "Time left on the lease, by that row's own clock"),
+    ("legend.leases.violated-bar", "More holders than the lock allows"),
+    ("legend.leases.cross", "A key lost in a crash"),
+    ("legend.leases.disc", "An accepted write, with its fencing token in parentheses"),
+    ("legend.leases.struck-ring", "A rejected write"),
+    ("legend.leases.dashed-ring", "A write that the resource is still verifying"),
+    ("legend.leases.tick", "The current time"),
+    ("glossary.lock.lease", "Lease: A lock that expires after its time to live (TTL) unless its holder renews it."),
+    (
+        "glossary.lock.fencing",
+        "Fencing token: A number that grows with every grant. The resource rejects writes with an older one.",
+    ),
+    ("glossary.lock.value", "Lock value: A unique value stored with the key, so that a client releases only its own lock."),
+    ("glossary.lock.redlock", "Redlock: A client holds the lock if it sets a key on a majority of independent nodes in time."),
+    ("glossary.lock.sequencer", "Sequencer: A description of one grant, which the resource can verify with the lock service."),
+    ("glossary.lock.delay", "Lock delay: A wait before an expired lock is granted again, so that late writes can arrive first."),
+    ("glossary.lock.semaphore", "Semaphore: A lock with several permits, each for one holder."),
+    (
+        "glossary.lock.monotonic",
+        "Monotonic clock: Measures elapsed time. It can drift, but unlike the wall clock it never jumps.",
+    ),
     // Roles and fields
     ("system.lock", "Lock"),
     ("shelf.lock", "Locks and leases"),

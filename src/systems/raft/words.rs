@@ -2,6 +2,18 @@
 
 /// Keys and templates.
 pub(super) static TEXTS: &[(&str, &str)] = &[
+    // Help
+    ("glossary.raft.term", "Term: A numbered period with at most one leader. Every election starts a new term."),
+    ("glossary.raft.majority", "Majority (quorum): More than half of the servers. Any two majorities share a server."),
+    ("glossary.raft.committed", "Committed: Describes a log entry that every future leader will have, so servers may apply it."),
+    ("glossary.raft.state-machine", "State machine: The data that results from applying the committed entries in order."),
+    ("glossary.raft.heartbeat", "Heartbeat: A periodic message from the leader that keeps followers from starting an election."),
+    ("glossary.raft.pre-vote", "Pre-vote: A trial election. A server increases its term only if a majority would vote for it."),
+    ("glossary.raft.check-quorum", "Check quorum: A leader steps down when it no longer hears from a majority."),
+    (
+        "glossary.raft.linearizable",
+        "Linearizable: Every operation appears to take effect at one moment between its request and its reply.",
+    ),
     // Raft: names and labels
     ("system.raft", "Raft"),
     ("shelf.agree", "Consensus"),

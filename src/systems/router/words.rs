@@ -2,6 +2,32 @@
 
 /// Keys and templates.
 pub(super) static TEXTS: &[(&str, &str)] = &[
+    // Help
+    ("legend.map.gauge", "A region, filled to its share of capacity in use"),
+    ("legend.map.dashed-square", "A region that DNS does not answer with"),
+    ("legend.map.ring", "The users of one location"),
+    ("legend.map.band", "Traffic: the wider, the more requests"),
+    ("legend.map.stripes", "Failing requests"),
+    ("legend.map.dashed-line", "A faulty link"),
+    ("legend.map.cross", "A crashed node or a blocked link"),
+    ("legend.map.hollow-diamond", "The DNS or payment service"),
+    ("legend.map.eye", "A health checker; the dot means it finds all regions healthy"),
+    ("legend.regions.shade", "First plot: each region's share of requests"),
+    ("legend.regions.line", "Second plot: failed requests per second"),
+    ("legend.regions.curves", "Third plot: p95 latency per location; the selected or slowest is labeled"),
+    ("legend.regions.disc", "A location's median latency (p50) in the last second"),
+    ("legend.regions.tick", "Its p95 latency"),
+    ("legend.regions.ring", "Its p99 latency"),
+    ("glossary.router.resolver", "Resolver: The server that looks up DNS names for users and caches the answers."),
+    ("glossary.router.ttl", "TTL (time to live): How long a resolver may reuse a DNS answer."),
+    ("glossary.router.checker", "Health checker: Probes the regions periodically and reports to DNS which ones are healthy."),
+    (
+        "glossary.router.failover",
+        "Failover and failback: Traffic leaves an unhealthy region, and returns when the region recovers.",
+    ),
+    ("glossary.router.open", "Fail open: If no region is healthy, DNS answers as if all were."),
+    ("glossary.router.canary", "Canary: A new version that gets a small share of the traffic first."),
+    ("glossary.router.percentile", "p50, p95, p99: The latency that 50%, 95% or 99% of requests do not exceed."),
     // In the catalogue and in forms
     ("system.router", "Router"),
     ("shelf.router", "Route users to regions"),

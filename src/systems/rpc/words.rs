@@ -2,6 +2,37 @@
 
 /// Keys and templates.
 pub(super) static TEXTS: &[(&str, &str)] = &[
+    // Help
+    ("legend.requests.bar", "A call whose caller is waiting, in its client's color. c2 7.3 is client 2, call 7, attempt 3"),
+    ("legend.requests.dashed-bar", "A call that is backing off before its next attempt"),
+    ("legend.requests.struck-bar", "An expired request: its caller is no longer waiting"),
+    ("legend.requests.violated-bar", "A call that took effect more than once"),
+    ("legend.plot.line", "Top: calls done in time per second. Bottom: median latency (p50)"),
+    ("legend.plot.dashed-line", "Top: new calls. Bottom: p95 latency"),
+    ("legend.plot.dotted-line", "Top: attempts that reach the server. Bottom: p99 latency"),
+    ("legend.plot.shade", "A fault is active"),
+    ("legend.plot.histogram", "Latencies of recent calls, on a logarithmic scale"),
+    (
+        "glossary.rpc.idempotency",
+        "Idempotency key: A request id that all attempts of a call share, so the server can detect repeats.",
+    ),
+    (
+        "glossary.rpc.backoff",
+        "Backoff and jitter: Backoff is the wait before a retry. Jitter randomizes it to spread retries out.",
+    ),
+    ("glossary.rpc.budget", "Retry budget: A limit on retries that all calls of a client share."),
+    (
+        "glossary.rpc.breaker",
+        "Circuit breaker: Opens after many failures and blocks calls. When half-open, it lets trial calls through.",
+    ),
+    ("glossary.rpc.hedging", "Hedging: Sending another attempt while a slow one is still running. The first reply wins."),
+    ("glossary.rpc.goodput", "Goodput: The calls per second that succeed in time."),
+    ("glossary.rpc.metastable", "Metastable failure: An overload that retries keep going after its cause is gone."),
+    (
+        "glossary.rpc.dead-letter",
+        "Dead-letter queue: Holds requests that failed too often. A redrive sends them back to the worker.",
+    ),
+    ("glossary.rpc.percentile", "p50, p95, p99: The latency that 50%, 95% or 99% of calls do not exceed."),
     // Roles and fields
     ("system.rpc", "RPC"),
     ("shelf.rpc", "Requests and retries"),

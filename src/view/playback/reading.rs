@@ -11,6 +11,7 @@ use crate::sim::trace::Event;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
 use crate::systems::{Number, entry};
 use crate::timeline::{Before, Mark, MarkShape};
+use crate::view::help::HelpText;
 use crate::view::report::{
     About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, LinkRow, MessageRow, NodeRow, NumberRow, OperationRow,
     RulesText, SystemText, VerdictRow, is_action,
@@ -195,6 +196,11 @@ impl Playback {
     /// The system's description.
     pub fn system(&self) -> SystemText {
         self.speech.system(self.session.run().info(), &self.mutants)
+    }
+
+    /// The legends of the system's views, and its glossary.
+    pub fn help(&self) -> HelpText {
+        HelpText::new(self.speech.lang, self.session.run().info())
     }
 
     /// The requests that this run's clients accept, in the system's order. Found by offering the system every form of operation.

@@ -1,0 +1,48 @@
+//! The legends of a system's views and the glossary of its terms.
+
+use crate::contract::inspect::SystemInfo;
+use crate::drawing::words::{self, Lang};
+use serde::Serialize;
+
+/// What Help explains about a system.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct HelpText {
+    /// The symbols of all views except the cluster, whose legend depends on the run.
+    pub legend: Vec<LegendRow>,
+    /// The system's terms, basic ones first.
+    pub glossary: Vec<GlossaryRow>,
+}
+
+/// The text with the key `legend.<view>.<symbol>`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct LegendRow {
+    /// The id of the view.
+    pub view: &'static str,
+    /// A shape that the page can draw, such as `dashed-bar`.
+    pub symbol: &'static str,
+    /// What the shape means in this view.
+    pub text: &'static str,
+}
+
+/// The text with the key `glossary.<system>.<id>`, which reads `Term: Definition.`
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct GlossaryRow {
+    /// The part before the colon.
+    pub term: &'static str,
+    /// The definition.
+    pub text: &'static str,
+}
+
+impl HelpText {
+    /// Collects a system's help from the catalog of sentences.
+    pub fn new(lang: Lang, info: &SystemInfo) -> HelpText {
+        let legend = info.views.iter().flat_map(|&view| {
+            let texts = words::with_prefix(lang, &format!("legend.{view}."));
+            texts.into_iter().map(move |(symbol, text)| LegendRow { view, symbol, text })
+        });
+        let entries = words::with_prefix(lang, &format!("glossary.{}.", info.id));
+        let glossary = entries.into_iter().filter_map(|(_, entry)| entry.split_once(": "));
+        HelpText { legend: legend.collect(), glossary: glossary.map(|(term, text)| GlossaryRow { term, text }).collect() }
+    }
+}
