@@ -268,6 +268,8 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
     seen.all("Fate", &fates);
     seen.all("EntryRow", &lab.log(NodeId(0), 0, u64::MAX));
     seen.all("EventRow", &lab.events(0..u64::MAX));
+    seen.check("TimeBar", &lab.time_bar());
+    seen.check("Searched", &netsplit::view::failure::SearchRow::default());
     seen.all("Mark", &lab.marks());
     seen.all("OperationRow", &lab.operations(usize::MAX));
     lab.seek_time(1_000_000);

@@ -5,6 +5,7 @@
 use super::compile::{Compiled, compile};
 use super::diagnostic::Diagnostic;
 use super::schema::{Action, Level, Network, Scenario};
+use crate::sim::plan::{Cluster, Plan, Workload};
 use crate::systems::{entry, info};
 use std::sync::LazyLock;
 
@@ -35,6 +36,18 @@ pub fn find(id: &str) -> Option<&'static Scenario> {
 pub fn compiled(id: &str) -> Option<Result<Compiled, Vec<Diagnostic>>> {
     let scenario = find(id)?;
     Some(compile(scenario, info(&scenario.system)?))
+}
+
+/// The scenario that a system's empty cluster is modeled on.
+pub fn template(system: &str) -> Option<Compiled> {
+    compiled(entry(system)?.template)?.ok()
+}
+
+/// A cluster with correct rules and no scripted requests or faults. It has a client for each side of a partition.
+pub fn empty_cluster(system: &str) -> Option<Plan> {
+    let plan = template(system)?.plan;
+    let cluster = Cluster { clients: plan.cluster.clients.max(2), ..plan.cluster };
+    Some(Plan { cluster, mutants: Vec::new(), workload: Workload::default(), faults: Vec::new(), ..plan })
 }
 
 /// Does nothing, for crates that still call it.

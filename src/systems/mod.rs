@@ -53,6 +53,8 @@ pub struct Entry {
     pub views: &'static [View],
     /// Where the catalogue offers its scenarios.
     pub shelf: Shelf,
+    /// The scenario whose nodes, settings, network and pace an empty cluster starts with.
+    pub template: &'static str,
     /// The verb with which a form for requests begins; the first that the run understands, if it does not know this one.
     pub usual_verb: &'static str,
     /// The numbers that such a form asks for, by verb; none for verbs that are not listed.

@@ -2,6 +2,7 @@
 
 use super::player::{Player, Stepped};
 use super::predicate::Predicate;
+use super::spans::Spans;
 use super::trace::{Body, Collector, Kinds, Mark, MarkShape, Reading, Recorder, Trace};
 use super::watch::Watch;
 use crate::base::{EventId, Level, NodeId, Note};
@@ -117,6 +118,7 @@ pub(super) struct Branch {
     pub(super) done: Vec<u64>,
     pub(super) missed: Vec<Missed>,
     pub(super) trace: Trace,
+    pub(super) spans: Spans,
     checkpoints: Vec<Checkpoint>,
     pub(super) end_us: u64,
     /// For each goal, where it was first reached.
@@ -186,6 +188,7 @@ impl Tree {
             done: Vec::new(),
             missed: Vec::new(),
             trace: Trace::new(base),
+            spans: Spans::default(),
             checkpoints: Vec::new(),
             end_us: start.moment().at_us,
             goals: Vec::new(),
@@ -223,6 +226,7 @@ impl Tree {
             missed: old.missed.iter().filter(|missed| script.iter().take(carried).any(|i| i.n == missed.n)).cloned().collect(),
             script,
             trace: Trace::new(from),
+            spans: old.spans.before(from),
             checkpoints: Vec::new(),
             end_us: player.moment().at_us,
             goals: old.goals.iter().map(|goal| goal.filter(|position| *position <= from)).collect(),
@@ -342,6 +346,8 @@ impl Tree {
             self.keep(id, player.clone());
         }
         if let Stepped::Acted(event) | Stepped::Event(event) = stepped {
+            let branch = self.branch_mut(id);
+            branch.spans.record(player.run(), event, position - 1, branch.trace.noted_role);
             self.record_violations(id, player, event);
         }
         news.goal = self.check_goals(id, player);

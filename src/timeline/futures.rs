@@ -61,6 +61,36 @@ pub enum Outcome {
     Exhausted,
 }
 
+/// The faults that a search has injected, summed over its futures, and how far it has looked.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
+pub struct Tried {
+    /// Nodes crashed.
+    pub crashes: u64,
+    /// Nodes paused or slowed down.
+    pub pauses: u64,
+    /// Partitions of any shape.
+    pub partitions: u64,
+    /// Changes that make links lose, delay, duplicate, reorder or hold messages.
+    pub link_faults: u64,
+    /// Zero unless the run has disk faults of its own.
+    pub disk_faults: u64,
+    /// The length of the longest future.
+    pub ahead_us: u64,
+}
+
+impl Tried {
+    fn count(&mut self, action: &Action) {
+        match action {
+            Action::Crash(_) => self.crashes += 1,
+            Action::Pause(_) | Action::Slow { service_us: 1.., .. } => self.pauses += 1,
+            Action::Cut(_) => self.partitions += 1,
+            Action::Channel(_) | Action::Clog { .. } | Action::SwizzleClog { .. } | Action::Hold(_) => self.link_faults += 1,
+            Action::Disk { .. } => self.disk_faults += 1,
+            _ => {}
+        }
+    }
+}
+
 /// A search of the futures of a moment.
 pub struct Futures {
     start: Player,
@@ -71,6 +101,9 @@ pub struct Futures {
     seed: u64,
     /// Properties whose violations the search ignores.
     known: Vec<String>,
+    /// The only property that the search looks for, if one was named.
+    wanted: Option<&'static str>,
+    tried: Tried,
     runs: u64,
     events: u64,
     under_way: Option<Future>,
@@ -94,7 +127,7 @@ impl Session {
         let known = fallen.map(|verdict| verdict.property.to_owned()).chain(self.played_on().iter().cloned()).collect();
         let past = plan.interventions.iter().take(start.next_intervention()).cloned().collect();
         let seed = mix(plan.seed, Purpose::Search, start.fingerprint().0 as u64, start.moment().at_us);
-        Futures { start, plan, past, seed, known, runs: 0, events: 0, under_way: None }
+        Futures { start, plan, past, seed, known, wanted: None, tried: Tried::default(), runs: 0, events: 0, under_way: None }
     }
 
     /// Whether a search started from the current cursor.
@@ -106,6 +139,24 @@ impl Session {
 }
 
 impl Futures {
+    /// Restricts a new search to one property, so that futures continue past other violations. It finds nothing if that
+    /// property is already violated.
+    pub fn only(self, property: &'static str) -> Futures {
+        let verdicts = self.start.run().verdicts();
+        let ignored = verdicts.iter().filter(|verdict| verdict.property != property || verdict.status == Status::Violated);
+        Futures { known: ignored.map(|verdict| verdict.property.to_owned()).collect(), wanted: Some(property), ..self }
+    }
+
+    /// The property given to [`only`](Futures::only).
+    pub fn wanted(&self) -> Option<&'static str> {
+        self.wanted
+    }
+
+    /// The faults injected so far.
+    pub fn tried(&self) -> Tried {
+        self.tried
+    }
+
     /// Futures that were tried to their end.
     pub fn runs(&self) -> u64 {
         self.runs
@@ -145,7 +196,13 @@ impl Futures {
             if left == 0 {
                 return None;
             }
-            if let Stepped::Event(_) | Stepped::Acted(_) = future.player.step(&future.script, &mut NoTrace) {
+            let next = future.script.get(future.player.next_intervention());
+            let stepped = future.player.step(&future.script, &mut NoTrace);
+            if let (Stepped::Acted(_), Some(done)) = (&stepped, next) {
+                self.tried.count(&done.action);
+            }
+            if let Stepped::Event(event) | Stepped::Acted(event) = stepped {
+                self.tried.ahead_us = self.tried.ahead_us.max(event.at_us.saturating_sub(self.start.moment().at_us));
                 (self.events, left) = (self.events + 1, left - 1);
                 if let Some(failure) = future.fell(&self.known) {
                     self.runs += 1;

@@ -24,6 +24,7 @@ pub mod predicate;
 pub mod replay;
 pub mod session;
 pub mod shortest;
+pub mod spans;
 pub mod trace;
 pub mod watch;
 

@@ -1,7 +1,7 @@
 //! The trace as the session keeps it: events and notes in segments, marks, summaries.
 
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place};
+use crate::base::{EventId, Fill, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place};
 use crate::sim::trace::{Event, EventKind, Sink};
 use std::ops::Range;
 
@@ -264,11 +264,13 @@ pub(super) struct Trace {
     segments: Vec<Segment>,
     marks: Vec<Mark>,
     full_bytes: usize,
+    /// The fill of the role that the notes of the last event announced.
+    pub(super) noted_role: Option<Fill>,
 }
 
 impl Trace {
     pub(super) fn new(base: u64) -> Trace {
-        Trace { base, segments: Vec::new(), marks: Vec::new(), full_bytes: 0 }
+        Trace { base, segments: Vec::new(), marks: Vec::new(), full_bytes: 0, noted_role: None }
     }
 
     /// Position after the last event.
@@ -295,6 +297,7 @@ impl Trace {
         if self.segments.last().is_none_or(Segment::full) {
             self.segments.push(Segment { first: self.end(), body: Some(Body::default()), ..Segment::default() });
         }
+        self.noted_role = None;
         let position = self.end();
         let level = event.class().level;
         if let Some(shape) = mark_of(event) {
@@ -306,6 +309,7 @@ impl Trace {
     }
 
     fn push_note(&mut self, note: &Note, kinds: &mut Kinds, reading: Reading) {
+        self.noted_role = note.kind.role.map(|(_, fill)| fill).or(self.noted_role);
         let Some(segment) = self.segments.last_mut() else { return };
         if let Some(level) = segment.levels.last_mut() {
             *level = (*level).min(note.kind.level as u8);

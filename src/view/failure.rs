@@ -3,6 +3,7 @@
 use super::playback::{Playback, Spent};
 use crate::drawing::words;
 use crate::sim::plan::Intervention;
+use crate::timeline::futures::Tried;
 use crate::timeline::{BranchName, Error, Failure, Futures, Graft, Shortest};
 use serde::Serialize;
 
@@ -13,6 +14,8 @@ pub struct SearchRow {
     pub runs: u64,
     /// Events that were executed.
     pub events: u64,
+    /// The faults that were injected.
+    pub tried: Tried,
     /// A failure, once one was found.
     pub found: Option<FailureRow>,
 }

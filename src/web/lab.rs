@@ -82,7 +82,7 @@ pub(super) struct OpenLab {
 impl Lab {
     /// Opens a built-in scenario or a plan, either from `plan()` or your own. Given both, it runs the plan with the scenario's
     /// texts and steps. It also opens a link from `link()` at the link's cursor; a long replay continues in `tick`, and `arrive`
-    /// waits for it.
+    /// waits for it. Given only a system, it opens an empty cluster.
     #[wasm_bindgen(unchecked_return_type = "Result<Lab>")]
     pub fn open(
         #[wasm_bindgen(unchecked_param_type = "LabSource")] source: JsValue,
@@ -110,7 +110,7 @@ impl Lab {
         let seed = read.property(source, "seed", "source")?;
         let plan = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) };
         let (plan, lesson) = match (plan, id) {
-            (None, None) => return Err(read.problem("bad-source", "source", &[])),
+            (None, None) => (empty_cluster(read, source)?, None),
             (Some(plan), None) => (plan, None),
             (None, Some(id)) => {
                 let compiled = built_in(read, &id)?;
@@ -142,6 +142,13 @@ impl From<OpenLab> for Lab {
     }
 }
 
+fn empty_cluster(read: Arguments, source: &JsValue) -> Fallible<Plan> {
+    let system = read.property(source, "system", "source")?;
+    let choices: Vec<_> = systems::SYSTEMS.iter().map(|entry| (entry.id, entry.id)).collect();
+    let system = (!is_absent(&system)).then(|| read.choice(&system, "source.system", &choices)).transpose()?;
+    system.and_then(library::empty_cluster).ok_or_else(|| read.problem("bad-source", "source", &[]))
+}
+
 pub(super) fn built_in(read: Arguments, id: &str) -> Fallible<scenario::Compiled> {
     let unknown = || read.problem("unknown-scenario", "source.scenario", &[("scenario", id)]);
     library::compiled(id).ok_or_else(unknown)?.map_err(|wrong| match wrong.first() {
@@ -170,7 +177,8 @@ impl OpenLab {
         let seed = plan.seed.to_string();
         let session = Session::open(plan, timeline::Config::default(), systems::open)?;
         let goals = lesson.as_ref().map(Goals::from);
-        let pace = lesson.as_ref().map_or(33, |lesson| lesson.pace_us_per_ms);
+        let usual_pace = || library::template(session.run().info().id).map_or(33, |template| template.lesson.pace_us_per_ms);
+        let pace = lesson.as_ref().map_or_else(usual_pace, |lesson| lesson.pace_us_per_ms);
         let mut playback = Playback::new(session, lang, goals.unwrap_or_default(), pace as f64);
         if start_us > 0 {
             playback.seek_time(start_us);

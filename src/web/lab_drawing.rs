@@ -63,6 +63,14 @@ pub(super) struct Picture {
 
 #[wasm_bindgen]
 impl Lab {
+    /// The left and right end of the chips for broken rules, at the top of a picture of this width that is painted with
+    /// `verdicts_elsewhere`; null if no rule is broken.
+    #[wasm_bindgen(js_name = brokenRuleChips, unchecked_return_type = "[number, number] | null")]
+    pub fn broken_rule_chips(&self, #[wasm_bindgen(unchecked_param_type = "number")] width: JsValue) -> JsValue {
+        let width = width.as_f64().filter(|width| (1.0..=SIDE_MAX).contains(width));
+        self.get(JsValue::NULL, |opened| opened.playback.broken_rule_chips(width?))
+    }
+
     /// Paints a view onto a canvas, whose bitmap is made to fit.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn paint(

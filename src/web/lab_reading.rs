@@ -7,6 +7,7 @@ use super::promises::promise;
 use crate::base::{Level, NodeId};
 use crate::scenario::predicate::Shown;
 use crate::sim::plan::Action;
+use crate::view::playback::TimeBarRow;
 use crate::view::report::{self};
 use js_sys::Promise;
 use serde::Serialize;
@@ -137,6 +138,12 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "Mark[]")]
     pub fn marks(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.marks())
+    }
+
+    /// The leaders, lock holders, partitions, commits, faults and violations of this branch.
+    #[wasm_bindgen(js_name = timeBar, unchecked_return_type = "TimeBar")]
+    pub fn time_bar(&self) -> JsValue {
+        self.get(row(&TimeBarRow::default()), |opened| opened.playback.time_bar())
     }
 
     /// The last operations of clients, oldest first; at most ten thousand.

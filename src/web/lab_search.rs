@@ -26,8 +26,8 @@ pub(super) type Searching = Rc<RefCell<Option<Box<Futures>>>>;
 #[wasm_bindgen]
 impl Lab {
     /// Searches timelines that continue from the cursor for one that violates a property, within the limits in the options.
-    /// Another search from the same cursor continues where the last one ended. A failure becomes a new branch; the cursor does
-    /// not move. The lab stays usable during the search, and `searched` reports progress.
+    /// Another search for the same property from the same cursor continues where the last one ended. A failure becomes a new
+    /// branch; the cursor does not move. The lab stays usable during the search, and `searched` reports progress.
     #[wasm_bindgen(js_name = searchFailure, unchecked_return_type = "Promise<Result<Searched>>")]
     pub fn search_failure(&self, #[wasm_bindgen(unchecked_optional_param_type = "SearchOptions")] options: JsValue) -> Promise {
         let searching = Rc::clone(&self.searching);
@@ -37,11 +37,16 @@ impl Lab {
                 read.whole_or(&read.property(&options, name, "options")?, place, WHOLE_MAX, default)
             };
             let (runs, events) = (more("runs", "options.runs", RUNS)?, more("events", "options.events", EVENTS)?);
+            let wanted = wanted_property(opened, read, &options)?;
             let mut slot = searching.try_borrow_mut().map_err(|_| read.problem("busy", "", &[]))?;
-            let known = slot.take().filter(|known| opened.playback.session().is_at(known));
+            let known = slot.take().filter(|known| known.wanted() == wanted && opened.playback.session().is_at(known));
             let futures = known.unwrap_or_else(|| {
                 opened.playback.settle();
-                Box::new(opened.playback.futures())
+                let futures = opened.playback.futures();
+                Box::new(match wanted {
+                    Some(property) => futures.only(property),
+                    None => futures,
+                })
             });
             let limits = Limits { runs: futures.runs().saturating_add(runs), events: futures.events().saturating_add(events) };
             *slot = Some(futures);
@@ -101,8 +106,14 @@ impl Lab {
     }
 }
 
+fn wanted_property(opened: &OpenLab, read: Arguments, options: &JsValue) -> Fallible<Option<&'static str>> {
+    let property = read.property(options, "property", "options")?;
+    let choices: Vec<_> = opened.playback.session().run().info().properties.iter().map(|id| (*id, *id)).collect();
+    (!is_absent(&property)).then(|| read.choice(&property, "options.property", &choices)).transpose()
+}
+
 fn searched(futures: &Futures) -> SearchRow {
-    SearchRow { runs: futures.runs(), events: futures.events(), found: None }
+    SearchRow { runs: futures.runs(), events: futures.events(), tried: futures.tried(), found: None }
 }
 
 fn search_slice(

@@ -35,14 +35,15 @@ export interface PanicReport {
 export type LabSource =
   | { scenario: string; seed?: number | bigint | string; plan?: object }
   | { plan: object; seed?: number | bigint | string }
+  | { system: string; seed?: number | bigint | string }
   | { link: Uint8Array };
 /** A language code. Languages other than English must be added with `addLanguage`. */
 export type Lang = "en" | "de";
 export interface LabOptions { lang?: Lang }
 export interface JobOptions { signal?: AbortSignal }
 export interface RunUntilOptions extends JobOptions { limit_us?: Microseconds }
-/** Limits on how many more timelines to try and how many more events to execute. */
-export interface SearchOptions extends JobOptions { runs?: number; events?: number }
+/** Limits on how many more timelines to try and how many more events to execute. With `property`, other violations are ignored. */
+export interface SearchOptions extends JobOptions { runs?: number; events?: number; property?: string }
 
 export type FaultKind = "crash" | "pause" | "cut" | "messages" | "clock" | "disk";
 export interface ScenarioCard {
@@ -231,6 +232,8 @@ export interface Searched {
   /** The number of timelines tried to their end. */
   runs: number;
   events: number;
+  /** The faults injected in all timelines together, and the length of the longest timeline. */
+  tried: { crashes: number; pauses: number; partitions: number; link_faults: number; disk_faults: number; ahead_us: Microseconds };
   found: Failure | null;
 }
 /** A minimized failure. */
@@ -390,6 +393,14 @@ export interface Mark {
   event: number;
   shape: "epoch" | "commit" | "fault" | "violation" | "intervention";
   label: string;
+}
+/** The contents of the time bar. An end is null if the period still lasts at the end of the branch. */
+export interface TimeBar {
+  /** Leaders and lock holders. `hue` is 1 to 4, and `labels` are alternatives, longest first. */
+  roles: { from_us: Microseconds; to_us: Microseconds | null; hue: number; labels: string[] }[];
+  partitions: [Microseconds, Microseconds | null][];
+  commits_us: Microseconds[];
+  marks: { at_us: Microseconds; shape: "fault" | "violation" | "intervention"; label: string }[];
 }
 export interface OperationRow {
   client: NodeId;

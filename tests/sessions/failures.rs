@@ -199,3 +199,30 @@ fn the_shortest_run_needs_all_that_is_left_in_it() {
     assert!(lab.session().run().verdicts().iter().any(|v| v.property == row.property && v.status == Status::Violated));
     assert!(lab.shortest("no-such-property").is_none());
 }
+
+#[test]
+fn a_search_for_one_property_goes_past_other_violations() {
+    let scenario = library::of_mutant("raft", "no_persist_vote").expect("it has a scenario");
+    let plan = library::compiled(&scenario.id).expect("it exists").expect("it compiles").plan;
+    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan opens");
+    let first = |mut futures: timeline::Futures| match futures.slice(Limits { runs: 1, events: u64::MAX }, u64::MAX) {
+        Some(Outcome::Failure(failure)) => Some(failure.property),
+        _ => None,
+    };
+    assert_eq!(first(session.futures()), Some("monotonic-term"));
+    assert_eq!(first(session.futures().only("election-safety")), Some("election-safety"));
+}
+
+#[test]
+fn a_search_in_any_empty_cluster_counts_the_faults_it_tried() {
+    for system in netsplit::systems::SYSTEMS {
+        let mut futures = lab(library::empty_cluster(system.id).expect(system.id)).futures();
+        let mut faults_after = |runs| {
+            assert_eq!(futures.slice(Limits { runs, events: u64::MAX }, u64::MAX), Some(Outcome::Exhausted), "{}", system.id);
+            let tried = futures.tried();
+            tried.crashes + tried.pauses + tried.partitions + tried.link_faults
+        };
+        assert_eq!(faults_after(2), 0, "the first two futures have no faults");
+        assert!(faults_after(9) > 0, "{}", system.id);
+    }
+}

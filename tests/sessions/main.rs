@@ -5,3 +5,4 @@ mod failures;
 mod fork;
 mod playback;
 mod search;
+mod time_bar;

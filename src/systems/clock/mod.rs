@@ -48,6 +48,7 @@ pub static ENTRY: Entry = Entry {
     beside_others: &[],
     views: &[],
     shelf: Shelf { id: "order", broken_rules: false },
+    template: "clock/vectors-tell",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("broadcast", &[VALUE])],
 };

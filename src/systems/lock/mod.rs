@@ -51,6 +51,7 @@ pub static ENTRY: Entry = Entry {
     beside_others: &[],
     views: &[views::leases::VIEW, log_grid::VIEW],
     shelf: Shelf { id: "lock", broken_rules: true },
+    template: "lock/holder-crash",
     usual_verb: "acquire",
     numbers: &[("write", &[VALUE]), ("use", &[WORK_MS, VALUE]), ("read", &[WORK_MS])],
 };

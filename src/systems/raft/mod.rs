@@ -46,6 +46,7 @@ pub static ENTRY: Entry = Entry {
     beside_others: &[],
     views: &[log_grid::VIEW],
     shelf: Shelf { id: "agree", broken_rules: false },
+    template: "raft/leader-crash",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("append", &[VALUE]), ("cas", &[EXPECTED, NEW])],
 };

@@ -47,6 +47,7 @@ pub static ENTRY: Entry = Entry {
     views: &[views::map::VIEW, views::regions::VIEW],
     shelf: Shelf { id: "router", broken_rules: true },
     beside_others: &[],
+    template: "router/region-down",
     usual_verb: "pay",
     numbers: &[("pay", &[AMOUNT]), ("weigh", &[WEIGHT]), ("fail", &[PERCENT]), ("slow", &[DELAY])],
 };

@@ -56,6 +56,7 @@ pub static ENTRY: Entry = Entry {
     ],
     views: &[views::requests::VIEW, views::plot::VIEW],
     shelf: Shelf { id: "rpc", broken_rules: true },
+    template: "rpc/first-call",
     usual_verb: "charge",
     numbers: &[("charge", &[AMOUNT]), ("faulty", &[AMOUNT]), ("reuse", &[AMOUNT, CALL])],
 };

@@ -7,6 +7,7 @@ use crate::sim::plan::Intervention;
 use crate::sim::trace::{Event, NoTrace};
 use crate::timeline::branch::BranchId;
 use crate::timeline::player::{Player, Stepped};
+use crate::timeline::spans::Span;
 use crate::timeline::trace::Mark;
 use std::ops::Range;
 
@@ -146,6 +147,16 @@ impl Session {
     /// Marks of the current branch, in order.
     pub fn marks(&self) -> Vec<Mark> {
         self.tree.marks(self.here.branch)
+    }
+
+    /// Spans of the current branch, in the order of their starts.
+    pub fn spans(&self) -> &[Span] {
+        self.tree.branch(self.here.branch).spans.all()
+    }
+
+    /// The properties violated on the current branch, each with the index of the violating event.
+    pub fn violated(&self) -> &[(&'static str, u64)] {
+        &self.tree.branch(self.here.branch).violations
     }
 
     /// Number of events in each of `buckets` equal parts of a span of time, microseconds.

@@ -52,6 +52,14 @@ impl Playback {
         if self.stage_chips(options).is_empty() { 0.0 } else { STRIP }
     }
 
+    /// The left and right end of the chips for broken rules, on a stage of this width that shows no verdicts.
+    pub fn broken_rule_chips(&self, width: f64) -> Option<(f64, f64)> {
+        let chips = self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
+        let first = chips.iter().position(|chip| !chip.violated)?;
+        let end = |chips: &[Chip]| draw_chips(&mut Vec::new(), chips, Point::new(12.0, 0.0), width);
+        Some((end(&chips[..first]), end(&chips).min(width)))
+    }
+
     /// The chips shown in every view: a run that differs from its link, violations and broken rules.
     pub(in crate::view) fn stage_chips(&self, options: &ViewOptions) -> Vec<Chip> {
         let Speech { lang, names } = self.speech;

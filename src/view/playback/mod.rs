@@ -7,8 +7,10 @@ mod drawing;
 mod links;
 mod reading;
 mod rows;
+mod time_bar;
 
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
+pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
 
 use super::groups::Groups;
 use super::report::{EventRow, Speech};

@@ -94,13 +94,30 @@ impl Drawing<'_> {
     pub(super) fn names(&mut self) {
         let size = name_size(self.look);
         let x = if is_narrow(self.look) { 4.0 } else { 8.0 };
-        for (row, lane) in self.visible_rows() {
-            let name = self.graph.lanes()[lane as usize].name.clone();
-            let text = shortened(&name, self.metrics.left - x - 8.0, size);
+        let rows = self.visible_rows();
+        let names: Vec<&str> = rows.iter().map(|(_, lane)| &*self.graph.lanes()[*lane as usize].name).collect();
+        for (&(row, lane), &name) in rows.iter().zip(&names) {
+            let text = distinctive(name, &names, self.metrics.left - x - 8.0, size);
             let shape = Shape::text(Point::new(x, self.metrics.y(row)), text, size).anchored(Anchor::Start).bold().rimmed();
             self.scene.push(if self.look.spoken { shape.named(format!("node:{lane}"), name) } else { shape });
         }
     }
+}
+
+/// Shortens a name. If its beginning would look like another name, it shows the part that differs instead.
+fn distinctive(name: &str, names: &[&str], room: f64, size: f64) -> String {
+    let plain = shortened(name, room, size);
+    let Some(shown) = plain.strip_suffix('\u{2026}') else { return plain };
+    let shared = |other: &&str| name.chars().zip(other.chars()).take_while(|(a, b)| a == b).count();
+    let alike: Vec<usize> = names.iter().filter(|other| **other != name && other.starts_with(shown)).map(shared).collect();
+    let Some((&first, &last)) = alike.iter().min().zip(alike.iter().max()) else { return plain };
+    let letters: Vec<char> = name.chars().collect();
+    // Show whole words and numbers where they fit.
+    let start = letters[..first].iter().rposition(|letter| !letter.is_alphanumeric()).map_or(0, |at| at + 1);
+    let end = (last + letters[last..].iter().take_while(|letter| letter.is_numeric()).count().max(1)).min(letters.len());
+    let tail = |from: usize| shortened(&['\u{2026}'].iter().chain(&letters[from..]).collect::<String>(), room, size);
+    let reaches_end = |from: &usize| from + tail(*from).trim_matches('\u{2026}').chars().count() >= end;
+    (start.max(end.saturating_sub(shown.len()))..end).find(reaches_end).map_or(plain, tail)
 }
 
 /// As much of a name as there is room for.
@@ -117,4 +134,21 @@ fn shortened(name: &str, room: f64, size: f64) -> String {
     }
     short.push('\u{2026}');
     short
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn long_names_keep_the_part_that_tells_them_apart() {
+        let threads = ["main", "niosocket-server-1", "niosocket-server-12", "niosocket-client-1", "niosocket-client-2", "größe"];
+        let names = threads.map(|thread| format!("42795@jvoldemortThread[{thread},5,main]"));
+        let names = names.each_ref().map(String::as_str);
+        for (name, part) in names.iter().zip(["main", "server-1,", "server-12", "client-1", "client-2", "größe"]) {
+            let short = distinctive(name, &names, 132.0, 13.0);
+            assert!(short.contains(part) && short.len() < name.len(), "{short}");
+        }
+        assert_eq!(distinctive("S1", &["S1", "S10"], 132.0, 13.0), "S1");
+    }
 }
