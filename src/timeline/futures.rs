@@ -231,9 +231,16 @@ impl Futures {
         let faults = if n.is_multiple_of(2) { self.faults(n, seed) } else { Vec::new() };
         let after = |at_us| Moment { at_us, executed: 0 }.max(now);
         let redraw = (now, Action::Redraw(seed as u32));
-        let done = [redraw].into_iter().chain(faults.into_iter().map(|(at_us, action)| (after(at_us), action)));
+        let mut done: Vec<_> =
+            [redraw].into_iter().chain(faults.into_iter().map(|(at_us, action)| (after(at_us), action))).collect();
+        // The user's later requests may be the only workload that the run has.
+        let later = self.plan.interventions.iter().skip(self.past.len());
+        for request in later.filter(|later| matches!(later.action, Action::Request { .. })) {
+            let at = after(request.at.at_us);
+            done.insert(done.partition_point(|(other, _)| *other <= at), (at, request.action.clone()));
+        }
         let first = self.past.iter().map(|done| done.n.saturating_add(1)).max().unwrap_or(0);
-        let done = done.zip(first..).map(|((at, action), n)| Intervention { at, n, action });
+        let done = done.into_iter().zip(first..).map(|((at, action), n)| Intervention { at, n, action });
         self.past.iter().cloned().chain(done).collect()
     }
 

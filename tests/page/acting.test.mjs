@@ -326,7 +326,7 @@ test("a rule switched on keeps the run before, with its branches", async (t) => 
   await page.waitForFunction(() => document.querySelectorAll(".branches .branch").length === 2);
   assert.deepEqual(await branches(page), kept);
   assert.equal(await page.getByRole("switch", { name: "no_persist_vote" }).isChecked(), false);
-  await page.getByRole("button", { name: /^Back to A server votes again after a restart/ }).click();
+  await page.getByRole("button", { name: /^Back to the run with "Vote not saved to disk"/ }).click();
   await page.locator("netsplit-views [role=status]", { hasText: "Vote not saved to disk" }).waitFor();
 });
 

@@ -17,6 +17,7 @@ test("shelves by what one wants; the whole card is one link; the run keeps its p
   assert.match(page.url(), /#scenarios$/);
   assert.deepEqual(await layer(page).getByRole("heading", { level: 3 }).allInnerTexts(), [
     "Start here",
+    "Start with an empty cluster",
     "Consensus",
     "Time and ordering",
     "Locks and leases",

@@ -54,7 +54,7 @@ test("a search can be stopped, goes on where it was, and says that it is no proo
   await page.getByRole("button", { name: "Stop the search" }).click();
   const longer = page.getByRole("button", { name: "Keep searching" });
   await longer.waitFor();
-  const text = await told(page).innerText();
+  const text = await told(page).locator("p").first().innerText();
   assert.match(text, /^No violation in [\d,]+ runs, [\d,]+ events\. This is not a proof\.$/);
   const runs = Number(/in ([\d,]+)/.exec(text)?.[1]?.replaceAll(",", ""));
   await longer.click();

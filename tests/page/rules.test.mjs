@@ -83,7 +83,7 @@ test("Rules shows every rule with its source, right and wrong lines beside each 
       .innerText(),
     /return true;/,
   );
-  assert.match(await broken.innerText(), /Leader Completeness is violated\. A committed entry is overwritten/);
+  assert.match(await broken.innerText(), /can violate Leader Completeness\. A committed entry is overwritten/);
   assert.equal(await rules.locator(".variant").count(), await rules.getByRole("switch").count());
   assert.equal(await rules.locator(".variant").count(), await rules.locator(".sides").count());
   const apart = await rules.locator(".sides").evaluateAll(
@@ -96,22 +96,6 @@ test("Rules shows every rule with its source, right and wrong lines beside each 
   assert.equal(apart, 0, "right and wrong lines stand beside each other");
   const wider = await page.locator(".panel-body").evaluate((body) => body.scrollWidth - body.clientWidth);
   assert.equal(wider, 0, "nothing scrolls sideways");
-});
-
-test("breaking a rule opens its scenario; mended and broken again there, it runs that again", async (t) => {
-  const { page } = await lab.visit(t, calm);
-  const broken = page.locator("netsplit-views [role=status]", { hasText: "Old entries committed by counting" });
-  await openTab(page, "Rules");
-  await page.getByRole("switch", { name: "fig8" }).click();
-  await page.locator(".crumb", { hasText: "A committed entry is overwritten" }).waitFor();
-  assert.match(page.url(), /#raft\/fig8$/);
-  assert.equal(await page.getByRole("switch", { name: "fig8" }).isChecked(), true);
-  await broken.waitFor();
-  await page.getByRole("switch", { name: "fig8" }).click();
-  await broken.waitFor({ state: "detached" });
-  await page.getByRole("switch", { name: "fig8" }).click();
-  await broken.waitFor();
-  assert.match(await page.locator(".crumb").innerText(), /A committed entry is overwritten/);
 });
 
 test("whichever tab is open, the stage keeps its size", async (t) => {

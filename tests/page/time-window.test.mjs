@@ -6,7 +6,6 @@ import { cursor, cursorWhere, go, pause, until } from "./reading.mjs";
 
 const lab = laboratory();
 
-/** @param page what the scrubber reaches, microseconds, and where its thumb is in the page */
 const bar = (page) =>
   page.getByRole("slider").evaluate((element) => {
     const range = element;
@@ -15,10 +14,8 @@ const bar = (page) =>
     return { from, to, at, x: left + 8 + ((at - from) / (to - from)) * (width - 16) };
   });
 
-/** @param wanted waits for it */
 const barWhere = (page, wanted) => until(page, () => bar(page), wanted);
 
-/** @param page plays as fast as possible, far beyond what can be looked at as a whole */
 async function playLong(page) {
   await page.locator("netsplit-zoom").waitFor({ state: "attached" });
   await page.getByLabel("Speed").selectOption({ label: "full speed" });
@@ -134,14 +131,15 @@ test("marks and forks outside of the window are not drawn", async (t) => {
   await page.getByRole("button", { name: "Fork", exact: true }).click();
   const forks = page.locator("netsplit-forks text");
   await forks.waitFor();
-  const election = page.locator(".scrubber .marks .epoch");
-  assert.equal(await election.count(), 1);
+  await page.evaluate(() => (document.querySelector("netsplit-lab")).app.actions.act({ clock: { node: 0, act: { jump: 1 } } }));
+  const flag = page.locator(".scrubber g.intervention");
+  await flag.waitFor();
   await playLong(page);
   await barWhere(page, ({ from }) => from > 0);
-  await election.waitFor({ state: "detached" });
+  await flag.waitFor({ state: "detached" });
   assert.equal(await forks.count(), 0);
   await page.keyboard.press("Home");
-  await election.waitFor({ state: "attached" });
+  await flag.waitFor({ state: "attached" });
   await forks.waitFor();
 });
 

@@ -113,21 +113,21 @@ test("a run that goes on without a story is not said to have ended", async (t) =
   assert.fail("heartbeats alone are no story");
 });
 
-test("marks stand above the thumb, and what they mean is said below", async (t) => {
+test("the thumb runs along the leaders, and what the marks mean is said below", async (t) => {
   const { page } = await lab.visit(t, { calm: true, size: { width: 768, height: 1024 } });
-  await page.locator("netsplit-zoom li", { hasText: "new leader" }).waitFor();
+  await page.locator("netsplit-zoom li", { hasText: "leader or lock holder" }).waitFor();
   const { marks, track, key, stage, bar } = await page.evaluate(() => {
     const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
     return {
-      marks: box(".scrubber .marks path"),
+      marks: box(".scrubber .epoch rect"),
       track: box(".scrubber input"),
       key: box("netsplit-zoom ul"),
       stage: box("netsplit-views > :last-child"),
       bar: box("netsplit-time"),
     };
   });
-  const thumb = track.top + track.height / 2 - 8;
-  assert.ok(marks.bottom <= thumb + 1, JSON.stringify({ marks, thumb }));
+  const thumb = track.top + track.height / 2;
+  assert.ok(Math.abs(marks.top + marks.height / 2 - thumb) <= 1, JSON.stringify({ marks, thumb }));
   assert.ok(key.top >= track.bottom && key.bottom <= bar.bottom, JSON.stringify({ key, track, bar }));
   assert.equal(Math.round(track.right), Math.round(stage.right), "the time reaches as far as what stands above it");
   await page.getByRole("button", { name: "Crash the leader" }).click();

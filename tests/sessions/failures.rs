@@ -4,7 +4,7 @@ use netsplit::base::NodeId;
 use netsplit::contract::inspect::Status;
 use netsplit::drawing::words::Lang;
 use netsplit::scenario::{Link, compile, library};
-use netsplit::sim::plan::{Action, ClockAct, Intervention, Plan};
+use netsplit::sim::plan::{Action, ClockAct, Intervention, Operation, Plan};
 use netsplit::systems::{info, open};
 use netsplit::timeline::{self, Failure, Limits, Outcome, Session, Stop};
 use netsplit::view::failure::FailureRow;
@@ -225,4 +225,20 @@ fn a_search_in_any_empty_cluster_counts_the_faults_it_tried() {
         assert_eq!(faults_after(2), 0, "the first two futures have no faults");
         assert!(faults_after(9) > 0, "{}", system.id);
     }
+}
+
+#[test]
+fn futures_keep_the_requests_that_the_user_makes_later() {
+    let mut lab = lab(library::empty_cluster("raft").expect("a system"));
+    let operation = Operation { verb: "put".into(), key: "x".into(), args: vec![1], target: None };
+    let request = Action::Request { client: NodeId(5), operation };
+    lab.act(request.clone()).expect("it runs");
+    lab.seek_time(0);
+    lab.work(&mut |_| false);
+    let mut futures = lab.futures();
+    while futures.runs() < 4 || futures.script().is_empty() {
+        futures.slice(Limits { runs: 5, events: u64::MAX }, 1);
+    }
+    assert!(futures.script().iter().any(|done| (done.at.at_us, &done.action) == (START_US, &request)));
+    assert!(futures.script().is_sorted_by_key(|done| done.at));
 }

@@ -160,6 +160,8 @@ export class Look {
     if (witness.event_n !== null) await this.time.lookUp(witness.event_n + 1);
     else await this.time.seekTime(witness.at_us);
     this.caption.show({ text: verdict.text, event: null, verdict });
+    // That tab lists the events. It takes the focus only if it replaces a tab that may have had it.
+    if (this.tab !== "properties") this.openPanel("properties", this.tab !== null);
   }
 
   /** What the lab says of a view: what it shows a part of. */

@@ -128,7 +128,9 @@ export class Navigation {
     if (isLink(hash)) return this.#openLink(hash, left);
     const address = parseAddress(hash);
     const scenario = address.scenario ?? HOME;
-    const source = { scenario, ...(address.seed === null ? {} : { seed: address.seed }) };
+    // The id of a system names its empty cluster.
+    const named = this.wasm.catalogue.some(({ system }) => system === scenario) ? { system: scenario } : { scenario };
+    const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
     if (!(await this.runs.open(source, left ? { event: left.event } : {}))) await this.#openHome();
     else if (left?.playing) this.time.play();
     void this.address.report(address.problems);

@@ -1,5 +1,6 @@
 /** Restarts the scenario with other settings or rules, and saves the previous run. */
 
+import type { MutantRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
 import { inputOf } from "./runs.ts";
@@ -10,30 +11,34 @@ import { inputOf } from "./runs.ts";
  */
 export function runAgain(app: App, plan: object, said: string) {
   const before = app.runs.saved.find((run) => run.input === inputOf(plan));
-  if (before) return app.runs.backTo(before);
+  if (before) app.runs.backTo(before);
+  else restart(app, plan, said);
+}
+
+function restart(app: App, plan: object, said: string): boolean {
   const { scenario } = app.run;
-  if (app.runs.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan }))
-    app.caption.say(`${said} ${t("Your previous run is saved.")}`);
+  const opened = app.runs.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan });
+  if (opened) app.caption.say(`${said} ${t("Your previous run is saved.")}`);
+  return opened;
 }
 
-/**
- * Turns a broken rule on or off, and saves the previous run.
- * @param input the rule's switch; it shows what is the case
- */
-export function setMutant(app: App, id: string, input: HTMLInputElement) {
-  run(app, id, input.checked);
-  input.checked = app.run.system?.broken.some((mutant) => mutant.id === id) ?? false;
+/** Restarts the run with these broken rules and the same user actions. */
+function setRules(app: App, mutants: string[], said: string) {
+  const plan = { ...app.run.need().plan(), mutants };
+  // A saved run with other actions would not show what the rule changes.
+  const same = app.runs.saved.find(({ kept }) => JSON.stringify(kept.plan) === JSON.stringify(plan));
+  if (same) app.runs.backTo(same);
+  else restart(app, plan, said);
 }
 
-function run(app: App, id: string, on: boolean) {
-  if (!app.lab) return;
-  const plan = app.lab.plan() as { mutants: string[] };
-  if (plan.mutants.includes(id) === on) return;
-  const mutants = plan.mutants.filter((each) => each !== id);
-  if (on) mutants.push(id);
-  const rule = app.lab.rules().mutants.find((mutant) => mutant.id === id)?.name ?? id;
-  const said = on
-    ? t('The scenario restarts with the broken rule "{rule}".', { rule })
-    : t('The scenario restarts without the broken rule "{rule}".', { rule });
-  runAgain(app, { ...plan, mutants }, said);
+/** Turns a broken rule on or off. */
+export function toggleRule(app: App, { id, name: rule, on }: MutantRow) {
+  const others = (app.run.need().plan() as { mutants: string[] }).mutants.filter((each) => each !== id);
+  if (on) setRules(app, others, t('The run restarts without the broken rule "{rule}".', { rule }));
+  else setRules(app, [...others, id], t('The run restarts with the broken rule "{rule}".', { rule }));
+}
+
+/** Plays the same faults and user actions from the start, with no rule broken. */
+export function runWithCorrectRules(app: App) {
+  if (restart(app, { ...app.run.need().plan(), mutants: [] }, t("The run restarts with correct rules."))) app.time.play();
 }

@@ -42,6 +42,11 @@ export class Time {
     if (tick.paused_there)
       this.caption.say(t('A property is violated here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
     else if (tick.paused_by === "violation") this.caption.tellViolation();
+    if (tick.paused_by === "violation" && this.watched !== null) {
+      // The user asked to play to a step, so a violation on the way is only reported.
+      if (lab.steps()[this.watched]?.done ?? lab.goal()) this.#watch(null);
+      else lab.play();
+    }
     if (tick.paused_by === "quiet") this.caption.say(t("Nothing more will happen in this run."));
     if (tick.paused_by === "goal") this.#watch(null);
     if (tick.paused_by === "step") {

@@ -12,7 +12,7 @@ import { openFile } from "../share/open-file.ts";
 import { showTrace } from "../traces/open.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
-import { t } from "../ui/language.ts";
+import { language, t } from "../ui/language.ts";
 import { sentenceOf } from "../ui/notice.ts";
 import { list, unchecked } from "../ui/words.ts";
 import { pictureOf } from "./pictures.ts";
@@ -213,10 +213,22 @@ class Catalogue {
   }
 
   #select(filter: Filter) {
-    const options = this.#values(filter).map((value) => h("option", { value }, filter.word(value)));
+    const options = filter.name === "property" ? this.#bySystem(filter) : this.#values(filter).map((value) => h("option", { value }, filter.word(value)));
     const element = h("select", { onchange: () => this.#changed() }, h("option", { value: "" }, filter.any), ...options);
     this.#selects.set(filter.name, element);
     return h("label", { class: "field" }, filter.label, element);
+  }
+
+  /** Options grouped by system and sorted by name. Values that several systems share come first. */
+  #bySystem({ of, word }: Filter) {
+    const owners = new Map<string, string>();
+    for (const card of this.#app.wasm.catalogue)
+      for (const value of of(card)) owners.set(value, (owners.get(value) ?? card.system) === card.system ? card.system : "");
+    const sorted = [...owners.keys()].sort((a, b) => word(a).localeCompare(word(b), language()));
+    return [["", t("Several systems")], ...this.#systems()].flatMap(([system, label]) => {
+      const options = sorted.filter((value) => owners.get(value) === system).map((value) => h("option", { value }, word(value)));
+      return options.length > 0 ? [h("optgroup", { label }, options)] : [];
+    });
   }
 
   #form() {
@@ -306,8 +318,21 @@ class Catalogue {
           this.#shelf !== null && h("button", { type: "button", class: "quiet", onclick: () => this.#clear() }, t("All topics")),
         );
       });
-      return [...drawn, files];
+      return [drawn[0], this.#shelf === null && this.#emptyClusters(), ...drawn.slice(1), files];
     });
+  }
+
+  /** The id and name of each system, in the order of the shelves. */
+  #systems() {
+    const { catalogue, core } = this.#app.wasm;
+    const cards = (core?.shelves() ?? []).flatMap(({ scenarios }) => catalogue.filter(({ id }) => scenarios.includes(id)));
+    return [...new Map(cards.map(({ system, system_name }) => [system, system_name]))];
+  }
+
+  #emptyClusters() {
+    const link = ([id, name]: [string, string]) =>
+      h("li", null, h("a", { href: linkTo(id), "aria-label": t("Empty cluster: {name}", { name }), onclick: (event: MouseEvent) => this.#choose(event, id) }, name));
+    return h("section", null, h("h3", null, t("Start with an empty cluster")), h("ul", { class: "empty-clusters" }, this.#systems().map(link)));
   }
 
   /** Traces of other programs that were opened: in memory, as long as the page is open. */
@@ -353,7 +378,7 @@ class Catalogue {
       {
         href: linkTo(card.id),
         "aria-current": open ? "page" : null,
-        onclick: (event: MouseEvent) => this.#choose(event, card),
+        onclick: (event: MouseEvent) => this.#choose(event, card.id),
       },
       pictures && this.#picture(card),
       h("strong", null, card.title),
@@ -390,11 +415,11 @@ class Catalogue {
     });
   }
 
-  #choose(event: MouseEvent, card: Card) {
+  #choose(event: MouseEvent, id: string) {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey || event.button !== 0) return;
     event.preventDefault();
     this.#readOn();
-    const address = formatAddress(card.id, null);
+    const address = formatAddress(id, null);
     // In place of the catalogue: Back goes to the run that was under it.
     if (address !== this.#app.address.opened) {
       location.replace(address);
@@ -402,7 +427,7 @@ class Catalogue {
     }
     history.replaceState(null, "", address);
     this.leave();
-    this.#app.navigation.visit(card.id);
+    this.#app.navigation.visit(id);
   }
 }
 

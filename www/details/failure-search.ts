@@ -6,7 +6,7 @@
 import type { App } from "../app/app.ts";
 import type { Failure, Lab, Searched, VerdictRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
-import { count, list } from "../ui/words.ts";
+import { count, duration, list } from "../ui/words.ts";
 
 /** How often it is told how far a search has got, milliseconds. */
 const TOLD_MS = 200;
@@ -17,24 +17,41 @@ const NAMED_MAX = 3;
 
 /**
  * Searches from the cursor; from the same place again, it goes on where it was.
+ * @param property the id of the property to violate; empty for any
  * @param goOn is told how far it has got, and says whether it is still wanted
  * @returns the cursor stands at the failure, if one was found
  */
-export async function searchFrom(app: App, goOn: (searched: Searched) => boolean): Promise<Searched> {
+export async function searchFrom(app: App, property: string, goOn: (searched: Searched) => boolean): Promise<Searched | null> {
   const lab = app.run.need();
   const stop = new AbortController();
-  const soFar = () => lab.searched() ?? { runs: 0, events: 0, found: null };
-  const timer = setInterval(() => goOn(soFar()) || stop.abort(), TOLD_MS);
+  const timer = setInterval(() => {
+    const soFar = lab.searched();
+    if (!soFar || !goOn(soFar)) stop.abort();
+  }, TOLD_MS);
   const from = lab.cursor();
-  const ended = await lab.searchFailure({ signal: stop.signal }).finally(() => clearInterval(timer));
-  if (lab !== app.lab) return { runs: 0, events: 0, found: null };
+  const ended = await lab.searchFailure({ signal: stop.signal, ...(property && { property }) }).finally(() => clearInterval(timer));
+  if (lab !== app.lab) return null;
   if (!ended.ok) {
     if (ended.error.code !== "aborted") app.caption.accept(ended);
-    return soFar();
+    return lab.searched();
   }
   if (ended.value.found && isAt(lab, from)) await lead(app, ended.value.found);
   else if (ended.value.found) app.changed("branches");
   return ended.value;
+}
+
+/** Describes the scope of a search, so that the user can judge an empty result. */
+export function triedInWords({ tried }: Searched): string {
+  const { crashes, pauses, partitions, link_faults, disk_faults, ahead_us } = tried;
+  const kinds = [
+    t("random timing"),
+    crashes > 0 && t("{n} {n|crash|crashes}", { n: crashes }),
+    pauses > 0 && t("{n} paused or slow {n|node|nodes}", { n: pauses }),
+    partitions > 0 && t("{n} {n|partition|partitions}", { n: partitions }),
+    link_faults > 0 && t("{n} {n|link fault|link faults}", { n: link_faults }),
+    disk_faults > 0 && t("{n} {n|disk fault|disk faults}", { n: disk_faults }),
+  ].filter((kind) => kind !== false);
+  return t("The search tried {kinds}, up to {time} ahead. It adds no requests and no clock faults.", { kinds: list(kinds), time: duration(ahead_us) });
 }
 
 /** Whether the cursor is still where the search began. If the user moved it, it stays there. */

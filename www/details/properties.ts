@@ -2,19 +2,32 @@
  * `<netsplit-properties>`: the checked properties with their verdicts and evidence, and the search for a run that violates one.
  */
 
+import type { App } from "../app/app.ts";
 import { branchesOf } from "../app/branches.ts";
-import type { Lab } from "../netsplit.js";
+import type { Lab, Searched, VerdictRow } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
+import { field } from "../ui/fields.ts";
 import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
-import { count } from "../ui/words.ts";
-import { searchFrom } from "./failure-search.ts";
+import { count, time } from "../ui/words.ts";
+import { searchFrom, triedInWords } from "./failure-search.ts";
+
+/** The property to search for as soon as the tab opens. */
+let requested: string | null = null;
+
+/** Opens this tab from another one and starts a search. An empty id stands for any property. */
+export function searchFor(app: App, property: string) {
+  requested = property;
+  app.look.openPanel("properties");
+}
 
 class Properties extends TabPart {
   #list = h("div");
   #search = h("div", { class: "search" });
-  #told = h("p", { role: "status" });
+  #told = h("div", { role: "status" });
+  /** The id of the property to search for; empty for any. */
+  #property = "";
   /** The search that is under way. */
   #under: { lab: Lab } | null = null;
   /** What was tried so far from this place. */
@@ -22,7 +35,10 @@ class Properties extends TabPart {
 
   setUp() {
     this.append(this.#search, this.#told, this.#list);
+    this.#property = requested ?? "";
     this.keep([], () => this.#draw());
+    if (requested !== null) this.#begin();
+    requested = null;
   }
 
   disconnectedCallback() {
@@ -33,7 +49,7 @@ class Properties extends TabPart {
   #draw() {
     const { lab } = this.app;
     if (!lab) return;
-    const verdicts = lab.verdicts();
+    const verdicts = lab.verdicts().sort((a, b) => Number(b.status === "violated") - Number(a.status === "violated"));
     redraw(this.#list, verdicts, () => [
       h(
         "ul",
@@ -48,6 +64,7 @@ class Properties extends TabPart {
               null,
               h("h3", null, verdict.name, " ", h("small", null, verdictWord(verdict.status))),
               h("p", null, verdict.text),
+evidence(lab, verdict),
               verdict.witness &&
                 h(
                   "button",
@@ -69,6 +86,8 @@ class Properties extends TabPart {
   }
 
   #drawSearch() {
+    const candidates = this.app.run.need().verdicts().filter(({ status }) => status !== "violated").map(({ property, name }) => ({ property, name }));
+    if (!this.#under && !candidates.some(({ property }) => property === this.#property)) this.#property = "";
     const of = this.#here();
     if (this.#under?.lab !== this.app.lab) this.#under = null;
     if (this.#done.of !== of && !this.#under) {
@@ -82,7 +101,10 @@ class Properties extends TabPart {
       another: t("Search for another failure from here"),
       search: t("Search for a failure from here"),
     };
-    redraw(this.#search, state, () => [
+    redraw(this.#search, [state, candidates], () => [
+      field(t("Property to violate"), h("select", { key: "property", disabled: state === "stop", onchange: (event: Event) => this.#choose(event) },
+        h("option", { value: "" }, t("any")),
+        candidates.map(({ property, name }) => h("option", { value: property, selected: property === this.#property }, name)))),
       h(
         "button",
         { type: "button", key: "search", onclick: () => (state === "stop" ? this.#stop() : this.#begin()) },
@@ -97,6 +119,12 @@ class Properties extends TabPart {
       .need()
       .verdicts()
       .some(({ status }) => status === "violated");
+  }
+
+  #choose({ target }: Event) {
+    this.#property = (target as HTMLSelectElement).value;
+    this.#done.of = "";
+    this.#drawSearch();
   }
 
   #stop() {
@@ -117,7 +145,8 @@ class Properties extends TabPart {
     const from = lab.cursor().branch;
     const under = (this.#under = { lab });
     this.#drawSearch();
-    const searched = await searchFrom(this.app, ({ runs, events }) => {
+    const property = this.#property;
+    const searched = await searchFrom(this.app, property, ({ runs, events }) => {
       const wanted = this.#under === under && lab === this.app.lab;
       if (wanted)
         this.#told.textContent = t("{runs} runs, {events} events so far.", { runs: count(runs), events: count(events) });
@@ -126,21 +155,32 @@ class Properties extends TabPart {
     // Another search may have begun since this one was stopped.
     if (lab !== this.app.lab || (this.#under && this.#under !== under)) return;
     this.#under = null;
+    if (!searched || property !== this.#property) return this.#drawSearch();
     const { found } = searched;
-    const [runs, events] = [count(searched.runs), count(searched.events)];
     this.#done = found ? { of: this.#here(), runs: 0 } : { of, runs: searched.runs };
     const branch = branchesOf(lab).find(({ id }) => id === found?.branch)?.name ?? "";
-    this.#told.textContent = found
-      ? found.branch === from
-        ? t("This run reaches a violation without any changes.")
-        : t("Found in run {n}: {branch}. Your previous timeline is saved.", { n: runs, branch })
-      : this.#hasViolation
-        ? t("No other violation in {runs} runs, {events} events. This is not a proof.", { runs, events })
-        : t("No violation in {runs} runs, {events} events. This is not a proof.", { runs, events });
+    if (!found) this.#told.replaceChildren(h("p", null, this.#nothingFound(searched)), h("p", { class: "muted" }, triedInWords(searched)));
+    else if (found.branch === from) this.#told.textContent = t("This run reaches a violation without any changes.");
+    else this.#told.textContent = t("Found in run {n}: {branch}. Your previous timeline is saved.", { n: count(searched.runs), branch });
     this.#drawSearch();
+  }
+
+  #nothingFound(searched: Searched) {
+    const [runs, events] = [count(searched.runs), count(searched.events)];
+    const property = this.app.lab?.verdicts().find(({ property }) => property === this.#property)?.name;
+    if (property) return t("No violation of {property} in {runs} runs, {events} events. This is not a proof.", { property, runs, events });
+    return this.#hasViolation
+      ? t("No other violation in {runs} runs, {events} events. This is not a proof.", { runs, events })
+      : t("No violation in {runs} runs, {events} events. This is not a proof.", { runs, events });
   }
 }
 customElements.define("netsplit-properties", Properties);
+
+/** The events that show a violation, such as two elections with their votes. */
+function evidence(lab: Lab, { witness }: VerdictRow) {
+  const events = [...new Set(witness?.events)].sort((a, b) => a - b).flatMap((n) => lab.events(n, n + 1));
+  return events.length > 0 && h("dl", { class: "evidence" }, events.flatMap(({ at_us, text }) => [h("dt", null, time(at_us)), h("dd", null, text)]));
+}
 
 const verdictWord = (status: string) =>
   ({ holds: t("passes"), violated: t("violated"), unknown: t("unknown") })[status] ?? status;

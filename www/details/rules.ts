@@ -4,12 +4,13 @@
  */
 
 import { linkTo } from "../app/address.ts";
-import { setMutant } from "../app/run-again.ts";
+import { runWithCorrectRules, toggleRule } from "../app/run-again.ts";
 import type { MutantRow as Mutant, RuleSource as Rule } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
 import { unchecked } from "../ui/words.ts";
+import { searchFor } from "./properties.ts";
 import { rightAndWrong, rulesOf, ruleWords } from "./rule-code.ts";
 
 class Rules extends TabPart {
@@ -25,9 +26,12 @@ class Rules extends TabPart {
 
   #topics(system: string) {
     const { mutants = [] } = this.app.lab?.rules() ?? {};
+    const all = rulesOf(this.app, system)?.rules ?? [];
+    const broken = mutants.filter(({ on }) => on);
     return [
-      h("p", null, t("Each switch breaks one rule of the protocol. If a scenario shows the consequences, the switch opens it.")),
-      ...topics(rulesOf(this.app, system)?.rules ?? []).map(([topic, rules]) =>
+      broken.length > 0 && this.#broken(broken, all),
+      h("p", null, t("Each switch breaks one rule and restarts this run with your actions. Each link opens a scenario that shows the consequences.")),
+      ...topics(all).map(([topic, rules]) =>
         h(
           "section",
           null,
@@ -38,13 +42,26 @@ class Rules extends TabPart {
             rules.map((rule) =>
               this.#rule(
                 rule,
-                mutants.filter((mutant) => mutant.rule === rule.name),
+                mutants.filter((mutant) => mutant.rule === rule.name && !mutant.on),
               ),
             ),
           ),
         ),
       ),
     ];
+  }
+
+  #broken(broken: Mutant[], rules: Rule[]) {
+    const [first, second] = broken;
+    const property = first?.checked && !second ? first.falls : "";
+    return h(
+      "section",
+      { class: "broken-rules" },
+      h("h3", null, t("Broken in this run")),
+      h("button", { type: "button", key: "correct", onclick: () => runWithCorrectRules(this.app) }, t("Run again with the correct {n|rule|rules}", { n: broken.length })),
+      broken.some(({ checked }) => checked) && h("button", { type: "button", key: "search", onclick: () => searchFor(this.app, property) }, t("Search for a failure")),
+      broken.flatMap((mutant) => rules.filter(({ name }) => name === mutant.rule).map((rule) => this.#mutant(rule, mutant))),
+    );
   }
 
   #rule(rule: Rule, mutants: Mutant[]) {
@@ -83,20 +100,16 @@ class Rules extends TabPart {
     );
   }
 
-  /** Its scenario shows best what a broken rule does; where there is none, this run is run again with it. */
   #switch(mutant: Mutant, input: HTMLInputElement) {
-    const card = this.#card(mutant);
-    if (input.checked && card && card.id !== this.app.run.scenario?.id) {
-      // The switch turns on once that scenario has opened.
-      input.checked = false;
-      this.app.navigation.visit(card.id);
-    } else void setMutant(this.app, mutant.id, input);
+    toggleRule(this.app, mutant);
+    // The lab may have refused the changed plan.
+    input.checked = this.app.run.system?.broken.some(({ id }) => id === mutant.id) ?? false;
   }
 
   /** What comes of it, in words. */
   #falls(mutant: Mutant) {
     const property = this.app.lab?.rules().properties.find((property) => property.id === mutant.falls)?.name;
-    return property ? t("{property} is violated.", { property }) : (unchecked()[mutant.falls] ?? "");
+    return property ? t("This can violate {property}.", { property }) : (unchecked()[mutant.falls] ?? "");
   }
 
   #card(mutant: Mutant) {

@@ -16,6 +16,7 @@ import { Part } from "../ui/part.ts";
 import { Gestures } from "./gestures.ts";
 import { openActions } from "./node-actions.ts";
 import "../diagram/diagram.ts";
+import "./rule-sign.ts";
 
 /** Most things in the twin; of a crowd it holds those around the selected one. */
 const TWIN_MAX = 300;
@@ -82,6 +83,7 @@ export class Stage extends Part {
     this.on(["open", "look"], () => this.#drawDiagram());
     this.on(["open", "moment", "look", "mode", "settings"], () => this.#paint());
     this.on(["open", "moment", "look", "settings"], () => this.#drawTwin(), { slow: true });
+    this.append(document.createElement("netsplit-rule-sign"));
     for (const type of HANDS) this.addEventListener(type, (event) => this.#hand(event), { passive: false });
   }
 

@@ -5,8 +5,7 @@
 
 import { branchesOf, currentBranchOf } from "../app/branches.ts";
 import { singleKey } from "../app/preferences.ts";
-import type { Mark } from "../netsplit.js";
-import { h, redraw, s, setText } from "../ui/dom.ts";
+import { h, redraw, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -33,7 +32,6 @@ class TimeBar extends Part {
     oninput: () => void this.app.time.seekTime(Number(this.#range.value)),
     onkeydown: (event: KeyboardEvent) => this.#key(event),
   });
-  #marks = s("svg", { class: "marks", "aria-hidden": "true", preserveAspectRatio: "none" });
   #fork = h(
     "button",
     { type: "button", class: "quiet fork", "aria-keyshortcuts": singleKey("f"), onclick: () => this.app.actions.fork() },
@@ -61,15 +59,14 @@ class TimeBar extends Part {
       ),
       this.#speed,
       this.#now,
-      h("div", { class: "scrubber" }, this.#marks, this.#range),
+      h("div", { class: "scrubber" }, this.#range),
       this.#fork,
       this.#branches,
     );
     this.on(["open", "moment"], () => this.#drawTime());
     this.#drawTime();
-    this.on(["open", "moment"], () => this.#drawMarks(), { slow: true });
+    this.on(["open", "moment"], () => this.#describe(), { slow: true });
     this.on(["open", "branches"], () => this.#drawBranches());
-    this.onResize(() => this.#drawMarks(), this.#marks);
   }
 
   #choose() {
@@ -98,22 +95,14 @@ class TimeBar extends Part {
     this.#range.value = String(cursor.at_us);
   }
 
-  #drawMarks() {
+  #describe() {
     const { lab } = this.app;
     if (!lab) return;
-    const { end_us, at_us, event, events } = lab.cursor();
+    const { at_us, event, events } = lab.cursor();
     this.#range.setAttribute(
       "aria-valuetext",
       `${t("event {n} of {all}", { n: count(event), all: count(events) })}, ${time(at_us)}, ${this.app.actions.forks?.here() || this.app.caption.current.text}`,
     );
-    const width = this.#marks.clientWidth;
-    if (width === 0) return;
-    const marks = lab.marks();
-    redraw(this.#marks, [width, end_us, marks.length], () => {
-      const thumb = 8;
-      const x = (us: number) => thumb + (us / Math.max(1, end_us)) * (width - 2 * thumb);
-      return marks.map((mark) => shape(mark, x(mark.at_us)));
-    });
   }
 
   #drawBranches() {
@@ -163,17 +152,3 @@ class TimeBar extends Part {
   }
 }
 customElements.define("netsplit-time", TimeBar);
-
-/** Diamond: new epoch. Tick: commit. Cross: fault. Octagon: violation. Flag: intervention. */
-export function shape(mark: Pick<Mark, "shape" | "label">, x: number) {
-  const title = s("title", null, mark.label);
-  const at = { class: mark.shape, transform: `translate(${x.toFixed(1)} 0)` };
-  const d = {
-    epoch: "M0 3 4 8 0 13-4 8Z",
-    commit: "M0 5V11",
-    fault: "M-4 4 4 12M4 4-4 12",
-    violation: "M-2 3h4l3 3v4l-3 3h-4l-3-3v-4Z",
-    intervention: "M-1 14V2h7l-2 3 2 3h-6V14Z",
-  }[mark.shape];
-  return s("g", at, s("path", { d }), title);
-}

@@ -1,23 +1,19 @@
 /**
  * `<netsplit-zoom>`, in the time bar: its window of time. Once a run is long, or the user zooms, a thin line above the marks
- * says where the window lies in all that was played: it can be dragged, and a double click shows all. From then on the marks
- * are its own.
+ * says where the window lies in all that was played: it can be dragged, and a double click shows all. It also draws the
+ * track for that window.
  *
  * On the scrubber + and - zoom and 0 shows all, or no longer; so does the wheel with Ctrl, or two fingers on a touchpad;
  * sideways it moves.
  */
 
 import type { App } from "../app/app.ts";
-import type { Mark } from "../netsplit.js";
 import { h, redraw, s, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { time } from "../ui/words.ts";
-import { shape } from "./bar.ts";
+import { shape, timeMarks, track } from "./track.ts";
 import { timeScale, timeWindow } from "./window.ts";
-
-/** More commits than this are drawn as a band. */
-const TICKS_MAX = 60;
 
 class Zoom extends Part {
   #marks = s("svg", { class: "marks", "aria-hidden": "true" });
@@ -48,8 +44,7 @@ class Zoom extends Part {
   setUp() {
     const { signal } = this.#ends;
     const scrubber = this.#scrubber;
-    // The time bar draws marks as long as it has a place for them.
-    scrubber.querySelector(".marks")?.replaceWith(this.#marks);
+    scrubber.prepend(this.#marks);
     scrubber.append(this.#whole);
     this.append(this.#buttons, this.#said, this.#key);
     scrubber.addEventListener("keydown", (event) => this.#press(event), { signal });
@@ -154,29 +149,11 @@ class Zoom extends Part {
     const width = this.#marks.clientWidth;
     if (!lab || width === 0) return;
     const { from, to, x } = timeScale(this.app, width);
-    const marks = lab.marks().filter(({ at_us }) => at_us >= from && at_us <= to);
-    const met = timeMarks().filter(([name]) => marks.some((mark) => mark.shape === name));
-    redraw(
-      this.#key,
-      met.map(([name]) => name),
-      () =>
-        met.map(([name, label]) =>
-          h("li", null, s("svg", { class: "marks", viewBox: "-8 0 16 16" }, shape({ shape: name, label }, 0)), label),
-        ),
-    );
-    redraw(this.#marks, [width, from, to, marks.map(({ at_us, shape }) => [at_us, shape])], () => {
-      const commits = marks.filter((mark) => mark.shape === "commit");
-      const others = marks.filter((mark) => mark.shape !== "commit");
-      return [
-        commits.length > TICKS_MAX
-          ? band(
-              commits.map((mark) => x(mark.at_us)),
-              width,
-            )
-          : commits.map((mark) => shape(mark, x(mark.at_us))),
-        others.map((mark) => shape(mark, x(mark.at_us))),
-      ].flat();
-    });
+    const bar = lab.timeBar();
+    const scale = { from, to: Math.min(to, this.#window.end), x };
+    redraw(this.#marks, [width, to, scale, bar], () => track(bar, scale, width));
+    const met = timeMarks().filter(([name]) => this.#marks.querySelector(`.${name}`));
+    redraw(this.#key, met, () => met.map(([name, label]) => h("li", null, s("svg", { class: "marks", viewBox: "-8 0 16 16" }, shape(name)), label)));
   }
 
   // ---- zooming and moving
@@ -246,19 +223,6 @@ customElements.define("netsplit-zoom", Zoom);
 const button = (text: string, label: string, onclick: () => void) =>
   h("button", { type: "button", class: "quiet", "aria-label": label, title: label, onclick }, text);
 
-/** How many commits there are along the time, as columns of different height. */
-function band(xs: number[], width: number) {
-  const step = 4;
-  const columns = new Array(Math.ceil(width / step) + 1).fill(0);
-  for (const x of xs) columns[Math.floor(x / step)] += 1;
-  const most = Math.max(...columns);
-  return columns.flatMap((n, at) => {
-    if (n === 0) return [];
-    const height = 2 + (6 * n) / most;
-    return [s("rect", { class: "commit", x: at * step, y: 8 - height / 2, width: step - 1, height })];
-  });
-}
-
 /** Gives its time bar a window, also when the bar is made anew. */
 export function offerZoom(app: App) {
   const offer = () => {
@@ -279,12 +243,3 @@ export function prepareLongRuns(app: App) {
  * this off too, because the goal is often a violation.
  */
 const pauseAtAnswer = (app: App) => app.lab?.pauseOn("goal", app.settings.values.stopAtViolation);
-
-/** In the order in which they are met. */
-export const timeMarks: () => [Mark["shape"], string][] = () => [
-  ["epoch", t("new leader")],
-  ["commit", t("commit")],
-  ["fault", t("fault")],
-  ["violation", t("violation")],
-  ["intervention", t("your action")],
-];

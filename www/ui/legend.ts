@@ -5,8 +5,7 @@
 
 import type { App } from "../app/app.ts";
 import type { Mark, NodeRow, SystemText } from "../netsplit.js";
-import { shape } from "../time/bar.ts";
-import { timeMarks } from "../time/zoom.ts";
+import { shape, timeMarks } from "../time/track.ts";
 import { h, s } from "./dom.ts";
 import { t } from "./language.ts";
 import { list } from "./words.ts";
@@ -30,7 +29,7 @@ export function legend({ lab, run: { system }, runs: { trace } }: App): HTMLElem
     part(t("Faults"), faultMarks()),
     part(
       t("Marks on the timeline"),
-      timeMarks().map(([name, label]) => [timeMark(name, label), label]),
+      timeMarks().map(([name, label]) => [timeMark(name), label]),
     ),
   ];
 }
@@ -128,8 +127,8 @@ const faultMarks = (): Entry[] => [
 ];
 
 /** @param label as the time bar draws it, larger */
-const timeMark = (name: Mark["shape"], label: string) =>
-  s("svg", { class: "marks", viewBox: "-8 0 16 16", "aria-hidden": "true" }, shape({ shape: name, label }, 0));
+const timeMark = (name: Mark["shape"]) =>
+  s("svg", { class: "marks", viewBox: "-8 0 16 16", "aria-hidden": "true" }, shape(name));
 
 /** @param shapes around the origin */
 const mark = (...shapes: Element[]) => s("svg", { viewBox: "-12 -12 24 24", "aria-hidden": "true" }, ...shapes);

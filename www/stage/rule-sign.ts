@@ -1,0 +1,42 @@
+/**
+ * `<netsplit-rule-sign>`: a transparent button over the stage's "Rule broken" chips that opens their switches. The chips belong
+ * to the picture, so that printouts and saved pictures have them too.
+ */
+
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+
+class RuleSign extends Part {
+  #button = h("button", { type: "button", hidden: true, onclick: () => this.#open() });
+
+  setUp() {
+    this.append(this.#button);
+    // The stage would take these for the start of a gesture.
+    for (const type of ["pointerdown", "click"]) this.addEventListener(type, (event) => event.stopPropagation());
+    this.on(["open", "look", "settings"], () => this.#place(), { slow: true });
+  }
+
+  #open() {
+    this.app.look.openPanel("rules");
+    document.querySelector(".broken-rules")?.scrollIntoView({ block: "nearest" });
+  }
+
+  #place() {
+    const broken = this.app.run.system?.broken ?? [];
+    const stage = this.parentElement;
+    this.#button.hidden = broken.length === 0;
+    if (!stage || this.#button.hidden) return;
+    const { zoom } = this.app.settings;
+    const origin = stage.getBoundingClientRect();
+    const picture = stage.querySelector(":scope > netsplit-space-time canvas")?.getBoundingClientRect() ?? origin;
+    const [left, right] = this.app.lab?.brokenRuleChips(picture.width / zoom) ?? [0, 0];
+    this.#button.title = this.#button.ariaLabel = t("Rule broken: {rules}. Show the switch", { rules: broken.map(({ name }) => name).join(", ") });
+    Object.assign(this.#button.style, {
+      left: `${picture.left - origin.left + left * zoom}px`,
+      top: `${picture.top - origin.top}px`,
+      width: `${(right - left) * zoom}px`,
+    });
+  }
+}
+customElements.define("netsplit-rule-sign", RuleSign);

@@ -1,0 +1,142 @@
+/**
+ * Draws the time bar's track. Leaders and lock holders are bands in their hues, stacked where they coincide. Partitions, faults
+ * and violations stand above the track, commits below. A label appears only where it covers no other label or mark.
+ */
+
+import type { Mark, TimeBar } from "../netsplit.js";
+import { s } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+
+/** A horizontal range in pixels. */
+type Extent = { left: number; right: number };
+type Band = Extent & { hue: number; labels: string[] };
+/** A piece of a band that shares the track's height with `lanes - 1` others. */
+type Piece = Extent & { lane: number; lanes: number };
+/** The visible time range in microseconds, and the position of a time. */
+type Scale = { from: number; to: number; x: (us: number) => number };
+
+const TOP = 18;
+const HEIGHT = 14;
+const GAP = 4;
+const MARK_RADIUS = 6;
+/** If space is short, earlier shapes win. */
+const PRIORITY = ["violation", "intervention", "fault"];
+
+const PATHS = {
+  epoch: "M-7 4H7v8H-7Z",
+  commit: "M0 5V11",
+  fault: "M-4 4 4 12M4 4-4 12",
+  violation: "M-2.5 2h5l3.5 3.5v5l-3.5 3.5h-5l-3.5-3.5v-5Z",
+  intervention: "M-1 14V2h7l-2 3 2 3h-6V14Z",
+};
+
+export const shape = (name: Mark["shape"], x = 0) =>
+  s("g", { class: name, transform: `translate(${x.toFixed(1)} 0)` }, s("path", { d: PATHS[name] }));
+
+/** The meaning of each shape, for legends. */
+export const timeMarks = (): [Mark["shape"], string][] => [
+  ["epoch", t("leader or lock holder")],
+  ["commit", t("commit")],
+  ["fault", t("fault")],
+  ["violation", t("violation")],
+  ["intervention", t("your action")],
+];
+
+/** @param scale its `to` is no later than the end of the branch */
+export function track(bar: TimeBar, { from, to, x }: Scale, width: number): SVGElement[] {
+  const visible = (us: number) => us >= from && us <= to;
+  const clip = (start: number, end: number | null): Extent[] => {
+    if (start > to || (end ?? to) < from) return [];
+    const left = Math.round(x(Math.max(start, from)));
+    return [{ left, right: Math.max(left + 1, Math.round(x(Math.min(end ?? to, to)))) }];
+  };
+  const row = new Row(width);
+  const marks = PRIORITY.flatMap((name) => bar.marks.filter((mark) => mark.shape === name && visible(mark.at_us)))
+    .map((mark) => ({ ...mark, left: x(mark.at_us) - MARK_RADIUS, right: x(mark.at_us) + MARK_RADIUS }))
+    .filter((mark) => row.take(mark));
+  const partitions = bar.partitions.flatMap(([start, end]) => clip(start, end));
+  const bands = bar.roles.flatMap((role) => clip(role.from_us, role.to_us).map((extent) => ({ ...role, ...extent })));
+  const commits = new Set(bar.commits_us.filter(visible).map((us) => Math.round(x(us))));
+  const label = (mark: (typeof marks)[number]) => row.beside(mark, mark.label, mark.shape);
+  return [
+    ...clip(0, null).map(({ left, right }) => s("rect", { class: "played", x: left, y: TOP, width: right - left, height: HEIGHT })),
+    ...marks.map((mark) => shape(mark.shape, x(mark.at_us))),
+    ...marks.filter((mark) => mark.shape === "violation").flatMap(label),
+    ...partitions.flatMap((extent) => [
+      s("path", { class: "partition", d: `M${extent.left} ${TOP + HEIGHT}V${TOP - 2}H${extent.right}V${TOP + HEIGHT}` }),
+      ...row.over(extent, [t("partition")], ""),
+    ]),
+    ...marks.filter((mark) => mark.shape !== "violation").flatMap(label),
+    ...[...stack(bands)].map(([band, pieces]) => drawBand(band, pieces, row)),
+    ...(commits.size > 0 ? [s("path", { class: "commit", d: [...commits].map((at) => `M${at} ${TOP + HEIGHT + 1}v4`).join("") })] : []),
+  ];
+}
+
+/** Splits the bands wherever one starts or ends. They come in the order of their starts. */
+function stack(bands: Band[]): Map<Band, Piece[]> {
+  const pieces = new Map(bands.map((band): [Band, Piece[]] => [band, []]));
+  const edges = [...new Set(bands.flatMap(({ left, right }) => [left, right]))].sort((a, b) => a - b);
+  for (const [n, left] of edges.entries()) {
+    const here = bands.filter((band) => band.left <= left && left < band.right).reverse();
+    for (const [lane, band] of here.entries()) pieces.get(band)?.push({ left, right: edges[n + 1] ?? left, lane, lanes: here.length });
+  }
+  return pieces;
+}
+
+/** The label goes inside the band if it fits, and otherwise above it. */
+function drawBand(band: Band, pieces: Piece[], row: Row) {
+  const [inside] = band.labels.flatMap((label) =>
+    pieces.filter(({ left, right, lanes }) => lanes === 1 && widthOf(label) + 2 * GAP <= right - left).map(({ left }) => ({ left, label })),
+  );
+  const rect = ({ left, right, lane, lanes }: Piece) => {
+    const step = (HEIGHT + 1) / lanes;
+    return s("rect", { x: left, y: TOP + lane * step, width: right - left, height: Math.max(1, step - 1) });
+  };
+  return s(
+    "g",
+    { class: `epoch hue-${band.hue}` },
+    pieces.map(rect),
+    inside ? s("text", { class: "inside", x: inside.left + GAP, y: TOP + 11 }, inside.label) : row.over(band, band.labels, "above"),
+  );
+}
+
+/** Hands out the space above the track, first come, first served. */
+class Row {
+  #taken: Extent[] = [];
+
+  constructor(private readonly width: number) {}
+
+  take({ left, right }: Extent): boolean {
+    const free = left >= 0 && right <= this.width && this.#taken.every((other) => right <= other.left || other.right <= left);
+    if (free) this.#taken.push({ left, right });
+    return free;
+  }
+
+  /** Labels a mark on its right. A label on the left is used only where no other mark could claim it. */
+  beside({ left, right }: Extent, label: string, kind: string) {
+    const before = left - widthOf(label) - 2 * GAP - 1;
+    const crowded = kind !== "violation" && this.#taken.some((other) => other.right <= before && before - other.right < 4 * GAP);
+    return this.#write(label, kind, crowded ? [right] : [right, before]);
+  }
+
+  /** Writes the first label that finds a place starting within the extent. */
+  over({ left, right }: Extent, labels: string[], kind: string) {
+    const later = this.#taken.map((other) => other.right + 4 * GAP).filter((at) => at > left && at < right);
+    for (const label of labels) {
+      const written = this.#write(label, kind, [left, ...later]);
+      if (written.length > 0) return written;
+    }
+    return [];
+  }
+
+  #write(label: string, kind: string, places: number[]) {
+    const width = widthOf(label) + 2 * GAP;
+    const left = places.find((left) => this.take({ left, right: left + width }));
+    return left === undefined ? [] : [s("text", { class: kind, x: left + GAP, y: 12 }, label)];
+  }
+}
+
+const ruler = document.createElement("canvas").getContext("2d");
+// The font of `.marks text`.
+if (ruler) ruler.font = "12px system-ui, sans-serif";
+const widthOf = (text: string) => ruler?.measureText(text).width ?? Infinity;
