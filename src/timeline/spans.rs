@@ -6,6 +6,7 @@ use crate::base::{Fill, NodeId};
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
 use crate::sim::trace::{Event, EventKind};
+use std::collections::BTreeSet;
 
 /// The condition that lasts for a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,6 +53,8 @@ pub(super) struct Spans {
     all: Vec<Span>,
     /// Indexes of the spans that have not ended.
     open: Vec<usize>,
+    /// Nodes that have lost a lease. A late renewal can bring it back without announcing a role.
+    lapsed: BTreeSet<NodeId>,
 }
 
 impl Condition {
@@ -74,7 +77,7 @@ impl Spans {
         let past = |edge: &Edge| edge.position < position;
         let all: Vec<Span> =
             shared.map(|span| Span { to: span.to.filter(past), expiry: span.expiry.filter(past), ..*span }).collect();
-        Spans { open: (0..all.len()).filter(|n| all[*n].to.is_none()).collect(), all }
+        Spans { open: (0..all.len()).filter(|n| all[*n].to.is_none()).collect(), all, lapsed: self.lapsed.clone() }
     }
 
     /// Records the event that `run` has just executed. `noted` is the fill of the role that its notes announced. Inspecting a
@@ -84,28 +87,31 @@ impl Spans {
         if event.kind == EventKind::Acted {
             self.set(None, (!run.cuts().is_empty()).then_some(Condition::Partition), edge);
         }
-        self.expire_leases(run, event, edge);
+        self.expire_leases(run, event, edge, noted.is_some());
         let Some(node) = event.node() else { return };
         let may_end = noted.is_some() || event.kind == EventKind::Crashed;
-        if noted == Some(Fill::Solid) || may_end && self.open_at(Some(node)).is_some() {
+        let may_start = noted == Some(Fill::Solid) || event.kind == EventKind::Delivered && self.lapsed.contains(&node);
+        if may_start || may_end && self.open_at(Some(node)).is_some() {
             self.set(Some(node), exclusive_role(run, node), edge);
         }
     }
 
-    /// A role without an epoch is a lease, which can end without a note, even while its holder is paused.
-    fn expire_leases(&mut self, run: &dyn Run, event: &Event, edge: Edge) {
+    /// A role without an epoch is a lease, which can end without a note, even while its holder is paused. If a broken
+    /// rule leaves a lease without a timer, its span ends late: at the next event of its holder or the next change of any role.
+    fn expire_leases(&mut self, run: &dyn Run, event: &Event, edge: Edge, roles_changed: bool) {
         self.open.retain(|n| {
             let span = &mut self.all[*n];
             let Condition::Role { node, epoch: None, .. } = span.condition else { return true };
             let here = event.node() == Some(node);
             let paused = run.status(node) == Some(NodeStatus::Paused) || here && event.kind == EventKind::Resumed;
-            let Some(view) = (here || paused).then(|| run.node(node)).flatten() else { return true };
+            let Some(view) = (here || paused || roles_changed).then(|| run.node(node)).flatten() else { return true };
             if here && event.kind == EventKind::Paused {
                 span.expiry = view.timers.iter().find(|timer| timer.main).map(|timer| Edge { at_us: timer.due_us, ..edge });
             }
             if view.role.fill != Fill::Solid {
                 let at_us = span.expiry.filter(|_| paused).map_or(edge.at_us, |expiry| expiry.at_us.min(edge.at_us));
                 span.to = Some(Edge { at_us, ..edge });
+                self.lapsed.insert(node);
             }
             span.to.is_none()
         });
