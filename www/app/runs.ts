@@ -310,7 +310,9 @@ function untold(lab: Lab): ScenarioText {
     system_name,
     title: t("Custom run"),
     question: t("What happens in this run?"),
-    sentences: t("This run is not part of a scenario. Play it, send requests and add faults. Rules and settings are under Details."),
+    sentences: t(
+      "This run is not part of a scenario. Play it, send requests and add faults. Rules and settings are under Details.",
+    ),
     looks_for: "",
     steps: [],
     prediction: null,

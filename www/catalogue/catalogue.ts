@@ -213,7 +213,10 @@ class Catalogue {
   }
 
   #select(filter: Filter) {
-    const options = filter.name === "property" ? this.#bySystem(filter) : this.#values(filter).map((value) => h("option", { value }, filter.word(value)));
+    const options =
+      filter.name === "property"
+        ? this.#bySystem(filter)
+        : this.#values(filter).map((value) => h("option", { value }, filter.word(value)));
     const element = h("select", { onchange: () => this.#changed() }, h("option", { value: "" }, filter.any), ...options);
     this.#selects.set(filter.name, element);
     return h("label", { class: "field" }, filter.label, element);
@@ -331,8 +334,25 @@ class Catalogue {
 
   #emptyClusters() {
     const link = ([id, name]: [string, string]) =>
-      h("li", null, h("a", { href: linkTo(id), "aria-label": t("Empty cluster: {name}", { name }), onclick: (event: MouseEvent) => this.#choose(event, id) }, name));
-    return h("section", null, h("h3", null, t("Start with an empty cluster")), h("ul", { class: "empty-clusters" }, this.#systems().map(link)));
+      h(
+        "li",
+        null,
+        h(
+          "a",
+          {
+            href: linkTo(id),
+            "aria-label": t("Empty cluster: {name}", { name }),
+            onclick: (event: MouseEvent) => this.#choose(event, id),
+          },
+          name,
+        ),
+      );
+    return h(
+      "section",
+      null,
+      h("h3", null, t("Start with an empty cluster")),
+      h("ul", { class: "empty-clusters" }, this.#systems().map(link)),
+    );
   }
 
   /** Traces of other programs that were opened: in memory, as long as the page is open. */

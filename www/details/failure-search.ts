@@ -29,7 +29,9 @@ export async function searchFrom(app: App, property: string, goOn: (searched: Se
     if (!soFar || !goOn(soFar)) stop.abort();
   }, TOLD_MS);
   const from = lab.cursor();
-  const ended = await lab.searchFailure({ signal: stop.signal, ...(property && { property }) }).finally(() => clearInterval(timer));
+  const ended = await lab
+    .searchFailure({ signal: stop.signal, ...(property && { property }) })
+    .finally(() => clearInterval(timer));
   if (lab !== app.lab) return null;
   if (!ended.ok) {
     if (ended.error.code !== "aborted") app.caption.accept(ended);
@@ -51,7 +53,10 @@ export function triedInWords({ tried }: Searched): string {
     link_faults > 0 && t("{n} {n|link fault|link faults}", { n: link_faults }),
     disk_faults > 0 && t("{n} {n|disk fault|disk faults}", { n: disk_faults }),
   ].filter((kind) => kind !== false);
-  return t("The search tried {kinds}, up to {time} ahead. It adds no requests and no clock faults.", { kinds: list(kinds), time: duration(ahead_us) });
+  return t("The search tried {kinds}, up to {time} ahead. It adds no requests and no clock faults.", {
+    kinds: list(kinds),
+    time: duration(ahead_us),
+  });
 }
 
 /** Whether the cursor is still where the search began. If the user moved it, it stays there. */

@@ -110,7 +110,13 @@ function clocks(app: App): Group {
   };
   return {
     content: [
-h("p", { class: "muted" }, t("A jump moves only the wall clock. Timers and correctly built leases use the monotonic clock, so only drift affects them.")),
+      h(
+        "p",
+        { class: "muted" },
+        t(
+          "A jump moves only the wall clock. Timers and correctly built leases use the monotonic clock, so only drift affects them.",
+        ),
+      ),
       node.label,
       now,
       fields(jump, rate),

@@ -10,7 +10,7 @@ import { field } from "../ui/fields.ts";
 import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
-import { count, time } from "../ui/words.ts";
+import { count, time, unbroken } from "../ui/words.ts";
 import { searchFrom, triedInWords } from "./failure-search.ts";
 
 /** The property to search for as soon as the tab opens. */
@@ -63,8 +63,8 @@ class Properties extends TabPart {
               "div",
               null,
               h("h3", null, verdict.name, " ", h("small", null, verdictWord(verdict.status))),
-              h("p", null, verdict.text),
-evidence(lab, verdict),
+              h("p", null, unbroken(verdict.text)),
+              evidence(lab, verdict),
               verdict.witness &&
                 h(
                   "button",
@@ -86,7 +86,11 @@ evidence(lab, verdict),
   }
 
   #drawSearch() {
-    const candidates = this.app.run.need().verdicts().filter(({ status }) => status !== "violated").map(({ property, name }) => ({ property, name }));
+    const candidates = this.app.run
+      .need()
+      .verdicts()
+      .filter(({ status }) => status !== "violated")
+      .map(({ property, name }) => ({ property, name }));
     if (!this.#under && !candidates.some(({ property }) => property === this.#property)) this.#property = "";
     const of = this.#here();
     if (this.#under?.lab !== this.app.lab) this.#under = null;
@@ -102,9 +106,15 @@ evidence(lab, verdict),
       search: t("Search for a failure from here"),
     };
     redraw(this.#search, [state, candidates], () => [
-      field(t("Property to violate"), h("select", { key: "property", disabled: state === "stop", onchange: (event: Event) => this.#choose(event) },
-        h("option", { value: "" }, t("any")),
-        candidates.map(({ property, name }) => h("option", { value: property, selected: property === this.#property }, name)))),
+      field(
+        t("Property to violate"),
+        h(
+          "select",
+          { key: "property", disabled: state === "stop", onchange: (event: Event) => this.#choose(event) },
+          h("option", { value: "" }, t("any")),
+          candidates.map(({ property, name }) => h("option", { value: property, selected: property === this.#property }, name)),
+        ),
+      ),
       h(
         "button",
         { type: "button", key: "search", onclick: () => (state === "stop" ? this.#stop() : this.#begin()) },
@@ -159,16 +169,22 @@ evidence(lab, verdict),
     const { found } = searched;
     this.#done = found ? { of: this.#here(), runs: 0 } : { of, runs: searched.runs };
     const branch = branchesOf(lab).find(({ id }) => id === found?.branch)?.name ?? "";
-    if (!found) this.#told.replaceChildren(h("p", null, this.#nothingFound(searched)), h("p", { class: "muted" }, triedInWords(searched)));
+    if (!found)
+      this.#told.replaceChildren(h("p", null, this.#nothingFound(searched)), h("p", { class: "muted" }, triedInWords(searched)));
     else if (found.branch === from) this.#told.textContent = t("This run reaches a violation without any changes.");
-    else this.#told.textContent = t("Found in run {n}: {branch}. Your previous timeline is saved.", { n: count(searched.runs), branch });
+    else
+      this.#told.textContent = t("Found in run {n}: {branch}. Your previous timeline is saved.", {
+        n: count(searched.runs),
+        branch,
+      });
     this.#drawSearch();
   }
 
   #nothingFound(searched: Searched) {
     const [runs, events] = [count(searched.runs), count(searched.events)];
     const property = this.app.lab?.verdicts().find(({ property }) => property === this.#property)?.name;
-    if (property) return t("No violation of {property} in {runs} runs, {events} events. This is not a proof.", { property, runs, events });
+    if (property)
+      return t("No violation of {property} in {runs} runs, {events} events. This is not a proof.", { property, runs, events });
     return this.#hasViolation
       ? t("No other violation in {runs} runs, {events} events. This is not a proof.", { runs, events })
       : t("No violation in {runs} runs, {events} events. This is not a proof.", { runs, events });
@@ -179,7 +195,14 @@ customElements.define("netsplit-properties", Properties);
 /** The events that show a violation, such as two elections with their votes. */
 function evidence(lab: Lab, { witness }: VerdictRow) {
   const events = [...new Set(witness?.events)].sort((a, b) => a - b).flatMap((n) => lab.events(n, n + 1));
-  return events.length > 0 && h("dl", { class: "evidence" }, events.flatMap(({ at_us, text }) => [h("dt", null, time(at_us)), h("dd", null, text)]));
+  return (
+    events.length > 0 &&
+    h(
+      "dl",
+      { class: "evidence" },
+      events.flatMap(({ at_us, text }) => [h("dt", null, time(at_us)), h("dd", null, text)]),
+    )
+  );
 }
 
 const verdictWord = (status: string) =>

@@ -30,7 +30,13 @@ class Rules extends TabPart {
     const broken = mutants.filter(({ on }) => on);
     return [
       broken.length > 0 && this.#broken(broken, all),
-      h("p", null, t("Each switch breaks one rule and restarts this run with your actions. Each link opens a scenario that shows the consequences.")),
+      h(
+        "p",
+        null,
+        t(
+          "Each switch breaks one rule and restarts this run with your actions. Each link opens a scenario that shows the consequences.",
+        ),
+      ),
       ...topics(all).map(([topic, rules]) =>
         h(
           "section",
@@ -58,8 +64,13 @@ class Rules extends TabPart {
       "section",
       { class: "broken-rules" },
       h("h3", null, t("Broken in this run")),
-      h("button", { type: "button", key: "correct", onclick: () => runWithCorrectRules(this.app) }, t("Run again with the correct {n|rule|rules}", { n: broken.length })),
-      broken.some(({ checked }) => checked) && h("button", { type: "button", key: "search", onclick: () => searchFor(this.app, property) }, t("Search for a failure")),
+      h(
+        "button",
+        { type: "button", key: "correct", onclick: () => runWithCorrectRules(this.app) },
+        t("Run again with the correct {n|rule|rules}", { n: broken.length }),
+      ),
+      broken.some(({ checked }) => checked) &&
+        h("button", { type: "button", key: "search", onclick: () => searchFor(this.app, property) }, t("Search for a failure")),
       broken.flatMap((mutant) => rules.filter(({ name }) => name === mutant.rule).map((rule) => this.#mutant(rule, mutant))),
     );
   }

@@ -31,7 +31,9 @@ class RuleSign extends Part {
     const origin = stage.getBoundingClientRect();
     const picture = stage.querySelector(":scope > netsplit-space-time canvas")?.getBoundingClientRect() ?? origin;
     const [left, right] = this.app.lab?.brokenRuleChips(picture.width / zoom) ?? [0, 0];
-    this.#button.title = this.#button.ariaLabel = t("Rule broken: {rules}. Show the switch", { rules: broken.map(({ name }) => name).join(", ") });
+    this.#button.title = this.#button.ariaLabel = t("Rule broken: {rules}. Show the switch", {
+      rules: broken.map(({ name }) => name).join(", "),
+    });
     Object.assign(this.#button.style, {
       left: `${picture.left - origin.left + left * zoom}px`,
       top: `${picture.top - origin.top}px`,

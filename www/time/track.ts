@@ -59,7 +59,9 @@ export function track(bar: TimeBar, { from, to, x }: Scale, width: number): SVGE
   const commits = new Set(bar.commits_us.filter(visible).map((us) => Math.round(x(us))));
   const label = (mark: (typeof marks)[number]) => row.beside(mark, mark.label, mark.shape);
   return [
-    ...clip(0, null).map(({ left, right }) => s("rect", { class: "played", x: left, y: TOP, width: right - left, height: HEIGHT })),
+    ...clip(0, null).map(({ left, right }) =>
+      s("rect", { class: "played", x: left, y: TOP, width: right - left, height: HEIGHT }),
+    ),
     ...marks.map((mark) => shape(mark.shape, x(mark.at_us))),
     ...marks.filter((mark) => mark.shape === "violation").flatMap(label),
     ...partitions.flatMap((extent) => [
@@ -68,7 +70,9 @@ export function track(bar: TimeBar, { from, to, x }: Scale, width: number): SVGE
     ]),
     ...marks.filter((mark) => mark.shape !== "violation").flatMap(label),
     ...[...stack(bands)].map(([band, pieces]) => drawBand(band, pieces, row)),
-    ...(commits.size > 0 ? [s("path", { class: "commit", d: [...commits].map((at) => `M${at} ${TOP + HEIGHT + 1}v4`).join("") })] : []),
+    ...(commits.size > 0
+      ? [s("path", { class: "commit", d: [...commits].map((at) => `M${at} ${TOP + HEIGHT + 1}v4`).join("") })]
+      : []),
   ];
 }
 
@@ -78,7 +82,8 @@ function stack(bands: Band[]): Map<Band, Piece[]> {
   const edges = [...new Set(bands.flatMap(({ left, right }) => [left, right]))].sort((a, b) => a - b);
   for (const [n, left] of edges.entries()) {
     const here = bands.filter((band) => band.left <= left && left < band.right).reverse();
-    for (const [lane, band] of here.entries()) pieces.get(band)?.push({ left, right: edges[n + 1] ?? left, lane, lanes: here.length });
+    for (const [lane, band] of here.entries())
+      pieces.get(band)?.push({ left, right: edges[n + 1] ?? left, lane, lanes: here.length });
   }
   return pieces;
 }
@@ -86,7 +91,9 @@ function stack(bands: Band[]): Map<Band, Piece[]> {
 /** The label goes inside the band if it fits, and otherwise above it. */
 function drawBand(band: Band, pieces: Piece[], row: Row) {
   const [inside] = band.labels.flatMap((label) =>
-    pieces.filter(({ left, right, lanes }) => lanes === 1 && widthOf(label) + 2 * GAP <= right - left).map(({ left }) => ({ left, label })),
+    pieces
+      .filter(({ left, right, lanes }) => lanes === 1 && widthOf(label) + 2 * GAP <= right - left)
+      .map(({ left }) => ({ left, label })),
   );
   const rect = ({ left, right, lane, lanes }: Piece) => {
     const step = (HEIGHT + 1) / lanes;
@@ -96,7 +103,9 @@ function drawBand(band: Band, pieces: Piece[], row: Row) {
     "g",
     { class: `epoch hue-${band.hue}` },
     pieces.map(rect),
-    inside ? s("text", { class: "inside", x: inside.left + GAP, y: TOP + 11 }, inside.label) : row.over(band, band.labels, "above"),
+    inside
+      ? s("text", { class: "inside", x: inside.left + GAP, y: TOP + 11 }, inside.label)
+      : row.over(band, band.labels, "above"),
   );
 }
 

@@ -153,7 +153,9 @@ class Zoom extends Part {
     const scale = { from, to: Math.min(to, this.#window.end), x };
     redraw(this.#marks, [width, to, scale, bar], () => track(bar, scale, width));
     const met = timeMarks().filter(([name]) => this.#marks.querySelector(`.${name}`));
-    redraw(this.#key, met, () => met.map(([name, label]) => h("li", null, s("svg", { class: "marks", viewBox: "-8 0 16 16" }, shape(name)), label)));
+    redraw(this.#key, met, () =>
+      met.map(([name, label]) => h("li", null, s("svg", { class: "marks", viewBox: "-8 0 16 16" }, shape(name)), label)),
+    );
   }
 
   // ---- zooming and moving

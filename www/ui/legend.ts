@@ -127,8 +127,7 @@ const faultMarks = (): Entry[] => [
 ];
 
 /** @param label as the time bar draws it, larger */
-const timeMark = (name: Mark["shape"]) =>
-  s("svg", { class: "marks", viewBox: "-8 0 16 16", "aria-hidden": "true" }, shape(name));
+const timeMark = (name: Mark["shape"]) => s("svg", { class: "marks", viewBox: "-8 0 16 16", "aria-hidden": "true" }, shape(name));
 
 /** @param shapes around the origin */
 const mark = (...shapes: Element[]) => s("svg", { viewBox: "-12 -12 24 24", "aria-hidden": "true" }, ...shapes);
