@@ -5,7 +5,7 @@ import { laboratory, sizes } from "./harness.mjs";
 
 const lab = laboratory();
 
-const planOf = (page) => page.evaluate(() => (document.querySelector("netsplit-lab")).app.lab.plan());
+const planOf = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
 test("break a rule in an empty cluster, find a failure, and run the same faults with the correct rule", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=rules#scenarios", calm: true });
@@ -18,7 +18,10 @@ test("break a rule in an empty cluster, find a failure, and run the same faults 
   await page.reload();
   await page.getByRole("button", { name: "Search for a failure", exact: true }).click();
   assert.equal(await page.getByLabel("Property to violate").inputValue(), "election-safety");
-  await page.locator(".evidence dd", { hasText: /becomes leader .* votes \(S\d, / }).nth(1).waitFor();
+  await page
+    .locator(".evidence dd", { hasText: /becomes leader .* votes \(S\d, / })
+    .nth(1)
+    .waitFor();
   const failed = await planOf(page);
   assert.ok(failed.interventions.length > 0);
 
@@ -46,7 +49,7 @@ test("an empty search names its property and the faults it tried", async (t) => 
 test("playing to a step passes a violation on the way", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
   await page.evaluate(() => {
-    const { app } = (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     // This story waits for a crash that the plan does not have, so its step lasts until the time is up.
     app.runs.openBeside({ scenario: "raft/leader-crash", plan: app.lab.plan() });
     return app.time.seekEvent(0).then(() => {
@@ -61,16 +64,21 @@ test("playing to a step passes a violation on the way", async (t) => {
 test("the time bar names leaders, faults and violations without overlaps", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/fig8", calm: true });
   await page.evaluate(() => {
-    const { app } = (document.querySelector("netsplit-lab"));
+    const { app } = document.querySelector("netsplit-lab");
     return app.time.seekTime(app.run.scenario.end_us);
   });
-  for (const hasText of [/term \d/, /violated/, /Crash S\d|partition/]) await page.locator(".scrubber .marks text", { hasText }).first().waitFor();
+  for (const hasText of [/term \d/, /violated/, /Crash S\d|partition/])
+    await page.locator(".scrubber .marks text", { hasText }).first().waitFor();
   for (const size of [{ width: 1440, height: 900 }, sizes.phone]) {
     await page.setViewportSize(size);
     await page.waitForFunction(() => {
-      const boxes = [...document.querySelectorAll(".scrubber .marks :is(text, g[transform])")].map((each) => each.getBoundingClientRect());
+      const boxes = [...document.querySelectorAll(".scrubber .marks :is(text, g[transform])")].map((each) =>
+        each.getBoundingClientRect(),
+      );
       const apart = (a, b) => a.right <= b.left + 0.2 || a.bottom <= b.top;
-      return boxes.length > 2 && boxes.every((a) => a.right <= innerWidth && boxes.every((b) => a === b || apart(a, b) || apart(b, a)));
+      return (
+        boxes.length > 2 && boxes.every((a) => a.right <= innerWidth && boxes.every((b) => a === b || apart(a, b) || apart(b, a)))
+      );
     });
   }
 });
@@ -80,5 +88,8 @@ test("the catalogue sorts properties by system and name", async (t) => {
   const options = page.locator("optgroup[label=Raft] option");
   await options.nth(2).waitFor({ state: "attached" });
   const names = await options.allTextContents();
-  assert.deepEqual(names, [...names].sort((a, b) => a.localeCompare(b)));
+  assert.deepEqual(
+    names,
+    [...names].sort((a, b) => a.localeCompare(b)),
+  );
 });

@@ -131,7 +131,7 @@ test("marks and forks outside of the window are not drawn", async (t) => {
   await page.getByRole("button", { name: "Fork", exact: true }).click();
   const forks = page.locator("netsplit-forks text");
   await forks.waitFor();
-  await page.evaluate(() => (document.querySelector("netsplit-lab")).app.actions.act({ clock: { node: 0, act: { jump: 1 } } }));
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ clock: { node: 0, act: { jump: 1 } } }));
   const flag = page.locator(".scrubber g.intervention");
   await flag.waitFor();
   await playLong(page);
