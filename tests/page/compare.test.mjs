@@ -48,7 +48,7 @@ test("the stage splits, one cursor moves both, and the first difference is named
     ["#stage > canvas", "[data-there] > canvas"].map((canvas) => page.locator(canvas).boundingBox()),
   );
   assert.ok(a && b && Math.abs(a.width - b.width) < 2 && a.x >= b.x + b.width - 2, "two halves, the original at the left");
-  assert.match((await page.locator(".compare-side").first().textContent()) ?? "", /^A/);
+  assert.match((await page.locator(".compare-side").first().textContent()).trim(), /^A/);
   for (let n = 0; n < 12; n++) await page.getByRole("button", { name: "One event forward" }).click();
   const { event } = await cursor(page);
   await page.getByRole("button", { name: "Go to the first difference" }).click();

@@ -273,7 +273,7 @@ test("a run that no link carries says so, and is handed on and kept as a file", 
     page.getByRole("button", { name: "Open a file…" }).click(),
   ]);
   await chooser.setFiles({ name: "again.json", mimeType: "application/json", buffer: await readFile(file) });
-  await says(page, /again\.json is open/);
+  await says(page, /^Opened again\.json/);
 
   // And the screen of a lab that stopped keeps it.
   await page.evaluate(async () => {
