@@ -472,3 +472,23 @@ test("Share makes an embed: the preview shows it, and the snippet works in a pag
       Number(/event ([\d,]+)/.exec(at ?? "")?.[1]?.replaceAll(",", "")),
   );
 });
+
+test("on a slide an embed has larger text, passes Page Down on, and prints within its frame", async (t) => {
+  const { page } = await course(t, ({ lab, host }) =>
+    frame(`${lab}embed.html?slides=1&parent=${host}`, 'width="1200" height="600"'),
+  );
+  const embed = page.frameLocator("iframe");
+  await embed.getByRole("button", { name: "Play" }).click();
+  await embed.getByRole("button", { name: "Pause", exact: true }).click();
+  assert.ok(await embed.locator(".caption-text").evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize) > 18));
+  await page.evaluate(() => addEventListener("message", ({ data }) => window.got.push(data)));
+  await page.keyboard.press("PageDown");
+  await page.waitForFunction(
+    () => window.got.includes('{"method":"next","args":[]}') && document.activeElement === document.body,
+  );
+
+  await embed.locator("body").evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  await embed.locator("netsplit-lab").waitFor({ state: "hidden" });
+  assert.ok(await embed.locator(".sheet tr:last-child").evaluate((row) => row.getBoundingClientRect().bottom <= innerHeight));
+});

@@ -252,7 +252,7 @@ test("a search through many events reads few at a time, too", async (t) => {
   await page.evaluate(() => window.slices.clear());
   await events.getByRole("searchbox").fill("row 15");
   // 15, 150 to 159, 1500 to 1599.
-  await events.getByText("111 matches", { exact: true }).waitFor();
+  await events.getByText(/^\d+ of 111$/).waitFor();
   const calls = await page.evaluate(() => [...window.slices.values()]);
   assert.ok(calls.length > 5 && Math.max(...calls) <= 8, `${calls} calls in a frame`);
 });
@@ -297,4 +297,16 @@ test("an open fold of thousands has a window of rows in the page, which are read
   const after = await texts();
   assert.equal(after[0], before[0], "the first one stays");
   assert.equal(after.filter((text) => before.includes(text)).length, 1);
+});
+
+test("typing scrolls to a match and leaves the cursor where it is", async (t) => {
+  const { page } = await lab.visit(t, { path: "?tab=events", calm: true });
+  const events = page.locator("netsplit-events");
+  await events.getByRole("button", { name: "Everything" }).click();
+  const before = await page.locator(".now").innerText();
+  await events.getByRole("searchbox").fill("becomes leader");
+  await events.getByText("1 of 1", { exact: true }).waitFor();
+  const [match, panel] = [await events.locator("mark").boundingBox(), await page.locator(".panel-body").boundingBox()];
+  assert.ok(match.y > panel.y && match.y < panel.y + panel.height);
+  assert.equal(await page.locator(".now").innerText(), before);
 });

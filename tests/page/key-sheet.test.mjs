@@ -141,7 +141,7 @@ test("with single keys switched off, those that are no letters are left, and no 
   assert.ok(taken.includes("ArrowLeft") && taken.includes("Ctrl+z"));
 });
 
-test("Help explains letters, ring, log and messages first, as the open run has them", async (t) => {
+test("Help explains letters, ring, values and messages first, as the open run has them", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const legend = async () => {
     await page.getByRole("button", { name: "Help", exact: true }).click();
@@ -159,10 +159,36 @@ test("Help explains letters, ring, log and messages first, as the open run has t
     "Crashed",
   ])
     assert.ok(raft.includes(said), `${said}: ${raft.join(", ")}`);
-  assert.ok(raft.some((text) => text.startsWith("Its log")));
+  assert.ok(raft.includes("Pale and dashed: pending"));
   await go(page, "#lock/pause-unfenced");
   await opens(page, "lock/pause-unfenced");
   const locks = await legend();
   assert.ok(locks.includes("R: resource") && !locks.includes("L: leader"), locks.join(", "));
-  assert.ok(!locks.some((text) => text.startsWith("Its log")), "no node has one");
+  assert.ok(!locks.some((text) => text.startsWith("A committed entry")), "no node has a log");
+});
+
+test("Help has a legend for every view, the open one first, and a glossary for every system", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
+  for (const id of new Map(cards.map(({ system, id }) => [system, id])).values()) {
+    await go(page, `#${id}`);
+    await opens(page, id);
+    const tabs = page.locator("netsplit-views [role=tab]");
+    await tabs.last().click();
+    const views = (await tabs.allInnerTexts()).filter((name) => name !== "Cluster");
+    await page.keyboard.press("?");
+    await page.locator(".glossary dd").first().waitFor();
+    const parts = await page.locator("dialog section:has(li) > h4").allInnerTexts();
+    assert.equal(parts[0], views.at(-1));
+    for (const view of views) assert.ok(parts.includes(view), `${id}: ${view}`);
+    assert.deepEqual(await page.locator(".legend li:has(svg:empty)").allInnerTexts(), [], "unknown symbols");
+  }
+});
+
+test("in the cluster, M selects a message and Space plays", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  await page.getByRole("listbox").press("m");
+  await page.locator("[aria-activedescendant^=stage-message]").waitFor();
+  await page.keyboard.press("Space");
+  await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
 });

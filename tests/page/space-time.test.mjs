@@ -121,7 +121,7 @@ test("words are found, one match after the other; so is a drawn pattern", async 
   await diagram(page).getByRole("button", { name: "Find…" }).click();
   await page.keyboard.type("becomes leader");
   const matches = diagram(page).locator("output");
-  await matches.filter({ hasText: /^1 match$/ }).waitFor();
+  await matches.filter({ hasText: /^1 of 1$/ }).waitFor();
   const [field, above, below] = await Promise.all(
     [
       diagram(page).getByRole("searchbox"),
@@ -146,13 +146,13 @@ test("what is looked for is looked for in what happens later, too, and nothing j
   await diagram(page).getByRole("button", { name: "Find…" }).click();
   await page.keyboard.type("becomes leader");
   const matches = diagram(page).locator("output");
-  await matches.filter({ hasText: /^1 match$/ }).waitFor();
+  await matches.filter({ hasText: /^1 of 1$/ }).waitFor();
   const told = await note(page).innerText();
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   const play = page.getByRole("button", { name: "Play", exact: true });
   if (await play.isVisible()) await play.click();
-  await matches.filter({ hasText: /^2 matches$/ }).waitFor();
+  await matches.filter({ hasText: /^1 of 2$/ }).waitFor();
   assert.equal(await note(page).innerText(), told);
 });
 

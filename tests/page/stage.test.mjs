@@ -101,7 +101,7 @@ test("without a pointer: several selected, moved, looked at closely", async (t) 
   await becomes(page, () => marked(page), ["S1", "S2"]);
   await page.keyboard.press("Shift+ArrowDown");
   await becomes(page, () => marked(page), ["S1", "S2", "S3"]);
-  await page.keyboard.press("Space");
+  await page.keyboard.press("Shift+Space");
   await becomes(page, () => marked(page), ["S1", "S2"]);
   await page.keyboard.press("Enter");
   await page.getByRole("menuitem", { name: "Crash (2)" }).waitFor();

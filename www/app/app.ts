@@ -107,6 +107,7 @@ export class App {
     this.wasm.cards = null;
     this.run.scenario = toldOf(this.lab);
     this.run.system = this.lab.system();
+    this.runs.translate();
     this.runs.title();
     const { event, verdict } = this.caption.current;
     const told = event && this.lab.events(event.n, event.n + 1).find((row) => row.n === event.n);

@@ -44,6 +44,8 @@ export class Settings extends EventTarget {
   #queries = {
     dark: matchMedia("(prefers-color-scheme: dark)"),
     reduced: matchMedia("(prefers-reduced-motion: reduce)"),
+    // Keep in sync with embed.css.
+    slide: matchMedia("screen and (width >= 1000px) and (height >= 560px)"),
     forced: matchMedia("(forced-colors: active)"),
   };
 
@@ -61,7 +63,8 @@ export class Settings extends EventTarget {
 
   /** How much larger than usual a picture is drawn. */
   get zoom() {
-    return this.values.present ? 1.5 : 1;
+    if (this.values.present) return 1.5;
+    return "embed" in document.documentElement.dataset && this.#queries.slide.matches ? 4 / 3 : 1;
   }
 
   set<K extends keyof Values>(name: K, value: Values[K]) {

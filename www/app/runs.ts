@@ -212,9 +212,7 @@ export class Runs {
       lab.free();
       return false;
     }
-    const title = this.#nameOf(scenario, system);
-    // Several of a scenario are told apart by their numbers.
-    const name = this.saved.some((run) => run.name === title) ? `${title} (${this.run.n})` : title;
+    const name = distinct(this.#nameOf(scenario, system), this.run.n, this.saved);
     // A saved run reopens without its comparison.
     const hash = alone(this.address.hash);
     this.saved.push({ n: this.run.n, lab, kept, scenario, hash, name, input: inputOf(lab.plan()) });
@@ -224,6 +222,18 @@ export class Runs {
       run.lab = null;
     }
     return true;
+  }
+
+  /** Renames the saved runs in the page's language. */
+  translate() {
+    for (const [at, run] of this.saved.entries()) {
+      const lab = run.lab ?? this.#made(run.kept);
+      if (!lab) continue;
+      lab.setLanguage(language());
+      run.scenario = toldOf(lab);
+      run.name = distinct(this.#nameOf(run.scenario, lab.system()), run.n, this.saved.slice(0, at));
+      if (!run.lab) lab.free();
+    }
   }
 
   /** Names a saved run after its scenario, or after its rules if the user changed them. */
@@ -297,6 +307,10 @@ export class Runs {
 
 /** Identifies a run regardless of user actions. */
 export const inputOf = (plan: object) => JSON.stringify({ ...plan, interventions: [] });
+
+/** Adds a run's number to its title if another run has that name. */
+const distinct = (title: string, n: number, others: Run[]) =>
+  others.some(({ name }) => name === title) ? `${title} (${n})` : title;
 
 /** What is told of its run. */
 export const toldOf = (lab: Lab): ScenarioText => lab.scenario() ?? untold(lab);

@@ -11,7 +11,10 @@ export class EventFind {
     type: "search",
     "aria-label": t("Search"),
     placeholder: t("Search"),
-    oninput: () => this.#seek(this.#words.value.trim()),
+    oninput: () => {
+      this.#typed = true;
+      this.#seek(this.#words.value.trim());
+    },
     onkeydown: (event: KeyboardEvent) => this.#key(event),
   });
   #count = h("output", { class: "muted" });
@@ -24,6 +27,10 @@ export class EventFind {
   #at = -1;
   /** The match that the cursor is on its way to. */
   #target: number | null = null;
+  /** Whether the user has typed and not yet moved on. */
+  #typed = false;
+  /** The match that the list shows while the user types. The cursor stays where it is until Enter. */
+  preview: number | null = null;
 
   /** @param go to a match */
   constructor(seek: (sought: string) => void, go: (event: number) => Promise<void>) {
@@ -51,17 +58,22 @@ export class EventFind {
   draw(lab: Lab, slices: Slices, list: Reading, sought: string, at: number): boolean {
     if (this.#words.value.trim() !== sought) this.#words.value = sought;
     const words = sought.toLowerCase();
-    if (this.#matches?.list !== list || this.#matches.sought !== words)
+    if (this.#matches?.list !== list || this.#matches.sought !== words) {
+      this.preview = null;
       this.#matches = words === "" ? null : new Matches(list, words);
+    }
     const complete = this.#matches?.readOn(lab, slices) ?? true;
+    if (at !== this.#at && document.activeElement !== this.#words) this.#typed = false;
     this.#at = this.#target ?? at;
+    const matches = this.#matches?.found ?? [];
+    if (!this.#typed) this.preview = null;
+    else if (complete) this.preview ??= matches[this.#position() + 1] ?? matches[0] ?? null;
     const { found } = this;
     for (const step of this.#steps) step.hidden = found === 0;
-    const n = this.#position();
+    const shown = this.preview ?? this.#at;
+    const n = last(matches, shown);
     const here =
-      this.#matches?.found[n] === this.#at
-        ? t("{n} of {all}", { n: count(n + 1), all: count(found) })
-        : t("{n} {n|match|matches}", { n: found });
+      matches[n] === shown ? t("{n} of {all}", { n: count(n + 1), all: count(found) }) : t("{n} {n|match|matches}", { n: found });
     setText(this.#count, this.#matches && (complete || found > 0) ? here : "");
     return complete;
   }
@@ -82,8 +94,9 @@ export class EventFind {
     const found = this.#matches?.found ?? [];
     const before = this.#position();
     const next = way === 1 ? before + 1 : found[before] === this.#at ? before - 1 : before;
-    const event = found[next] ?? found.at(way === 1 ? 0 : -1);
+    const event = (way === 1 ? this.preview : null) ?? found[next] ?? found.at(way === 1 ? 0 : -1);
     if (event === undefined) return;
+    this.#typed = false;
     this.#at = this.#target = event;
     await this.#go(event);
     if (this.#target === event) this.#target = null;

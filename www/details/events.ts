@@ -115,26 +115,34 @@ class Events extends TabPart {
     const read = this.#read;
     this.#slices.begin();
     const complete = this.#readOn(lab);
+    const previewed = this.#find.preview;
     const searched = this.#find.draw(lab, this.#slices, read, filter.sought, cursor.event - 1);
     this.#choice.draw(this.app, filter, read.occurring);
     // The last one that has happened at the cursor: event n has, once n + 1 events are executed.
     const now = last(read.found, cursor.event - 1);
-    const at = now < 0 ? -1 : last(read.entries, now);
+    const { preview } = this.#find;
+    if (preview !== null && preview !== previewed) this.#unfold(preview);
+    const center = preview === null ? now : last(read.found, preview);
+    const at = center < 0 ? -1 : last(read.entries, center);
     const length = read.entries.length;
     const from = this.#from ?? Math.max(0, Math.min(at - WINDOW / 2, length - WINDOW));
     const to = Math.min(from + WINDOW, length);
-    const drawn = redraw(this.#list, [of, from, to, length > to, read.end(to - 1), now, sought, [...this.#unfolded]], () => {
-      const entries = Array.from({ length: to - from }, (_, n) => this.#entryAt(from + n, now));
-      this.#fetch(
-        lab,
-        entries.flatMap(({ first, shown, last }) => [first, ...shown, last]),
-      );
-      return [
-        from > 0 && this.#more("earlier", t("Earlier events"), () => (this.#from = Math.max(0, from - WINDOW))),
-        ...entries.flatMap((entry) => this.#entry(entry, now, sought)),
-        to < length && this.#more("later", t("Later events"), () => (this.#from = from + WINDOW)),
-      ];
-    });
+    const drawn = redraw(
+      this.#list,
+      [of, from, to, length > to, read.end(to - 1), now, preview, sought, [...this.#unfolded]],
+      () => {
+        const entries = Array.from({ length: to - from }, (_, n) => this.#entryAt(from + n, center));
+        this.#fetch(
+          lab,
+          entries.flatMap(({ first, shown, last }) => [first, ...shown, last]),
+        );
+        return [
+          from > 0 && this.#more("earlier", t("Earlier events"), () => (this.#from = Math.max(0, from - WINDOW))),
+          ...entries.flatMap((entry) => this.#entry(entry, now, sought)),
+          to < length && this.#more("later", t("Later events"), () => (this.#from = from + WINDOW)),
+        ];
+      },
+    );
     this.#tell(lab, complete, searched && sought !== "" ? filter.sought : "");
     // Do not scroll the filter out of view while the user edits it.
     if (drawn && this.#from === null && !this.#choice.isOpen) this.#showCurrent();
@@ -150,7 +158,7 @@ class Events extends TabPart {
   }
 
   #showCurrent() {
-    this.#list.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
+    this.#list.querySelector(this.#find.preview === null ? "[aria-current]" : ".previewed")?.scrollIntoView({ block: "nearest" });
   }
 
   /**
@@ -189,13 +197,17 @@ class Events extends TabPart {
     this.#choice.button.focus();
   }
 
-  /** Seeks to an event of the list, and unfolds it. */
-  async #goTo(event: number) {
+  /** Opens the fold that hides an event. */
+  #unfold(event: number) {
     const { found, entries } = this.#read;
     const at = last(found, event);
     const entry = last(entries, at);
     const first = entries[entry] ?? at;
     if (first < at && this.#read.end(entry) - first >= FOLD_MIN) this.#unfolded.set(found[first] ?? 0, null);
+  }
+
+  async #goTo(event: number) {
+    this.#unfold(event);
     this.#from = null;
     await this.app.time.lookUp(event + 1);
     if (!this.isConnected) return;
@@ -293,7 +305,12 @@ class Events extends TabPart {
       { class: future ? "future" : "", "aria-current": now ? "true" : null },
       h(
         "button",
-        { type: "button", key: row.id, onclick: () => void this.app.time.lookUp(row.n + 1) },
+        {
+          type: "button",
+          class: row.n === this.#find.preview ? "event previewed" : "event",
+          key: row.id,
+          onclick: () => void this.app.time.lookUp(row.n + 1),
+        },
         h("span", { class: "muted" }, time(row.at_us)),
         " ",
         ...marked(row.text, sought),

@@ -32,6 +32,10 @@ export class Find {
   #among = "";
   /** The first event of the match that is looked at. */
   #at: number | null = null;
+  /** Its position among the matches. */
+  #index = 0;
+  /** The number of matches, once it is certain. */
+  #total: number | null = null;
   #target;
 
   constructor(target: Target) {
@@ -124,6 +128,8 @@ export class Find {
       this.#count,
       done ? known : t("{n} so far, {read} of {all} events", { n: count(found), read: count(read), all: count(all) }),
     );
+    this.#total = done && undecided === 0 ? found : null;
+    this.#showPosition();
     if (found > 0 && this.#jumps) this.next(false, this.#target.from());
     this.#jumps &&= found === 0 && !done;
     this.#target.changed();
@@ -140,6 +146,13 @@ export class Find {
     const found = this.#target.source()?.spaceTimeFound(from, back);
     if (!found) return;
     this.#at = found.events[0] ?? null;
+    this.#index = found.index;
+    this.#showPosition();
     this.#target.found(found);
+  }
+
+  #showPosition() {
+    if (this.#at === null || !this.#total) return;
+    setText(this.#count, t("{n} of {all}", { n: count(this.#index + 1), all: count(this.#total) }));
   }
 }

@@ -91,3 +91,9 @@ export class Embed {
 
 const embed = new Embed();
 if (embed.options.parent) void import("./messages.ts").then(({ listen }) => listen(embed));
+
+// A page key that the embed has no use for returns the keyboard to the surrounding page.
+addEventListener("keydown", ({ key, target, defaultPrevented }) => {
+  if (!/^Page(Up|Down)$/.test(key) || defaultPrevented || embed.app?.settings.values.present) return;
+  if (!(target as Element).closest("dialog, [popover], select, netsplit-panel")) parent.focus();
+});

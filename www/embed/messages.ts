@@ -36,11 +36,24 @@ export function listen(embed: Embed) {
   const tell = (type: string, content: object = {}) => parent.postMessage({ netsplit: VERSION, type, ...content }, origin);
   const refuse = (id: MessageId, code: string, message: string) => tell("error", { id, code, message });
 
+  // Keys never leave a frame, so pass a clicker's keys on in the format of reveal.js.
+  let onSlide = embed.options.slides;
+  const turnSlide = (event: KeyboardEvent) => {
+    const method = { PageDown: "next", PageUp: "prev" }[event.key];
+    if (!onSlide || !method || embed.app?.settings.values.present) return;
+    event.preventDefault();
+    event.stopPropagation();
+    parent.postMessage(JSON.stringify({ method, args: [] }), origin);
+    parent.focus();
+  };
+  addEventListener("keydown", turnSlide, { capture: true });
+
   /** Commands are obeyed in the order in which they came. */
   let before = Promise.resolve();
   addEventListener("message", (event) => {
     if (event.source !== parent || event.origin !== origin) return;
     if (event.data === "slide:start" || event.data === "slide:stop") {
+      onSlide = true;
       before = before.then(() => turn(embed, event.data === "slide:start")).catch(() => {});
       return;
     }

@@ -191,10 +191,19 @@ export class Stage extends Part {
     this.app.look.select(ids.at(to) ?? null);
   }
 
+  /** Cycles through the messages only, skipping nodes and links. */
+  #walkMessages(way: 1 | -1) {
+    const ids = this.targets().flatMap(({ id }) => (id.startsWith("message:") ? [id] : []));
+    const to = ids[ids.indexOf(this.app.look.selected ?? "") + way] ?? ids.at(way === 1 ? 0 : -1);
+    if (to) this.app.look.select(to);
+  }
+
   #key(event: KeyboardEvent) {
-    const plain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey;
+    const command = event.altKey || event.ctrlKey || event.metaKey;
+    const plain = !event.shiftKey && !command;
     if (plain && event.key === "ArrowDown") this.walk(1);
     else if (plain && event.key === "ArrowUp") this.walk(-1);
+    else if (!command && event.key.toLowerCase() === "m") this.#walkMessages(event.shiftKey ? -1 : 1);
     else if (
       ((plain && event.key === "Enter") || event.key === "ContextMenu" || (event.shiftKey && event.key === "F10")) &&
       this.app.look.selected
@@ -245,7 +254,7 @@ function isGesture({ key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent) {
   const arrow = /^Arrow/.test(key);
   const vertical = key === "ArrowUp" || key === "ArrowDown";
   if (arrow) return altKey || ctrlKey || (shiftKey && vertical);
-  return !altKey && !ctrlKey && (key === " " || key === "z" || key === "Z" || key === "0");
+  return !altKey && !ctrlKey && ((key === " " && shiftKey) || key === "z" || key === "Z" || key === "0");
 }
 
 function place(

@@ -138,6 +138,9 @@ class Story extends Part {
   /** It is in view from its beginning; and where to go on, if there is room. */
   #showEnd() {
     this.scrollTop = this.#end.offsetTop - this.offsetTop;
+    // Never leave the question cut in half.
+    const question = this.#head.querySelector("h2")?.getBoundingClientRect();
+    if (question && question.bottom > this.getBoundingClientRect().top) this.scrollTop = 0;
   }
 
   /** @param told whether the answer is */

@@ -44,7 +44,7 @@ class TimeBar extends Part {
   );
   /** The runs before. */
   #kept = h("div", { class: "kept" });
-  #branches = h("div", { class: "branches", role: "group", "aria-label": t("Branches") }, this.#undo, this.#kept);
+  #branches = h("div", { class: "branches", role: "group", "aria-label": t("Branches") }, this.#kept, this.#undo);
 
   setUp() {
     const step = (label: string, name: "back" | "forward", run: () => void) =>

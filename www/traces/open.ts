@@ -56,7 +56,16 @@ export async function openTrace(app: App, file: Blob, name: string, patterns: Pa
   if (about.executions.length > 0)
     return addTrace(app, { n: (opened += 1), file: trace, source: file, name, execution: 0, event: null });
   trace.free();
-  refuse(app, file, name, about.findings, patterns);
+  if (!(await isBinary(file))) return refuse(app, file, name, about.findings, patterns);
+  const why = t("{file} is not a text file. The lab opens saved runs (JSON) and text logs.", { file: name });
+  openDialog(t("This file cannot be opened"), () => [h("p", null, why)]);
+}
+
+/** Images and archives are full of control bytes that text lacks. Zero does not count, because UTF-16 text has it. */
+async function isBinary(file: Blob) {
+  const head = new Uint8Array(await file.slice(0, PIECE).arrayBuffer());
+  const byteOrderMark = (head[0] === 0xff && head[1] === 0xfe) || (head[0] === 0xfe && head[1] === 0xff);
+  return !byteOrderMark && head.filter((byte) => byte > 0 && byte < 8).length > head.length / 200;
 }
 
 /** @param trace one more under *Your files* */

@@ -1,4 +1,4 @@
-/** The Help dialog: legend, links to the manual, and keyboard shortcuts. */
+/** The Help dialog: legend, glossary, links to the manual, and keyboard shortcuts. */
 
 import type { App } from "../app/app.ts";
 import { manualLink, openDialog } from "./dialog.ts";
@@ -33,7 +33,8 @@ const keys: () => [string[], string][] = () => [
   [["W"], t("Show evidence of a violation")],
   [[t("Up"), t("Down")], t("In the cluster: move through nodes, then messages")],
   [[t("Enter"), t("Shift + F10")], t("In the cluster: open the action menu")],
-  [[t("Space"), t("Shift + Up"), t("Shift + Down")], t("In the cluster: select several nodes")],
+  [["M", t("Shift + M")], t("In the cluster: next or previous message")],
+  [[t("Shift + Space"), t("Shift + Up"), t("Shift + Down")], t("In the cluster: select several nodes")],
   [[t("Alt + arrows")], t("In the cluster: move the node")],
   [["Z", t("Shift + Z"), "0"], t("In the cluster: zoom in, zoom out, show all")],
   [[t("Ctrl + arrows")], t("In the cluster or logs: pan the view")],
@@ -49,10 +50,17 @@ const keys: () => [string[], string][] = () => [
   [["?"], t("Show this help")],
 ];
 
+function glossary({ lab, runs }: App) {
+  if (!lab || runs.trace) return [];
+  const entries = lab.help().glossary.flatMap(({ term, text }) => [h("dt", null, term), h("dd", null, text)]);
+  return [h("h3", null, t("Glossary")), h("dl", { class: "glossary" }, entries)];
+}
+
 export function openHelp(app: App) {
   const seen = legend(app);
   openDialog(t("Help"), () => [
     ...(seen.length > 0 ? [h("h3", null, t("What you see")), ...seen] : []),
+    ...glossary(app),
     h("h3", null, t("Manual")),
     h(
       "ul",

@@ -1,13 +1,14 @@
 /**
  * What the shapes on the stage mean, drawn as they are there. Only what the open run has is named: the roles that its nodes
- * play now, the kinds of messages that its system knows, a log if there is one.
+ * play now, the kinds of messages that its system knows. The lab describes all views but the cluster.
  */
 
 import type { App } from "../app/app.ts";
-import type { Mark, NodeRow, SystemText } from "../netsplit.js";
+import type { Mark, NodeRow, SystemText, ViewText } from "../netsplit.js";
 import { shape, timeMarks } from "../time/track.ts";
 import { h, s } from "./dom.ts";
 import { t } from "./language.ts";
+import { symbol } from "./symbols.ts";
 import { list } from "./words.ts";
 
 type MessageKind = SystemText["messages"][number];
@@ -18,19 +19,39 @@ type Entry = [Element, string];
 /** More kinds than this of one shape are not all named. */
 const KINDS = 4;
 
-/** Nothing where no run is on the stage. */
-export function legend({ lab, run: { system }, runs: { trace } }: App): HTMLElement[] {
-  if (!lab || !system || trace) return [];
-  const nodes = lab.nodes();
-  const servers = nodes.filter(({ client }) => !client);
+/** The legends of all views, the open one first. An imported trace has only the space-time diagram. */
+export function legend({ lab, look, run: { system }, runs: { trace } }: App): HTMLElement[] {
+  if (!lab || !system) return [];
+  const rows = lab.help().legend;
+  const partsOf = ({ id, name }: ViewText) => {
+    if (id === "cluster") return clusterParts(lab.nodes(), system);
+    const entries = rows.filter(({ view }) => view === id).map((row): Entry => [mark(...symbol(row.symbol)), row.text]);
+    return [part(name, entries)];
+  };
+  const views = system.view_texts;
+  if (trace) return views.filter(({ id }) => id === "space-time").flatMap(partsOf);
   return [
-    part(t("Nodes"), [...rolesOf(servers), ...nodeMarks(nodes, servers, system.epoch_name)]),
-    part(t("Messages"), messageMarks(system.messages)),
-    part(t("Faults"), faultMarks()),
+    ...views.filter(({ id }) => id === look.view).flatMap(partsOf),
+    ...views.filter(({ id }) => id !== look.view).flatMap(partsOf),
     part(
       t("Marks on the timeline"),
       timeMarks().map(([name, label]) => [timeMark(name), label]),
     ),
+  ];
+}
+
+function clusterParts(nodes: NodeRow[], system: SystemText) {
+  const servers = nodes.filter(({ client }) => !client);
+  return [
+    part(t("Nodes"), [...rolesOf(servers), ...nodeMarks(nodes, servers, system.epoch_name)]),
+    part(t("Stored values"), [
+      [mark(...symbol("hollow-bar")), t("Solid: committed")],
+      [mark(...symbol("dashed-bar")), t("Pale and dashed: pending")],
+      [mark(...symbol("split-bar")), t("Side by side: conflicting")],
+      [mark(...symbol("struck-bar")), t("Struck through: deleted")],
+    ]),
+    part(t("Messages"), messageMarks(system.messages)),
+    part(t("Faults"), faultMarks()),
   ];
 }
 
@@ -47,7 +68,7 @@ function part(title: string, entries: Entry[]) {
   );
 }
 
-/** The letters at one o'clock. */
+/** Small nodes show their role as a letter. */
 function rolesOf(servers: NodeRow[]): Entry[] {
   const roles = new Map(servers.filter(({ status }) => status !== "not-started").map(({ role }) => [role.key, role]));
   return [...roles.values()].map(({ letter, name }) => [mark(circle(8), text(letter)), `${letter}: ${name}`]);
@@ -57,6 +78,7 @@ function rolesOf(servers: NodeRow[]): Entry[] {
 function nodeMarks(nodes: NodeRow[], servers: NodeRow[], epoch: string): Entry[] {
   const marks: (Entry | false)[] = [
     nodes.some(({ client }) => client) && [mark(s("rect", { x: -8, y: -8, width: 16, height: 16, rx: 4 })), t("A client")],
+    nodes.length - servers.length > 1 && [mark(...symbol("stack")), t("A group of clients; select it to open it")],
     servers.some((node) => node.epoch !== null) && [
       mark(circle(8, "full"), text("2", "on-full")),
       t("Number and color: its {epoch}", { epoch }),
@@ -64,14 +86,6 @@ function nodeMarks(nodes: NodeRow[], servers: NodeRow[], epoch: string): Entry[]
     servers.some(({ timers }) => timers.some(({ main }) => main)) && [
       mark(circle(5), s("path", { class: "ring", d: "M0-9A9 9 0 1 1-9 0" })),
       t("Ring: time left on its timer"),
-    ],
-    servers.some(({ log }) => log) && [
-      mark(
-        s("path", { d: "M-10 4H10" }),
-        s("rect", { class: "full", x: -10, y: -4, width: 9, height: 8 }),
-        s("rect", { x: -1, y: -4, width: 6, height: 8 }),
-      ),
-      t("Its log: committed entries are filled"),
     ],
   ];
   return marks.filter((each) => each !== false);
@@ -91,7 +105,7 @@ function messageMarks(kinds: MessageKind[]): Entry[] {
     const same = kinds.filter((kind) => kind.shape === shape);
     const asking = same.filter((kind) => kind.class !== "reply");
     const names = [...new Set((asking.length > 0 ? asking : same).map(({ name }) => name))];
-    return names.length > KINDS ? `${names.slice(0, KINDS).join(", ")}..` : list(names);
+    return names.length > KINDS ? `${names.slice(0, KINDS).join(", ")}…` : list(names);
   };
   const [first = "data"] = shapes;
   const marks: (Entry | false)[] = [
@@ -122,8 +136,8 @@ const faultMarks = (): Entry[] => [
     t("Slow, with its queue"),
   ],
   [mark(circle(8), s("path", { class: "strong", d: "M0 0 4-4" }), s("path", { d: "M0 0V-6" })), t("Clock skew or drift")],
-  [mark(s("path", { class: "cut", d: "M-11 7 11-7" })), t("A network partition")],
-  [mark(s("path", { class: "faulty", d: "M-11 0H11" })), t("A faulty link")],
+  [mark(...symbol("sides")), t("Tinted areas: the sides of a partition")],
+  [mark(s("path", { class: "dashed", d: "M-11 0H11" })), t("A faulty link")],
 ];
 
 /** @param label as the time bar draws it, larger */

@@ -6,8 +6,10 @@ import { h } from "./dom.ts";
 import { t } from "./language.ts";
 import { time } from "./words.ts";
 
-const SIZE = { width: 720, height: 480, dpr: 1 };
-const ROWS = 40;
+/** An embed prints within its frame. */
+const FRAMED = "embed" in document.documentElement.dataset;
+const SIZE = { width: 720, height: FRAMED ? 380 : 480, dpr: 1 };
+const ROWS = FRAMED ? 5 : 40;
 
 export function preparePrint(app: App) {
   let sheet: HTMLElement | null = null;
