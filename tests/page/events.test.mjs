@@ -45,12 +45,13 @@ test("the search marks what it finds and hides nothing; Enter and Shift+Enter go
   const { page, events } = await list(t);
   await events.getByRole("button", { name: "Everything" }).click();
   const search = events.getByRole("searchbox", { name: "Search" });
-  const folds = await events.locator(".fold").count();
   await search.fill("has saved");
   const matches = (await all(page)).filter(({ text }) => text.includes("has saved")).map(({ n }) => n);
   assert.ok(matches.length > 5);
-  await events.getByText(`${matches.length} matches`, { exact: true }).waitFor();
-  assert.equal(await events.locator(".fold").count(), folds, "the rest is there still");
+  await events.getByText(`1 of ${matches.length}`, { exact: true }).waitFor();
+  const rows = await events.locator(".event").allInnerTexts();
+  const previous = (await all(page))[matches[0] - 1];
+  assert.ok(rows.length >= 60 && rows.some((row) => row.endsWith(previous.text)), "the rest is there still");
 
   await page.keyboard.press("Shift+Enter");
   await events.getByText(`${matches.length} of ${matches.length}`, { exact: true }).waitFor();
@@ -100,7 +101,7 @@ test("the filter shows events of some nodes and kinds, offers what occurs, says 
 
   const search = events.getByRole("searchbox", { name: "Search" });
   await search.fill("S4");
-  await events.getByText(`${writes.filter(({ node }) => node === 3).length} matches`, { exact: true }).waitFor();
+  await events.getByText(`1 of ${writes.filter(({ node }) => node === 3).length}`, { exact: true }).waitFor();
   await search.fill("becomes leader");
   await events
     .getByRole("status")

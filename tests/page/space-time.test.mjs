@@ -137,7 +137,7 @@ test("words are found, one match after the other; so is a drawn pattern", async 
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: "Broadcast" }).click();
   await dialog.getByRole("button", { name: /^Find/ }).click();
-  await matches.filter({ hasText: /^[1-9]\d* match/ }).waitFor();
+  await matches.filter({ hasText: /^\d+ of [1-9]/ }).waitFor();
 });
 
 test("what is looked for is looked for in what happens later, too, and nothing jumps there", async (t) => {
