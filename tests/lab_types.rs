@@ -309,6 +309,10 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
         let session = Session::open(compiled.plan, timeline::Config::default(), open).expect("the plan is fine");
         let lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
         seen.check("SystemText", &lab.system());
+        for board in lab.boards() {
+            seen.check("Board", &board);
+            seen.all("SwitchGroup", &lab.switches(board.id));
+        }
         for ask in lab.asks() {
             let asked = ask.numbers.len();
             assert!((ask.least..=ask.most).contains(&asked), "{}: a form asks for {asked} numbers of {}", scenario.id, ask.verb);

@@ -5,7 +5,20 @@ use crate::base::NodeId;
 
 /// The same plan with this many servers and clients. Actions on single messages and events are left out: there are others now.
 pub fn resized(plan: &Plan, cluster: Cluster) -> Plan {
-    let to = Resize { from: plan.cluster, to: cluster };
+    renumbered(plan, cluster, &|node| {
+        let (first, count, now) = if plan.cluster.is_client(node) {
+            (plan.cluster.servers, cluster.clients, cluster.servers)
+        } else {
+            (0, cluster.servers, 0)
+        };
+        let n = node.0 - first;
+        (n < count).then_some(NodeId(now + n))
+    })
+}
+
+/// Like [`resized`], with each node's new number given by `number`; `None` removes the node.
+pub(crate) fn renumbered(plan: &Plan, cluster: Cluster, number: &dyn Fn(NodeId) -> Option<NodeId>) -> Plan {
+    let to = Resize(number);
     let mut plan = Plan { cluster, ..plan.clone() };
     plan.clocks.retain_mut(|clock| to.moves(&mut clock.node));
     plan.nodes.retain_mut(|own| to.moves(&mut own.node));
@@ -20,20 +33,11 @@ pub fn resized(plan: &Plan, cluster: Cluster) -> Plan {
     plan
 }
 
-struct Resize {
-    from: Cluster,
-    to: Cluster,
-}
+struct Resize<'a>(&'a dyn Fn(NodeId) -> Option<NodeId>);
 
-impl Resize {
+impl Resize<'_> {
     fn node(&self, node: NodeId) -> Option<NodeId> {
-        let (first, count, now) = if self.from.is_client(node) {
-            (self.from.servers, self.to.clients, self.to.servers)
-        } else {
-            (0, self.to.servers, 0)
-        };
-        let n = node.0 - first;
-        (n < count).then_some(NodeId(now + n))
+        self.0(node)
     }
 
     /// Gives a node its new number; false if it is no more.

@@ -1,6 +1,7 @@
 //! The systems of the lab, a folder each. [`SYSTEMS`] is the only list of them.
 
 pub mod clock;
+pub mod controls;
 pub mod corrections;
 pub mod lock;
 pub mod raft;
@@ -51,6 +52,8 @@ pub struct Entry {
     pub beside_others: &'static [(&'static str, &'static str)],
     /// Its views beside those of nodes and of space and time, which every system has.
     pub views: &'static [View],
+    /// Its own switches, and which nodes use which settings.
+    pub controls: controls::Controls,
     /// Where the catalogue offers its scenarios.
     pub shelf: Shelf,
     /// The scenario whose nodes, settings, network and pace an empty cluster starts with.

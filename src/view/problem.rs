@@ -57,6 +57,14 @@ impl Problem {
         }
     }
 
+    /// Why a plan cannot be opened, in the reader's language if its system has a sentence `refused.` and the code.
+    pub fn of_plan(lang: Lang, error: OpenError) -> Problem {
+        match words::text(lang, &format!("refused.{}", error.code)) {
+            Some(message) => Problem { message: message.to_owned(), hint: String::new(), ..error.into() },
+            None => error.into(),
+        }
+    }
+
     /// What is wrong with a link.
     pub fn of_link(place: &str, error: &LinkError) -> Problem {
         Problem::of_text(error.code, place, &error.diagnostic)

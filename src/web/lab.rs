@@ -175,7 +175,8 @@ impl OpenLab {
 
     fn open_at(lang: Lang, plan: Plan, lesson: Option<Lesson>, start_us: u64) -> Fallible<OpenLab> {
         let seed = plan.seed.to_string();
-        let session = Session::open(plan, timeline::Config::default(), systems::open)?;
+        let session =
+            Session::open(plan, timeline::Config::default(), systems::open).map_err(|error| Problem::of_plan(lang, error))?;
         let goals = lesson.as_ref().map(Goals::from);
         let usual_pace = || library::template(session.run().info().id).map_or(33, |template| template.lesson.pace_us_per_ms);
         let pace = lesson.as_ref().map_or_else(usual_pace, |lesson| lesson.pace_us_per_ms);
@@ -285,6 +286,30 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "Ask[]")]
     pub fn asks(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.asks())
+    }
+
+    /// The names of the servers that an operation accepts as its key.
+    #[wasm_bindgen(js_name = serversFor, unchecked_return_type = "string[]")]
+    pub fn servers_for(&self, #[wasm_bindgen(unchecked_param_type = "string")] verb: JsValue) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.servers_for(&verb.as_string().unwrap_or_default()))
+    }
+
+    /// The system's lists of switches.
+    #[wasm_bindgen(unchecked_return_type = "Board[]")]
+    pub fn boards(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.boards())
+    }
+
+    /// The switches of a board at the cursor; none for an unknown id.
+    #[wasm_bindgen(unchecked_return_type = "SwitchGroup[]")]
+    pub fn switches(&self, #[wasm_bindgen(unchecked_param_type = "string")] board: JsValue) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.switches(&board.as_string().unwrap_or_default()))
+    }
+
+    /// For each node, the names of the settings that it can override.
+    #[wasm_bindgen(js_name = nodeSettings, unchecked_return_type = "string[][]")]
+    pub fn node_settings(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.node_settings())
     }
 
     /// The system's breakable rules, settings and properties.

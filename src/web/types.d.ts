@@ -481,6 +481,18 @@ export type Cut =
 export interface Ask { verb: string; least: number; most: number; names_server: boolean; target: boolean; usual: boolean; numbers: AskedNumber[] }
 /** `usual` is the initial value: a number, `new` (a value that no request has written yet) or `last` (the last value sent). */
 export interface AskedNumber { name: string; usual: number | "new" | "last" }
+/** A list of switches in the system's own terms, offered in the toolbar of `view`. */
+export interface Board { id: string; view: ViewName; title: string; about: string }
+export interface SwitchGroup { name: string; status: string; switches: Switch[] }
+export interface Switch {
+  label: string;
+  /** What a click does now, as an item in the menus of `nodes`. */
+  command: string;
+  on: boolean;
+  nodes: NodeId[];
+  /** An action for `act`, or fields that replace those of `plan()` in a new run. Null while it cannot be switched. */
+  change: { action: Action } | { plan: object } | null;
+}
 export interface Operation { verb: string; key: string; args: number[]; target?: NodeId | null }
 export interface ChannelRule {
   select: { from?: NodeId[]; to?: NodeId[]; class?: "request" | "reply" | "oneway" | null; kind?: number | null };

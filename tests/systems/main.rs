@@ -12,6 +12,7 @@ mod raft;
 mod raft_locks;
 mod requests;
 mod router;
+mod router_controls;
 mod router_map;
 mod rpc;
 mod rpc_callers;

@@ -98,6 +98,43 @@ fn open_connections_and_minimum_ttls_keep_users_in_a_drained_region() {
     }
 }
 
+fn request(at_s: u64, client: NodeId, verb: &str, key: &str, number: u64) -> PlannedOperation {
+    let operation = Operation { verb: verb.to_owned(), key: key.to_owned(), args: vec![number], target: None };
+    PlannedOperation { at_us: at_s * SECOND, client, operation }
+}
+
+/// Users wait 2 s and checkers 6 s. Between the two, a region fails everybody and still counts as healthy.
+#[test]
+fn a_slow_region_first_delays_users_then_fails_them_and_then_leaves_dns() {
+    let paris = NodeId(7);
+    let runs = [0, 500, 4_000, 7_000].map(|delay_ms| {
+        let mut plan = plan(2, 3, 1, &[]);
+        plan.workload.operations = vec![request(1, paris, "slow", "Ireland", delay_ms)];
+        run(&plan, 200 * SECOND)
+    });
+    let added_us = duration(&*runs[1], paris, "latency") - duration(&*runs[0], paris, "latency");
+    assert!(added_us.abs_diff(500_000) < 50_000, "{added_us}");
+    let seen = runs.map(|run| {
+        let ireland = &traffic_of(&*run).expect("a router").regions[1];
+        (ireland.is_healthy, ireland.rate.requests, ireland.rate.errors > 0)
+    });
+    assert_eq!(seen, [(true, 100, false), (true, 100, false), (true, 100, true), (false, 0, false)]);
+}
+
+#[test]
+fn under_broken_rules_one_payment_is_charged_three_times_and_marks_every_region_down() {
+    for (mutants, charges, healthy) in [(&["one_error", "no_key"][..], 3, 0), (&[], 1, 3)] {
+        let (mut plan, client) = (plan(3, 1, 1, &[("requests", 0), ("attempts", 3)]), NodeId(6));
+        plan.mutants = mutants.iter().map(ToString::to_string).collect();
+        plan.workload.operations = ["Virginia", "Ireland", "Tokyo"].map(|region| request(1, client, "fail", region, 100)).into();
+        plan.workload.operations.push(request(2, client, "pay", "x", 5));
+        let run = run(&plan, 4 * SECOND);
+        let traffic = traffic_of(&*run).expect("a router");
+        assert_eq!(field(&*run, traffic.payments, "charges"), Some(FieldValue::Int(charges)));
+        assert_eq!(traffic.regions.iter().filter(|region| region.is_healthy).count(), healthy);
+    }
+}
+
 #[test]
 fn an_hour_without_a_healthy_region_ends_like_any_other() {
     for ttl in [0, 60_000_000] {

@@ -169,3 +169,13 @@ fn requests_without_an_address_count_as_errors() {
     assert!(map(&*run, &options).label.ends_with("100 requests fail per second."));
     assert!(draw("regions", &*run, &options).label.ends_with("and 100 fail."));
 }
+
+#[test]
+fn each_of_four_regions_has_a_card_on_a_phone() {
+    for done in [&[][..], &[Action::Crash(NodeId(2))]] {
+        let scene = map(&*run(4, 12, 0, done), &ViewOptions::sized(360.0, 280.0));
+        for name in ["Virginia", "Ireland", "Tokyo", "Oregon"] {
+            assert!(scene.shapes.iter().any(|shape| matches!(&shape.form, Form::Text(text) if text.content == name)), "{name}");
+        }
+    }
+}

@@ -31,6 +31,7 @@ use crate::systems::clock::core::notes;
 use crate::systems::clock::core::rules::{MUTANTS, Rules};
 use crate::systems::clock::core::stamp::Carried;
 use crate::systems::clock::show::{FIELDS, ROLES, describe, portray, request_text, response_text};
+use crate::systems::controls::Controls;
 use crate::systems::{Entry, Shelf, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
@@ -47,6 +48,7 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     beside_others: &[],
     views: &[],
+    controls: Controls::NONE,
     shelf: Shelf { id: "order", broken_rules: false },
     template: "clock/vectors-tell",
     usual_verb: "put",

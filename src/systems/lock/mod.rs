@@ -22,6 +22,7 @@ use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, specia
 use crate::contract::stored::Stored;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::controls::Controls;
 use crate::systems::lock::checks::{LockChecks, PROPERTIES};
 use crate::systems::lock::core::config::{Config, ConfigError, Variant};
 use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer};
@@ -50,6 +51,7 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     beside_others: &[],
     views: &[views::leases::VIEW, log_grid::VIEW],
+    controls: Controls::NONE,
     shelf: Shelf { id: "lock", broken_rules: true },
     template: "lock/holder-crash",
     usual_verb: "acquire",

@@ -20,6 +20,7 @@ use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
 use crate::contract::stored::Stored;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::controls::Controls;
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{Client, Config, MUTANTS, Message, Node, NodeSet, Request, Rules, Server, Timer, notes};
 use crate::systems::replicated::kv::{Key, Op};
@@ -45,6 +46,7 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     beside_others: &[],
     views: &[log_grid::VIEW],
+    controls: Controls::NONE,
     shelf: Shelf { id: "agree", broken_rules: false },
     template: "raft/leader-crash",
     usual_verb: "put",

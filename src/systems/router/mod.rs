@@ -2,6 +2,7 @@
 //! and health checkers that probe the regions.
 
 pub mod checks;
+mod controls;
 pub mod core;
 pub mod failover;
 mod setup;
@@ -45,6 +46,7 @@ pub static ENTRY: Entry = Entry {
     says: checks::notes::ALL,
     words: words::TEXTS,
     views: &[views::map::VIEW, views::regions::VIEW],
+    controls: controls::CONTROLS,
     shelf: Shelf { id: "router", broken_rules: true },
     beside_others: &[],
     template: "router/region-down",

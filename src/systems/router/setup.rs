@@ -141,7 +141,7 @@ pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
     if servers < regions + 3 {
         let message = format!("{servers} servers are too few for {regions} regions");
         let hint = format!("at least {}: DNS, payments, the regions, and a checker", regions + 3);
-        return Err(OpenError::new("cluster.servers", "bad-value", message, hint));
+        return Err(OpenError::new("cluster.servers", "no-checker", message, hint));
     }
     let at = |node: u16| settings::config_at(SETTINGS, plan, NodeId(node));
     let checker = |(n, node)| {
@@ -151,7 +151,7 @@ pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
     let checkers: Vec<CheckerConfig> = (regions + 2..servers).enumerate().map(|(n, node)| checker((n, node))).collect();
     if checkers.iter().any(|checker| checker.timeout_us > checker.interval_us) {
         let message = "the health check timeout is longer than the interval";
-        return Err(OpenError::new("settings.check_timeout_us", "bad-value", message, "no more than check_interval_us"));
+        return Err(OpenError::new("settings.check_timeout_us", "checks-overlap", message, "no more than check_interval_us"));
     }
     let users = |(n, node)| {
         let Figures { place, users, .. } = at(node);
@@ -178,7 +178,7 @@ fn placed(figures: Vec<Figures>) -> Result<Vec<RegionConfig>, OpenError> {
     for place in figures.iter().filter_map(|figures| chosen(figures.place)) {
         if taken.contains(&place) {
             let message = format!("two regions are in {}", PLACES[usize::from(place)].name);
-            return Err(OpenError::new("settings.place", "bad-value", message, "give each region its own location"));
+            return Err(OpenError::new("settings.place", "place-taken", message, "give each region its own location"));
         }
         taken.push(place);
     }

@@ -65,6 +65,8 @@ pub struct RegionTraffic {
     pub queue: (u64, u32),
     /// So many percent of the requests fail.
     pub fails_percent: u32,
+    /// Extra delay of each request, microseconds.
+    pub slower_us: u64,
     /// When its trouble began, if it has any, and how it went on.
     pub trouble: Trouble,
 }
@@ -164,6 +166,7 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
             capacity: settings.capacity,
             queue: (region.waiting(world.local_time(node)), settings.queue),
             fails_percent: region.fails_percent(),
+            slower_us: region.slower_us(),
             trouble: seconds.trouble(at),
         })
     };

@@ -20,6 +20,7 @@ use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::stored::Stored;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::controls::Controls;
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
 use crate::systems::rpc::core::backoff::Backoff;
 use crate::systems::rpc::core::config::{Config, ConfigError, Work};
@@ -55,6 +56,7 @@ pub static ENTRY: Entry = Entry {
         ("hedges_free", "rpc/hedge-storm"),
     ],
     views: &[views::requests::VIEW, views::plot::VIEW],
+    controls: Controls::NONE,
     shelf: Shelf { id: "rpc", broken_rules: true },
     template: "rpc/first-call",
     usual_verb: "charge",

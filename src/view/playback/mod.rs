@@ -3,12 +3,14 @@
 //! This is the Lab handle without its JavaScript. It has no clock: the caller says when a time slice is used up. Every call is
 //! total, whatever its arguments and whatever came before.
 
+mod controls;
 mod drawing;
 mod links;
 mod reading;
 mod rows;
 mod time_bar;
 
+pub use controls::BoardRow;
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
 pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
 

@@ -209,9 +209,11 @@ impl Playback {
         let Some(entry) = entry(run.info().id) else { return Vec::new() };
         let numbers_of = |verb| entry.numbers.iter().find(|(known, _)| *known == verb).map_or(&[][..], |(_, numbers)| numbers);
         let row = |number: &Number| NumberRow { name: words::word(self.speech.lang, number.key).to_owned(), usual: number.usual };
+        let names = run.naming();
+        let given: Vec<&str> = (0..run.cluster().servers).filter_map(|node| names.given(NodeId(node))).collect();
         let mut asks = Vec::new();
         for verb in run.info().verbs {
-            for (key, names_server) in [("x", false), ("S2", true)] {
+            for (key, names_server) in [("x", false), ("S2", true)].into_iter().chain(given.iter().map(|name| (*name, true))) {
                 let mut operation = Operation { verb: (*verb).into(), key: key.into(), args: Vec::new(), target: None };
                 let mut fitting = Vec::new();
                 for numbers in 0..4 {
@@ -230,6 +232,16 @@ impl Playback {
             }
         }
         asks
+    }
+
+    /// The names of the servers that a verb accepts as its key.
+    pub fn servers_for(&self, verb: &str) -> Vec<String> {
+        let Some(ask) = self.asks().into_iter().find(|ask| ask.verb == verb && ask.names_server) else { return Vec::new() };
+        let run = self.session.run();
+        let operation = |key: &str| Operation { verb: verb.into(), key: key.into(), args: vec![5; ask.least], target: None };
+        let names =
+            (0..run.cluster().servers).map(|node| words::node_name(self.speech.lang, NodeId(node), self.speech.names.nodes));
+        names.filter(|name| run.understands(&operation(name))).collect()
     }
 
     /// The system's broken rules, settings and properties.

@@ -124,12 +124,18 @@ impl Dns {
     }
 
     fn hear(&mut self, from: NodeId, healthy: Regions, out: &mut Effects<Role>) {
-        let Some(checker) = self.config.checker_at(from) else { return };
-        self.reports[checker] = healthy;
+        let checker = self.config.checker_at(from);
+        if let Some(checker) = checker {
+            self.reports[checker] = healthy;
+        }
         let checkers = self.reports.len() as u32;
         for region in self.config.all_regions().iter() {
             let votes = self.votes(region);
-            let is_healthy = self.config.rules.is_healthy(votes, checkers, self.config.healthy_percent);
+            let is_healthy = match checker {
+                Some(_) => self.config.rules.is_healthy(votes, checkers, self.config.healthy_percent),
+                // Users report only under a broken rule. The next checker's report overrides them.
+                None => self.healthy.and(healthy).has(region),
+            };
             if is_healthy == self.healthy.has(region) {
                 continue;
             }

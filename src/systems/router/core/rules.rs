@@ -18,6 +18,7 @@ mutants! {
     OneResult, "one_result", "changes_mind", "steady-checkers", "one result is enough, whatever the threshold";
     AlwaysPasses, "always_passes", "passes", "steady-checkers", "a check without a reply passes, too";
     OneVote, "one_vote", "is_healthy", "health-by-votes", "one checker that fails is enough";
+    OneError, "one_error", "marks_down", "health-by-votes", "one failed request marks its region unhealthy";
     NoCache, "no_cache", "keeps_us", "cached-for-ttl", "resolvers keep no answer";
     IgnoresTtl, "ignores_ttl", "keeps_us", "cached-for-ttl", "resolvers keep an answer for an hour";
     NoKey, "no_key", "key", "charged-once", "a payment carries no idempotency key";
@@ -91,6 +92,15 @@ impl Rules {
             return votes == checkers;
         }
         votes * 100 > checkers * percent
+    }
+
+    /// Failed user requests never mark a region unhealthy. Only the checkers' votes do (see Amazon Route 53, How health checks
+    /// work).
+    pub fn marks_down(self, failed_requests: u32) -> bool {
+        if self.has(Mutant::OneError) {
+            return failed_requests > 0;
+        }
+        false
     }
 }
 

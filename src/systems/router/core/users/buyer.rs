@@ -131,7 +131,8 @@ impl Users {
         }
         self.buyer.purchases[at].unsure |= says == Says::Failed;
         // What a region says that is not waited for any more is no reason to try the next.
-        if purchase.region.is_some_and(|region| self.config.region(region) == from) {
+        if let Some(region) = purchase.region.filter(|region| self.config.region(*region) == from) {
+            self.blame(region, 1, out);
             self.pay(now_us, at, out);
         }
     }

@@ -170,7 +170,7 @@ impl Users {
             Input::Timer(Timer::Second) => self.begin_second(now_us, out),
             Input::Message { from, message } => match message {
                 Message::Answer { resolver, regions, ttl_us } => self.hear(now_us, resolver, regions, ttl_us, out),
-                Message::Responses { n, served, failed, refused } => self.get(now_us, n, served, failed + refused),
+                Message::Responses { n, served, failed, refused } => self.get(now_us, n, served, failed + refused, out),
                 Message::Paid { id, says } => self.hear_of_payment(now_us, from, id, says, out),
                 Message::Changed { n } => self.buyer.changed(n, out),
                 _ => {}
@@ -253,6 +253,13 @@ impl Users {
         self.counts.now += count;
     }
 
+    /// Reports a region to DNS for its failed requests, which only a broken rule does.
+    fn blame(&self, region: u8, failed: u32, out: &mut Effects<Role>) {
+        if self.config.rules.marks_down(failed) {
+            out.send(Config::DNS, Message::Report { healthy: self.config.all_regions().set(region, false) });
+        }
+    }
+
     fn hear(&mut self, now_us: u64, resolver: u32, regions: Regions, ttl_us: u64, out: &mut Effects<Role>) {
         let (at, rules) = (resolver as usize, self.config.rules);
         let &UsersConfig { late_resolvers, least_ttl_us, .. } = self.config();
@@ -275,10 +282,11 @@ impl Users {
         self.pay_after_answer(now_us, at, out);
     }
 
-    fn get(&mut self, now_us: u64, n: u32, served: u32, failed: u32) {
+    fn get(&mut self, now_us: u64, n: u32, served: u32, failed: u32, out: &mut Effects<Role>) {
         let Some(at) = self.sent.iter().position(|sent| sent.n == n) else { return };
         let sent = self.sent.remove(at);
         self.fail(failed);
+        self.blame(sent.region, failed, out);
         let after_us = now_us.saturating_sub(sent.since_us);
         self.steps.push(Step::Gets { region: sent.region, served, failed, after_us });
     }
@@ -291,6 +299,7 @@ impl Users {
         self.sent.retain(|sent| !is_late(sent));
         for Sent { region, count, .. } in late {
             self.fail(count);
+            self.blame(region, count, out);
             self.resolvers.iter_mut().for_each(|resolver| resolver.disconnect(region));
             self.steps.push(Step::Misses { region, count });
             out.note(Note::new(&notes::GET_NO_REPLY, [self.config.region(region).0.into(), count.into()]));

@@ -50,7 +50,8 @@ fn draw_band(scene: &mut Scene, frame: &Frame<'_>, (users, region): (NodeId, Nod
     let points = way(frame.spots[users.index()].center, frame.spots[region.index()].center);
     let (requests, errors) = (f64::from(rate.requests.max(rate.errors)), f64::from(rate.errors));
     let thing = Thing::Link(region.min(users), region.max(users));
-    let width = (requests * scale).max(1.5);
+    // Without a GPU, browsers draw a line of one pixel much faster than a slightly wider one.
+    let width = if requests * scale < 1.5 { 1.0 } else { requests * scale };
     if frame.points_at(thing) {
         scene.push(Shape::polyline(points.clone()).outlined(Role::Ink, width + 4.0));
         scene.push(Shape::polyline(points.clone()).outlined(Role::Paper, width + 1.0));

@@ -97,6 +97,14 @@ impl Room {
         areas.into_iter().find(|area| self.is_free(area))
     }
 
+    /// The nearest free place above or beneath a node, moved sideways to stay in the picture.
+    fn find_farther(&self, Spot { center, radius }: Spot, (width, height): (f64, f64)) -> Option<Area> {
+        let left = (center.x - width / 2.0).min(self.right - 4.0 - width).max(3.0);
+        let distances = (1..=12).map(|step| radius + 5.0 * f64::from(step));
+        let tops = distances.flat_map(|far| [center.y - far - height, center.y + far]);
+        tops.map(|top| (left, top, left + width, top + height)).find(|area| self.is_free(area))
+    }
+
     fn is_free(&self, &(left, top, right, bottom): &Area) -> bool {
         let inside = left >= 3.0 && top >= 3.0 && right <= self.right - 3.0 && bottom <= self.bottom - 1.0;
         inside && !self.taken.iter().any(|other| left < other.2 && other.0 < right && top < other.3 && other.1 < bottom)
@@ -143,6 +151,8 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
         if let Some((card, area)) = found {
             room.take(area);
             card.draw(scene, area, rim);
+        } else if traffic.regions.len() <= FEW {
+            draw_farther(scene, &mut room, frame.spots[region.node.index()], card.cut(0), rim);
         }
     }
     // Users without an address have no band that could show their errors.
@@ -156,6 +166,16 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
     if !frame.stage.is_narrow() {
         draw_names(scene, frame, &mut room);
     }
+}
+
+/// A card that has no room beside its node, with a line that leads to it.
+fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Spot, card: Card, rim: Role) {
+    let Some(area) = room.find_farther(spot, card.size()) else { return };
+    let end = Point::new(spot.center.x, spot.center.y.clamp(area.1, area.3));
+    let start = spot.center.along(spot.center.direction(end), spot.radius + 1.0);
+    scene.push(Shape::line(start, end).outlined(Role::Muted, 1.0));
+    room.take(area);
+    card.draw(scene, area, rim);
 }
 
 /// Whether the South Pacific is large enough for the failover card. Otherwise the legend gives its figures.

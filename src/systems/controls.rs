@@ -1,0 +1,68 @@
+//! Controls in a system's own terms, such as "blind a checker". The page shows them without knowing the system.
+
+use crate::base::NodeId;
+use crate::contract::run::Run;
+use crate::drawing::words::Lang;
+use crate::sim::plan::{Action, Plan};
+use serde::Serialize;
+
+/// What a system offers beyond the faults and settings that all systems share.
+#[derive(Debug)]
+pub struct Controls {
+    /// Lists of switches, in the order of the toolbar.
+    pub boards: &'static [Board],
+    /// Whether a per-node setting has any effect on this node.
+    pub uses_setting: fn(&dyn Run, NodeId, &str) -> bool,
+}
+
+impl Controls {
+    /// No switches, and every per-node setting applies to every node.
+    pub const NONE: Controls = Controls { boards: &[], uses_setting: |_, _, _| true };
+}
+
+/// A list of switches behind one toolbar button.
+#[derive(Debug)]
+pub struct Board {
+    /// Key of its title. The key of its explanation adds `.about`.
+    pub id: &'static str,
+    /// The view whose toolbar offers it.
+    pub view: &'static str,
+    /// Its switches at the cursor. The plan includes the user's actions.
+    pub groups: fn(&dyn Run, &Plan, Lang) -> Vec<SwitchGroup>,
+}
+
+/// One row of a board.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct SwitchGroup {
+    /// The row's heading, such as a node's name.
+    pub name: String,
+    /// The current state in a few words; may be empty.
+    pub status: String,
+    /// The switches, in display order.
+    pub switches: Vec<Switch>,
+}
+
+/// Something that one click turns on or off.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Switch {
+    /// Its name within the group: `Down`.
+    pub label: String,
+    /// What a click does now, as a menu item: `Take Virginia down`.
+    pub command: String,
+    /// The state at the cursor.
+    pub on: bool,
+    /// The nodes whose menus offer it.
+    pub nodes: Vec<NodeId>,
+    /// The effect of a click; `None` while it cannot be switched.
+    pub change: Option<Change>,
+}
+
+/// The effect of a switch.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Change {
+    /// An action at the cursor.
+    Action(Action),
+    /// A restart with this plan, in which nodes may have other numbers.
+    Plan(Box<Plan>),
+}

@@ -1,0 +1,130 @@
+//! Switches that break and repair regions, links and health checkers.
+
+use super::{command, config_of, nodes_at, place_name};
+use crate::base::NodeId;
+use crate::contract::inspect::NodeStatus;
+use crate::contract::run::Run;
+use crate::drawing::words::{self, Lang};
+use crate::sim::plan::{Action, Cut, Operation, Plan};
+use crate::systems::controls::{Change, Switch, SwitchGroup};
+use crate::systems::router::core::config::{Config, REGIONS_MAX};
+use crate::systems::router::traffic::{CheckerTraffic, PLACES, RegionTraffic, Traffic, traffic_of};
+
+type Link = (NodeId, NodeId);
+
+/// How many of the latest operations are searched for an order that is still in flight.
+const RECENT: usize = 200;
+
+/// For each region: down, drained, failing, slow.
+pub(super) fn regions(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
+    let Some(traffic) = traffic_of(run) else { return Vec::new() };
+    let group = |region: &RegionTraffic| {
+        let (node, name) = (region.node, place_name(region.place));
+        let is_down = matches!(run.status(node), Some(NodeStatus::Crashed | NodeStatus::Halted));
+        let action = if is_down { Action::Restart { node, empty: false } } else { Action::Crash(node) };
+        let mut switches = vec![switch(lang, "down", (node, name), is_down, Some(action))];
+        switches.extend(orders(run, &traffic, region, lang));
+        SwitchGroup { name: name.to_owned(), status: status(region, lang), switches }
+    };
+    traffic.regions.iter().map(group).collect()
+}
+
+/// The switches that work through an operator's request, which the first running client sends.
+fn orders(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic, lang: Lang) -> [Switch; 3] {
+    let place = &PLACES[usize::from(region.place)];
+    let runs = |node: NodeId| run.status(node) == Some(NodeStatus::Running);
+    let client = traffic.users.iter().map(|users| users.node).find(|node| runs(*node));
+    let order =
+        |verb: &str, args: &[u64]| Operation { verb: verb.into(), key: place.code.into(), args: args.into(), target: None };
+    [
+        ("drained", traffic.dns, region.is_drained, order("drain", &[]), order("undrain", &[])),
+        ("failing", region.node, region.fails_percent > 0, order("fail", &[100]), order("fail", &[0])),
+        ("slow", region.node, region.slower_us > 0, order("slow", &[500]), order("slow", &[0])),
+    ]
+    .map(|(kind, receiver, is_on, on, off)| {
+        let is_on = ordered(run, &on, &off).unwrap_or(is_on);
+        let operation = if is_on { off } else { on };
+        let action = client.filter(|_| runs(receiver)).map(|client| Action::Request { client, operation });
+        switch(lang, kind, (region.node, place.name), is_on, action)
+    })
+}
+
+/// The state that an order in flight asks for. Without it, a switch would not move while the run is paused.
+fn ordered(run: &dyn Run, on: &Operation, off: &Operation) -> Option<bool> {
+    let text =
+        |order: &Operation| order.args.iter().fold(format!("{} {}", order.verb, order.key), |text, n| format!("{text} {n}"));
+    let (on, off) = (text(on), text(off));
+    let last = run.operations(RECENT).into_iter().rfind(|sent| sent.request == on || sent.request == off)?;
+    last.returned_us.is_none().then_some(last.request == on)
+}
+
+fn status(region: &RegionTraffic, lang: Lang) -> String {
+    let votes = region.health.iter().filter(|healthy| **healthy).count();
+    let args = [
+        ("requests", &*region.rate.requests.to_string()),
+        ("errors", &*region.rate.errors.to_string()),
+        ("votes", &*votes.to_string()),
+        ("checkers", &*region.health.len().to_string()),
+    ];
+    ["router.map.rate", "router.map.errors", "router.map.health"].map(|key| words::filled(lang, key, &args)).join(", ")
+}
+
+/// For each region: its links to the other regions, and then to the places where only users are.
+pub(super) fn links(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
+    let Some(config) = config_of(run) else { return Vec::new() };
+    let cut = run.cut_links();
+    let served: Vec<u8> = config.regions.iter().map(|region| region.place).collect();
+    let only_users = |place: &u8| !served.contains(place) && config.users.iter().any(|users| users.place == *place);
+    let places: Vec<u8> = served.iter().copied().chain((0..REGIONS_MAX).filter(only_users)).collect();
+    let group = |region: u8| {
+        let (node, here) = (config.region(region), served[usize::from(region)]);
+        let link = |&there: &u8| {
+            let (on, action) = cut_or_heal(&cut, between(config, here, there));
+            Switch {
+                label: place_name(there).to_owned(),
+                command: command(lang, "link", on, place_name(there)),
+                on,
+                nodes: if served.contains(&there) { vec![node] } else { Vec::new() },
+                change: Some(Change::Action(action)),
+            }
+        };
+        let switches = places.iter().filter(|there| **there != here).map(link).collect();
+        SwitchGroup { name: place_name(here).to_owned(), status: String::new(), switches }
+    };
+    config.all_regions().iter().map(group).collect()
+}
+
+/// The links between a region at either place and the nodes at the other. A checker loses only its replies here, and only its
+/// probes when it is blinded, so neither switch undoes the other.
+fn between(config: &Config, here: u8, there: u8) -> Vec<Link> {
+    let there: Vec<NodeId> = nodes_at(config, there).collect();
+    let is_region = |node: NodeId| config.region_at(node).is_some();
+    let links = nodes_at(config, here).flat_map(|a| there.iter().flat_map(move |&b| [(a, b), (b, a)]));
+    links.filter(|&(from, to)| (is_region(from) || is_region(to)) && config.checker_at(from).is_none()).collect()
+}
+
+/// For each checker: blind, so that it reaches no region but still reports to DNS.
+pub(super) fn checkers(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
+    let Some(Traffic { regions, checkers, .. }) = traffic_of(run) else { return Vec::new() };
+    let (cut, names) = (run.cut_links(), run.naming());
+    let group = |(at, &CheckerTraffic { node, .. }): (usize, &CheckerTraffic)| {
+        let name = words::node_name(lang, node, names);
+        let (is_blind, action) = cut_or_heal(&cut, regions.iter().map(|region| (node, region.node)).collect());
+        let healthy = regions.iter().filter(|region| region.health[at]).count();
+        let args = [("n", &*healthy.to_string()), ("regions", &*regions.len().to_string())];
+        let switches = vec![switch(lang, "blind", (node, &name), is_blind, Some(action))];
+        SwitchGroup { name, status: words::filled(lang, "router.map.reaches", &args), switches }
+    };
+    checkers.iter().enumerate().map(group).collect()
+}
+
+/// Whether all these links are in the sorted list `cut`, and the action that changes that.
+fn cut_or_heal(cut: &[Link], links: Vec<Link>) -> (bool, Action) {
+    let is_cut = links.iter().all(|link| cut.binary_search(link).is_ok());
+    (is_cut, if is_cut { Action::Heal(links) } else { Action::Cut(Cut::Links(links)) })
+}
+
+fn switch(lang: Lang, kind: &str, (node, name): (NodeId, &str), on: bool, action: Option<Action>) -> Switch {
+    let label = words::filled(lang, &format!("router.switch.{kind}"), &[]);
+    Switch { label, command: command(lang, kind, on, name), on, nodes: vec![node], change: action.map(Change::Action) }
+}

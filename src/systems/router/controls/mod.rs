@@ -1,0 +1,51 @@
+//! The map's switches, and which settings belong to which kind of node.
+
+mod faults;
+mod serving;
+
+use super::Router;
+use super::core::config::Config;
+use super::core::places::PLACES;
+use crate::base::NodeId;
+use crate::contract::live::Live;
+use crate::contract::run::Run;
+use crate::drawing::words::{self, Lang};
+use crate::systems::controls::{Board, Controls};
+
+pub(super) const CONTROLS: Controls = Controls {
+    boards: &[
+        Board { id: "router.board.regions", view: "map", groups: faults::regions },
+        Board { id: "router.board.links", view: "map", groups: faults::links },
+        Board { id: "router.board.checkers", view: "map", groups: faults::checkers },
+        Board { id: "router.board.serving", view: "map", groups: serving::places },
+    ],
+    uses_setting,
+};
+
+fn uses_setting(run: &dyn Run, node: NodeId, name: &str) -> bool {
+    config_of(run).is_some_and(|config| match name {
+        "place" => node != Config::DNS && node != Config::PAYMENTS,
+        "check_interval_us" | "check_timeout_us" | "check_threshold" => config.checker_at(node).is_some(),
+        "requests" | "resolvers" | "late_resolvers" | "least_ttl_us" | "connection_us" => config.users_at(node).is_some(),
+        _ => config.region_at(node).is_some(),
+    })
+}
+
+fn config_of(run: &dyn Run) -> Option<&Config> {
+    Live::<Router>::of(run).map(|live| live.world().deployment().config())
+}
+
+fn place_name(place: u8) -> &'static str {
+    PLACES[usize::from(place)].name
+}
+
+/// The nodes at a place. DNS is everywhere, so it is never among them.
+fn nodes_at(config: &Config, place: u8) -> impl Iterator<Item = NodeId> {
+    (Config::PAYMENTS.0..config.users(config.users.len()).0).map(NodeId).filter(move |node| config.place(*node) == place)
+}
+
+/// The menu item that flips a switch of this kind.
+fn command(lang: Lang, kind: &str, is_on: bool, name: &str) -> String {
+    let turn = if is_on { "off" } else { "on" };
+    words::told(lang, &format!("router.switch.{kind}.{turn}"), &[("name", name)])
+}

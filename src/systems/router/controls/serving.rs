@@ -1,0 +1,74 @@
+//! Switches that add and remove regions. All other nodes keep their places, settings and faults.
+
+use super::{command, config_of, nodes_at, place_name};
+use crate::base::NodeId;
+use crate::contract::run::Run;
+use crate::drawing::words::{self, Lang};
+use crate::sim::plan::{Action, Cluster, NodePlan, Operation, Plan, Setting};
+use crate::sim::resize::renumbered;
+use crate::systems::controls::{Change, Switch, SwitchGroup};
+use crate::systems::router::core::config::{Config, REGIONS_MAX};
+use crate::systems::router::core::places::named;
+
+/// For each place: whether a region serves from there. The last region cannot be removed.
+pub(super) fn places(run: &dyn Run, plan: &Plan, lang: Lang) -> Vec<SwitchGroup> {
+    let Some(config) = config_of(run) else { return Vec::new() };
+    // Default places follow from a region's number, which is about to change.
+    let mut plan = plan.clone();
+    for node in config.all_regions().iter().map(|region| config.region(region)) {
+        locate(&mut plan, node, config.place(node));
+    }
+    let is_on_map = |node: &NodeId| config.region_at(*node).is_some() || config.users_at(*node).is_some();
+    let switch = |place: u8| {
+        let region = nodes_at(config, place).find(|node| config.region_at(*node).is_some());
+        let changed = match region {
+            Some(node) => (config.regions.len() > 1).then(|| without_region(&plan, config, node)),
+            None => Some(with_region(&plan, config, place)),
+        };
+        Switch {
+            label: place_name(place).to_owned(),
+            command: command(lang, "serving", region.is_some(), place_name(place)),
+            on: region.is_some(),
+            nodes: nodes_at(config, place).filter(is_on_map).collect(),
+            change: changed.map(Box::new).map(Change::Plan),
+        }
+    };
+    let mut switches: Vec<Switch> = (0..REGIONS_MAX).map(switch).collect();
+    switches.sort_by(|a, b| a.label.cmp(&b.label));
+    vec![SwitchGroup { name: words::word(lang, "router.setting.regions").to_owned(), status: String::new(), switches }]
+}
+
+fn with_region(plan: &Plan, config: &Config, place: u8) -> Plan {
+    let new = config.checker(0);
+    let cluster = Cluster { servers: plan.cluster.servers + 1, ..plan.cluster };
+    let mut plan = renumbered(plan, cluster, &|node| Some(NodeId(node.0.saturating_add(u16::from(node >= new)))));
+    set(&mut plan.settings, "regions", config.regions.len() as i64 + 1);
+    locate(&mut plan, new, place);
+    plan
+}
+
+fn without_region(plan: &Plan, config: &Config, gone: NodeId) -> Plan {
+    let cluster = Cluster { servers: plan.cluster.servers - 1, ..plan.cluster };
+    let mut plan = renumbered(plan, cluster, &|node| (node != gone).then_some(NodeId(node.0 - u16::from(node > gone))));
+    set(&mut plan.settings, "regions", config.regions.len() as i64 - 1);
+    let names_it = |operation: &Operation| named(&operation.key) == Some(config.place(gone));
+    let stays = |action: &Action| !matches!(action, Action::Request { operation, .. } if names_it(operation));
+    plan.workload.operations.retain(|planned| !names_it(&planned.operation));
+    plan.faults.retain(|fault| stays(&fault.action));
+    plan.interventions.retain(|done| stays(&done.action));
+    plan
+}
+
+fn locate(plan: &mut Plan, node: NodeId, place: u8) {
+    if !plan.nodes.iter().any(|own| own.node == node) {
+        plan.nodes.push(NodePlan { node, ..NodePlan::default() });
+    }
+    for own in plan.nodes.iter_mut().filter(|own| own.node == node) {
+        set(&mut own.settings, "place", i64::from(place) + 1);
+    }
+}
+
+fn set(settings: &mut Vec<Setting>, name: &str, value: i64) {
+    settings.retain(|setting| setting.name != name);
+    settings.push(Setting { name: name.to_owned(), value });
+}

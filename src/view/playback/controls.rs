@@ -1,0 +1,51 @@
+//! The open system's own controls at the cursor.
+
+use super::Playback;
+use crate::base::NodeId;
+use crate::contract::inspect::Scope;
+use crate::drawing::words;
+use crate::systems::controls::{Board, Controls, SwitchGroup};
+use crate::systems::entry;
+use serde::Serialize;
+
+/// A list of switches, as a toolbar offers it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct BoardRow {
+    /// The argument for [`Playback::switches`].
+    pub id: &'static str,
+    /// The view whose toolbar offers it.
+    pub view: &'static str,
+    /// The label of its button.
+    pub title: &'static str,
+    /// What its switches do.
+    pub about: String,
+}
+
+impl Playback {
+    /// The system's lists of switches.
+    pub fn boards(&self) -> Vec<BoardRow> {
+        let lang = self.speech.lang;
+        let row = |&Board { id, view, .. }: &Board| {
+            let about = words::filled(lang, &format!("{id}.about"), &[]);
+            BoardRow { id, view, title: words::word(lang, id), about }
+        };
+        self.controls().boards.iter().map(row).collect()
+    }
+
+    /// The switches of a board; none for an unknown id.
+    pub fn switches(&self, board: &str) -> Vec<SwitchGroup> {
+        let Some(board) = self.controls().boards.iter().find(|known| known.id == board) else { return Vec::new() };
+        (board.groups)(self.session.run(), &self.session.plan(), self.speech.lang)
+    }
+
+    /// For each node, the names of the settings that it can override.
+    pub fn node_settings(&self) -> Vec<Vec<&'static str>> {
+        let (run, uses) = (self.session.run(), self.controls().uses_setting);
+        let names = || run.info().scopes.iter().filter(|(_, scope)| *scope == Scope::Node).map(|(name, _)| *name);
+        (0..run.cluster().nodes() as u16).map(|node| names().filter(|name| uses(run, NodeId(node), name)).collect()).collect()
+    }
+
+    fn controls(&self) -> &'static Controls {
+        entry(self.session.run().info().id).map_or(&Controls::NONE, |entry| &entry.controls)
+    }
+}
