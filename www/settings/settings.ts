@@ -1,16 +1,18 @@
 /** `<netsplit-settings>`: the size of the cluster, its load, and everything that its system lets one set. A change runs it again. */
 
 import { runAgain } from "../app/run-again.ts";
-import type { Lab, RulesText } from "../netsplit.js";
+import type { Lab, RulesText, SystemText } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { numbers, t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
+import { explain } from "./refusal.ts";
 import { span, type Unit, unitOf } from "./unit.js";
 
 /** The part of a plan that is set here. */
 interface Plan {
   cluster: { servers: number; clients: number };
   settings: { name: string; value: number }[];
+  nodes: { node: number; name: string | null; settings: Plan["settings"] }[];
   workload: { generator: { every_us_min: number; every_us_max: number } | null };
 }
 
@@ -30,7 +32,17 @@ const COUNT: Unit = { name: "", size: 1 };
 const NODES_MAX = 999;
 
 class Settings extends TabPart {
+  /** The node whose own settings are shown; null for those of all nodes. */
+  #node: number | null = null;
+  /** The field whose last change was refused, and why. */
+  #refused: { key: string; reason: string } | null = null;
+  /** Counts changes, so that the form is drawn again even if the plan stays the same. */
+  #edits = 0;
+
   setUp() {
+    this.on(["open"], () => {
+      this.#refused = null;
+    });
     this.keep([], () => this.#draw());
   }
 
@@ -39,14 +51,39 @@ class Settings extends TabPart {
     const { system } = this.app.run;
     if (!lab || !system) return;
     const plan = lab.plan() as Plan;
-    redraw(this, [system.id, plan.cluster, plan.settings, plan.workload.generator], () => [
-      h("p", null, t("Changing a setting restarts the scenario with the same seed and replays your actions.")),
-      this.#group(t("Cluster"), clusterFields(plan, lab)),
-      this.#group(
-        t("Settings"),
-        lab.rules().settings.map((setting) => settingField(plan, setting)),
+    redraw(this, [system.id, plan.cluster, plan.settings, plan.nodes, plan.workload.generator, this.#node, this.#edits], () => {
+      const own = lab.nodeSettings();
+      const nodes = system.nodes.filter(({ id }) => own[id]?.length);
+      const node = nodes.find(({ id }) => id === this.#node);
+      const settings = lab.rules().settings.filter(({ name }) => !node || own[node.id]?.includes(name));
+      return [
+        h("p", null, t("Changing a setting restarts the scenario with the same seed and replays your actions.")),
+        nodes.length > 0 && this.#scope(nodes, plan),
+        !node && this.#group(t("Cluster"), clusterFields(plan, lab)),
+        this.#group(
+          node?.name ?? t("Settings"),
+          settings.map((setting) => settingField(plan, setting, node?.id)),
+        ),
+      ];
+    });
+  }
+
+  /** Chooses between the settings of all nodes and those of one. */
+  #scope(nodes: SystemText["nodes"], plan: Plan) {
+    const options = nodes.map(({ id, name }) =>
+      h(
+        "option",
+        { value: String(id), selected: id === this.#node },
+        ownSettings(plan, id).length > 0 ? t("{node} (own values)", { node: name }) : name,
       ),
-    ]);
+    );
+    const select = h("select", { key: "scope" }, h("option", { value: "" }, t("All nodes")), options);
+    select.addEventListener("change", () => {
+      this.#node = select.value === "" ? null : Number(select.value);
+      this.#refused = null;
+      this.#draw();
+    });
+    return h("div", { class: "settings" }, h("label", { class: "setting" }, t("Applies to"), select));
   }
 
   #group(title: string, fields: (Field | Choice)[]) {
@@ -54,7 +91,10 @@ class Settings extends TabPart {
       "section",
       { class: "settings" },
       h("h3", null, title),
-      ...fields.map((field) => ("choices" in field ? this.#choice(field) : this.#number(field))),
+      ...fields.map((field) => [
+        "choices" in field ? this.#choice(field) : this.#number(field),
+        this.#refused?.key === field.key && h("p", { class: "setting-refused", role: "alert" }, this.#refused.reason),
+      ]),
     );
   }
 
@@ -76,9 +116,8 @@ class Settings extends TabPart {
     input.addEventListener("change", () => {
       const typed = Math.round(input.valueAsNumber * unit.size);
       if (Number.isNaN(typed) || typed < min || typed > max) {
-        this.app.caption.say(t("{setting} must be {range}.", { setting: label, range: hint }));
-        input.value = String(value / unit.size);
-      } else this.#run(field.set(typed), label, `${numbers(typed / unit.size)} ${unit.name}`.trim());
+        this.#show({ key, reason: t("{setting} must be {range}.", { setting: label, range: hint }) });
+      } else this.#run(field.set(typed), field, `${numbers(typed / unit.size)} ${unit.name}`.trim());
     });
     return h(
       "div",
@@ -97,7 +136,7 @@ class Settings extends TabPart {
       ...choices.map((name, n) => h("option", { value: String(n), selected: n === value }, name)),
     );
     select.addEventListener("change", () =>
-      this.#run(choice.set(Number(select.value)), label, choices[Number(select.value)] ?? ""),
+      this.#run(choice.set(Number(select.value)), choice, choices[Number(select.value)] ?? ""),
     );
     return h(
       "div",
@@ -108,10 +147,19 @@ class Settings extends TabPart {
     );
   }
 
-  #run(plan: Plan, setting: string, value: string) {
-    runAgain(this.app, plan, t("The scenario restarts. {setting}: {value}.", { setting, value }));
-    // What was refused shows its old value again.
-    redraw(this, null, () => []);
+  #run(plan: Plan, { key, label }: Field | Choice, value: string) {
+    const tried = this.app.wasm.core?.open({ plan });
+    if (tried?.ok) {
+      tried.value.free();
+      runAgain(this.app, plan, t("The scenario restarts. {setting}: {value}.", { setting: label, value }));
+      this.#show(null);
+    } else if (tried) this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
+  }
+
+  /** Draws the form after a change. A refused field shows its previous value again. */
+  #show(refused: { key: string; reason: string } | null) {
+    this.#refused = refused;
+    this.#edits += 1;
     this.#draw();
   }
 }
@@ -163,14 +211,25 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
   return [...fields, load];
 }
 
+function ownSettings(plan: Plan, node?: number) {
+  return plan.nodes.filter((each) => each.node === node).flatMap(({ settings }) => settings);
+}
+
 /** A setting of the system as a field: a switch and a word are chosen, a number is typed. */
-function settingField(plan: Plan, setting: RulesText["settings"][number]): Field | Choice {
+function settingField(plan: Plan, setting: RulesText["settings"][number], node?: number): Field | Choice {
   const { name, label, about, min, max } = setting;
-  const value = plan.settings.findLast((each) => each.name === name)?.value ?? setting.default;
-  const set = (value: number): Plan => ({
-    ...plan,
-    settings: [...plan.settings.filter((each) => each.name !== name), { name, value }],
-  });
+  const own = ownSettings(plan, node);
+  const value = [...plan.settings, ...own].findLast((each) => each.name === name)?.value ?? setting.default;
+  const set = (value: number): Plan => {
+    const changed = (settings: Plan["settings"]) => [...settings.filter((each) => each.name !== name), { name, value }];
+    if (node === undefined) return { ...plan, settings: changed(plan.settings) };
+    const entry = {
+      node,
+      name: plan.nodes.findLast((each) => each.node === node && each.name)?.name ?? null,
+      settings: changed(own),
+    };
+    return { ...plan, nodes: [...plan.nodes.filter((each) => each.node !== node), entry] };
+  };
   const choices = setting.choices.length > 0 ? setting.choices : min === 0 && max === 1 ? [t("off"), t("on")] : null;
   return choices
     ? { key: name, label, about, value, choices, set }

@@ -1,6 +1,8 @@
 /** `<netsplit-actions>`: the toolbar for injecting and repairing faults. */
 
 import { singleKey } from "../app/preferences.ts";
+import { openBoard } from "../map/board.ts";
+import { boardsOf } from "../map/switches.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -15,7 +17,7 @@ class Actions extends Part {
   setUp() {
     this.addEventListener("focusin", ({ target }) => this.#stopAt(target as HTMLElement));
     this.addEventListener("keydown", (event) => this.#key(event));
-    this.on(["open", "moment", "mode"], () => this.#draw(), { slow: true });
+    this.on(["open", "moment", "mode", "look"], () => this.#draw(), { slow: true });
     this.#draw();
   }
 
@@ -27,17 +29,27 @@ class Actions extends Part {
     const { cut: hurt, down: fallen } = lab?.census() ?? { cut: false, down: 0 };
     const down = fallen > 0;
     const focused = this.contains(document.activeElement);
-    redraw(this, [hurt, down], () => [
-      this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at)),
-      this.#button("cut", t("Partition…"), () => startCut(this.app)),
-      this.#button("request", t("Send a request…"), () => openRequest(this.app), "c"),
-      this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults")),
+    const boards = boardsOf(this.app);
+    redraw(this, [hurt, down, boards], () => [
+      boards.length > 0
+        ? boards.map((board) => this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)))
+        : this.#common(),
       hurt && this.#button("heal", t("Heal the network"), () => void this.app.actions.act({ heal: [] })),
       down && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
     ]);
     this.#stopAt(this.#buttons.find((button) => button.dataset.key === this.#stop) ?? this.#buttons[0]);
     // Repairing the last fault removes its button, so keep the focus in the toolbar.
     if (focused && !this.contains(document.activeElement)) this.#buttons.find((button) => button.tabIndex === 0)?.focus();
+  }
+
+  /** The buttons of a view that has no switches of its own. */
+  #common() {
+    return [
+      this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at)),
+      this.#button("cut", t("Partition…"), () => startCut(this.app)),
+      this.#button("request", t("Send a request…"), () => openRequest(this.app), "c"),
+      this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults")),
+    ];
   }
 
   get #buttons() {

@@ -2,6 +2,7 @@
 
 import type { App } from "../app/app.ts";
 import { onlyEventsOf } from "../details/event-filter.ts";
+import { switchItems } from "../map/switches.ts";
 import type { Action, MessageRow, NodeRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { type Item, openMenu } from "../ui/menu.ts";
@@ -130,7 +131,7 @@ export function openActions(app: App, id: string, at: DOMRect) {
   const inspect: Item = { label: t("Inspect"), run: () => app.look.openPanel("inspect") };
   const nodes = node && app.look.sight.chosen.has(node.id) ? severalOf(app) : [];
   if (nodes.length > 0) openMenu(t("{n} {n|node|nodes}", { n: nodes.length }), [...groupActions(app, nodes), inspect], at);
-  else if (node) openMenu(node.name, [...nodeActions(app, node), inspect], at);
+  else if (node) openMenu(node.name, [...switchItems(app, node.id), ...nodeActions(app, node), inspect], at);
   else if (message) openMenu(message.kind_name, [...messageActions(app, message), inspect], at);
   else if (id.startsWith("link:")) openLinkActions(app, id, at);
   else app.look.openPanel("inspect");

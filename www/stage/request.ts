@@ -3,7 +3,7 @@
 import type { App } from "../app/app.ts";
 import type { Ask, AskedNumber } from "../netsplit.js";
 import { openDialog } from "../ui/dialog.ts";
-import { h, setText } from "../ui/dom.ts";
+import { h } from "../ui/dom.ts";
 import { field, select } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 
@@ -38,12 +38,16 @@ export function openRequest(app: App, client?: number) {
     ...servers.map(({ id, name }) => [String(id), name] as [string, string]),
   ];
   const target = select("target", targets, "");
-  const [on, to] = [field("", key), field(t("To"), target)];
+  const server = select("server", []);
+  const [keyField, serverField, to] = [field(t("Key"), key), field(t("Server"), server), field(t("To"), target)];
   const numbers = h("div", { class: "fields" });
   const draw = () => {
     const { names_server, numbers: asked, target } = chosen();
-    setText(on.firstElementChild as Element, names_server ? t("Server") : t("Key"));
-    if (names_server) key.value = servers.at(-1)?.name ?? "";
+    const names = app.run.need().serversFor(verb.value);
+    const name = names.includes(server.value) ? server.value : names.at(-1);
+    server.replaceChildren(...names.map((each) => h("option", { selected: each === name }, each)));
+    keyField.hidden = key.disabled = names_server;
+    serverField.hidden = !names_server;
     to.hidden = !target;
     numbers.replaceChildren(
       ...asked.map(({ name, usual }) =>
@@ -69,13 +73,13 @@ export function openRequest(app: App, client?: number) {
           close();
           app.actions.request(Number(from.value), {
             verb: verb.value,
-            key: key.value.trim(),
+            key: chosen().names_server ? server.value : key.value.trim(),
             args,
             ...(target.value === "" || to.hidden ? {} : { target: Number(target.value) }),
           });
         },
       },
-      h("div", { class: "fields" }, field(t("Operation"), verb), on),
+      h("div", { class: "fields" }, field(t("Operation"), verb), keyField, serverField),
       numbers,
       h("div", { class: "fields" }, field(t("From"), from), to),
       h("div", { class: "row" }, h("button", { type: "submit", autofocus: true }, t("Send"))),

@@ -51,12 +51,13 @@ fn draw_band(scene: &mut Scene, frame: &Frame<'_>, (users, region): (NodeId, Nod
     let (requests, errors) = (f64::from(rate.requests.max(rate.errors)), f64::from(rate.errors));
     let thing = Thing::Link(region.min(users), region.max(users));
     // Without a GPU, browsers draw a line of one pixel much faster than a slightly wider one.
-    let width = if requests * scale < 1.5 { 1.0 } else { requests * scale };
+    let (width, opacity) = if requests * scale < 1.5 { (1.0, 0.9) } else { (requests * scale, 0.6) };
     if frame.points_at(thing) {
         scene.push(Shape::polyline(points.clone()).outlined(Role::Ink, width + 4.0));
         scene.push(Shape::polyline(points.clone()).outlined(Role::Paper, width + 1.0));
     }
-    let band = Shape::polyline(points.clone()).outlined(if errors < requests { TRAFFIC } else { Role::Paper }, width).faded(0.6);
+    let band =
+        Shape::polyline(points.clone()).outlined(if errors < requests { TRAFFIC } else { Role::Paper }, width).faded(opacity);
     scene.push(frame.named(band, thing, || says::band(frame.input, users, region, rate)));
     if errors > 0.0 {
         scene.push(Shape::hatch(bars(&points, (errors * scale).max(4.0))).outlined(Role::Ink, BAR));

@@ -100,7 +100,7 @@ impl Room {
     /// The nearest free place above or beneath a node, moved sideways to stay in the picture.
     fn find_farther(&self, Spot { center, radius }: Spot, (width, height): (f64, f64)) -> Option<Area> {
         let left = (center.x - width / 2.0).min(self.right - 4.0 - width).max(3.0);
-        let distances = (1..=12).map(|step| radius + 5.0 * f64::from(step));
+        let distances = (1..=20).map(|step| radius + 5.0 * f64::from(step));
         let tops = distances.flat_map(|far| [center.y - far - height, center.y + far]);
         tops.map(|top| (left, top, left + width, top + height)).find(|area| self.is_free(area))
     }
@@ -152,7 +152,8 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
             room.take(area);
             card.draw(scene, area, rim);
         } else if traffic.regions.len() <= FEW {
-            draw_farther(scene, &mut room, frame.spots[region.node.index()], card.cut(0), rim);
+            let name = Card { figure: (String::new(), Role::Ink), ..card.cut(0) };
+            draw_farther(scene, &mut room, frame.spots[region.node.index()], name, rim);
         }
     }
     // Users without an address have no band that could show their errors.
@@ -168,10 +169,11 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
     }
 }
 
-/// A card that has no room beside its node, with a line that leads to it.
+/// A card in a crowded part of the map, with a line that leads to its node.
 fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Spot, card: Card, rim: Role) {
-    let Some(area) = room.find_farther(spot, card.size()) else { return };
-    let end = Point::new(spot.center.x, spot.center.y.clamp(area.1, area.3));
+    let found = room.find(spot, card.size(), &[5.0, 14.0, 24.0]).or_else(|| room.find_farther(spot, card.size()));
+    let Some(area) = found else { return };
+    let end = Point::new(spot.center.x.clamp(area.0, area.2), spot.center.y.clamp(area.1, area.3));
     let start = spot.center.along(spot.center.direction(end), spot.radius + 1.0);
     scene.push(Shape::line(start, end).outlined(Role::Muted, 1.0));
     room.take(area);

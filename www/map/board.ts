@@ -1,0 +1,46 @@
+/** A board of switches as a dialog: the state of the map as a list, with one click for each change. */
+
+import type { App } from "../app/app.ts";
+import type { Board, Switch, SwitchGroup } from "../netsplit.js";
+import { openDialog } from "../ui/dialog.ts";
+import { h, redraw } from "../ui/dom.ts";
+import { flip } from "./switches.ts";
+
+export function openBoard(app: App, { id, title, about }: Board) {
+  openDialog(title, (close) => {
+    const list = h("div", { class: "board" });
+    const draw = () => {
+      const groups = app.run.need().switches(id);
+      redraw(list, groups, () => groups.map((group) => row(group, press)));
+    };
+    const press = (pressed: Switch) => {
+      const restarts = pressed.change && "plan" in pressed.change;
+      if (restarts) close();
+      void flip(app, pressed);
+      if (!restarts) draw();
+    };
+    draw();
+    return [h("p", { class: "muted" }, about), list];
+  });
+}
+
+function row({ name, status, switches }: SwitchGroup, press: (pressed: Switch) => void) {
+  const button = (each: Switch) =>
+    h(
+      "button",
+      {
+        type: "button",
+        key: `${name}:${each.label}`,
+        "aria-pressed": String(each.on),
+        disabled: !each.change,
+        onclick: () => press(each),
+      },
+      each.label,
+    );
+  return h(
+    "div",
+    { role: "group", "aria-label": name },
+    h("div", null, h("h3", null, name), h("p", { class: "muted" }, status)),
+    h("div", { class: "row" }, switches.map(button)),
+  );
+}

@@ -1,0 +1,37 @@
+/** The switches that a system declares: flipping one, and offering them in a node's menu. */
+
+import type { App } from "../app/app.ts";
+import type { Switch } from "../netsplit.js";
+import { t } from "../ui/language.ts";
+import type { Item } from "../ui/menu.ts";
+
+/** The boards of the view on the stage. */
+export const boardsOf = (app: App) => app.lab?.boards().filter(({ view }) => view === app.look.view) ?? [];
+
+export function switchItems(app: App, node: number): Item[] {
+  return boardsOf(app)
+    .flatMap(({ id }) => app.run.need().switches(id))
+    .flatMap(({ switches }) => switches)
+    .filter(({ nodes, change }) => change && nodes.includes(node))
+    .map((each) => ({ label: each.command, run: () => void flip(app, each) }));
+}
+
+export async function flip(app: App, { change, command }: Switch) {
+  if (!change) return;
+  if ("action" in change) app.actions.act(change.action);
+  else await replay(app, change.plan, command);
+}
+
+/** Replays a changed plan up to the cursor. The scenario is left behind, because its steps refer to the old node numbers. */
+async function replay(app: App, changes: object, change: string) {
+  const before = app.run.need();
+  const { at_us, speed, playing } = before.cursor();
+  await app.runs.openWithoutAddress({ plan: { ...before.plan(), ...changes } });
+  const lab = app.run.need();
+  if (lab === before) return;
+  lab.setSpeed(speed);
+  await app.time.seekTime(at_us);
+  if (app.lab !== lab) return;
+  app.caption.say(t("This is a new run with one change: {change}.", { change }));
+  if (playing) app.time.play();
+}
