@@ -65,7 +65,7 @@ test("the request form offers the regions for a weight", async (t) => {
       () => caption(page),
       (text) => text.includes("weigh"),
     ),
-    /eu-central-1/,
+    /"weigh Frankfurt 95"/,
   );
   await seek(page, 20);
   await mapSays(page, /eu-central-1.*should get 50/);

@@ -35,7 +35,7 @@ class Actions extends Part {
         ? boards.map((board) => this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)))
         : this.#common(),
       hurt && this.#button("heal", t("Heal the network"), () => void this.app.actions.act({ heal: [] })),
-      down && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
+      down && boards.length === 0 && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
     ]);
     this.#stopAt(this.#buttons.find((button) => button.dataset.key === this.#stop) ?? this.#buttons[0]);
     // Repairing the last fault removes its button, so keep the focus in the toolbar.
