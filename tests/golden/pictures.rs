@@ -512,7 +512,7 @@ fn the_page_holds_the_beginning_of_its_story() {
     let html = format!(
         r#"<div class="opening-story">
 <div class="story-head"><h2><span class="unfold">{question}</span><span class="question">{question}</span></h2><p>{about}</p></div>
-<div class="story-guess"><details inert><summary>Guess first</summary></details></div>
+<div class="story-guess"><details inert><summary>Make a prediction</summary></details></div>
 <ol class="steps"><li aria-current="step"><div><button type="button" class="primary" data-key="step">{first}</button></div></li>{others}</ol>
 </div>
 "#

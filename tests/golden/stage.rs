@@ -36,7 +36,10 @@ fn cluster(run: &Playback, options: &ViewOptions) -> Scene {
     run.scene("cluster", options).expect("every system has this view")
 }
 
-fn texts(scene: &Scene) -> Vec<(&str, (f64, f64, f64, f64))> {
+/// Left, top, right and bottom.
+type Edges = (f64, f64, f64, f64);
+
+fn texts(scene: &Scene) -> Vec<(&str, Edges)> {
     let texts = scene.shapes.iter().filter_map(|shape| match &shape.form {
         Form::Text(text) => Some((text.content.as_str(), shape.bounds())),
         _ => None,

@@ -90,7 +90,7 @@ function clocks(app: App): Group {
   const now = h("p", { class: "muted" });
   const jump = number(t("Wall clock jump (ms)"), 400, { min: -1e9 });
   const rate = number(t("Clock drift (ppm)"), 1000, { min: -999_999 });
-  const act: (id: number, act: Extract<Action, { clock: unknown }>["clock"]["act"]) => Action = (id, act) => ({
+  const act: (id: number, act: { jump: number } | { rate: number }) => Action = (id, act) => ({
     clock: { node: id, act },
   });
   const draw = () => setText(now, clocksInWords(node.rows));
