@@ -172,6 +172,19 @@ test("logs are looked at from the first entry to the newest", async (t) => {
   await becomes(page, async () => /, entry 1, /.test(await first()), true);
 });
 
+test("fifty clients are a group that opens by pointer and by keyboard", async (t) => {
+  const { page } = await lab.visit(t, { calm: true, path: "#lock/raft-herd" });
+  const grouped = async () => near(page, "Client 50", await middle(page, "Client 1"));
+  await becomes(page, grouped, true);
+  await page.mouse.click(...xy(await middle(page, "Client 1")));
+  await becomes(page, grouped, false);
+  await page.locator("netsplit-stage [role=listbox]").focus();
+  await page.keyboard.press("ArrowUp");
+  await becomes(page, grouped, true);
+  await page.keyboard.press("ArrowDown");
+  await becomes(page, grouped, false);
+});
+
 test("two hundred servers can be seen, selected and cut by keyboard and pointer", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await openCrowd(page, 200);

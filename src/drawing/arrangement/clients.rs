@@ -14,8 +14,14 @@ const SMALL: f64 = Spot::WIDE_CLIENT - 1.0;
 pub(super) fn place(panel: &Panel, area: Area, options: &ViewOptions) -> (Vec<(Spot, Notes)>, Area) {
     let count = if panel.grouped { 1 } else { panel.clients.len() };
     let in_line = panel.servers.len() <= 1 || options.layout == LayoutKind::Row;
+    let ratio = match panel.servers.len() {
+        _ if in_line => 1.5,
+        // A larger ring needs the whole height.
+        6..=12 => 1.7,
+        _ => 2.05,
+    };
     // By the height of the whole stage, so that a new chip does not move the clients elsewhere.
-    let flat = area.width > options.height * if in_line { 1.5 } else { 2.05 };
+    let flat = area.width > options.height * ratio;
     let (places, rest) = match count {
         0 => (Vec::new(), area),
         2.. if panel.has_many_clients() => grid(count, area),

@@ -225,8 +225,8 @@ fn label_bands(labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>]) {
     }
     for band in bands {
         let all = MessageView { count: band.crowd as u32, fields: Vec::new(), ..band.message.clone() };
-        let middle = Placed { message: &all, at: band.from.towards(band.to, 0.5), ..*band };
-        labels.put(&label_places(&middle), &words::message_short(input.options.lang, &all, &input.names));
+        let places = [0.5, 0.3, 0.7].map(|part| label_places(&Placed { at: band.from.towards(band.to, part), ..*band }));
+        labels.put(places.as_flattened(), &words::message_short(input.options.lang, &all, &input.names));
     }
 }
 
