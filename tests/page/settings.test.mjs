@@ -33,3 +33,20 @@ test("a setting runs the scenario again, with the same seed; the run before can 
   await page.getByText("Heartbeat interval must be").first().waitFor();
   assert.equal(await heartbeat.inputValue(), "80");
 });
+
+test("a setting keeps the actions taken while its form was open", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  await page.getByRole("button", { name: /^Details/ }).click();
+  await page.getByRole("tab", { name: "Settings" }).click();
+  const heartbeat = page.getByLabel("Heartbeat interval");
+  await heartbeat.waitFor();
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ crash: 0 }));
+  await page.getByRole("button", { name: "Undo" }).waitFor();
+  await heartbeat.fill("80");
+  await heartbeat.press("Enter");
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.runs.saved.length > 0);
+  assert.deepEqual(
+    (await plan(page)).interventions.map(({ action }) => action),
+    [{ crash: 0 }],
+  );
+});

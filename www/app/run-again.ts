@@ -3,14 +3,14 @@
 import type { MutantRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
-import { inputOf } from "./runs.ts";
 
 /**
  * Opens a changed plan, or the run that had it before.
  * @param said what is different now, as a sentence
  */
 export function runAgain(app: App, plan: object, said: string) {
-  const before = app.runs.saved.find((run) => run.input === inputOf(plan));
+  // A saved run with other actions would not show the effect of the change.
+  const before = app.runs.saved.find(({ kept }) => JSON.stringify(kept.plan) === JSON.stringify(plan));
   if (before) app.runs.backTo(before);
   else restart(app, plan, said);
 }
@@ -24,11 +24,7 @@ function restart(app: App, plan: object, said: string): boolean {
 
 /** Restarts the run with these broken rules and the same user actions. */
 function setRules(app: App, mutants: string[], said: string) {
-  const plan = { ...app.run.need().plan(), mutants };
-  // A saved run with other actions would not show what the rule changes.
-  const same = app.runs.saved.find(({ kept }) => JSON.stringify(kept.plan) === JSON.stringify(plan));
-  if (same) app.runs.backTo(same);
-  else restart(app, plan, said);
+  runAgain(app, { ...app.run.need().plan(), mutants }, said);
 }
 
 /** Turns a broken rule on or off. */

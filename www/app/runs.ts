@@ -38,8 +38,6 @@ export type Run = {
   scenario: ScenarioText;
   hash: string;
   name: string;
-  /** All of its plan but the interventions. */
-  input: string;
 };
 
 /**
@@ -102,7 +100,7 @@ export class Runs {
 
   /** Opens a run that no address names, at its start. */
   async openWithoutAddress(source: Source) {
-    this.run.hasNoAddress = await this.open(source, { event: 0 });
+    if (await this.open(source, { event: 0 })) this.run.hasNoAddress = true;
   }
 
   /** The window is called after what is open. */
@@ -215,7 +213,7 @@ export class Runs {
     const name = distinct(this.#nameOf(scenario, system), this.run.n, this.saved);
     // A saved run reopens without its comparison.
     const hash = alone(this.address.hash);
-    this.saved.push({ n: this.run.n, lab, kept, scenario, hash, name, input: inputOf(lab.plan()) });
+    this.saved.push({ n: this.run.n, lab, kept, scenario, hash, name });
     if (this.saved.length > RUNS_MAX) this.saved.shift()?.lab?.free();
     for (const run of this.saved.filter((run) => run.lab && run.kept.link).slice(0, -LABS_MAX)) {
       run.lab?.free();
@@ -304,9 +302,6 @@ export class Runs {
     if (lost.length > 0) this.caption.say(t("Could not restore: {branches}.", { branches: list(lost) }));
   }
 }
-
-/** Identifies a run regardless of user actions. */
-export const inputOf = (plan: object) => JSON.stringify({ ...plan, interventions: [] });
 
 /** Adds a run's number to its title if another run has that name. */
 const distinct = (title: string, n: number, others: Run[]) =>

@@ -6,7 +6,7 @@ import { h, redraw } from "../ui/dom.ts";
 import { numbers, t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
 import { explain } from "./refusal.ts";
-import { span, type Unit, unitOf } from "./unit.js";
+import { span, type Unit, unitOf } from "./unit.ts";
 
 /** The part of a plan that is set here. */
 interface Plan {
@@ -51,7 +51,7 @@ class Settings extends TabPart {
     const { system } = this.app.run;
     if (!lab || !system) return;
     const plan = lab.plan() as Plan;
-    redraw(this, [system.id, plan.cluster, plan.settings, plan.nodes, plan.workload.generator, this.#node, this.#edits], () => {
+    redraw(this, [plan, this.#node, this.#edits], () => {
       const own = lab.nodeSettings();
       const nodes = system.nodes.filter(({ id }) => own[id]?.length);
       const node = nodes.find(({ id }) => id === this.#node);
