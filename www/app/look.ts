@@ -170,9 +170,10 @@ export class Look {
   }
 }
 
-/** The nodes of each non-empty side. */
-export function islandsOf({ sides }: CutMode) {
+/** The nodes of each non-empty side. A ring has no sides, and a bridge is on neither. */
+function islandsOf({ kind, sides }: CutMode) {
+  if (kind === "ring") return undefined;
   const islands: number[][] = [];
   for (const [node, side] of sides) (islands[side] ??= []).push(node);
-  return islands.filter((island) => island?.length);
+  return islands.slice(0, 2).filter((island) => island?.length);
 }

@@ -162,6 +162,7 @@ class Properties extends TabPart {
         this.#told.textContent = t("{runs} runs, {events} events so far.", { runs: count(runs), events: count(events) });
       return wanted;
     });
+    if (!this.isConnected) return;
     // Another search may have begun since this one was stopped.
     if (lab !== this.app.lab || (this.#under && this.#under !== under)) return;
     this.#under = null;

@@ -51,11 +51,11 @@ export function readOptions(search: string, hash: string): EmbedOptions {
   };
 }
 
-/** The scenario that it names; a link does not say of which one it is. */
+/** The scenario that it names. Links and empty clusters have no picture. */
 function pictured(hash: string): string | null {
   if (isLink(hash)) return null;
   const { scenario } = parseAddress(hash);
-  return scenario === null ? HOME : isId(scenario) ? scenario : null;
+  return scenario === null ? HOME : isId(scenario) && scenario.includes("/") ? scenario : null;
 }
 
 const isId = (text: string) => /^[a-z0-9-]{1,40}(\/[a-z0-9-]{1,80})?$/.test(text);

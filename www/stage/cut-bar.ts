@@ -96,7 +96,7 @@ class CutBar extends Part {
   #leave() {
     const actions = document.querySelector("netsplit-actions");
     actions?.classList.remove("away");
-    (actions?.querySelector("[data-key=cut]") as HTMLElement | null | undefined)?.focus({ preventScroll: true });
+    (actions?.querySelector<HTMLElement>("[data-key=cut]") ?? actions?.querySelector("button"))?.focus({ preventScroll: true });
   }
 
   /** Lists the nodes on each side. A ring has no sides. */
