@@ -81,7 +81,7 @@ impl Spans {
     }
 
     /// Records the event that `run` has just executed. `noted` is the fill of the role that its notes announced. Inspecting a
-    /// node is expensive, so leaders are inspected only after such notes and crashes.
+    /// node is expensive, so leaders are inspected only after such notes, crashes and halts.
     pub(super) fn record(&mut self, run: &dyn Run, event: &Event, position: u64, noted: Option<Fill>) {
         let edge = Edge { position, at_us: event.at_us };
         if event.kind == EventKind::Acted {
@@ -89,9 +89,9 @@ impl Spans {
         }
         self.expire_leases(run, event, edge, noted.is_some());
         let Some(node) = event.node() else { return };
-        let may_end = noted.is_some() || event.kind == EventKind::Crashed;
+        let may_end = || noted.is_some() || matches!(run.status(node), Some(NodeStatus::Crashed | NodeStatus::Halted));
         let may_start = noted == Some(Fill::Solid) || event.kind == EventKind::Delivered && self.lapsed.contains(&node);
-        if may_start || may_end && self.open_at(Some(node)).is_some() {
+        if may_start || self.open_at(Some(node)).is_some() && may_end() {
             self.set(Some(node), exclusive_role(run, node), edge);
         }
     }
