@@ -11,7 +11,7 @@ pub use crate::contract::verdict::{Status, Verdict, Witness};
 pub struct RoleView {
     /// Key in the catalog of words, e.g. `raft.role.leader`; the last part is the name predicates use: `leader`.
     pub key: &'static str,
-    /// The letter in the notch.
+    /// Stands for the role on small nodes.
     pub letter: char,
     /// How the circle is filled.
     pub fill: Fill,

@@ -127,7 +127,7 @@ pub struct RoleRow {
     pub key: &'static str,
     /// The translated role name.
     pub name: String,
-    /// The letter in the notch.
+    /// Stands for the role on small nodes.
     pub letter: char,
 }
 

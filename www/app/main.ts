@@ -17,6 +17,7 @@ import "../story/story.ts";
 import "../stage/views.ts";
 import "../stage/stage.ts";
 import "../stage/action-bar.ts";
+import "../stage/cut-bar.ts";
 import "../story/caption.ts";
 import "../time/bar.ts";
 import "../details/panel.ts";

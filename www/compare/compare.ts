@@ -1,6 +1,6 @@
 /**
  * Two branches beside each other: the stage has a second one beside it, and the lab a second cursor that follows the first.
- * Loaded when asked for. What stands above the stage is `bar.ts`.
+ * What stands above the stage is `bar.ts`.
  *
  * Within the page, back and forward leave the comparison and come back to it; see `pair.ts`.
  */

@@ -5,8 +5,7 @@
 import type { App } from "../app/app.ts";
 import type { CutKind } from "../app/look.ts";
 import type { Action, NodeRow } from "../netsplit.js";
-import { preset, startCut } from "../stage/cut-bar.ts";
-import { shapeHints } from "../stage/cutting.ts";
+import { preset, shapeHints, startCut } from "../stage/cutting.ts";
 import { groupActions, messageActions, nodeActions } from "../stage/node-actions.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";

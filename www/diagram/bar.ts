@@ -34,17 +34,17 @@ type Handlers = {
 export class Bar {
   element = h("div", { class: "st-bar", role: "toolbar", "aria-label": t("Space-time diagram") });
   #state;
-  #lastActions;
+  #handlers;
 
   constructor(state: () => State, handlers: Handlers) {
     this.#state = state;
-    this.#lastActions = handlers;
+    this.#handlers = handlers;
   }
 
   draw() {
     const state = this.#state();
     const { timed, axis, finding, chaining, chosen } = state;
-    const handlers = this.#lastActions;
+    const handlers = this.#handlers;
     redraw(this.element, [timed, axis, chosen, chaining, finding], () => [
       timed && button(t("Time"), () => handlers.setAxis("time"), { key: "time", "aria-pressed": String(axis === "time") }),
       timed && button(t("Order"), () => handlers.setAxis("order"), { key: "order", "aria-pressed": String(axis === "order") }),
@@ -59,7 +59,7 @@ export class Bar {
 
   #more(at: Element) {
     const { collapsed, others, compared } = this.#state();
-    const handlers = this.#lastActions;
+    const handlers = this.#handlers;
     openMenu(
       t("Space-time diagram"),
       [

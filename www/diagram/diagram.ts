@@ -5,9 +5,7 @@
  * the rest fades. A second event, with Shift or with "Chain to…", shows the shortest chain between the two. With the
  * keyboard: Left and Right walk along a lane, with Shift along messages, Up and Down change the lane.
  *
- * The diagram is drawn by the lab; nothing here knows what happened. Each of its concerns is a module of its own,
- * `space-time-*.js`: whose it is (a run, a trace), reading it, what is in the window, the pointer, keys, what is chosen, the
- * twin in the document, the controls, finding, differences, the branch that is compared with, and what is said.
+ * The diagram is drawn by the lab; nothing here knows what happened.
  */
 
 import type { App } from "../app/app.ts";

@@ -6,8 +6,8 @@ import { boardsOf } from "../map/switches.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import { openCrash, openRestart } from "./crash-menu.ts";
 import { startCut } from "./cutting.ts";
-import { openCrash, openRestart } from "./node-actions.ts";
 import { openRequest } from "./request.ts";
 
 class Actions extends Part {

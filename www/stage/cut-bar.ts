@@ -136,5 +136,3 @@ class CutBar extends Part {
   }
 }
 customElements.define("netsplit-cut-bar", CutBar);
-
-export { cutAlong, preset, startCut } from "./cutting.ts";

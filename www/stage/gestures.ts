@@ -7,7 +7,7 @@
  * Ctrl and the wheel, or two fingers, zoom. A long press, or the other button, opens the actions at once. While the network
  * is being cut, a click moves a node to the other side.
  *
- * Keyboard, in the stage: Shift with Up and Down extends the selection, Space adds one or takes it out, Alt with arrows moves
+ * Keyboard, in the stage: Shift with Up and Down extends the selection, Shift+Space toggles a node, Alt with arrows moves
  * a node, Z and Shift+Z zoom, Ctrl with arrows looks elsewhere, 0 shows all.
  */
 

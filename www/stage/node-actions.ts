@@ -11,8 +11,6 @@ import { openLinkActions } from "./link-actions.ts";
 import { openRequest } from "./request.ts";
 import { actOnAll } from "./several.ts";
 
-export { openCrash, openRestart } from "./crash-menu.ts";
-
 const DELAYS_US = [10_000, 100_000, 1_000_000];
 
 export function nodeActions(app: App, node: NodeRow): Item[] {
