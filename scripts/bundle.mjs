@@ -2,7 +2,7 @@
 // Trunk is about to publish, and the texts of other languages are put together there. Bundles carry a digest in their names: a browser that keeps files never mixes those of two versions.
 
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
@@ -54,6 +54,7 @@ await build({
   outdir: join(site, "styles"),
 });
 writeManual(join(www, ".."), site);
+copyFileSync(join(www, "../node_modules/lit-html/LICENSE"), join(site, "lab/lit-html-license.txt"));
 
 // A language is one file: the page's texts, and those of every system.
 const systems = join(www, "../src/systems");

@@ -7,7 +7,7 @@ use netsplit::contract::inspect::{FieldKind, FieldValue, NodeView, SystemInfo};
 use netsplit::drawing::words;
 use netsplit::drawing::words::Lang;
 use netsplit::scenario::{self, Compiled, Diagnostic, library, schema::Scenario, toml};
-use netsplit::sim::plan::{Action, Plan};
+use netsplit::sim::plan::{Action, Plan, PlannedAction};
 use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
 use netsplit::systems;
 use netsplit::timeline::{Predicate, Watch};
@@ -235,11 +235,17 @@ fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
         let mut names = Names::default();
         for scenario in library::all().iter().filter(|scenario| scenario.system == info.id) {
             let Compiled { plan, lesson } = compiled(scenario);
-            let twin = lesson.twin.map(|twin| {
+            let twin = lesson.twin.as_ref().map(|twin| {
                 let mutants = plan.mutants.iter().filter(|mutant| !twin.without.contains(mutant));
                 Plan { mutants: mutants.cloned().collect(), ..plan.clone() }
             });
-            for plan in [plan].iter().chain(&twin) {
+            // Some roles appear only after the reader's first step.
+            let first_step = lesson.action(0, &*systems::open(&plan).expect("it opens")).and_then(Result::ok).map(|action| {
+                let mut plan = plan.clone();
+                plan.faults.push(PlannedAction { at_us: lesson.start_us, action });
+                plan
+            });
+            for plan in [plan].iter().chain(&twin).chain(&first_step) {
                 let mut run = systems::open(plan).expect("it opens");
                 while run.next_due_us().is_some_and(|due_us| due_us <= lesson.end_us) {
                     let node = run.step(&mut names).and_then(|event| run.node(event.node()?));

@@ -144,7 +144,7 @@ export class Runs {
     if (!opened || !scenario) return false;
     this.#leave(true);
     // With other rules the scenario tells something else.
-    this.#adopt(opened.value, opened.value.scenario() ?? scenario);
+    this.#adopt(opened.value, opened.value.scenario() ?? (scenario.id ? toldOf(opened.value) : scenario));
     this.run.hasNoAddress = true;
     void this.look.setView(view);
     opened.value.setSpeed(speed);

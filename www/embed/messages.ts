@@ -40,7 +40,7 @@ export function listen(embed: Embed) {
   let onSlide = embed.options.slides;
   const turnSlide = (event: KeyboardEvent) => {
     const method = { PageDown: "next", PageUp: "prev" }[event.key];
-    if (!onSlide || !method || embed.app?.settings.values.present) return;
+    if (!onSlide || !method || embed.app?.settings.values.present || document.querySelector("dialog[open]")) return;
     event.preventDefault();
     event.stopPropagation();
     parent.postMessage(JSON.stringify({ method, args: [] }), origin);

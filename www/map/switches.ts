@@ -25,11 +25,9 @@ export async function flip(app: App, { change, command }: Switch) {
 /** Replays a changed plan up to the cursor. The scenario is left behind, because its steps refer to the old node numbers. */
 async function replay(app: App, changes: object, change: string) {
   const before = app.run.need();
-  const { at_us, speed, playing } = before.cursor();
-  await app.runs.openWithoutAddress({ plan: { ...before.plan(), ...changes } });
+  const { at_us, playing } = before.cursor();
+  if (!app.runs.openBeside({ plan: { ...before.plan(), ...changes } })) return;
   const lab = app.run.need();
-  if (lab === before) return;
-  lab.setSpeed(speed);
   await app.time.seekTime(at_us);
   if (app.lab !== lab) return;
   app.caption.say(t("This is a new run with one change: {change}.", { change }));

@@ -51,13 +51,23 @@ export function track(bar: TimeBar, { from, to, x }: Scale, width: number): SVGE
     return [{ left, right: Math.max(left + 1, Math.round(x(Math.min(end ?? to, to)))) }];
   };
   const row = new Row(width);
-  const marks = PRIORITY.flatMap((name) => bar.marks.filter((mark) => mark.shape === name && visible(mark.at_us)))
-    .map((mark) => ({ ...mark, left: x(mark.at_us) - MARK_RADIUS, right: x(mark.at_us) + MARK_RADIUS }))
-    .filter((mark) => row.take(mark));
+  const all = PRIORITY.flatMap((name) => bar.marks.filter((mark) => mark.shape === name && visible(mark.at_us))).map((mark) => ({
+    ...mark,
+    left: x(mark.at_us) - MARK_RADIUS,
+    right: x(mark.at_us) + MARK_RADIUS,
+  }));
+  const marks = all.filter((mark) => row.take(mark));
   const partitions = bar.partitions.flatMap(([start, end]) => clip(start, end));
-  const bands = bar.roles.flatMap((role) => clip(role.from_us, role.to_us).map((extent) => ({ ...role, ...extent })));
+  const bands = bar.roles
+    .flatMap((role) => clip(role.from_us, role.to_us).map((extent) => ({ ...role, ...extent })))
+    // A long run has many bands within one pixel. The first stands for all.
+    .filter((band, n, bands) => band.right - band.left > 1 || bands[n - 1]?.left !== band.left);
   const commits = new Set(bar.commits_us.filter(visible).map((us) => Math.round(x(us))));
-  const label = (mark: (typeof marks)[number]) => row.beside(mark, mark.label, mark.shape);
+  const label = (mark: (typeof marks)[number]) => {
+    const covered =
+      all.filter(({ shape, left, right }) => shape === mark.shape && left < mark.right && mark.left < right).length - 1;
+    return row.beside(mark, covered > 0 ? `${mark.label} (+${covered})` : mark.label, mark.shape);
+  };
   return [
     ...clip(0, null).map(({ left, right }) =>
       s("rect", { class: "played", x: left, y: TOP, width: right - left, height: HEIGHT }),

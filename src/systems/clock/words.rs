@@ -124,7 +124,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     // Clients
     ("clock.client-asks", "{me} sends its request to {server}."),
     ("clock.client-queues", "{me} queues a request; {waiting} {waiting|is|are} now waiting."),
-    ("clock.client-done", "{me} receives the reply from {server}."),
+    ("clock.client-done", "{me} receives the reply from {server}; its request is complete."),
     ("clock.client-gives-up", "{me} gives up waiting for {server}. The request may or may not take effect."),
     // Routine events
     ("clock.called.Command", "a command"),

@@ -99,17 +99,17 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
     all
 }
 
-/// Many messages between a server and a group of clients become dots, on one band while the group is closed.
+/// Many messages between a server and a group of clients become dots, on one band per kind while the group is closed.
 fn bundle(input: &Frame<'_>, all: &mut [Placed<'_>]) {
     let end = |node: NodeId| {
         let panel = input.panel(node);
         if panel.has_many_clients() && input.cluster().is_client(node) { panel.clients[0] } else { node }
     };
-    let mut bundles: BTreeMap<(NodeId, NodeId), Vec<usize>> = BTreeMap::new();
+    let mut bundles: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (n, placed) in all.iter().enumerate() {
-        bundles.entry((end(placed.message.from), end(placed.message.to))).or_default().push(n);
+        bundles.entry((end(placed.message.from), end(placed.message.to), placed.message.kind)).or_default().push(n);
     }
-    for ((from, to), bundle) in bundles.into_iter().filter(|(_, bundle)| bundle.len() > BAND_FROM) {
+    for ((from, to, _), bundle) in bundles.into_iter().filter(|(_, bundle)| bundle.len() > BAND_FROM) {
         for &n in &bundle {
             all[n].dot = !input.points_at(Thing::Message(all[n].message.id));
             if input.group(from).or(input.group(to)).is_some() {

@@ -101,7 +101,7 @@ impl<'a> Column<'a> {
         }
         let left_out = self.stored.items.len() - self.shown;
         if self.shown > 0 && left_out > 0 && self.spot.is_large() {
-            texts.push(words::filled(lang, "stored.more", &[("n", &left_out.to_string())]));
+            texts.insert(0, words::filled(lang, "stored.more", &[("n", &left_out.to_string())]));
         }
         if self.shown > 0 && node.status == NodeStatus::Running {
             texts.extend(words::stage::copies(lang, &self.stored));

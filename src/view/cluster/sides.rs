@@ -74,7 +74,7 @@ fn shares(frame: &Frame<'_>, panel: &Panel, voters: usize) -> Vec<String> {
     }
     let bridge = frame.panels.get(1).filter(|panel| panel.side.is_none()).map_or(&[][..], |panel| &panel.servers);
     let own = || panel.servers.iter().chain(bridge).filter(|node| is_voter(frame, **node));
-    let down = [NodeStatus::Crashed, NodeStatus::Halted];
+    let down = [NodeStatus::Crashed, NodeStatus::Halted, NodeStatus::Paused];
     let up = own().filter(|node| frame.nodes.get(node.index()).is_some_and(|node| !down.contains(&node.status))).count();
     let lang = frame.options.lang;
     let verdict = words::word(lang, if 2 * up > voters { "side.majority" } else { "side.minority" });

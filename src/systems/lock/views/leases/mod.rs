@@ -324,6 +324,7 @@ fn draw_writes(scene: &mut Scene, input: &LeasesInput<'_>, top: f64, metrics: &M
     let at_us = |write: &LeaseWrite| write.ruled_us.map_or(input.now_us, |ruled_us| ruled_us as f64);
     let place = |at_us: f64| metrics.x(at_us).clamp(metrics.left + 6.0, metrics.right - 6.0);
     let mut writes = input.leases.writes.iter().filter(|write| metrics.shows(at_us(write))).peekable();
+    let mut free_from = metrics.left;
     while let Some(write) = writes.next() {
         let x = place(at_us(write));
         let came = place(write.came_us as f64);
@@ -333,10 +334,16 @@ fn draw_writes(scene: &mut Scene, input: &LeasesInput<'_>, top: f64, metrics: &M
         }
         let end = writes.peek().map_or(metrics.right, |next| place(next.came_us as f64) - 10.0);
         draw_write(scene, input, write, Point::new(x, middle));
-        // With its fencing token where there is room, else without, else a mark alone.
-        let texts = [write_text(write), format!("= {}", write.value)];
-        if let Some(text) = texts.into_iter().find(|text| x + 9.0 + Text::width_of(text, 12.0) <= end) {
-            scene.push(Shape::text(Point::new(x + 9.0, middle), text, 12.0).anchored(Anchor::Start).rimmed());
+        // The label goes on the right, or else on the left, and drops the fencing token if space is short.
+        let label = [write_text(write), format!("= {}", write.value)].into_iter().find_map(|text| {
+            let width = Text::width_of(&text, 12.0);
+            let left = [x + 9.0, came - 9.0 - width].into_iter().find(|left| *left >= free_from && left + width <= end)?;
+            Some((text, left, left + width))
+        });
+        free_from = x + 9.0;
+        if let Some((text, left, right)) = label {
+            free_from = free_from.max(right + 9.0);
+            scene.push(Shape::text(Point::new(left, middle), text, 12.0).anchored(Anchor::Start).rimmed());
         }
     }
 }
