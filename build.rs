@@ -1,8 +1,8 @@
-//! Gathers what each folder of `src/systems/` holds beside code: its scenarios, as one compact blob for `scenario::library`, so that
+//! Gathers the data files of each system in `src/systems/`: its scenarios, as one compact blob for `scenario::library`, so that
 //! the page needs no TOML parser, and its texts in other languages. A broken scenario breaks the build, with file, line, column and a
 //! hint.
 
-// The crate's own files; the build needs a part of them.
+// Modules shared with the crate. The build script uses only part of them.
 #[allow(dead_code, unreachable_pub)]
 #[path = "src/scenario/diagnostic.rs"]
 mod diagnostic;
@@ -40,7 +40,7 @@ fn main() {
     if broken > 0 {
         process::exit(1);
     }
-    // As they are to be offered: real rules before broken ones, then by what one should know, then by name.
+    // Catalog order: correct rules before broken ones, then by level, then by name.
     scenarios.sort_by_key(|(name, scenario)| (!scenario.plan.mutants.is_empty(), scenario.level, name.clone()));
     let scenarios: Vec<schema::Scenario> = scenarios.into_iter().map(|(_, scenario)| scenario).collect();
     write("scenarios.postcard", &postcard::to_allocvec(&scenarios).unwrap_or_else(|error| stop(&error.to_string())));
@@ -62,7 +62,7 @@ fn write(name: &str, bytes: &[u8]) {
     fs::write(out, bytes).unwrap_or_else(|error| stop(&error.to_string()));
 }
 
-/// All files with this ending in a folder and the folders in it, by name.
+/// All files with this extension in a folder and its subfolders, sorted by name.
 fn files(folder: &Path, ending: &str) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).map(|entries| entries.flatten().map(|entry| entry.path()).collect::<Vec<_>>());
     let mut found = Vec::new();

@@ -1,4 +1,4 @@
-//! How fast traces of other programs are read in headless Chromium: the same as natively.
+//! Trace import speed in headless Chromium, with the same cases as the native benchmark.
 
 #![cfg(target_arch = "wasm32")]
 

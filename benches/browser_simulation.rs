@@ -1,4 +1,4 @@
-//! How fast the world runs in headless Chromium: the same cases as natively, the median of several runs.
+//! Simulation speed in headless Chromium, with the same cases as the native benchmark. Reports the median of several runs.
 
 #![cfg(target_arch = "wasm32")]
 

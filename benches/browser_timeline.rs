@@ -1,4 +1,4 @@
-//! Seek latency and memory of a session in headless Chromium: the same as natively.
+//! Seek latency and memory of a session in headless Chromium, with the same cases as the native benchmark.
 
 #![cfg(target_arch = "wasm32")]
 

@@ -1,4 +1,4 @@
-//! How fast traces of other programs are read, natively.
+//! Native trace import speed.
 
 mod support;
 

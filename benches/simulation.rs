@@ -1,5 +1,5 @@
-//! How fast the world runs, natively, on one core. One line of JSON per figure: the median of several runs. With an argument, only
-//! figures whose names have it in them: `cargo bench --bench simulation -- requests`.
+//! Native simulation speed on one core. One line of JSON per figure: the median of several runs. With an argument, only
+//! figures whose names contain it: `cargo bench --bench simulation -- requests`.
 
 mod support;
 

@@ -5,7 +5,7 @@
 //! netsplit convert --from jsonl --to shiviz ping.jsonl
 //! ```
 //!
-//! Each process has one tracer. It ticks its own entry at every event; what it sends carries its vector, and what it receives
+//! Each process has one tracer, which ticks its own entry at every event. Sent messages carry its vector, and a received vector
 //! is merged. The lines of all processes together, in any order, are the trace (docs/trace-format.md).
 
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ use std::io::{self, Write};
 use std::sync::mpsc::channel;
 use std::thread;
 
-/// How many events of each host somebody knows: what every message carries.
+/// A vector clock: the number of known events per host. Every message carries one.
 pub type Vector = BTreeMap<String, u64>;
 
 /// Writes the events of one process, a line each.
@@ -24,25 +24,25 @@ pub struct Tracer<W: Write> {
 }
 
 impl<W: Write> Tracer<W> {
-    /// A tracer for a process; its name must be its own.
+    /// A tracer for a process; its name must be unique.
     pub fn new(host: &str, out: W) -> Tracer<W> {
         Tracer { host: host.to_owned(), vector: Vector::new(), out }
     }
 
-    /// Something happens here.
+    /// Records a local event.
     pub fn event(&mut self, text: &str) -> io::Result<()> {
         *self.vector.entry(self.host.clone()).or_insert(0) += 1;
         let clock: Vec<String> = self.vector.iter().map(|(host, n)| format!("{}:{n}", quoted(host))).collect();
         writeln!(self.out, r#"{{"host":{},"clock":{{{}}},"event":{}}}"#, quoted(&self.host), clock.join(","), quoted(text))
     }
 
-    /// A message is sent: the vector goes with it.
+    /// Records a send and returns the vector to attach to the message.
     pub fn send(&mut self, text: &str) -> io::Result<Vector> {
         self.event(text)?;
         Ok(self.vector.clone())
     }
 
-    /// A message arrives, with the vector that came with it.
+    /// Records a receive and merges the message's vector.
     pub fn receive(&mut self, theirs: &Vector, text: &str) -> io::Result<()> {
         for (host, n) in theirs {
             let mine = self.vector.entry(host.clone()).or_insert(0);
@@ -51,13 +51,13 @@ impl<W: Write> Tracer<W> {
         self.event(text)
     }
 
-    /// Where the lines went.
+    /// Returns the underlying writer.
     pub fn into_inner(self) -> W {
         self.out
     }
 }
 
-/// A text in quotes, as JSON has it.
+/// Quotes a text as a JSON string.
 fn quoted(text: &str) -> String {
     let mut out = String::from("\"");
     for letter in text.chars() {

@@ -30,8 +30,8 @@
 //! # Ok::<(), netsplit::contract::open::OpenError>(())
 //! ```
 //!
-//! The rooms, from the ground floor up: [`base`], [`contract`], [`sim`], [`drawing`], [`systems`], [`timeline`],
-//! [`scenario`], [`view`], and `web`, which alone knows the browser. ARCHITECTURE.md has the map and the invariants.
+//! The layers, from lowest to highest: [`base`], [`contract`], [`sim`], [`drawing`], [`systems`], [`timeline`],
+//! [`scenario`], [`view`], and `web`, the only one that uses the browser. ARCHITECTURE.md has the map and the invariants.
 
 #[cfg(doctest)]
 #[doc = include_str!("../docs/adding-a-system.md")]

@@ -1,4 +1,4 @@
-//! Where earlier versions had things. Programs that use these paths go on working; new ones use the paths behind them.
+//! Aliases for the paths of earlier releases. Existing programs keep working; new ones should use the current paths.
 
 /// A module of `systems` under its old path, with the old names of its renamed types.
 macro_rules! renamed {
@@ -74,7 +74,7 @@ pub mod system {
     pub use crate::systems::rpc::requests;
     pub use crate::systems::{clock, info, lock, open, raft, rpc, systems};
 
-    /// Now `contract::inspect`, and what the view of leases shows.
+    /// Now `contract::inspect`, and the data types of the Leases view.
     pub mod inspect {
         pub use crate::contract::inspect::*;
         pub use crate::systems::lock::leases::{Lease, LeaseKind, LeaseRow, LeaseWrite, LeasesView};
@@ -87,7 +87,7 @@ pub mod system {
     }
 }
 
-/// What [`view`](crate::view) had before there was [`drawing`](crate::drawing).
+/// Items that moved from [`view`](crate::view) to [`drawing`](crate::drawing).
 pub(crate) mod view {
     pub use crate::drawing::geometry::Point;
     pub use crate::drawing::layout::{self, Camera, LayoutKind, LogPart, Naming, Spot, ViewOptions};
@@ -114,7 +114,7 @@ use crate::systems::lock::leases::{LeasesView, leases_of};
 use crate::systems::rpc::core as rpc;
 use crate::systems::rpc::requests::{LoadSecond, RequestsView, load_of, requests_of};
 
-/// What only some systems have was once asked of every run.
+/// System-specific methods that earlier releases offered on every run.
 macro_rules! once_asked_of_every_run {
     () => {
         /// Now `systems::lock::leases::leases_of`.

@@ -240,7 +240,7 @@ fn in_a_healthy_town_everybody_hears_everybody_on_time() {
 // ---- one message in flight
 
 #[test]
-fn a_message_delivered_by_hand_arrives_now_whatever_is_in_its_way() {
+fn a_manually_delivered_message_arrives_now_whatever_is_in_its_way() {
     let cut = Some(Action::Cut(Cut::Isolate(S2)));
     let held = Some(Action::Hold(vec![(S1, S2)]));
     for (in_its_way, others) in [(None, vec![on_time(1)]), (held, vec![on_time(1)]), (cut, vec![])] {
@@ -255,7 +255,7 @@ fn a_message_delivered_by_hand_arrives_now_whatever_is_in_its_way() {
 }
 
 #[test]
-fn a_message_dropped_by_hand_never_arrives_and_the_next_one_does() {
+fn a_manually_dropped_message_never_arrives_and_the_next_one_does() {
     let mut story = at(ROUND_US);
     story.message(nth(S1, S2, 0), MessageAct::Drop);
     let lost = story.until(2 * ROUND_US + LINK_US);
@@ -265,7 +265,7 @@ fn a_message_dropped_by_hand_never_arrives_and_the_next_one_does() {
 }
 
 #[test]
-fn a_message_duplicated_by_hand_arrives_twice() {
+fn a_manually_duplicated_message_arrives_twice() {
     let mut story = at(ROUND_US);
     story.message(nth(S1, S2, 0), MessageAct::Duplicate);
     story.until(2 * ROUND_US + LINK_US);
@@ -275,7 +275,7 @@ fn a_message_duplicated_by_hand_arrives_twice() {
 }
 
 #[test]
-fn a_message_delayed_by_hand_arrives_later_by_that_much_and_may_be_overtaken() {
+fn a_manually_delayed_message_arrives_later_by_that_much_and_may_be_overtaken() {
     let mut story = at(ROUND_US);
     story.message(nth(S1, S2, 0), MessageAct::Delay(ROUND_US + 7));
     story.until(3 * ROUND_US);
@@ -284,7 +284,7 @@ fn a_message_delayed_by_hand_arrives_later_by_that_much_and_may_be_overtaken() {
 }
 
 #[test]
-fn messages_swapped_by_hand_change_their_arrival_times() {
+fn manually_swapped_messages_change_their_arrival_times() {
     let mut story = at(ROUND_US);
     story.message(nth(S3, S2, 0), MessageAct::Delay(40));
     story.message(nth(S1, S2, 0), MessageAct::Swap(nth(S3, S2, 0)));
@@ -337,7 +337,7 @@ fn what_is_held_goes_on_in_order_when_it_is_released() {
 }
 
 #[test]
-fn a_clogged_link_stands_still_to_the_end_and_loses_nothing() {
+fn a_clogged_link_stalls_until_the_end_and_loses_nothing() {
     let mut story = at(ROUND_US / 2);
     story.act(Action::Clog { links: vec![(S1, S2)], for_us: 2 * ROUND_US });
     assert_eq!(story.until(4 * ROUND_US), []);
@@ -430,7 +430,7 @@ fn in_a_ring_a_client_hears_its_two_neighbours_and_who_is_not_in_it_hears_all() 
 }
 
 #[test]
-fn islands_part_clients_too_and_who_is_named_in_none_stays_together() {
+fn a_partition_splits_clients_too_and_unlisted_nodes_stay_together() {
     let cut = Cut::Islands(vec![vec![S1, C1], vec![S2]]);
     assert_eq!(cut_away(cut, FaultKind::CutIslands), between(&[&[S1, C1], &[S2], &[S3, C2]]));
 }

@@ -75,7 +75,7 @@ fn every_language_tells_every_rule_its_group_and_its_sources_and_nothing_else() 
 const UNCHECKED: [&str; 2] = ["liveness", "linearizability"];
 
 #[test]
-fn every_mutant_names_the_property_that_falls_or_something_that_has_words() {
+fn every_mutant_names_the_violated_property_or_a_described_harm() {
     let page = std::fs::read_to_string("www/ui/words.ts").expect("the page is there");
     for info in SYSTEMS.iter().map(|entry| (entry.info)()) {
         for mutant in info.mutants {

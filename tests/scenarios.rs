@@ -99,7 +99,7 @@ fn a_broken_rule_finds_the_scenario_that_shows_it() {
 }
 
 #[test]
-fn every_rule_that_a_twin_mends_finds_a_scenario() {
+fn every_rule_that_a_twin_repairs_finds_a_scenario() {
     for scenario in library::all() {
         let Some(twin) = compiled(scenario).lesson.twin else { continue };
         for mutant in twin.without {
@@ -122,7 +122,7 @@ fn a_goal_that_alone_shows_the_harm_is_out_of_reach_without_the_broken_rule() {
 }
 
 #[test]
-fn what_falls_after_a_rule_was_put_right_pauses() {
+fn a_violation_after_a_rule_was_repaired_pauses_playback() {
     let compiled = compiled(library::find("rpc/breaker").expect("the library holds it"));
     let plays_on = |mutants: &[&str]| {
         let mutants = mutants.iter().map(|mutant| mutant.to_string()).collect();

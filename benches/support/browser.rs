@@ -17,7 +17,7 @@ fn get(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).expect("every browser has it")
 }
 
-/// All memory of the instance: it never shrinks.
+/// The instance's total memory, which never shrinks.
 fn memory_bytes() -> u64 {
     core::arch::wasm32::memory_size::<0>() as u64 * 65_536
 }

@@ -1,4 +1,4 @@
-//! Processes with clocks, and stamps by themselves.
+//! Benchmarks of processes with logical clocks, and of timestamp operations alone.
 
 use super::Work;
 use netsplit::contract::live::Live;
@@ -13,7 +13,7 @@ use netsplit::systems::clock::core::lamport::Lamport;
 use netsplit::systems::clock::core::matrix::Matrix;
 use netsplit::systems::clock::core::{Order, Vector};
 
-/// Five processes with Lamport's clock, vectors and hybrid clocks: each event of theirs is one of the world's.
+/// Five processes with Lamport, vector and hybrid clocks. Each process event is one simulation event.
 pub fn events(checking: bool) -> Work {
     let mut plan = Plan::new("clock", 5, 7);
     let settings = [("lamport", 1), ("vector", 1), ("hybrid", 1), ("every_us_min", 1_000), ("every_us_max", 4_000)];
@@ -28,12 +28,12 @@ pub fn events(checking: bool) -> Work {
     Work { amount, fingerprint: run.run_fingerprint().0 }
 }
 
-/// Who receives the nth message of eight processes, and from whom.
+/// The receiver and sender of the nth message among eight processes.
 fn pair(n: u64) -> (usize, usize) {
     ((n % 8) as usize, ((n * 5 + 3) % 8) as usize)
 }
 
-/// Each process in turn receives from another one: a tick at the sender, the greater number and one more at the receiver.
+/// Each process in turn receives from another one: a tick at the sender, the maximum plus one at the receiver.
 pub fn lamport() -> Work {
     let mut all = [Lamport::default(); 8];
     let amount = 20_000_000;
@@ -58,7 +58,7 @@ pub fn hybrid() -> Work {
     Work { amount, fingerprint: u128::from(all[0].l) << 64 | u128::from(all[0].c) }
 }
 
-/// The same with matrices: the receiver takes in what the sender knows of everybody, and looks what everybody has seen of it.
+/// The same with matrix clocks. The receiver merges the sender's matrix and checks which of its own events all have seen.
 pub fn matrices() -> Work {
     let mut all: Vec<Matrix> = vec![Matrix::new(8); 8];
     let (amount, mut stable) = (1_000_000, 0u128);

@@ -1,5 +1,5 @@
-//! How fast traces of other programs are read, and the graphs of their diagrams built: a log of a million events in GoVector's
-//! layout.
+//! Speed of importing a trace and building its causal graph. The input is a log of a million events in GoVector's
+//! format.
 
 use super::{Figure, Place};
 use netsplit::base::draw::{Purpose, Sequence};
@@ -12,7 +12,7 @@ const HOSTS: usize = 8;
 /// Longest slice in the page, milliseconds.
 const SLICE_MS: f64 = 7.0;
 
-/// Measures everything, and tells `say` one figure after the other.
+/// Runs all measurements and passes each result to `say`.
 pub fn measure(place: &Place, mut say: impl FnMut(String)) {
     let mut tell = |name: &str, value: f64, unit, fingerprint| {
         let name = format!("import: {name}");
@@ -54,8 +54,8 @@ pub fn measure(place: &Place, mut say: impl FnMut(String)) {
     tell("longest slice of a diagram's graph", longest, "ms", fingerprint);
 }
 
-/// Builds the graph of a trace in slices: how long all of it took and the longest slice, milliseconds, and what tells the
-/// graph from others.
+/// Builds a trace's graph in slices. Returns the total time and the longest slice, in milliseconds, and a fingerprint
+/// of the graph.
 fn graph(place: &Place, trace: &Trace) -> (f64, f64, u128) {
     const STEPS: u32 = 2_048;
     let mut longest = 0_f64;
@@ -78,7 +78,7 @@ fn graph(place: &Place, trace: &Trace) -> (f64, f64, u128) {
     (took, longest, depths * 1_000_000_007 + graph.edges().len() as u128)
 }
 
-/// Hosts that send and receive at random; all of a host's events stand together, as GoVector's tool merges its files.
+/// Hosts that send and receive at random; all of a host's events are contiguous, as GoVector's tool merges its files.
 fn log() -> String {
     let mut draws = Sequence::new(1, Purpose::Nemesis, 0);
     let mut clocks = vec![[0_u64; HOSTS]; HOSTS];

@@ -8,7 +8,7 @@ use netsplit::sim::plan::{Cluster, Generator, Plan, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::lock::Locks;
 
-/// Four clients use two locks of Redlock as often as they can, until so many events have happened.
+/// Four clients use two locks of Redlock as often as they can, for the given number of events.
 pub fn events(checking: bool) -> Work {
     run(&[("ttl_us", 400_000)], &[("use", 3), ("extend", 1)], checking)
 }

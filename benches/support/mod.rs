@@ -1,4 +1,4 @@
-//! What is measured, natively and in the browser alike: each case does a fixed amount of work and says how much.
+//! Benchmark cases shared by native and browser runs. Each does a fixed amount of work and reports that amount.
 
 #![allow(dead_code, missing_docs, unreachable_pub)]
 
@@ -23,26 +23,26 @@ use netsplit::sim::plan::{Cluster, Generator, Plan};
 use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
 use netsplit::systems::raft::Raft;
 
-/// Where something is measured.
+/// The platform that a benchmark runs on.
 pub struct Place {
     pub name: &'static str,
-    /// Milliseconds since some moment.
+    /// Milliseconds since an arbitrary origin.
     pub now_ms: fn() -> f64,
-    /// Memory that everything holds together.
+    /// Total memory in use.
     pub memory_bytes: fn() -> u64,
 }
 
-/// What was measured.
+/// One measurement.
 pub struct Figure<'a> {
     pub name: &'a str,
     pub value: f64,
     pub unit: &'a str,
-    /// What came out of the work: the same everywhere.
+    /// The result of the work, identical on all platforms.
     pub fingerprint: u128,
 }
 
 impl Place {
-    /// How long it takes, milliseconds.
+    /// A duration in milliseconds.
     pub fn timed(&self, work: impl FnOnce()) -> f64 {
         let begin = (self.now_ms)();
         work();
@@ -60,9 +60,9 @@ impl Place {
 
 /// The work that a case did.
 pub struct Work {
-    /// How much of it: events, messages, or virtual microseconds.
+    /// The number of events, messages, or virtual microseconds.
     pub amount: u64,
-    /// What came out, so that native and wasm can be compared and nothing is optimised away.
+    /// The result, used to compare native with wasm and to keep the work from being optimized away.
     pub fingerprint: u128,
 }
 
@@ -103,7 +103,7 @@ pub const CASES: &[Case] = &[
 
 const RUNS: usize = 5;
 
-/// The median of several runs of a case, after one that is not counted, as a figure.
+/// The median of several runs of a case, after one warm-up run, as a figure.
 pub fn median(place: &Place, case: &Case) -> String {
     let fingerprint = (case.run)().fingerprint;
     let mut rates: Vec<f64> = (0..RUNS)
@@ -121,7 +121,7 @@ pub fn median(place: &Place, case: &Case) -> String {
     place.figure(&Figure { name: case.name, value: rates[RUNS / 2], unit: case.unit, fingerprint })
 }
 
-/// Amount a second; for runs of virtual time, virtual seconds a second.
+/// The amount per second; for runs of virtual time, virtual seconds per second.
 fn rate(case: &Case, amount: u64, seconds: f64) -> f64 {
     let amount = if case.unit == "times real time" { amount as f64 / 1e6 } else { amount as f64 };
     amount / seconds

@@ -12,7 +12,7 @@ fn now_ms() -> f64 {
     BEGIN.elapsed().as_secs_f64() * 1e3
 }
 
-/// Memory that the process holds; 0 where /proc does not tell.
+/// The process's memory use; 0 if /proc does not report it.
 fn memory_bytes() -> u64 {
     let statm = std::fs::read_to_string("/proc/self/statm").unwrap_or_default();
     statm.split_whitespace().nth(1).and_then(|pages| pages.parse::<u64>().ok()).unwrap_or(0) * 4_096

@@ -1,4 +1,4 @@
-//! The smallest system: hosts in a ring that hand tokens on. What is measured with it is the world, not a protocol.
+//! A minimal system in which hosts pass tokens around a ring. It measures the simulator's own overhead.
 
 use netsplit::base::draw::Sequence;
 use netsplit::base::{Encode, Encoder, LocalTime, NodeId};
@@ -7,7 +7,7 @@ use netsplit::sim::plan::{Generator, Operation, Plan};
 use netsplit::sim::{Deployment, World};
 use std::sync::Arc;
 
-/// A ring of hosts with so many tokens in it.
+/// A ring of hosts with a given number of tokens.
 #[derive(Clone, Debug)]
 pub struct Ring {
     pub hosts: u16,

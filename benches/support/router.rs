@@ -1,4 +1,4 @@
-//! The router in figures: a simulated hour of the whole world.
+//! Router benchmark: one simulated hour of worldwide traffic.
 
 use super::Work;
 use netsplit::base::time::SECOND;

@@ -11,7 +11,7 @@ use netsplit::timeline::{Config, Replay, Session, StepKind};
 
 const EVENTS: u64 = 1_000_000;
 
-/// Measures everything, and tells `say` one figure after the other.
+/// Runs all measurements and passes each result to `say`.
 pub fn measure(place: &Place, mut say: impl FnMut(String)) {
     let mut tell = |name: &str, value: f64, unit, fingerprint| {
         let name = format!("timeline: {name}");
@@ -81,7 +81,7 @@ pub fn measure(place: &Place, mut say: impl FnMut(String)) {
     tell("events replayed per second, with checkers", rate, "1/s", run.run_fingerprint().0);
 }
 
-/// Two branches that part in the middle of a million events are held against each other, as the page does it: in slices.
+/// Compares two branches that fork halfway through a million events. Works in slices, as the page does.
 fn compare(place: &Place, session: &mut Session, tell: &mut dyn FnMut(&str, f64, &'static str, u128)) {
     const SLICE: u32 = 256;
     session.act(Action::Crash(NodeId(0))).expect("a server can crash");
@@ -90,7 +90,7 @@ fn compare(place: &Place, session: &mut Session, tell: &mut dyn FnMut(&str, f64,
     let shared = session.shared(branch, other);
     let mut replays = [branch, other].map(|branch| Replay::new(branch, shared));
     let mut differences = Differences::new(shared as u32);
-    // The longest slice, and all of them.
+    // The longest slice, and the total.
     let mut read_on = |session: &Session, differences: &mut Differences| {
         let (mut longest, mut all) = (0.0_f64, 0.0);
         loop {
@@ -118,8 +118,8 @@ fn compare(place: &Place, session: &mut Session, tell: &mut dyn FnMut(&str, f64,
     tell("the same once more, when one has grown by some 2,000", again, "ms", fingerprint);
 }
 
-/// The best of three seeks from the beginning, where no world near the target is at hand; the best, so that what else the
-/// machine has to do is not counted.
+/// The fastest of three seeks from the start, with no cached world near the target. Taking the fastest filters out
+/// other load on the machine.
 fn seek(place: &Place, session: &mut Session, position: u64) -> f64 {
     let mut try_once = || {
         session.seek(0);

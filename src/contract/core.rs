@@ -15,15 +15,15 @@ use std::fmt::Debug;
 
 /// A protocol state machine: a server, a client, a resource, or an enum of all the roles of a system.
 pub trait Core: Clone + Encode {
-    /// What nodes say to each other.
+    /// A message between nodes.
     type Message: Message;
-    /// What the disk keeps.
+    /// A record on disk.
     type Record: Clone + Debug + Encode;
     /// The timers by name; see [`TimerName`].
     type Timer: TimerName;
-    /// What a workload asks of a client.
+    /// A workload request to a client.
     type Request: Clone + Debug + Encode;
-    /// What a client answers to its workload.
+    /// A client's response to its workload.
     type Response: Clone + Debug + Encode + PartialEq;
 
     /// True for a core that compares local times (leases, expiry). Its state for search then says how long its timers still
@@ -41,7 +41,7 @@ pub trait Core: Clone + Encode {
     }
 }
 
-/// What can happen to a core. The first input of every incarnation is [`Input::Started`].
+/// An input to a core. The first input of every incarnation is [`Input::Started`].
 #[derive(Clone, Debug)]
 pub enum Input<C: Core> {
     /// The process starts, for the first time or again, with what its disk kept, in the order of writing.
@@ -139,7 +139,7 @@ pub enum Shape {
     Election,
 }
 
-/// What is the same for all messages of one kind.
+/// Metadata shared by all messages of one kind.
 #[derive(Debug)]
 pub struct MessageKind {
     /// Its name in the protocol, e.g. `AppendEntries`.
@@ -220,7 +220,7 @@ impl<R> Outcome<R> {
     }
 }
 
-/// What a core wants done.
+/// A side effect that a core requests.
 #[derive(Clone, Debug)]
 pub enum Effect<C: Core> {
     /// Send a message; not before the write `after` is on disk.
@@ -320,12 +320,12 @@ impl<C: Core> Effects<C> {
         }
     }
 
-    /// What was collected, in order; empties the list but keeps its memory.
+    /// The collected effects, in order; empties the list but keeps its memory.
     pub fn drain(&mut self) -> impl Iterator<Item = Effect<C>> + '_ {
         self.list.drain(..)
     }
 
-    /// What was collected, in order.
+    /// The collected effects, in order.
     pub fn list(&self) -> &[Effect<C>] {
         &self.list
     }

@@ -169,7 +169,7 @@ pub struct LogSummary {
     pub conflict: Option<u64>,
 }
 
-/// What a leader knows of a follower's log.
+/// A leader's view of a follower's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PeerView {
     /// The follower.
@@ -216,7 +216,7 @@ pub struct NodeView {
     pub timers: Vec<TimerView>,
     /// Its log, if it keeps one.
     pub log: Option<LogSummary>,
-    /// What it knows of the others' logs, if it leads.
+    /// Its view of the others' logs, if it leads.
     pub peers: Vec<PeerView>,
     /// Nodes that voted for it, while it is a candidate.
     pub votes: Vec<NodeId>,
@@ -284,7 +284,7 @@ pub struct MessageView {
     pub faint: bool,
     /// For replies: whether the answer is yes or no.
     pub answer: Option<bool>,
-    /// What it carries, in the order to be read.
+    /// The payload fields, in the order to be read.
     pub fields: Vec<Field>,
 }
 
@@ -324,7 +324,7 @@ pub struct OperationView {
     pub request: String,
     /// Invocation time, microseconds.
     pub invoked_us: u64,
-    /// When it returned, microseconds.
+    /// The operation's return time in microseconds.
     pub returned_us: Option<u64>,
     /// `ok`, `fail`, `unknown`, or `pending`.
     pub outcome: &'static str,
@@ -347,7 +347,7 @@ pub struct SystemInfo {
     pub properties: &'static [&'static str],
     /// Its broken rules.
     pub mutants: &'static [Mutant],
-    /// Its settings.
+    /// The settings that the system accepts.
     pub settings: &'static [SettingInfo],
     /// Settings that can be overridden per node or per pair of nodes.
     pub scopes: &'static [(&'static str, Scope)],
@@ -461,7 +461,7 @@ pub struct Enabled {
     pub item: EventId,
     /// When it is due in timed mode, microseconds.
     pub due_us: u64,
-    /// What would happen.
+    /// The kind of event that executing this item would produce.
     pub kind: crate::sim::trace::EventKind,
     /// Message kind or timer number.
     pub sub: u8,

@@ -61,7 +61,7 @@ pub trait System: Deployment + 'static {
         None
     }
 
-    /// What a node stores: the cluster view draws it beside the node.
+    /// A node's stored data: the cluster view draws it beside the node.
     fn stored(_: &World<Self>, _node: NodeId) -> Stored {
         Stored::default()
     }
@@ -104,7 +104,7 @@ pub struct Portrait {
     pub fields: Vec<Field>,
     /// A summary of the node's log, if it keeps one.
     pub log: Option<LogSummary>,
-    /// What it knows of the others' logs.
+    /// Its view of the others' logs.
     pub peers: Vec<PeerView>,
     /// Nodes that voted for it.
     pub votes: Vec<NodeId>,
@@ -129,7 +129,7 @@ pub struct Description {
     pub faint: bool,
     /// For replies: whether the answer is yes or no.
     pub answer: Option<bool>,
-    /// What it carries.
+    /// The payload fields.
     pub fields: Vec<Field>,
 }
 

@@ -1,6 +1,6 @@
 //! Broken rules (mutants): how a core declares them, and the set of active ones.
 
-/// What the catalog says about a mutant `M`.
+/// The catalog description of a mutant `M`.
 #[derive(Debug)]
 pub struct MutantInfo<M: 'static> {
     /// The mutant that this entry describes.

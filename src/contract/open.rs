@@ -13,7 +13,7 @@ pub struct OpenError {
     pub place: String,
     /// A stable code, e.g. `unknown-system`.
     pub code: &'static str,
-    /// What is wrong.
+    /// The error message.
     pub message: String,
     /// How to fix it.
     pub hint: String,

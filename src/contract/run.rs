@@ -23,7 +23,7 @@ pub trait Run {
     fn info(&self) -> &'static SystemInfo;
     /// The numbers of servers and clients.
     fn cluster(&self) -> Cluster;
-    /// What its nodes are called.
+    /// The node names.
     fn naming(&self) -> NodeNames {
         self.cluster().into()
     }
@@ -67,7 +67,7 @@ pub trait Run {
     fn last_write(&self, _id: NodeId) -> Option<Vec<NodeId>> {
         None
     }
-    /// What a node stores.
+    /// A node's stored data.
     fn stored(&self, _id: NodeId) -> Stored {
         Stored::default()
     }

@@ -1,4 +1,4 @@
-//! What a node stores, in the one form in which the cluster view draws it for all systems.
+//! A node's stored data, in the one form in which the cluster view draws it for all systems.
 
 use super::inspect::{FieldValue, int};
 use super::keys;

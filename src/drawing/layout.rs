@@ -311,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_moved_by_hand_stays_where_it_was_put() {
+    fn a_manually_moved_node_stays_where_it_was_put() {
         let options = ViewOptions { moved: vec![(NodeId(1), 0.5, 2.0)], ..ViewOptions::sized(400.0, 300.0) };
         let spot = place(Cluster { servers: 3, clients: 0 }, &options, 0.0)[1];
         assert_eq!((spot.center.x, spot.center.y), (200.0, 300.0 - spot.radius));

@@ -28,7 +28,7 @@ impl Theme {
         }
     }
 
-    /// Its palette.
+    /// The colors of this theme.
     pub fn palette(self) -> &'static Palette {
         match self {
             Theme::Light => &LIGHT,

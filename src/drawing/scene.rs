@@ -139,7 +139,7 @@ pub enum Form {
         radius: f64,
         /// Where the arc begins, turns.
         from: f64,
-        /// Where it ends, turns.
+        /// The end angle, in turns.
         to: f64,
     },
     /// A rectangle.
@@ -186,7 +186,7 @@ pub struct Shape {
     pub form: Form,
     /// The color of its area, or of its text.
     pub fill: Option<Role>,
-    /// Its outline.
+    /// The outline; `None` draws none.
     pub stroke: Option<Stroke>,
     /// From 0 (invisible) to 1 (opaque).
     pub opacity: f64,

@@ -9,9 +9,9 @@ use std::fmt;
 pub struct Diagnostic {
     /// The location of the error.
     pub place: Place,
-    /// What is wrong.
+    /// The error message.
     pub message: String,
-    /// What to do about it; may be empty.
+    /// A suggested fix; may be empty.
     pub hint: String,
 }
 

@@ -64,7 +64,7 @@ pub struct Lesson {
 /// One thing to do.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonStep {
-    /// What to do, as a command.
+    /// The instruction, in the imperative.
     pub text: String,
     /// The action that a button offers, in the words of the scenario; see [`Lesson::action`].
     pub action: Option<schema::Action>,

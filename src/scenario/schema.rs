@@ -86,7 +86,7 @@ pub enum Level {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Step {
-    /// What to do, as a command: "Crash the leader".
+    /// The instruction, in the imperative: "Crash the leader".
     pub text: String,
     /// The action that a button offers.
     #[serde(default, rename = "do")]
@@ -498,7 +498,7 @@ pub enum Cut {
     Links(Vec<String>),
 }
 
-/// What can be done to a node's disk.
+/// An action on a node's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DiskAct {

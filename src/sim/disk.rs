@@ -1,6 +1,6 @@
 //! A node's disk: a list of records that are intact, torn or corrupt, and the writes that are not yet on it.
 //!
-//! Checksums are modeled, not computed: the disk knows which of its records are damaged, and a starting node is told. Each
+//! Checksums are modeled, not computed: the disk knows which of its records are damaged, and reports them at startup. Each
 //! record carries its address, so a misdirected write damages two places: the one that it should have gone to, which reads
 //! as corrupt, and the one that it hit. Bit rot that a checksum misses is not modeled.
 
@@ -167,7 +167,7 @@ impl<R: Clone + Encode> Disk<R> {
         self.damaged = 0;
     }
 
-    /// What a starting node reads. A torn record is reported once: reading repairs the tail by cutting it off.
+    /// The records that a starting node reads. A torn record is reported once: reading repairs the tail by cutting it off.
     pub fn read(&mut self) -> Vec<Slot<R>> {
         let slots: Vec<Slot<R>> = self.records.iter().cloned().collect();
         while matches!(self.records.last(), Some(Slot::Torn)) {

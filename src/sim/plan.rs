@@ -568,7 +568,7 @@ pub enum Cut {
     Links(Vec<(NodeId, NodeId)>),
 }
 
-/// What can be done to one message in flight.
+/// An action on one message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MessageAct {
@@ -584,7 +584,7 @@ pub enum MessageAct {
     Swap(EventId),
 }
 
-/// What can be done to a node's clocks.
+/// An action on a node's clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ClockAct {
@@ -594,7 +594,7 @@ pub enum ClockAct {
     Rate(i64),
 }
 
-/// What can be done to a node's disk.
+/// An action on a node's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DiskAct {

@@ -7,7 +7,7 @@ use super::plan::Action;
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId, Note};
 
-/// What kind of event.
+/// The kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum EventKind {

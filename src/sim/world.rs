@@ -150,7 +150,7 @@ impl<D: Deployment> World<D> {
         &self.hosts[node.index()].core
     }
 
-    /// What a node's clocks show now.
+    /// A node's clock readings now.
     pub fn local_time(&self, node: NodeId) -> LocalTime {
         self.kernel.node(node).map_or(LocalTime::default(), |state| state.clock.read(self.kernel.now_us()))
     }

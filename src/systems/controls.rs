@@ -6,7 +6,7 @@ use crate::drawing::words::Lang;
 use crate::sim::plan::{Action, Plan};
 use serde::Serialize;
 
-/// What a system offers beyond the faults and settings that all systems share.
+/// The controls that a system offers beyond the faults and settings that all systems share.
 #[derive(Debug)]
 pub struct Controls {
     /// Lists of switches, in the order of the toolbar.
@@ -42,7 +42,7 @@ pub struct SwitchGroup {
     pub switches: Vec<Switch>,
 }
 
-/// Something that one click turns on or off.
+/// A toggle that one click turns on or off.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Switch {
     /// Its name within the group: `Down`.

@@ -1,4 +1,4 @@
-//! Plans that were made for earlier versions of their system's behaviour.
+//! Plans that were made for earlier versions of their system's behavior.
 
 use super::entry;
 use crate::contract::corrections::Correction;
@@ -9,13 +9,13 @@ pub fn corrections(system: &str) -> &'static [Correction] {
     entry(system).map_or(&[], |entry| entry.corrections)
 }
 
-/// What has been corrected since version `behaviour` and concerns this plan.
+/// The corrections since version `behaviour` that affect this plan.
 pub fn since(plan: &Plan, behaviour: u32) -> impl Iterator<Item = &'static Correction> {
     corrections(&plan.system).iter().filter(move |correction| behaviour < correction.since && (correction.concerns)(plan))
 }
 
-/// The same run today: a plan that was made with version `behaviour` of its system's behaviour, with every later correction undone.
-/// What the plan sets itself stays as it is.
+/// Reproduces a plan made with version `behaviour` of its system by undoing every later correction.
+/// The plan's explicit settings are kept.
 pub fn as_of(mut plan: Plan, behaviour: u32) -> Plan {
     for correction in since(&plan.clone(), behaviour) {
         if let Some(id) = correction.mutant.filter(|id| !plan.mutants.iter().any(|on| on == id)) {

@@ -24,19 +24,19 @@ use crate::sim::plan::Plan;
 use serde::Serialize;
 use std::fmt;
 
-/// All systems, in the order of the catalogue.
+/// All systems, in catalog order.
 pub static SYSTEMS: &[&Entry] = &[&raft::ENTRY, &clock::ENTRY, &lock::ENTRY, &rpc::ENTRY, &router::ENTRY];
 
-/// What a system registers.
+/// A system's entry in the registry.
 #[derive(Debug)]
 pub struct Entry {
     /// Its name in plans and links.
     pub id: &'static str,
-    /// What it tells about itself.
+    /// Returns the system's description.
     pub info: fn() -> &'static SystemInfo,
     /// Builds the run of a plan whose common parts have been checked: [`live`] of its deployment.
     pub open: fn(&Plan) -> Result<Box<dyn Run>, OpenError>,
-    /// What earlier versions of its behaviour did otherwise, oldest first.
+    /// Corrections to the behavior of earlier versions, oldest first.
     pub corrections: &'static [Correction],
     /// The kinds of its records by number.
     pub records: &'static [&'static str],
@@ -44,36 +44,36 @@ pub struct Entry {
     pub rests_on: Option<&'static str>,
     /// The source of its rules, `core/rules.rs`, which is shown as it runs.
     pub rules: &'static str,
-    /// What its checkers say of its properties.
+    /// The notes that its checkers use in verdicts.
     pub says: &'static [&'static NoteKind],
     /// Its English texts: keys and templates.
     pub words: &'static [(&'static str, &'static str)],
-    /// Broken rules whose harm is seen only where others are broken, too, each with the scenario that shows it.
+    /// Broken rules that do visible harm only in combination with others, each with a scenario that shows it.
     pub beside_others: &'static [(&'static str, &'static str)],
-    /// Its views beside those of nodes and of space and time, which every system has.
+    /// Its views in addition to the cluster and space-time views, which every system has.
     pub views: &'static [View],
     /// Its own switches, and which nodes use which settings.
     pub controls: controls::Controls,
-    /// Where the catalogue offers its scenarios.
+    /// The catalog section that lists its scenarios.
     pub shelf: Shelf,
     /// The scenario whose nodes, settings, network and pace an empty cluster starts with.
     pub template: &'static str,
-    /// The verb with which a form for requests begins; the first that the run understands, if it does not know this one.
+    /// The request form's default verb. If the run does not support it, the form uses the first supported verb.
     pub usual_verb: &'static str,
-    /// The numbers that such a form asks for, by verb; none for verbs that are not listed.
+    /// The request form's numeric arguments, by verb. Unlisted verbs have none.
     pub numbers: &'static [(&'static str, &'static [Number])],
 }
 
-/// A shelf of the catalogue; `shelf.agree` is its name. Systems may share one.
+/// A section of the catalog, with a title key such as `shelf.agree`. Systems may share one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shelf {
-    /// Its id, as addresses name it.
+    /// The id used in URLs.
     pub id: &'static str,
-    /// Scenarios with broken rules stand here too, behind the others.
+    /// Whether scenarios with broken rules are listed here too, after the others.
     pub broken_rules: bool,
 }
 
-/// A number that belongs to a request.
+/// A numeric argument of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Number {
     /// Key of its label.
@@ -82,15 +82,15 @@ pub struct Number {
     pub usual: Usual,
 }
 
-/// What a form offers as a number.
+/// The default value of a numeric argument in the request form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Usual {
-    /// One that no request has written yet.
+    /// A value that no request has written yet.
     New,
-    /// The last one that was sent from the form.
+    /// The last value sent from the form.
     Last,
-    /// This one.
+    /// A fixed value.
     #[serde(untagged)]
     Is(u32),
 }
@@ -103,28 +103,28 @@ pub(crate) const VALUE: Number = Number { key: "ask.value", usual: Usual::New };
 pub struct View {
     /// Its id, as [`SystemInfo::views`] lists it; `view.log.name` is its name.
     pub id: &'static str,
-    /// What it shows a part of. Where time is drawn in a part of the view only, its scene names that part like the view.
+    /// The axis to pan and zoom along. If only part of the view shows time, the scene gives that part the view's name.
     pub axis: Axis,
-    /// Draws it.
+    /// Draws the view.
     pub draw: fn(&Look<'_>) -> Scene,
 }
 
-/// What a view shows a part of.
+/// The axis along which a view pans and zooms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Axis {
-    /// Nothing: all of it is in view.
+    /// The whole view is always visible.
     None,
-    /// The stage, as one looks closer: [`ViewOptions::camera`].
+    /// The stage, through a camera: [`ViewOptions::camera`].
     Stage,
-    /// The positions of logs: [`ViewOptions::log`].
+    /// Log positions: [`ViewOptions::log`].
     Positions,
-    /// Time, to the right: [`ViewOptions::span`], and at least so many microseconds.
+    /// Time, left to right: [`ViewOptions::span`], with this minimum in microseconds.
     Time(u64),
-    /// The same; unless a span is asked for, from the cursor on, with what is to come.
+    /// Also time, but shows the span ahead of the cursor unless another is requested.
     Ahead,
 }
 
-/// What a view is drawn from.
+/// The input for drawing a view.
 #[derive(Clone, Copy)]
 pub struct Look<'a> {
     /// The run at the cursor.
@@ -133,7 +133,7 @@ pub struct Look<'a> {
     pub names: Names,
     /// The cursor, microseconds.
     pub now_us: f64,
-    /// How the viewer wants it.
+    /// The viewer's display options.
     pub options: &'a ViewOptions,
 }
 
@@ -148,38 +148,38 @@ pub fn live<S: System>(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     Ok(Box::new(Live::<S>::open(plan)?))
 }
 
-/// What a system registers, by its name.
+/// Looks up a system's registry entry by name.
 pub fn entry(name: &str) -> Option<&'static Entry> {
     SYSTEMS.iter().copied().find(|entry| entry.id == name)
 }
 
-/// What all systems tell about themselves, in the order of the catalogue.
+/// The descriptions of all systems, in catalog order.
 pub fn systems() -> Vec<&'static SystemInfo> {
     SYSTEMS.iter().map(|entry| (entry.info)()).collect()
 }
 
-/// What a system tells about itself, by its name.
+/// Looks up a system's description by name.
 pub fn info(name: &str) -> Option<&'static SystemInfo> {
     entry(name).map(|entry| (entry.info)())
 }
 
-/// What the nodes of a plan are called, by the plan or else by their system, and what is wrong with it, if something is.
+/// The node names, from the plan or else from its system, and an error message if they are invalid.
 pub fn naming(plan: &Plan) -> (NodeNames, Option<String>) {
-    // Only a system that can run this has names for its nodes.
+    // The system supplies names only if it can open the plan.
     let run = entry(&plan.system).and_then(|entry| open::check(plan, (entry.info)()).ok().and_then(|()| (entry.open)(plan).ok()));
     let names = run.map(|run| run.naming());
     let by_system = |node| names.as_ref().and_then(|names| names.given(node)).map(str::to_owned);
     (NodeNames::of(plan, by_system), NodeNames::problem(plan, by_system))
 }
 
-/// The rules of a system's core as they are shown, by its name.
+/// The source excerpts of the named system's rules.
 pub fn excerpts(name: &str) -> Option<Excerpts> {
     let entry = entry(name)?;
     let rules = excerpts::cut(entry.rules, (entry.info)().mutants);
     Some(Excerpts { source: format!("src/systems/{name}/core/rules.rs"), rules })
 }
 
-/// Builds the run of a plan, before its first event; the plan's interventions are the timeline's to replay.
+/// Builds the run of a plan, before its first event; the timeline replays the plan's interventions.
 pub fn open(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     let Some(entry) = entry(&plan.system) else {
         let known: Vec<&str> = SYSTEMS.iter().map(|entry| entry.id).collect();

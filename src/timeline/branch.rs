@@ -34,7 +34,7 @@ pub enum BranchName {
     },
     /// Made by undoing.
     Undone {
-        /// What was undone.
+        /// The action that was undone.
         action: Action,
         /// When it had been done, microseconds.
         at_us: u64,

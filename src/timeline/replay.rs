@@ -26,7 +26,7 @@ impl Replay {
         self.branch
     }
 
-    /// Number of the branch's events that were told, or lie before the first of them.
+    /// The number of the branch's events replayed so far, plus those before the starting position.
     pub fn position(&self) -> u64 {
         self.player.as_ref().map_or(0, Player::position).max(self.from)
     }

@@ -43,7 +43,7 @@ impl Watch {
         Watch { state: State::new(&predicate), predicate, at: None, look: Look::All }
     }
 
-    /// What is watched.
+    /// The condition being watched.
     pub fn predicate(&self) -> &Predicate {
         &self.predicate
     }

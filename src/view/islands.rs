@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn islands_are_what_no_link_joins() {
+    fn sides_are_groups_that_no_link_joins() {
         let links = between(&[0, 1], &[2, 3, 4]);
         let ids = |nodes: &[u16]| nodes.iter().map(|&n| NodeId(n)).collect::<Vec<_>>();
         assert_eq!(islands(5, &links, &[]), [ids(&[0, 1]), ids(&[2, 3, 4])]);

@@ -11,13 +11,13 @@ use serde::Serialize;
 /// An error as a value. A call that returns one has changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Problem {
-    /// What kind of error: does not change with the language.
+    /// The kind of error: does not change with the language.
     pub code: &'static str,
     /// Where: the name of an argument, the way to a value (`plan.faults[2].at`), or empty.
     pub place: String,
-    /// What is wrong.
+    /// The error message.
     pub message: String,
-    /// What to do about it; may be empty.
+    /// A suggested fix; may be empty.
     pub hint: String,
 }
 

@@ -41,7 +41,7 @@ pub struct EventRow {
     pub item: Option<EventId>,
     /// Where, if it happened at a node.
     pub node: Option<NodeId>,
-    /// What kind of event, e.g. `delivered`.
+    /// The kind of event, e.g. `delivered`.
     pub kind: &'static str,
     /// Key of the headline in the catalog, e.g. `raft.becomes-leader`.
     pub key: &'static str,
@@ -61,7 +61,7 @@ pub struct EventRow {
     pub cause_n: Option<u64>,
 }
 
-/// What happened to a message that is no longer in flight.
+/// The outcome of a message that is no longer in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FateRow {
     /// Delivered or lost, where and when.
@@ -110,7 +110,7 @@ pub struct NodeRow {
     pub timers: Vec<TimerRow>,
     /// Its log, if it keeps one.
     pub log: Option<LogRow>,
-    /// What it knows of the others' logs, if it leads.
+    /// Its view of the others' logs, if it leads.
     pub peers: Vec<PeerRow>,
     /// Nodes that voted for it, while it stands for election.
     pub votes: Vec<NodeId>,
@@ -172,7 +172,7 @@ pub struct LogRow {
     pub conflict: Option<u64>,
 }
 
-/// What a leader knows of another's log.
+/// A leader's view of another's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct PeerRow {
     /// The follower.
@@ -231,7 +231,7 @@ pub struct MessageRow {
     pub faint: bool,
     /// For replies: what they say.
     pub answer: Option<bool>,
-    /// What it carries.
+    /// The payload fields.
     pub fields: Vec<FieldRow>,
     /// The accessible label.
     pub spoken: String,
@@ -303,7 +303,7 @@ pub struct OperationRow {
     pub request: String,
     /// Invocation time, microseconds.
     pub invoked_us: u64,
-    /// When it returned.
+    /// The operation's return time in microseconds.
     pub returned_us: Option<u64>,
     /// `ok`, `fail`, `unknown`, `pending`.
     pub outcome: &'static str,
@@ -348,7 +348,7 @@ pub struct EnabledRow {
     pub item: EventId,
     /// When it is due.
     pub due_us: u64,
-    /// What kind of event it will be.
+    /// The kind of event it will be.
     pub kind: &'static str,
     /// The node at which it happens.
     pub node: NodeId,
@@ -365,7 +365,7 @@ pub struct SystemText {
     pub name: &'static str,
     /// What it calls its epochs: `term`.
     pub epoch_name: &'static str,
-    /// Who gets a request for which no server is named.
+    /// The recipient of a request for which no server is named.
     pub asked: &'static str,
     /// Version of its behavior.
     pub behaviour: u32,
@@ -401,11 +401,11 @@ pub struct ViewText {
 /// The system's broken rules, settings and properties.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct RulesText {
-    /// Its properties.
+    /// The properties checked for this system.
     pub properties: Vec<PropertyRow>,
     /// Its broken rules.
     pub mutants: Vec<MutantRow>,
-    /// Its settings.
+    /// The settings that the system accepts.
     pub settings: Vec<SettingRow>,
 }
 

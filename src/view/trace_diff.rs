@@ -9,7 +9,7 @@ use serde::Serialize;
 /// Longest text of an event in a sentence, characters.
 const TEXT_MAX: usize = 40;
 
-/// What two executions are called, and the language in which it is told.
+/// The names of two executions, and the output language.
 #[derive(Clone, Copy, Debug)]
 pub struct Sentences<'a> {
     /// The names of executions A and B.
@@ -21,7 +21,7 @@ pub struct Sentences<'a> {
 /// Two executions compared, in figures.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct TraceDiffRow {
-    /// What both are called.
+    /// The names of both executions.
     pub names: [String; 2],
     /// In a sentence: where they differ first, or that they do not.
     pub text: String,

@@ -51,9 +51,9 @@ pub struct FindingRow {
     pub column: u32,
     /// The line, or the part of it around the column.
     pub excerpt: String,
-    /// What is wrong.
+    /// The error message.
     pub message: String,
-    /// What was expected.
+    /// A hint about the expected input.
     pub hint: String,
 }
 

@@ -61,7 +61,7 @@ struct LookRow {
     chips: Option<bool>,
 }
 
-/// What was painted.
+/// A summary of the painted diagram.
 #[derive(Serialize)]
 struct PaintedRow {
     from: f64,

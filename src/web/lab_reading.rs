@@ -103,7 +103,7 @@ impl Lab {
         })
     }
 
-    /// What happened to the message with this id; null if it has not been delivered or lost before the cursor.
+    /// The outcome of the message with this id; null if it has not been delivered or lost before the cursor.
     #[wasm_bindgen(unchecked_return_type = "Fate | null")]
     pub fn fate(&self, #[wasm_bindgen(unchecked_param_type = "Id")] message: JsValue) -> JsValue {
         let fate = self.with(|opened, read| {

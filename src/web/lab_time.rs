@@ -187,7 +187,7 @@ impl Lab {
         self.job_with(options, begin, |_, stop| row(&ReachedRow { reached: stop == Stop::Reached }))
     }
 
-    /// The same, with what is told of how it ended.
+    /// Like `job`, but `told` builds the result from the reason the job stopped.
     fn job_with(
         &self,
         options: &JsValue,

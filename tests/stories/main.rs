@@ -8,9 +8,9 @@
 //! open raft/leader-crash [seed 7]     a scenario, at its beginning
 //! to 800 ms                           everything due up to then
 //! until S1.role = leader              to the first moment at which that holds
-//! do { crash = "S1" }                 an action by hand
+//! do { crash = "S1" }                 a user action
 //! back                                to just before the last story event
-//! undo                                a branch without the last action by hand
+//! undo                                a branch without the last user action
 //! tell                                the story since the last `tell`, or since the last jump
 //! nodes | operations | verdicts | branches | fingerprint
 //! ```

@@ -43,7 +43,7 @@ const RUNS: [&[(&str, i64)]; 3] =
     [&[("ttl_us", 2_000_000)], &[("ttl_us", 2_000_000), ("persist", 1)], &[("ttl_us", 600_000), ("attempts", 6)]];
 
 #[test]
-fn without_a_mutant_nothing_falls() {
+fn without_a_mutant_no_property_is_violated() {
     for settings in RUNS {
         let mut granted = 0;
         for seed in 0..8 {
@@ -58,7 +58,7 @@ fn without_a_mutant_nothing_falls() {
 
 /// Crashes, pauses, partitions, delays and wall clock jumps violate no property while drift stays within the allowance.
 #[test]
-fn crashes_pauses_cuts_and_jumps_make_nothing_fall() {
+fn crashes_pauses_partitions_and_jumps_violate_no_property() {
     for settings in RUNS {
         for seed in 0..12 {
             let mut plan = busy(settings, seed);
@@ -223,7 +223,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
 }
 
 #[test]
-fn every_mutant_makes_its_property_fall_and_shows_where() {
+fn every_mutant_violates_its_property_with_evidence() {
     // Mutants of the consensus variant are caught by their scenarios, in tests/scenarios.rs.
     let elsewhere = |id: &str| library::of_mutant("lock", id).is_some_and(|scenario| scenario.id.starts_with("lock/raft-"));
     for mutant in MUTANTS.iter().filter(|mutant| !elsewhere(mutant.id)) {

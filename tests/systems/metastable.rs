@@ -124,7 +124,7 @@ fn budgets_dropping_and_the_newest_first_are_ways_out() {
 
 /// Canceling alone, and a short queue alone, are ways out too.
 #[test]
-fn whoever_does_no_work_for_nobody_is_not_vulnerable() {
+fn a_server_that_avoids_abandoned_work_is_not_vulnerable() {
     for (settings, mutants) in
         [(&[NO_BUDGET][..], &["ignores_deadline"][..]), (&[NO_BUDGET], &[]), (&[NO_BUDGET, ("queue_capacity", 25)], CARELESS)]
     {

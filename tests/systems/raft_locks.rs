@@ -41,7 +41,7 @@ const RUNS: [&[(&str, i64)]; 5] = [
 ];
 
 #[test]
-fn without_a_mutant_nothing_falls() {
+fn without_a_mutant_no_property_is_violated() {
     for settings in RUNS {
         let mut granted = 0;
         for seed in 0..4 {
@@ -55,7 +55,7 @@ fn without_a_mutant_nothing_falls() {
 
 /// Crashes, pauses, partitions, delays and wall clock jumps violate no property while drift stays within the allowance.
 #[test]
-fn crashes_pauses_cuts_and_jumps_make_nothing_fall() {
+fn crashes_pauses_partitions_and_jumps_violate_no_property() {
     for settings in RUNS {
         for seed in 0..6 {
             let mut plan = busy(settings, seed);

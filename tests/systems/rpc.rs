@@ -106,7 +106,7 @@ fn not_holding(run: &dyn Run) -> Vec<String> {
 }
 
 #[test]
-fn without_a_mutant_nothing_falls() {
+fn without_a_mutant_no_property_is_violated() {
     for settings in RUNS {
         let mut done = 0;
         for seed in 0..8 {
@@ -139,7 +139,7 @@ fn a_silence_of_centuries_takes_no_time_and_no_room() {
 }
 
 #[test]
-fn crashes_pauses_cuts_and_late_messages_make_nothing_fall() {
+fn crashes_pauses_partitions_and_late_messages_violate_no_property() {
     for settings in RUNS {
         for seed in 0..12 {
             let mut plan = busy(settings, seed);
@@ -495,7 +495,7 @@ fn run_of(mutant: &str) -> (Plan, u64) {
 }
 
 #[test]
-fn every_mutant_makes_its_property_fall_and_shows_where() {
+fn every_mutant_violates_its_property_with_evidence() {
     for mutant in MUTANTS {
         let with: &[&str] = if mutant.id == "ignores_deadline" { &["no_cancel"] } else { &[] };
         assert_falls(mutant, run_of(mutant.id), with);

@@ -54,7 +54,7 @@ fn what_was_done_behind_a_tier_is_known_while_its_caller_may_ask() {
 
 /// A cancellation stops every tier, however slow its clock is.
 #[test]
-fn whoever_gives_up_is_heard_at_every_tier() {
+fn cancellation_reaches_every_tier() {
     let settings = [("timeout_us", 500_000), ("deadline_us", 500_000), ("attempts", 1)];
     let mut plan = quiet(3, &settings, &[(100, 1, "charge", &[5, 900])]);
     plan.faults = [S1, S2, S3].map(|node| at(0, Action::Clock { node, act: ClockAct::Rate(-500_000) })).to_vec();

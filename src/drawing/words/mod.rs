@@ -40,7 +40,7 @@ pub struct Names {
     pub messages: &'static [MessageKind],
     /// Its timers by number.
     pub timers: &'static [&'static str],
-    /// What nodes are called.
+    /// The node names.
     pub nodes: NodeNames,
 }
 
@@ -228,7 +228,7 @@ pub fn violated_properties(lang: Lang, properties: &[&str]) -> String {
     }
 }
 
-/// What happened to a message, where and when: `AppendEntries from S1, delivered to S3 at 1.204 s.` `None` for other events.
+/// The outcome of a message, where and when: `AppendEntries from S1, delivered to S3 at 1.204 s.` `None` for other events.
 pub fn fate(lang: Lang, event: &Event, names: &Names) -> Option<String> {
     let place = event.item.place();
     let key = match event.kind {

@@ -19,7 +19,7 @@ impl Format {
     /// All formats, by name.
     pub const ALL: [(&'static str, Format); 2] = [("shiviz", Format::Shiviz), ("jsonl", Format::JsonLines)];
 
-    /// What a text is written in: lines of JSON begin with an object, unless that is a parser of such lines.
+    /// Detects the format. A text that starts with an object is JSON Lines, unless that object is a parser pattern.
     fn of(text: &Text) -> Format {
         let first = (1..=text.lines()).map(|line| text.line(line).trim_start()).find(|line| !line.is_empty()).unwrap_or_default();
         let parser = ["(?<host>", "(?<clock>", "(?<event>"].iter().all(|group| first.contains(group));

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 pub struct Unexpected {
     /// Byte, from the beginning of the text.
     pub at: usize,
-    /// What was expected, as it is written: `"`, `:`, `0-9`.
+    /// The expected syntax: `"`, `:`, `0-9`.
     pub expected: &'static str,
 }
 
@@ -38,7 +38,7 @@ impl<'a> Json<'a> {
         self.at
     }
 
-    /// What comes next, after white space.
+    /// The next byte after white space.
     pub fn peek(&mut self) -> Option<u8> {
         let bytes = self.text.as_bytes();
         while matches!(bytes.get(self.at), Some(b' ' | b'\t' | b'\n' | b'\r')) {
@@ -59,7 +59,7 @@ impl<'a> Json<'a> {
         Unexpected { at: self.at, expected }
     }
 
-    /// An object: `each` reads the value of a key, and is told where the key begins.
+    /// An object: `each` reads the value of a key, and receives the key's offset.
     pub fn object(&mut self, mut each: impl FnMut(&mut Json<'a>, Cow<'a, str>, usize) -> Read<()>) -> Read<()> {
         self.expect(b'{', "{")?;
         if self.peek() == Some(b'}') {

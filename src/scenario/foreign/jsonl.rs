@@ -17,7 +17,7 @@ pub struct Reader {
     made: Texts,
 }
 
-/// What a line says.
+/// One parsed line.
 #[derive(Default)]
 struct Line {
     execution: String,
@@ -35,7 +35,7 @@ struct Line {
     details: Vec<(String, Span, usize)>,
 }
 
-/// What lines are expected to look like.
+/// An example of a valid line.
 const EXAMPLE: &str = r#"{"host":"a","clock":{"a":1},"event":".."}"#;
 /// Bytes read between checks of the time budget, if lines are short.
 const SLICE: usize = 4_096;

@@ -12,9 +12,9 @@ use super::text::Text;
 use super::trace::{Draft, Entry, Span};
 use std::collections::HashMap;
 
-/// What is used where line 1 is empty.
+/// The default parser, used if line 1 is empty.
 pub const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
-/// What GoVector's logs are read with.
+/// The parser for GoVector logs.
 pub const PARSER_GO: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 /// The same with time stamps in nanoseconds, as TSViz reads them.
 pub const PARSER_TIMES: &str = r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
@@ -288,7 +288,7 @@ impl Reader {
         if self.reading.is_none() {
             let mut draft = Draft::named(name);
             let first = *self.named.entry(name.clone()).or_insert(self.part);
-            // Those without a name are told by their number.
+            // Unnamed executions are identified by number.
             if let Some(at) = Some(first).filter(|first| *first < self.part && !name.is_empty()) {
                 let line = text.line_of(self.parts[at].1).to_string();
                 draft.find(text.locate(Finding::error("execution-twice", &[("name", name), ("line", &line)]), from));

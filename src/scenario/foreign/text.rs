@@ -77,7 +77,7 @@ impl Text {
 /// Characters of a line that are shown on either side of a place.
 const AROUND: usize = 40;
 
-/// What is shown of a line: all of it, or the part around a column.
+/// The displayed excerpt of a line: all of it, or the part around a column.
 fn excerpt(line: &str, column: u32) -> String {
     let from = (column as usize).saturating_sub(AROUND + 1);
     let mut letters = line.chars().skip(from);

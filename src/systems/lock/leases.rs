@@ -77,7 +77,7 @@ pub struct Lease {
 /// A write that reached the resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeaseWrite {
-    /// When it came, microseconds.
+    /// Arrival time in microseconds.
     pub came_us: u64,
     /// When the resource accepted or rejected it, microseconds; `None` while it asks the lock service.
     pub ruled_us: Option<u64>,

@@ -38,7 +38,7 @@ use std::sync::{Arc, OnceLock};
 
 const WORK_MS: Number = Number { key: "lock.ask.work", usual: Usual::Is(100) };
 
-/// What the lab registers.
+/// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     id: "lock",
     info,
@@ -220,7 +220,7 @@ impl System for Locks {
     }
 }
 
-/// What the catalog says of locks.
+/// The catalog description of locks.
 pub fn info() -> &'static SystemInfo {
     static INFO: OnceLock<SystemInfo> = OnceLock::new();
     INFO.get_or_init(|| SystemInfo {

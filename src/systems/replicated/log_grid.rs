@@ -37,7 +37,7 @@ pub struct Window {
     pub last: u64,
 }
 
-/// What the log grid draws.
+/// The input of the log grid.
 #[derive(Clone, Copy, Debug)]
 pub struct LogGridInput<'a> {
     /// All nodes, by number; those without a log have no row.

@@ -34,7 +34,7 @@ use crate::systems::router::show::{FIELDS, ROLES, checked, describe, portray, re
 use crate::systems::{Entry, Number, Shelf, Usual, live};
 use std::sync::{Arc, OnceLock};
 
-/// What the lab registers.
+/// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     id: "router",
     info,
@@ -69,7 +69,7 @@ pub struct Router {
 }
 
 impl Router {
-    /// Who takes part, where, and with which figures.
+    /// The nodes, their locations and their parameters.
     pub fn config(&self) -> &Config {
         &self.config
     }
@@ -190,7 +190,7 @@ impl System for Router {
     }
 }
 
-/// What the catalogue says of the router.
+/// The catalog description of the router.
 pub fn info() -> &'static SystemInfo {
     static INFO: OnceLock<SystemInfo> = OnceLock::new();
     INFO.get_or_init(|| SystemInfo {

@@ -1,4 +1,4 @@
-//! Who takes part in a plan, where, and with which figures; and what the nodes are called.
+//! The nodes of a plan, with their locations, parameters and names.
 
 use super::core::config::{CheckerConfig, Config, REGIONS_MAX, RegionConfig, UsersConfig};
 use super::core::places::{COUNT, PLACES};
@@ -32,7 +32,7 @@ pub(super) struct Figures {
 }
 
 impl Default for Figures {
-    /// What Route 53 does unless told otherwise, and small regions with a hundred requests from each place.
+    /// Route 53's defaults, and small regions with a hundred requests from each place.
     fn default() -> Figures {
         Figures {
             regions: 3,
@@ -193,7 +193,7 @@ fn chosen(place: u32) -> Option<u8> {
     place.checked_sub(1).map(|place| place as u8)
 }
 
-/// What a node is called: `DNS`, `Ireland`, `checker Tokyo`, `users in Paris`.
+/// A node's name: `DNS`, `Ireland`, `checker Tokyo`, `users in Paris`.
 pub(super) fn name(config: &Config, node: NodeId) -> String {
     let place = PLACES[usize::from(config.place(node))].name;
     if let Some(at) = config.checker_at(node) {

@@ -111,7 +111,7 @@ pub(super) fn portray(world: &World<Router>, node: NodeId) -> Portrait {
     }
 }
 
-/// What only the checkers know: how long requests of users take; of a region its load, and how long it took until its trouble was
+/// Fields that only the checkers know: the users' request latency, a region's load, and the time until its failure was
 /// noticed and its users had left.
 pub(super) fn checked(config: &Config, checks: &RouterChecks, node: NodeId) -> Vec<Field> {
     let (seconds, users) = (checks.seconds(), 0..config.users.len());

@@ -1,4 +1,4 @@
-//! What a map and plots show of a run: regions with their load and their health as each checker sees it, the users of each place and
+//! Data for the map and the plots: regions with their load and their health as each checker sees it, the users of each place and
 //! where their requests go, and requests, errors and latencies by the second.
 //!
 //! Numbers are those of the last second that is over. Places are positions in [`PLACES`].

@@ -103,7 +103,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("router.charges", "The {me} service charges account {key} for payment {n} from {client}; the total is now {value}."),
     ("router.recognizes", "The {me} service recognizes the key of payment {n} from {client} and does not charge again."),
     ("router.cannot-write", "{me} exits because its disk is full."),
-    // What happens most
+    // The most frequent events
     ("router.called.Query", "a DNS query"),
     ("router.called.Answer", "the DNS answer"),
     ("router.called.Requests", "the requests"),

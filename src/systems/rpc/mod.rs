@@ -36,7 +36,7 @@ use std::sync::{Arc, OnceLock};
 const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: Usual::Is(5) };
 const CALL: Number = Number { key: "rpc.ask.call", usual: Usual::Is(1) };
 
-/// What the lab registers.
+/// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     id: "rpc",
     info,
@@ -221,7 +221,7 @@ impl System for Calls {
     }
 }
 
-/// What the catalog says of requests and replies.
+/// The catalog description of requests and replies.
 pub fn info() -> &'static SystemInfo {
     static INFO: OnceLock<SystemInfo> = OnceLock::new();
     INFO.get_or_init(|| SystemInfo {

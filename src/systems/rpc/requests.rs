@@ -114,7 +114,7 @@ pub struct EffectView {
     pub n: u64,
     /// Number of times the call took effect.
     pub times: u32,
-    /// What its caller was told: `ok`, `fail`, `unknown`, or `pending`.
+    /// The outcome reported to the caller: `ok`, `fail`, `unknown`, or `pending`.
     pub told: &'static str,
 }
 

@@ -2,7 +2,7 @@
 
 use super::NONE;
 
-/// What happened to a message.
+/// The outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Fate {

@@ -40,7 +40,7 @@ pub const LANES_MAX: usize = NO_LANE as usize;
 /// Maximum number of events that a graph can have.
 pub const EVENTS_MAX: usize = (NONE - 1) as usize;
 
-/// What kind of event.
+/// The kind of event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Kind {
@@ -80,7 +80,7 @@ pub enum Axis {
     Order,
 }
 
-/// Who a lane belongs to.
+/// The kind of participant that a lane represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneKind {
     /// A node of the cluster.
@@ -115,14 +115,14 @@ impl Default for LaneState {
 pub struct Lane {
     /// The display name.
     pub name: String,
-    /// Who it belongs to.
+    /// The kind of participant that the lane represents.
     pub kind: LaneKind,
     events: Vec<u32>,
     states: Vec<(u32, LaneState)>,
 }
 
 impl Lane {
-    /// Its events, ascending.
+    /// The lane's events, in ascending order.
     pub fn events(&self) -> &[u32] {
         &self.events
     }

@@ -484,7 +484,7 @@ fn a_long_lane_before_a_message_is_searched_in_as_many_steps_as_it_has_events() 
 
 #[test]
 fn a_pattern_that_nearly_occurs_everywhere_is_searched_without_trying_all_combinations() {
-    // A and B write to each other all the time; nobody ever writes to C.
+    // A and B write to each other all the time; C never receives a message.
     let lanes = ["A", "B", "C"].map(|name| (name.to_owned(), LaneKind::Process));
     let mut graph = CausalGraph::new(lanes);
     let event = |lane| NewEvent { lane, at_us: 0, kind: Kind::Foreign, label: 0, level: Level::Protocol };

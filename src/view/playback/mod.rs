@@ -27,7 +27,7 @@ use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progre
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// Is told the number of executed events before the cursor, and says whether the time for this piece of work is spent.
+/// Takes the number of executed events before the cursor and returns whether the time budget is spent.
 pub type Spent<'a> = &'a mut dyn FnMut(u64) -> bool;
 
 /// Number of a long piece of work: a seek, a *run until*. Never reused.
@@ -43,7 +43,7 @@ pub enum JobState {
     Ended(Stop),
 }
 
-/// What paused playing.
+/// The reason that playback paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum PausedBy {
@@ -57,7 +57,7 @@ pub enum PausedBy {
     Quiet,
 }
 
-/// What pauses playing.
+/// The conditions that pause playback.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PauseOn {
     /// When a property is violated.
@@ -237,7 +237,7 @@ impl Playback {
         self.waited_ms = EVENT_MS;
     }
 
-    /// What pauses playing.
+    /// The conditions that pause playback.
     pub fn pause_on(&self) -> PauseOn {
         self.pause_on
     }
@@ -309,7 +309,7 @@ impl Playback {
         row
     }
 
-    /// The newest story event, if it has not been told yet.
+    /// The newest story event, if it has not been reported yet.
     fn news(&mut self) -> Option<EventRow> {
         let n = *self.session.recent(Level::Story, 1).last()?;
         let now = Some((self.session.cursor().branch, n));

@@ -58,7 +58,7 @@ impl Playback {
         self.session.recent(level, most.min(ROWS_MAX as usize)).into_iter().filter_map(|n| self.event(n)).collect()
     }
 
-    /// What happened to a message before the cursor; `None` if it has not arrived or vanished by then.
+    /// The outcome of a message before the cursor; `None` if it has not arrived or vanished by then.
     pub fn fate(&self, message: EventId) -> Option<FateRow> {
         let n = self.session.find_item(message, 0).filter(|n| *n < self.session.cursor().position)?;
         let text = words::fate(self.speech.lang, &self.session.event(n)?, &self.speech.names)?;

@@ -150,7 +150,7 @@ pub struct MarkRow {
     pub event: u64,
     /// `epoch`, `commit`, `fault`, `violation`, `intervention`.
     pub shape: &'static str,
-    /// What happened.
+    /// A description of what happened.
     pub label: String,
 }
 

@@ -83,7 +83,7 @@ impl Projection {
     }
 }
 
-/// True if an event neither sends to nor hears from another lane, and nobody needs to see it: it is not of the story.
+/// True if an event exchanges no message with another lane and is not a story event.
 pub(super) fn is_local(graph: &CausalGraph, event: u32) -> bool {
     graph.level_of(event) != crate::base::Level::Story && !graph.communicates(event)
 }

@@ -188,7 +188,7 @@ impl BesideGraph {
         }
     }
 
-    /// What was compared.
+    /// The comparison of the two executions.
     pub fn comparison(&self) -> &Comparison {
         &self.comparison
     }

@@ -368,7 +368,7 @@ impl Comparison {
     }
 }
 
-/// What an event heard of directly: hosts and counts.
+/// An event's direct predecessors, as hosts and counts.
 pub fn heard<'a>(trace: &'a Trace, event: &Event) -> impl Iterator<Item = (&'a str, u32)> {
     trace.parents(event).iter().map(|parent| {
         let parent = &trace.events[*parent as usize];

@@ -97,7 +97,7 @@ pub(super) fn space() -> Class {
     Class::of(single.map(|letter| (letter, letter)).into_iter().chain(ranges))
 }
 
-/// What `\s` stands for.
+/// The characters that `\s` matches.
 pub fn spaces() -> impl Fn(char) -> bool {
     let class = space();
     move |letter| within(&class.ranges, letter)

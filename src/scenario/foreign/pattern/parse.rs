@@ -3,18 +3,18 @@
 use super::LENGTH_MAX;
 use super::class::{self, Class};
 
-/// What is wrong with a pattern, and where.
+/// An error in a pattern, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PatternError {
     /// The kind of error.
     pub problem: Problem,
     /// Position in the pattern, in characters from 1.
     pub column: u32,
-    /// What the problem is about: the name of a group, a sign; empty if it needs none.
+    /// The offending group name or character; empty if none applies.
     pub what: String,
 }
 
-/// What can be wrong with a pattern.
+/// The kinds of pattern errors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Problem {
     /// `(?=`, `(?!`, `(?<=`, `(?<!`.
@@ -286,7 +286,7 @@ impl Parser {
         Ok(self.names.len() - 1)
     }
 
-    /// What follows a `\`: a set or a single character.
+    /// Parses the escape after a `\`: a set or a single character.
     fn escape(&mut self, begin: usize) -> Parsed<Class> {
         let Some(letter) = self.peek() else { return Err(self.wrong(Problem::OpenEscape, begin, "\\")) };
         self.at += 1;
@@ -334,7 +334,7 @@ impl Parser {
         Some(letter)
     }
 
-    /// What stands between `[` and `]`.
+    /// Parses the character class between `[` and `]`.
     fn class(&mut self, begin: usize) -> Parsed<Class> {
         let negated = self.eat("^");
         let mut ranges: Vec<(char, char)> = Vec::new();

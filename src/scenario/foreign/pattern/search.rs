@@ -15,9 +15,9 @@ use std::collections::VecDeque;
 /// A match: byte ranges of the whole and of each group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// Where it begins, bytes.
+    /// Start offset in bytes.
     pub start: usize,
-    /// Where it ends, bytes.
+    /// End offset in bytes.
     pub end: usize,
     slots: Vec<usize>,
 }

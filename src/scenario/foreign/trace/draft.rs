@@ -53,7 +53,7 @@ pub struct Draft {
     pub(super) details: Vec<(u32, Span)>,
     pub(super) fields: Vec<String>,
     field_numbers: HashMap<String, u32>,
-    /// Where each field was told last, in `details`.
+    /// The position of each field's latest occurrence in `details`.
     told_at: Vec<u32>,
     pub(super) findings: Findings,
     pub(super) left_out: u64,

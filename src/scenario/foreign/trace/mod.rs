@@ -31,7 +31,7 @@ use std::sync::Arc;
 pub struct Texts {
     /// The file.
     pub file: Text,
-    /// What was written with escapes, or made.
+    /// Storage for unescaped and generated strings.
     pub made: String,
 }
 
@@ -91,7 +91,7 @@ pub struct Event {
 /// One execution, recorded by another program.
 #[derive(Debug)]
 pub struct Trace {
-    /// What the delimiter calls it; empty if there is none.
+    /// The name captured by the delimiter; empty if there is none.
     pub name: String,
     /// Hosts in order of first appearance. A host that appears only in other hosts' clocks has no events.
     pub hosts: Vec<Host>,
@@ -101,7 +101,7 @@ pub struct Trace {
     pub timed: bool,
     /// Names of what the file tells of events besides host, clock and text.
     pub fields: Vec<String>,
-    /// What is wrong with it, and what is worth knowing.
+    /// Errors and notices from the import.
     pub findings: Findings,
     /// Events that could not be used.
     pub left_out: u64,
@@ -117,7 +117,7 @@ impl Trace {
         self.findings.errors > 0
     }
 
-    /// What the file calls an event.
+    /// An event's description in the file.
     pub fn message(&self, event: &Event) -> &str {
         self.texts.slice(event.message)
     }
@@ -139,7 +139,7 @@ impl Trace {
         at.checked_sub(1).map(|at| own[at])
     }
 
-    /// What else the file tells of it: names and values.
+    /// An event's other fields, as names and values.
     pub fn details(&self, event: &Event) -> impl Iterator<Item = (&str, &str)> {
         self.numbered_details(event).map(|(field, value)| (self.fields[field].as_str(), value))
     }

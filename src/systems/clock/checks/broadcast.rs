@@ -1,9 +1,9 @@
 //! Causal delivery (Birman, Schiper, Stephenson 1991), and copies that are kept as long as they are needed (Wuu, Bernstein 1984).
 //!
-//! - Causal Delivery: if the sender of m' had sent or delivered m before, nobody delivers m' without having delivered m; and
+//! - Causal Delivery: if the sender of m' had sent or delivered m before, no process delivers m' without having delivered m; and
 //!   each message is delivered at most once, unaltered.
 //! - Delivery: no message is held back once its dependencies are delivered.
-//! - Stability: a copy of m is dropped only when every process has delivered m; and nobody believes that another has delivered
+//! - Stability: a copy of m is dropped only when every process has delivered m, and none believes that another has delivered
 //!   more than it has.
 //!
 //! The checker tracks each send and delivery itself, across restarts, and does not trust a process's own counts. A peer may

@@ -150,7 +150,7 @@ fn is_spoiled<D: Deployment>(world: &World<D>, node: NodeId) -> bool {
     world.hosts().get(node.index()).map(|host| host.disk.counts()).is_some_and(|(intact, damaged, _)| damaged > 0 || intact == 0)
 }
 
-/// What a node's clocks show.
+/// A node's clock readings.
 fn clock<D: Deployment>(world: &World<D>, node: NodeId) -> LocalTime {
     world.kernel().node(node).map_or(LocalTime::default(), |state| state.clock.read(world.kernel().now_us()))
 }

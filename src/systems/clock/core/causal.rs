@@ -1,4 +1,4 @@
-//! Causal broadcast (Birman, Schiper, Stephenson, TOCS 1991): nobody delivers a message before one that its sender had delivered.
+//! Causal broadcast (Birman, Schiper, Stephenson, TOCS 1991): no node delivers a message before one its sender had delivered.
 //!
 //! A message carries its sender's delivery count for each process. A message that arrives too early is held back.
 

@@ -405,7 +405,7 @@ impl TimerName for Timer {
     }
 }
 
-/// What a workload asks of a client.
+/// A workload request to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ask {
     /// Tell a process to do this.

@@ -68,7 +68,7 @@ impl Beliefs {
         }
     }
 
-    /// Forgets locks that nobody has any more.
+    /// Forgets locks that are no longer held.
     fn forget<'a, I: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>>(&mut self, all: &impl Fn() -> I) {
         if self.granted.len() > 64 {
             let known = |token: &Token| all().any(|(_, client, _)| client.sessions.iter().any(|s| s.token == *token));

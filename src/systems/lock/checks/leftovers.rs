@@ -2,7 +2,7 @@
 //! even those that never said yes, since a reply may have been lost.
 //!
 //! It is the key that counts, not the request to delete it:
-//! - a node keeps a key that nobody has asked it to delete: violated;
+//! - a node keeps a key that no client has asked it to delete: violated;
 //! - a node keeps one although its client has asked, because that request was lost, or came before the key: then the key goes when
 //!   its time is over, as the algorithm promises of nodes that cannot be reached. Until then the property is open.
 

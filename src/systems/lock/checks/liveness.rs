@@ -1,8 +1,8 @@
-//! What keeps locks obtainable, in forms that a run can contradict:
+//! Liveness properties of locks, in forms that a run can contradict:
 //! - no node refuses a key because of an entry that has expired by the node's own monotonic clock (lease expiry);
 //! - an attempt asks all nodes at once, and is not open any more when its waiting time is over (bounded attempt);
 //! - the resource rejects no write with the highest fencing token (holder access);
-//! - attempts that split the votes do not go on splitting them while nobody holds the lock (no livelock).
+//! - attempts that split the votes do not go on splitting them while no client holds the lock (no livelock).
 
 use super::notes;
 use super::{Falls, P};

@@ -124,7 +124,7 @@ impl LockChecks {
     }
 }
 
-/// What a node's clocks show.
+/// A node's clock readings.
 fn clock<D: Deployment>(world: &World<D>, node: NodeId) -> LocalTime {
     world.kernel().node(node).map_or(LocalTime::default(), |state| state.clock.read(world.kernel().now_us()))
 }

@@ -53,7 +53,7 @@ note_kinds! {
     CLEAN_FAILURE_HOLDS = "lock.clean-failure.holds", [];
     /// `node` still keeps a key of a failed attempt of `client`, which the request to delete it did not reach in time.
     CLEAN_FAILURE_OPEN = "lock.clean-failure.open", ["node": Node, "client": Node, "key": Key, "left": DurationUs];
-    /// `missed` keeps a key of a failed attempt, and nobody has asked it to delete that.
+    /// `missed` keeps a key of a failed attempt, and was never asked to delete it.
     CLEAN_FAILURE_VIOLATED = "lock.clean-failure.violated", ["at": TimeUs, "node": Node, "missed": Node];
 
     /// No expired key blocks a client.

@@ -30,7 +30,7 @@ pub struct Client {
     writes: Writes,
     /// How many attempts it has begun.
     begun: u32,
-    /// What its timers are set to: validity, reply, work, retry.
+    /// The timer deadlines: validity, reply, work, retry.
     armed: [Option<u64>; 4],
     observations: Vec<SessionEvent>,
 }
@@ -66,7 +66,7 @@ impl Client {
         &self.config
     }
 
-    /// What it did in its last step.
+    /// Observations from its last step.
     pub fn observations(&self) -> &[SessionEvent] {
         &self.observations
     }

@@ -330,7 +330,7 @@ pub enum Record {
     Key {
         /// The key that names the lock.
         key: u32,
-        /// What is stored.
+        /// The stored entry, if any.
         entry: Option<Entry>,
     },
     /// Resource: a write that it accepted.
@@ -460,7 +460,7 @@ impl TimerName for Timer {
     }
 }
 
-/// What a workload asks of a client.
+/// A workload request to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ask {
     /// Take the lock.

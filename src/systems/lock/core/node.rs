@@ -16,7 +16,7 @@ use crate::contract::core::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What a node did in its last step, for the checkers.
+/// An observation from a node's last step, for the checkers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeEvent {
     /// It deleted a key holding `stored` on a request to delete `asked`.
@@ -103,7 +103,7 @@ impl LockNode {
         self.away
     }
 
-    /// What it did in its last step.
+    /// Observations from its last step.
     pub fn observation(&self) -> Option<&NodeEvent> {
         self.observation.as_ref()
     }

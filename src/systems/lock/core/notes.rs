@@ -43,7 +43,7 @@ note_kinds! {
     ASKS_ABOUT = "lock.asks-about", Story, Some("asks_about"), ["client": Node, "key": Key, "generation": Int];
     /// Rejects a write with a stale sequencer.
     REFUSES_SHOWN = "lock.refuses-shown", Story, Some("asks_about"), ["value": Int, "client": Node, "key": Key, "generation": Int];
-    /// Refuses a write: nobody has said whether its sequencer is valid.
+    /// Refuses a write because its sequencer could not be verified.
     REFUSES_UNPROVED = "lock.refuses-unproved", Story, Some("asks_about"), ["value": Int, "client": Node, "key": Key];
     /// Rejects a write: it has seen a higher fencing token.
     REJECTS = "lock.rejects", Story, Some("accepts"), ["value": Int, "client": Node, "key": Key, "fence": Int, "greatest": Int];
@@ -93,11 +93,11 @@ note_kinds! {
     LOOKS_AGAIN = "lock.looks-again", Story, Some("holds_after_wait"), ["key": Key];
     /// A keep-alive is acknowledged.
     LIVES_ON = "lock.lives-on", Protocol, Some("validity_us"), ["key": Key, "for": DurationUs];
-    /// Is told that its lease has expired.
+    /// Learns that its lease has expired.
     LEASE_LOST = "lock.lease-lost", Story, Some("holds_after_wait"), ["key": Key] { role: CLIENT };
     /// By its own clock its lease may have expired: it holds the lock no longer.
     LEASE_OVER = "lock.lease-over", Story, Some("validity_us"), ["key": Key] { role: CLIENT };
-    /// Nobody has acknowledged that its lease has ended.
+    /// The end of its lease was not acknowledged.
     END_UNKNOWN = "lock.end-unknown", Story, None, ["key": Key];
 
     // Leaders

@@ -141,7 +141,7 @@ impl Resource {
         &self.checks
     }
 
-    /// What it did in its last step.
+    /// Observations from its last step.
     pub fn observations(&self) -> &[WriteEvent] {
         &self.observations
     }

@@ -17,7 +17,7 @@ use std::sync::Arc;
 pub struct Holder<'a> {
     /// Its locks, in the order in which they were asked for.
     pub sessions: &'a [Session],
-    /// What it did in its last step.
+    /// Observations from its last step.
     pub deeds: &'a [SessionEvent],
     /// The settings.
     pub config: &'a Config,

@@ -189,7 +189,7 @@ pub struct Alarm {
     pub token: Token,
 }
 
-/// What a client did in its last step, for the checkers.
+/// An observation from a client's last step, for the checkers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SessionEvent {
     /// A round of requests began: with which token, how many nodes were asked at once.

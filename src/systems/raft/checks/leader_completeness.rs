@@ -9,7 +9,7 @@
 //! entry is compared with the logs that leaders of later terms had when elected. Only the last [`REMEMBERED`] elections are
 //! kept; if the check needs an older one, the verdict becomes unknown.
 //!
-//! A server that is told to delete a committed entry halts instead. This counts as a violation, because the next leader might
+//! A server that is asked to delete a committed entry halts instead. This counts as a violation, because the next leader might
 //! lack the entry.
 //!
 //! Cost: for each entry that is committed for the first time, one entry of a table; for each election and each late
@@ -94,7 +94,7 @@ impl LeaderCompleteness {
         self.committed.last().is_none_or(|last| log.prefix_hash(self.committed.len() as Index) == Some(last.hash))
     }
 
-    /// Records that a server halted after being told to delete committed entries from `from` onward.
+    /// Records that a server halted after being asked to delete committed entries from `from` onward.
     pub(super) fn removal(&mut self, event: &Event, node: NodeId, leader: u64, from: Index, commit_index: Index) {
         let args = [event.at_us, node.0 as u64, leader, from, commit_index];
         let note = Note::new(&notes::LEADER_COMPLETENESS_VIOLATED_BY_REMOVAL, args);

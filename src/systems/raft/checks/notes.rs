@@ -31,7 +31,7 @@ note_kinds! {
     /// The leader of `term` was elected without the entry at `index`, which is committed in `committed_term`.
     LEADER_COMPLETENESS_VIOLATED = "raft.leader-completeness.violated",
         ["at": TimeUs, "leader": Node, "term": Int, "index": Int, "committed_term": Int];
-    /// A server is told to remove entries from `index` on, which it knows are committed up to `commit_index`, and halts.
+    /// A server is asked to remove entries from `index` on, which it knows are committed up to `commit_index`, and halts.
     LEADER_COMPLETENESS_VIOLATED_BY_REMOVAL = "raft.leader-completeness.violated-by-removal",
         ["at": TimeUs, "node": Node, "leader": Node, "index": Int, "commit_index": Int];
 
@@ -40,7 +40,7 @@ note_kinds! {
     /// Two servers apply different entries at an index; `a` was first.
     STATE_MACHINE_SAFETY_VIOLATED = "raft.state-machine-safety.violated",
         ["at": TimeUs, "a": Node, "b": Node, "index": Int];
-    /// A server is told to apply up to `commit_index`, beyond the end of its log, and halts.
+    /// A server is asked to apply up to `commit_index`, beyond the end of its log, and halts.
     STATE_MACHINE_SAFETY_VIOLATED_BY_GAP = "raft.state-machine-safety.violated-by-gap",
         ["at": TimeUs, "node": Node, "commit_index": Int, "last_index": Int];
     /// A server fails an internal assertion and halts.

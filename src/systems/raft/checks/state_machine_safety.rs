@@ -4,7 +4,7 @@
 //! For all servers a, b and indexes `i <= min(a.last_applied, b.last_applied)`: `a.log[i] == b.log[i]`, at the moments at
 //! which they apply it. A server that restarts applies its log again, and is compared again.
 //!
-//! A server halts if it is told to apply an entry it lacks, or if it fails another internal assertion. Both count as
+//! A server halts if it is asked to apply an entry it lacks, or if it fails another internal assertion. Both count as
 //! violations.
 //!
 //! Cost: a comparison of prefix hashes when the applied index moves, and an entry of a table for each index that is applied
@@ -64,7 +64,7 @@ impl StateMachineSafety {
         });
     }
 
-    /// A server halts: it was told to apply up to `commit_index`, beyond its log.
+    /// A server halts: it was asked to apply up to `commit_index`, beyond its log.
     pub(super) fn gap(&mut self, event: &Event, node: NodeId, commit_index: Index, last_index: Index) {
         let args = [event.at_us, node.0 as u64, commit_index, last_index];
         let note = Note::new(&notes::STATE_MACHINE_SAFETY_VIOLATED_BY_GAP, args);

@@ -17,7 +17,7 @@ pub enum Node {
     Client(Client),
 }
 
-/// What a workload asks of a client.
+/// A workload request to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
     /// The operation to apply to the state machine.

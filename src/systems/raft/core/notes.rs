@@ -142,10 +142,10 @@ note_kinds! {
         ["from": Node, "its_term": Int, "term": Int] { elects: true };
 
     // Failed assertions
-    /// Halts: it is told to remove entries that it knows are committed.
+    /// Halts when asked to remove entries that it knows are committed.
     TRUNCATES_COMMITTED = "raft.truncates-committed", Story, Some("truncates_from"),
         ["leader": Node, "from": Int, "commit_index": Int];
-    /// Halts: it is told that entries are committed which it does not have.
+    /// Halts because the commit index points beyond its log.
     COMMIT_BEYOND_LOG = "raft.commit-beyond-log", Story, Some("follower_commit"), ["commit_index": Int, "last_index": Int];
 
     // The client

@@ -10,7 +10,7 @@ use crate::contract::core::{RecordSummary, Slot};
 pub struct HardState {
     /// The latest term the server has seen.
     pub term: Term,
-    /// Who got its vote in that term.
+    /// The candidate it voted for in that term.
     pub voted_for: Option<NodeId>,
 }
 

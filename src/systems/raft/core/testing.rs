@@ -197,7 +197,7 @@ impl Cluster {
         }
     }
 
-    /// Fires an armed timer, after a while in which nobody heard anything; false if it is not armed.
+    /// Fires an armed timer, after a period of silence; false if it is not armed.
     pub(super) fn fire(&mut self, id: NodeId, timer: Timer) -> bool {
         self.now_us += 200_000;
         self.fire_now(id, timer)

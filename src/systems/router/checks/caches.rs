@@ -7,7 +7,7 @@ use crate::sim::trace::{Event, EventKind};
 use crate::systems::router::core::config::Config;
 use crate::systems::router::core::users::{Step, Users};
 
-/// What each resolver was told last.
+/// The last DNS answer that each resolver received.
 #[derive(Clone, Debug)]
 pub(super) struct Caches {
     /// By resolver; those of the same users stand together.

@@ -9,7 +9,7 @@ use crate::systems::router::core::checker::{CheckResult, Checker};
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::dns::Dns;
 
-/// What each checker ought to think of each region.
+/// The health status that each health checker should report for each region.
 #[derive(Clone, Debug)]
 pub(super) struct Health {
     /// By checker and region.

@@ -38,7 +38,7 @@ properties! {
 #[derive(Clone, Debug)]
 pub struct RouterChecks {
     config: Arc<Config>,
-    /// How many events it was told of. Fewer than were executed: some went by unchecked, and what it remembers is stale.
+    /// The number of events observed. If more were executed, some went unchecked and the checkers' state is stale.
     told: u64,
     falls: Falls,
     charges: charges::Charges,
@@ -86,7 +86,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         if let Some(region) = config.region_at(node) {
             self.seconds.region(event, region, world.process(node) == Process::Running, world.core(node));
         }
-        // What a core did last stays there until its next step.
+        // A core keeps its last observations until its next step.
         if world.process(node) != Process::Running || !is_step(event.kind) {
             return;
         }

@@ -21,7 +21,7 @@ pub struct Rate {
     pub errors: u32,
 }
 
-/// What users of a place saw in a second.
+/// One second of request statistics for the users at one place.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PlaceSecond {
     /// Their requests.
@@ -113,7 +113,7 @@ impl Seconds {
         })
     }
 
-    /// What users of a place saw in the last second that is over.
+    /// A place's statistics for the last complete second.
     pub fn last(&self, place: u8) -> Option<&PlaceSecond> {
         let column = self.places.iter().position(|known| *known == place)?;
         self.by_place.get((self.numbers.len().checked_sub(1)?) * self.places.len() + column)

@@ -20,7 +20,7 @@ pub struct Checker {
     results: Vec<CheckResult>,
 }
 
-/// What a checker thinks of a region.
+/// A health checker's view of one region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct View {
     /// It considers it healthy.
@@ -36,7 +36,7 @@ pub struct View {
 pub struct CheckResult {
     /// Index of the region.
     pub region: u8,
-    /// What it replied; `None` if nothing came in time.
+    /// The region's reply; `None` on timeout.
     pub reply: Option<bool>,
 }
 
@@ -47,12 +47,12 @@ impl Checker {
         Checker { config, at, n: 0, views, results: Vec::new() }
     }
 
-    /// Its settings.
+    /// The health checker's configuration.
     pub fn config(&self) -> &CheckerConfig {
         &self.config.checkers[self.at]
     }
 
-    /// What it thinks of each region.
+    /// Its current view of each region.
     pub fn views(&self) -> &[View] {
         &self.views
     }
@@ -76,7 +76,7 @@ impl Checker {
     pub(super) fn handle(&mut self, input: Input<Role>, out: &mut Effects<Role>) {
         self.results.clear();
         match input {
-            // Nobody coordinates checkers: each begins when it likes.
+            // Health checkers are not coordinated, so each starts at its own time.
             Input::Started { .. } => out.set_timer(Timer::Check, 0, self.config().interval_us),
             Input::Timer(Timer::Check) => self.check(out),
             Input::Timer(Timer::Reply) => {
@@ -102,7 +102,7 @@ impl Checker {
         out.set_timer(Timer::Reply, timeout_us, timeout_us);
     }
 
-    /// What has not replied has failed. True if that changed its mind.
+    /// Counts missing replies as failed checks. Returns true if a health status changed.
     fn miss(&mut self, out: &mut Effects<Role>) -> bool {
         let mut changed = false;
         for region in 0..self.views.len() as u8 {

@@ -1,4 +1,4 @@
-//! Who takes part, where, and with which figures.
+//! The nodes, their locations and their parameters.
 
 use super::places::PLACES;
 use super::policy::Policy;
@@ -29,7 +29,7 @@ pub struct Config {
     pub checkers: Vec<CheckerConfig>,
     /// The users.
     pub users: Vec<UsersConfig>,
-    /// What random answers are drawn with.
+    /// The seed for randomized answers.
     pub luck: u64,
     /// The rules in force.
     pub rules: Rules,

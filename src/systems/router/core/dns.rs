@@ -18,7 +18,7 @@ pub struct Dns {
     weights: Vec<u32>,
     /// Regions that are drained.
     drained: Regions,
-    /// What each checker said last: the regions that it considers healthy. All of them, before it says anything.
+    /// The healthy regions in each health checker's latest report. All regions count as healthy until its first report.
     reports: Vec<Regions>,
     healthy: Regions,
     /// How many queries were answered.
@@ -69,7 +69,7 @@ impl Dns {
         self.healthy
     }
 
-    /// What each checker said last: the regions that it considers healthy.
+    /// The healthy regions in each health checker's latest report.
     pub fn reports(&self) -> &[Regions] {
         &self.reports
     }

@@ -20,7 +20,7 @@ impl Encode for Key {
     }
 }
 
-/// What a payment charges.
+/// The details of a payment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Payment {
     /// Identifies the payment in replies, even without an idempotency key.
@@ -307,7 +307,7 @@ impl TimerName for Timer {
     }
 }
 
-/// What disks keep.
+/// A record on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Record {
     /// The payment service has charged an account.
@@ -353,7 +353,7 @@ impl Encode for Record {
     }
 }
 
-/// What users are asked to do.
+/// A workload request to the users.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
     /// Charge an account.

@@ -9,7 +9,7 @@ use crate::contract::core::{Effects, Input, Slot};
 /// The payment service. What it knows is on its disk, too.
 #[derive(Clone, Debug, Default)]
 pub struct Payments {
-    /// What accounts hold, in their order.
+    /// Balances, sorted by account.
     balances: Vec<(u32, u64)>,
     /// Payments with a key, in the order of those.
     known: Vec<Known>,
@@ -23,12 +23,12 @@ pub struct Payments {
 struct Known {
     key: Key,
     value: u64,
-    /// What its reply waits for; `None` if it was on disk at the start.
+    /// The disk write that its reply waits for; `None` if it was on disk at the start.
     write: Option<WriteId>,
 }
 
 impl Payments {
-    /// What accounts hold, in their order.
+    /// Balances, sorted by account.
     pub fn balances(&self) -> &[(u32, u64)] {
         &self.balances
     }

@@ -28,7 +28,7 @@ pub enum Continent {
 pub struct Place {
     /// The name of its AWS region: `eu-west-1`.
     pub code: &'static str,
-    /// What people call it: `Ireland`.
+    /// The display name: `Ireland`.
     pub name: &'static str,
     /// Tenths of a degree to the north.
     pub latitude: i32,
@@ -36,7 +36,7 @@ pub struct Place {
     pub longitude: i32,
     /// Its country (ISO 3166-1).
     pub country: [u8; 2],
-    /// Its continent.
+    /// The continent that the place is on.
     pub continent: Continent,
 }
 

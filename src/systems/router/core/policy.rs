@@ -32,7 +32,7 @@ impl Policy {
 /// The most regions that an answer names.
 pub const ANSWERS_MAX: u32 = 8;
 
-/// What the DNS service knows when it answers.
+/// The data from which the DNS service builds an answer.
 #[derive(Clone, Debug)]
 pub struct Records<'a> {
     /// Regions that have a record.

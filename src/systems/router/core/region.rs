@@ -23,7 +23,7 @@ pub struct Region {
     /// The work that it has taken and not done, and when that was so, microseconds.
     work_us: u64,
     since_us: u64,
-    /// What is being served, in the order in which it is done.
+    /// Jobs in progress, in order of completion.
     serves: VecDeque<Job>,
     /// So many percent of the requests fail.
     fails_percent: u32,
@@ -75,7 +75,7 @@ impl Region {
         }
     }
 
-    /// Its settings.
+    /// The region's configuration.
     pub fn config(&self) -> &RegionConfig {
         &self.config.regions[usize::from(self.at)]
     }
@@ -164,7 +164,7 @@ impl Region {
 
     fn begin(&mut self, now_us: u64, from: NodeId, what: Work, out: &mut Effects<Role>) {
         let takes_us = self.wait_us(now_us) + self.config().service_us + self.slower_us;
-        // What was slower before keeps its place: replies leave in the order in which requests came.
+        // Replies leave in request order, even if an earlier job is slower.
         let done_us = self.serves.back().map_or(0, |job| job.done_us).max(now_us + takes_us);
         self.serves.push_back(Job { done_us, from, what });
         if self.serves.len() == 1 {

@@ -1,4 +1,4 @@
-//! What only the router shows: its world on a map, and how traffic moves.
+//! The router's own views: the world map and traffic over time.
 
 pub mod map;
 pub mod regions;

@@ -46,7 +46,7 @@ fn window(options: &ViewOptions, now_us: f64) -> (f64, f64) {
     options.span.map_or(newest, |(from_us, to_us)| (from_us / 1e6, ((to_us - from_us) / 1e6).max(1.0)))
 }
 
-/// What is drawn.
+/// The input of the Regions view.
 #[derive(Clone, Copy, Debug)]
 pub struct RegionsInput<'a> {
     /// Regions and users at the cursor.
@@ -73,7 +73,7 @@ struct Column {
     latencies_us: Vec<u32>,
 }
 
-/// Where things are.
+/// The layout of the panels.
 struct Panels {
     left: f64,
     right: f64,

@@ -22,7 +22,7 @@ pub struct Known {
     pub times: u32,
     /// The first result.
     pub result: u64,
-    /// What its caller was told, if anything.
+    /// The outcome reported to the caller, if any.
     pub told: Option<CallOutcome>,
     first: Option<EventId>,
     ask: Option<Ask>,
@@ -41,7 +41,7 @@ pub struct Effects {
     same: BTreeMap<CallId, CallId>,
     /// How often the server has started.
     starts: u32,
-    /// A caller was told *fail*, and a server that had forgotten it over a crash did the work all the same.
+    /// A call returned *fail*, but a server that had forgotten it in a crash did the work anyway.
     forgot: bool,
 }
 

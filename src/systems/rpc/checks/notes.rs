@@ -14,16 +14,16 @@ note_kinds! {
 
     /// Every acknowledged call took effect and returned its result.
     OK_MEANS_DONE_HOLDS = "rpc.ok-means-done.holds", [];
-    /// A caller is told ok, and nothing was done.
+    /// A call returns ok but had no effect.
     OK_MEANS_DONE_VIOLATED = "rpc.ok-means-done.violated", ["at": TimeUs, "node": Node, "n": Int];
-    /// A caller is told another result.
+    /// A call returns the wrong result.
     OK_MEANS_DONE_VIOLATED_OTHER = "rpc.ok-means-done.violated-other", ["at": TimeUs, "node": Node, "n": Int, "value": Int, "result": Int];
 
     /// No call reported as failed took effect.
     FAIL_MEANS_NONE_HOLDS = "rpc.fail-means-none.holds", [];
     /// Unknown: after a crash, the server executed a call that it had rejected.
     FAIL_MEANS_NONE_UNKNOWN_CRASH = "rpc.fail-means-none.unknown-crash", [];
-    /// A caller is told fail, and it was done.
+    /// A call returns fail but took effect.
     FAIL_MEANS_NONE_VIOLATED = "rpc.fail-means-none.violated", ["at": TimeUs, "node": Node, "n": Int];
 
     /// Calls end with their deadline.
@@ -108,7 +108,7 @@ note_kinds! {
 
     /// Clients read their own charges.
     READS_OWN_WRITES_HOLDS = "rpc.reads-own-writes.holds", [];
-    /// A client reads less than it was told before.
+    /// A client reads less than an earlier reply reported.
     READS_OWN_WRITES_VIOLATED = "rpc.reads-own-writes.violated", ["at": TimeUs, "node": Node, "n": Int, "value": Int, "least": Int];
 
     /// Clients that limit their rate send no faster.

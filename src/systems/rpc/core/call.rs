@@ -145,7 +145,7 @@ impl Failure {
     }
 }
 
-/// What a client did in its last step, for the checkers.
+/// An observation from a client's last step, for the checkers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CallEvent {
     /// A call has begun.

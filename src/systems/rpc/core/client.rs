@@ -121,7 +121,7 @@ impl Client {
         &self.counts
     }
 
-    /// What it did in its last step.
+    /// Observations from its last step.
     pub fn observations(&self) -> &[CallEvent] {
         &self.observations
     }

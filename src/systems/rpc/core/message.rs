@@ -366,7 +366,7 @@ impl Record {
     }
 }
 
-/// What a workload asks of a client.
+/// A workload request to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
     /// The requested operation.

@@ -20,7 +20,7 @@ use std::sync::Arc;
 /// Minimum time between two failures of the worker, which has to restart, microseconds.
 const RESTART_US: u64 = 1_000;
 
-/// What a server did in its last step, for the checkers.
+/// An observation from a server's last step, for the checkers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerEvent {
     /// An attempt came.
@@ -151,7 +151,7 @@ impl Server {
         &self.counts
     }
 
-    /// What it did in its last step.
+    /// Observations from its last step.
     pub fn observations(&self) -> &[ServerEvent] {
         &self.observations
     }

@@ -23,7 +23,7 @@ fn draw(look: &Look<'_>) -> Scene {
     requests_scene(&RequestsInput { requests: &requests, nodes: &run.node_sketches(), names, options })
 }
 
-/// What the view draws.
+/// The input of the view.
 #[derive(Clone, Copy, Debug)]
 pub struct RequestsInput<'a> {
     /// Calls, the server, effects.

@@ -6,7 +6,7 @@ use crate::scenario::foreign::trace::draft::Raw;
 use crate::scenario::foreign::trace::range;
 use std::cmp::Reverse;
 
-/// What the times of the events are like.
+/// A summary of the events' timestamps.
 #[derive(Debug, Default)]
 pub(super) struct Times {
     /// Events that have none: how many, and the first.
@@ -181,7 +181,7 @@ impl Build {
         }
     }
 
-    /// What an event knew becomes known to the one that is being checked, whose clock names only what it heard of directly.
+    /// Merges another event's clock into that of the event being checked, which lists only direct predecessors.
     fn merge_in(&mut self, other: u32, relation: Relation) {
         let known = self.draft.raws[other as usize];
         for at in range(known.clock) {

@@ -64,7 +64,7 @@ const NOWHERE: u32 = u32::MAX;
 const HOST_SLICE: usize = 64;
 /// Clock entries processed between checks of the time budget.
 const LOOK: usize = 2_048;
-/// What a step costs beside the entries that it looks at.
+/// The fixed cost of a step, in addition to the entries it visits.
 const STEP: usize = 8;
 
 impl Build {

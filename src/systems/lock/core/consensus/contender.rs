@@ -33,7 +33,7 @@ pub struct Contender {
     sessions: Vec<Session>,
     writes: Writes,
     finder: Finder,
-    /// What the timers are set to: validity, reply, work, keep-alive.
+    /// The timer deadlines: validity, reply, work, keep-alive.
     armed: [Option<u64>; 4],
     observations: Vec<SessionEvent>,
 }
@@ -74,7 +74,7 @@ impl Contender {
         self.finder.leader()
     }
 
-    /// What it did in its last step.
+    /// Observations from its last step.
     pub fn observations(&self) -> &[SessionEvent] {
         &self.observations
     }
@@ -154,7 +154,7 @@ impl Contender {
                 self.lost(at, out);
             }
             (command::CommandResult::Lives { lease, nth, lives: false }, step) if lease == place.lease && step != Step::End => {
-                // As in etcd, a waiting client is not told; it finds out when it rechecks its entry.
+                // As in etcd, a waiting client is not notified; it finds out when it rechecks its entry.
                 place.confirmed(nth);
                 place.sign_us = Some(now.monotonic_us.saturating_add(self.config.ttl_us / 3).saturating_add(1));
             }

@@ -17,7 +17,7 @@ use crate::systems::replicated::machine;
 use crate::systems::replicated::machine::{Machine, Op};
 use std::sync::Arc;
 
-/// What a leader did in its last step, for the checkers.
+/// An observation from a leader's last step, for the checkers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LeaderEvent {
     /// How many entries went, and delays ended.
@@ -68,7 +68,7 @@ impl Replica {
         self.raft.machine().as_table()
     }
 
-    /// Who waits, as far as it knows.
+    /// The waiting clients known to this replica.
     pub fn watches(&self) -> &Watches {
         &self.watches
     }
@@ -83,7 +83,7 @@ impl Replica {
         self.lessor.left_us(lease, self.table()?.life(lease)?, &self.config, now)
     }
 
-    /// What it did in its last step.
+    /// Observations from its last step.
     pub fn observation(&self) -> LeaderEvent {
         self.observation
     }

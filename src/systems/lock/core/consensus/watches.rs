@@ -35,12 +35,12 @@ impl Encode for Watch {
 pub struct Watches(Vec<(NodeId, Watch)>);
 
 impl Watches {
-    /// How many wait.
+    /// The number of waiters.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether nobody waits.
+    /// Whether there are no waiters.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

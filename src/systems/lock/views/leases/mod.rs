@@ -25,10 +25,10 @@ fn draw(look: &Look<'_>) -> Scene {
     leases_scene(&LeasesInput { leases: &leases, nodes: &run.node_sketches(), names, now_us, options })
 }
 
-/// What the view draws.
+/// The input of the view.
 #[derive(Clone, Copy, Debug)]
 pub struct LeasesInput<'a> {
-    /// Who holds what.
+    /// The lock holders and their leases.
     pub leases: &'a LeasesView,
     /// All nodes, by number.
     pub nodes: &'a [NodeView],
@@ -391,7 +391,7 @@ fn draw_now(scene: &mut Scene, input: &LeasesInput<'_>, metrics: &Metrics, rows:
     scene.push(Shape::line(Point::new(x, metrics.top - 6.0), Point::new(x, bottom + 3.0)).outlined(Role::Ink, 2.0));
 }
 
-/// What the marks stand for.
+/// The legend for the marks.
 fn legend(input: &LeasesInput<'_>) -> Legend {
     let asks = input.leases.sequencers;
     let bar = || Shape::rect(Point::new(0.0, -6.0), 14.0, 12.0, 2.0);
@@ -410,7 +410,7 @@ fn legend(input: &LeasesInput<'_>) -> Legend {
         items.push((vec![disc().stroked(Role::Muted, 1.5, Dash::Dashed)], "leases.legend.asked"));
     }
     let accepted = match input.leases.permits {
-        // Nobody is the newest of several holders: a semaphore has no fencing token.
+        // A semaphore has no fencing token, because none of its holders supersedes the others.
         2.. => "leases.legend.accepted-unfenced",
         _ if asks => "leases.legend.accepted-shown",
         _ => "leases.legend.accepted",

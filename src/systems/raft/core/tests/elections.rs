@@ -40,7 +40,7 @@ fn an_election_raises_the_term_votes_for_itself_and_asks_everybody() {
     cluster.fire(S0, Timer::Election);
     assert_eq!((role(&cluster, S0), cluster.server(S0).term()), ("candidate", 1));
     assert_eq!(cluster.server(S0).voted_for(), Some(S0));
-    // Nobody hears of it before it is on disk, and its own vote does not count before.
+    // Until its vote is on disk, it sends nothing and does not count that vote.
     assert!(cluster.network.is_empty());
     assert!(cluster.server(S0).votes().is_empty());
     cluster.persist(S0);

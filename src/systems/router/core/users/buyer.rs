@@ -9,7 +9,7 @@ use crate::systems::router::core::message::{Key, Message, Order, Payment, Reques
 use crate::systems::router::core::notes;
 use crate::systems::router::core::places::round_trip_us;
 
-/// What is asked of single users.
+/// Handles the requests of individual users.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Buyer {
     purchases: Vec<Purchase>,
@@ -130,7 +130,7 @@ impl Users {
             return;
         }
         self.buyer.purchases[at].unsure |= says == Says::Failed;
-        // What a region says that is not waited for any more is no reason to try the next.
+        // A late reply from a region that is no longer awaited does not trigger an attempt at the next region.
         if let Some(region) = purchase.region.filter(|region| self.config.region(*region) == from) {
             self.blame(region, 1, out);
             self.pay(now_us, at, out);

@@ -45,7 +45,7 @@ struct Sent {
     since_us: u64,
 }
 
-/// How requests went.
+/// Request counts by outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// Sent, or never sent for want of an address.
@@ -57,7 +57,7 @@ pub struct Counts {
     now: u32,
 }
 
-/// What users did in the last step, for those who watch.
+/// An action of the users in their last step, recorded for observers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     /// A resolver asks the DNS service.
@@ -137,7 +137,7 @@ impl Users {
         self.counts
     }
 
-    /// What their resolvers know.
+    /// The users' resolvers, with their caches.
     pub fn resolvers(&self) -> &[Resolver] {
         &self.resolvers
     }
@@ -153,7 +153,7 @@ impl Users {
         self.buyer.paid()
     }
 
-    /// What they did in the last step.
+    /// The users' actions in their last step.
     pub fn steps(&self) -> &[Step] {
         &self.steps
     }

@@ -1,4 +1,4 @@
-//! A resolver and the users behind it: what it was told last, and the connections that its users have open.
+//! A resolver and the users behind it: its cached DNS answer, and the connections that its users have open.
 
 use crate::base::{Encode, Encoder};
 use crate::systems::router::core::config::Regions;
@@ -14,7 +14,7 @@ pub struct Resolver {
     reached: Option<u8>,
 }
 
-/// What a resolver was told.
+/// A cached DNS answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct CachedRecord {
     /// Empty if there is no record.
@@ -47,7 +47,7 @@ impl Resolver {
         self.reached
     }
 
-    /// Until when it uses what it was told, microseconds of its users' clock; `None` if it knows nothing.
+    /// Expiry time of the cached answer, in microseconds on its users' clock; `None` if there is no answer.
     pub fn known_until_us(&self) -> Option<u64> {
         self.answer.map(|answer| answer.until_us)
     }
@@ -57,7 +57,7 @@ impl Resolver {
         self.answer.map(|answer| answer.regions).unwrap_or_default()
     }
 
-    /// True if it was never told anything.
+    /// True if it has never received an answer.
     pub(super) fn is_new(&self) -> bool {
         self.answer.is_none()
     }
@@ -72,7 +72,7 @@ impl Resolver {
         if let Some(region) = self.connection(now_us) {
             return Reach::Region(region);
         }
-        // What waited for an answer uses it, even if it may not be kept.
+        // Requests that waited for an answer use it, even if it may not be cached.
         let usable = self.answer.filter(|answer| now_us < answer.until_us || now_us == answer.since_us);
         let Some(CachedRecord { regions, .. }) = usable else { return Reach::Asks };
         let turn = turn.checked_rem(u64::from(regions.len())).unwrap_or(0);
@@ -87,7 +87,7 @@ impl Resolver {
         self.connection = self.connection.filter(|connection| connection.region != region);
     }
 
-    /// It is told something, and keeps it for so long, microseconds.
+    /// Caches an answer for `keeps_us` microseconds.
     pub(super) fn hear(&mut self, now_us: u64, regions: Regions, keeps_us: u64) {
         self.answer = Some(CachedRecord { regions, since_us: now_us, until_us: now_us.saturating_add(keeps_us) });
     }

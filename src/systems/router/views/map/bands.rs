@@ -39,7 +39,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
     let scale = widest / f64::from(most.max(1));
     let flows = || users.iter().flat_map(|users| users.flows.iter().map(move |(region, rate)| (users, *region, *rate)));
     let fails = |(_, _, rate): &(&UsersTraffic, u8, Rate)| rate.errors > 0;
-    // What fails lies on top.
+    // Failing traffic is drawn on top.
     for (users, region, rate) in flows().filter(|flow| !fails(flow)).chain(flows().filter(fails)) {
         let Some(region) = frame.input.traffic.regions.get(usize::from(region)).map(|region| region.node) else { continue };
         draw_band(scene, frame, (users.node, region), rate, scale);

@@ -1,4 +1,4 @@
-//! What stands beside nodes: a card for each region, the names of users, and more of what is pointed at. None covers another one or
+//! Labels next to nodes: a card per region, the names of users, and details on hover. No label covers another label or
 //! a node.
 
 use super::{Frame, TRAFFIC, says, votes};
@@ -23,7 +23,7 @@ const FEW: usize = 8;
 
 type Area = (f64, f64, f64, f64);
 
-/// What a card says.
+/// The contents of a card.
 #[derive(Clone)]
 struct Card {
     title: String,
@@ -62,7 +62,7 @@ impl Card {
     }
 }
 
-/// What is taken, so that nothing else covers it.
+/// Tracks occupied areas to prevent overlaps.
 struct Room {
     taken: Vec<Area>,
     right: f64,
@@ -313,7 +313,7 @@ fn checker_card(frame: &Frame<'_>, at: usize) -> Card {
     Card { title: words::node_name(lang, node, frame.input.names.nodes), figure: status_figure(frame, node), lines }
 }
 
-/// What a node does instead of running; nothing of one that runs.
+/// The status of a node that is not running; nothing for a running node.
 fn status_figure(frame: &Frame<'_>, node: NodeId) -> (String, Role) {
     let status = if frame.runs(node) { "" } else { words::status(frame.input.options.lang, frame.status(node)) };
     (status.to_owned(), Role::Ink)

@@ -42,7 +42,7 @@ impl Foot {
             foot.marks.push((node, Spot { center: at, radius: RADIUS }));
             at.x += 14.0;
             let end = at.x + Text::width_of(&text, SIZE);
-            // What has no room is said by the mark when it is pointed at.
+            // Text that does not fit appears when the mark is hovered.
             if is_low || end > options.width - 4.0 {
                 at.x += 10.0;
             } else {
@@ -124,7 +124,7 @@ fn draw_mark(scene: &mut Scene, frame: &Frame<'_>, node: NodeId) {
     draw_status(scene, status, spot);
 }
 
-/// What the marks stand for, and whose figures and coasts these are.
+/// The legend, with credits for the data and the coastlines.
 fn legend(input: &MapInput<'_>) -> Legend {
     let options = input.options;
     let band = vec![Shape::line(Point::new(0.0, 0.0), Point::new(15.0, 0.0)).outlined(TRAFFIC, 6.0).faded(0.6)];

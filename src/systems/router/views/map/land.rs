@@ -2,7 +2,7 @@
 
 use crate::drawing::geometry::Point;
 
-/// Who made the coastlines, as it stands on the map.
+/// The coastline credit shown on the map.
 pub(super) const SOURCE: &str = "Natural Earth";
 
 /// Longitudes are drawn this much closer than on a globe's equator, so that land fills a stage better.

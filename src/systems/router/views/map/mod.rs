@@ -37,7 +37,7 @@ fn draw(look: &Look<'_>) -> Scene {
     map_scene(&MapInput { traffic: &traffic, statuses: &statuses, links: &run.links(), names, now_us, options })
 }
 
-/// What the map draws.
+/// The input of the map.
 #[derive(Clone, Copy, Debug)]
 pub struct MapInput<'a> {
     /// Regions, checkers and users, with what goes between them.

@@ -42,7 +42,7 @@ pub(super) fn draw_users(scene: &mut Scene, frame: &Frame<'_>, users: &UsersTraf
     draw_status(scene, frame.status(users.node), spot);
 }
 
-/// What does not run is crossed through; what is paused has two bars.
+/// Crosses out a node that is down, and draws two bars on a paused one.
 pub(super) fn draw_status(scene: &mut Scene, status: NodeStatus, Spot { center, radius }: Spot) {
     let half = radius * 0.55;
     let mut line = |from: Point, to: Point| scene.push(Shape::line(from, to).outlined(Role::Ink, 2.0));

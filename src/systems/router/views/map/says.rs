@@ -1,4 +1,4 @@
-//! What is said of the map and of everything on it.
+//! Text descriptions of the map and its elements.
 
 use super::{MapInput, sum, votes};
 use crate::base::NodeId;

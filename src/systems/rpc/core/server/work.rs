@@ -95,7 +95,7 @@ impl Server {
         self.begin_next(now_us, out);
     }
 
-    /// A write that is made only if nobody has written since (Kung and Robinson 1981).
+    /// A write that succeeds only if no other write intervened (Kung and Robinson 1981).
     fn update(&mut self, job: &Job, account: u32, seen: u64, now_us: u64, out: &mut Effects<Role>) {
         self.counts.updates += 1;
         let ([client, n, _], holds) = (of(&job.attempt), self.balance(account));

@@ -18,7 +18,7 @@ fn draw(look: &Look<'_>) -> Scene {
     plot_scene(&PlotInput { seconds: &load_of(look.run), now_us: look.now_us, options: look.options })
 }
 
-/// What the plot draws.
+/// The input of the plot.
 #[derive(Clone, Copy, Debug)]
 pub struct PlotInput<'a> {
     /// Seconds, oldest first; the last one is not over.
