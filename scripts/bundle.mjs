@@ -1,5 +1,5 @@
-// The last step of every build, run by Trunk (Trunk.toml): esbuild bundles the page's modules and styles into the folder that
-// Trunk is about to publish, and the texts of other languages are put together there. Bundles carry a digest in their names: a browser that keeps files never mixes those of two versions.
+// The last build step, run by Trunk (Trunk.toml). Bundles modules and styles into Trunk's staging folder and merges the
+// translations. Bundle names contain a hash, so a browser cache never mixes two versions.
 
 import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -14,7 +14,7 @@ if (!site) throw new Error("Trunk runs this: `trunk build`");
 
 /** @type {import("esbuild").BuildOptions} */
 const SHORT = { bundle: true, minify: true, target: ["es2022", "chrome120", "firefox120", "safari17"], logLevel: "warning" };
-/** Each HTML file, and the module that it starts with. */
+/** The entry module of each HTML file. */
 const PAGES = { "index.html": "app/main.ts", "embed.html": "embed/embed.ts" };
 /** Published as `lab/link.js`, for others to import. */
 const PUBLIC = "app/link.ts";
@@ -29,12 +29,15 @@ const { metafile } = await build({
   chunkNames: "[name]-[hash]",
   sourcemap: true,
   metafile: true,
-  // The glue stays a module of its own: after a trap it is imported once more, under another address.
+  // The glue stays a separate module so that it can be imported again, under a new URL, after a trap.
   external: ["../netsplit.js"],
 });
 const outputs = Object.entries(metafile.outputs);
 
-/** @param {string} name of a module @returns {{ file: string, imports: string[] }} its bundle, and those that this one imports */
+/**
+ * @param {string} name module name
+ * @returns {{ file: string, imports: string[] }} its bundle and the bundle's imports
+ */
 function bundleOf(name) {
   const [path, output] = outputs.find(([, { entryPoint }]) => entryPoint?.endsWith(name)) ?? [];
   if (!path || !output) throw new Error(`no bundle of ${name}`);
@@ -84,7 +87,11 @@ for (const [page, name] of Object.entries(PAGES)) {
   writeFileSync(path, await withStyles(html));
 }
 
-/** @param {string} html @returns {Promise<string>} with its style sheet in it, so that the first picture waits for nothing else; its policy allows that by the digest */
+/**
+ * Inlines the style sheet so that it does not delay the first paint. The CSP allows it by hash.
+ * @param {string} html
+ * @returns {Promise<string>}
+ */
 async function withStyles(html) {
   const [link = "", sheet = ""] = /<link rel="stylesheet" href="\.\/(.*?)" \/>/.exec(html) ?? [];
   const { outputFiles } = await build({ ...SHORT, entryPoints: [join(www, sheet)], write: false });

@@ -30,7 +30,7 @@ function page(markdown) {
       },
     })
     .replaceAll(/<h2>([\w -]+)</g, (_, title) => `<h2 id="${title.toLowerCase().replaceAll(" ", "-")}">${title}<`)
-    // What scrolls sideways must be reachable by keyboard.
+    // Horizontally scrolling blocks must be reachable by keyboard.
     .replaceAll(/<(pre|table)>/g, '<$1 tabindex="0">');
   return `<!doctype html>
 <html lang="en">

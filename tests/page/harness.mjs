@@ -6,7 +6,7 @@
  *
  *     const lab = laboratory();           // one server and one browser for this file
  *
- *     test("the story that must hold", async (t) => {
+ *     test("the expected behavior", async (t) => {
  *       const visit = await lab.visit(t, { size: sizes.phone, theme: "dark" });
  *       await visit.page.click("text=Crash the leader");
  *     });
@@ -54,7 +54,7 @@ const MIME = {
   ".wasm": "application/wasm",
 };
 
-/** Compressed files by their content's path: a host compresses a file once. */
+/** Cache of compressed files, by path. */
 const compressed = new Map();
 
 function compress(file, content) {
@@ -64,11 +64,10 @@ function compress(file, content) {
 }
 
 /**
- * Serves a folder as a static host does: the right type for each file, compressed with gzip, 404 for what is not
- * there, no fallback, no special headers.
- * @param [folder] what to serve; by default the built page
- * @param [base] the path below which it stands, with slashes at both ends
- * @returns the address of `base`
+ * Serves a folder like a static host: MIME types, gzip, 404 for missing files, no fallback, no special headers.
+ * @param [folder] defaults to the built page
+ * @param [base] URL prefix, with slashes at both ends
+ * @returns the URL of `base`
  */
 export async function serve(folder = DIST, base = BASE) {
   const server = createServer(async (request, response) => {
@@ -108,7 +107,7 @@ function browserPath() {
   return found;
 }
 
-/** Starts a headless Chromium that itself asks no one for anything. */
+/** Starts a headless Chromium without background networking. */
 export const launch = () =>
   chromium.launch({
     executablePath: browserPath(),
@@ -129,7 +128,7 @@ export const launch = () =>
 export function laboratory() {
   let site;
   let browser;
-  /** Profiles that nobody uses just now: one costs as much as all that the page does to start. */
+  /** Idle profiles for reuse. Creating one takes as long as the page's startup. */
   const free = new Map();
 
   before(async () => {
@@ -142,7 +141,6 @@ export function laboratory() {
   });
 
   return {
-    /** The address of the page. */
     get url() {
       return site.url;
     },
@@ -160,11 +158,11 @@ export function laboratory() {
      * @property {{ width: number, height: number }} [size] of the window; `sizes` has the usual ones
      * @property {"light" | "dark"} [theme]
      * @property {boolean} [calm] the visitor prefers reduced motion
-     * @property {boolean} [touch] a touch screen, as of a telephone
+     * @property {boolean} [touch] emulate a touch screen
      * @property {string} [locale] the language that the visitor's browser prefers
      * @property {boolean} [clock] the test lets time pass, with `page.clock`
      * @property {boolean} [started] false: do not wait for the laboratory to start
-     * @property {string[]} [sites] origins of other sites that take part in the story
+     * @property {string[]} [sites] origins of other sites that the test uses
      * @property {(page: import("playwright-core").Page) => Promise<void>} [prepare] done before the page is opened
      */
     async visit(t, options = {}) {
@@ -172,7 +170,7 @@ export function laboratory() {
       const profile = { hasTouch: options.touch ?? false, locale: options.locale ?? "en-US" };
       const unused = free.get(JSON.stringify(profile)) ?? [];
       free.set(JSON.stringify(profile), unused);
-      // A clock stays in its profile.
+      // A fake clock cannot be removed from a profile.
       const context = (!options.clock && unused.pop()) || (await browser.newContext(profile));
       if (options.clock) await context.clock.install();
       // An empty window keeps the browser's processes for the next visit.
@@ -201,17 +199,16 @@ export function laboratory() {
 
 /** The page in one window, and everything that went wrong in it. */
 class Visit {
-  /** What went wrong and was not expected, a line each. */
+  /** Unexpected errors, one line each. */
   complaints = [];
-  /** Addresses that the page asked for, in order. */
+  /** Requested URLs, in order. */
   requests = [];
   #expected = [];
 
-  /** @param origins of the sites that may be asked for something */
+  /** @param origins origins that the page may request */
   constructor(page, origins) {
-    /** Playwright's page: click, type, look. */
     this.page = page;
-    // Only for what never comes: nothing is late, however busy the machine is. Shorten it while you write a test.
+    // Generous, so that a busy machine causes no timeouts. Shorten it while writing a test.
     page.setDefaultTimeout(Number(process.env.NETSPLIT_WAIT_MS ?? 60_000));
     page.on("console", (message) => {
       if (message.type() !== "error") return;
@@ -220,7 +217,7 @@ class Visit {
     page.on("pageerror", (error) => this.#complain(`uncaught: ${error.stack ?? error}`));
     page.on("requestfailed", (request) => {
       const reason = request.failure()?.errorText ?? "";
-      // The page itself may change its mind, or its window may close.
+      // The page may cancel a request, or its window may close.
       if (!reason.includes("ERR_ABORTED")) this.#complain(`request failed: ${request.url()}: ${reason}`);
     });
     page.on("request", (request) => {
@@ -235,12 +232,12 @@ class Visit {
     if (!this.#expected.some((pattern) => pattern.test(what))) this.complaints.push(what);
   }
 
-  /** From now on a complaint that matches is part of the story (a panic on purpose). */
+  /** Allows matching errors from now on, such as a deliberate panic. */
   expectComplaint(pattern) {
     this.#expected.push(pattern);
   }
 
-  /** Waits until the page says that the laboratory runs. */
+  /** Waits until the page reports that the lab has started. */
   async started() {
     await this.page.waitForSelector(":root[data-lab=ready]", { state: "attached" }).catch((error) => {
       throw new Error(["the page did not start", ...this.complaints, error.message].join("\n"));
@@ -251,11 +248,11 @@ class Visit {
   async assertAccessible() {
     if (!(await this.page.evaluate(() => "axe" in window))) {
       const axe = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
-      // Evaluated by the debugger, which the page's security policy does not concern.
+      // Code evaluated through the debugger is exempt from the CSP.
       await this.page.evaluate(await readFile(axe, "utf8"));
     }
     const problems = await this.page.evaluate(async () => {
-      // Style sheets that others import axe would copy into the page, which the page's policy does not allow.
+      // axe would inline imported style sheets, which the CSP forbids.
       const preload = !document.querySelector("link[href*=embed-lab]");
       const { violations } = await window.axe.run(":root", { preload, resultTypes: ["violations"] });
       return violations.flatMap((violation) =>
@@ -270,11 +267,11 @@ class Visit {
    * @param t the test that ends
    */
   async end(t) {
-    // One more round trip: what the page said before it has then arrived.
+    // One more round trip flushes the page's pending messages.
     await this.page.evaluate(() => {}).catch(() => {});
     const [, ...opened] = this.page.context().pages();
     for (const page of opened) await page.close();
-    // Beside the assertion, because of a test that failed already only the first error is shown.
+    // Log them too, because a failed test shows only its first error.
     for (const complaint of this.complaints) t.diagnostic(complaint.split("\n", 1)[0]);
     assert.deepEqual(this.complaints, [], "the page complained");
   }

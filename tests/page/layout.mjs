@@ -1,7 +1,7 @@
 /**
- * What is wrong with where things stand in the window, whatever it shows.
- * @param [window] by touch whatever is pressed is as large as a finger
- * @returns a line for each fault
+ * Finds layout problems in the window.
+ * @param [window] with `touch`, targets must be finger-sized
+ * @returns one line per problem
  */
 export const misplaced = (page, { touch = false } = {}) =>
   page.evaluate((touch) => {
@@ -10,7 +10,7 @@ export const misplaced = (page, { touch = false } = {}) =>
     const layer = (each) =>
       each?.closest("dialog, [popover], .cut-sheet, .branch-sheet, netsplit-panel, netsplit-failure") ?? null;
     const above = document.querySelector("dialog[open], :popover-open, netsplit-failure:not([hidden])") !== null;
-    /** Whether a point is scrolled out of what shows the element. */
+    /** Whether a point is clipped by the element's scroll container. */
     const scrolledOut = (each, x, y) => {
       if (x < 0 || y < 0 || x >= innerWidth || y >= innerHeight) return true;
       for (let outer = each.parentElement; outer; outer = outer.parentElement) {
@@ -19,13 +19,13 @@ export const misplaced = (page, { touch = false } = {}) =>
       }
       return false;
     };
-    /** @param each what is seen at its middle */
+    /** The topmost element at the center of `each`. */
     const seenAt = (each) => {
       const { left, top, width, height } = each.getBoundingClientRect();
       const [x, y] = [left + width / 2, top + height / 2];
       return scrolledOut(each, x, y) ? null : document.elementFromPoint(x, y);
     };
-    /** @param seen whether something of the same layer lies over it */
+    /** Whether `seen` covers `each` within the same layer. */
     const covered = (each, seen) => seen !== null && !each.contains(seen) && !seen.contains(each) && layer(seen) === layer(each);
     const found = [];
     if (document.documentElement.scrollWidth > innerWidth) found.push("it scrolls sideways");
@@ -37,18 +37,18 @@ export const misplaced = (page, { touch = false } = {}) =>
       if (width === 0) continue;
       // Links within sentences are as high as their line.
       const inText = each.matches("a") && each.closest("p, li, dd");
-      // On a telephone the diagram's buttons share one row.
+      // On a phone, the diagram's buttons share one row.
       const wide = each.closest(".st-bar, .st-find") ? height : width;
       if (!inText && (touch ? Math.min(wide, height) < 43.5 : height < 24 && !each.closest("label")))
         found.push(`${name(each)} is small: ${Math.round(width)} x ${Math.round(height)}`);
       if (each.matches("netsplit-actions button, [role=tab]") && each.scrollWidth > each.clientWidth)
         found.push(`${name(each)} is cut off`);
       const seen = seenAt(each);
-      // Whatever sheet is open, the run can be paused.
+      // Playback controls must stay reachable while a sheet is open.
       if (each.matches("netsplit-time .play, netsplit-time .scrubber input") && !above && !each.contains(seen))
         found.push(`${name(each)} cannot be reached`);
       if (!covered(each, seen)) continue;
-      // What lies under the time's bar can be scrolled to.
+      // Content under the time bar must be reachable by scrolling.
       const before = scrollY;
       each.scrollIntoView({ block: "center" });
       const still = seenAt(each);

@@ -1,14 +1,12 @@
 /**
- * The states in which the page is looked at, by axe and by people: how to get into each from the page as it opens, and
- * back. They are walked in order, in one window.
- *
+ * UI states for axe checks and screenshots, each with steps to enter and leave it. They are visited in order, in one window.
  * @typedef {import("playwright-core").Page} Page
  * @typedef {{ name: string, enter: (page: Page) => Promise<void>, leave?: (page: Page) => Promise<void> }} State
  */
 
 const pressEscape = (page) => page.keyboard.press("Escape");
 
-/** @param page no dialog is there: one that is hidden takes keys until it is gone */
+/** Waits until all dialogs are removed. A hidden one still captures keys. */
 const gone = (page) => page.waitForFunction(() => !document.querySelector("dialog"));
 
 async function closeDialog(page, name) {
@@ -45,9 +43,9 @@ const tab = (name, ready = async () => {}) => ({
   },
 });
 
-/** @param page the story's next step, as its button does it */
+/** Performs the story's next step. */
 async function nextStep(page) {
-  // In a lecture hall there is no story: the lecturer does it by menu.
+  // Presentation mode has no story, so use the menu.
   if (await page.locator("button.primary").isVisible()) await page.locator("button.primary").click();
   else {
     await page.getByRole("button", { name: "Crash…", exact: true }).click();
@@ -56,7 +54,7 @@ async function nextStep(page) {
   await page.locator(".steps li.done").first().waitFor({ state: "attached" });
 }
 
-/** @param page where the row of branches is short, the way there is in the sheet with all of them */
+/** On small screens, the Compare button is in the sheet that lists all branches. */
 export async function openComparisons(page) {
   const button = page.locator("netsplit-branches [data-key=compare]");
   await button.waitFor({ state: "attached" });
@@ -64,7 +62,7 @@ export async function openComparisons(page) {
   await button.click();
 }
 
-/** What can be seen of one run of the default scenario. */
+/** The states of one run of the default scenario. */
 export const states = [
   { name: "opening", enter: async () => {} },
   {
@@ -112,7 +110,7 @@ export const states = [
   {
     name: "dialog why",
     enter: async (page) => {
-      // What was done by hand has no reason but that: the event after it does. Arrows are the toolbar's own while it has the focus.
+      // A user action has no explanation, so step to the next event. Blur the toolbar first, because it captures arrow keys.
       await page.evaluate(() => document.activeElement.blur());
       await page.keyboard.press("Shift+ArrowRight");
       await page.locator("netsplit-caption").getByRole("button", { name: "Why?" }).click();
@@ -207,7 +205,7 @@ export const states = [
   dialog("Scenarios", (page) => page.locator(".card img").first().waitFor({ state: "attached" })),
   dialog("Share", async (page) => {
     await page.getByText("Embed", { exact: true }).click();
-    // Out of view it loads nothing.
+    // The embed loads only when visible.
     await page.locator(".embed-preview iframe").scrollIntoViewIfNeeded();
     await page.frameLocator(".embed-preview iframe").locator("netsplit-stage canvas").waitFor();
   }),
@@ -245,7 +243,7 @@ export const states = [
   },
 ];
 
-/** @param page a violation: another scenario, played out */
+/** Plays another scenario up to its violation. */
 export async function violate(page) {
   await page.goto(new URL("#raft/even-majority", page.url()).href);
   await page.locator("netsplit-views [role=status]", { hasText: "Half is a majority" }).waitFor({ state: "attached" });

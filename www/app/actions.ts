@@ -10,7 +10,7 @@ import type { OpenRun } from "./run.ts";
 import type { Time } from "./time.ts";
 
 export class Actions {
-  /** Where branches part from the current one, while there are several. */
+  /** Fork navigation, available while there are several branches. */
   forks: { here(): string; jump(way: 1 | -1): void } | null = null;
 
   constructor(
@@ -20,7 +20,7 @@ export class Actions {
     private readonly time: Time,
   ) {}
 
-  /** Does what a step of the scenario offers, once, and plays until it is done; what played before goes on. */
+  /** Performs a step's action once and plays until the step is done. A run that was playing keeps playing. */
   async doStep(n: number) {
     const lab = this.run.need();
     const action = lab.steps()[n]?.action;
@@ -43,7 +43,7 @@ export class Actions {
     return (this.run.lab && currentBranchOf(this.run.lab)?.interventions.filter(({ at_us }) => at_us <= us)) ?? [];
   }
 
-  /** @param action as the plan writes it */
+  /** @param action in plan format */
   act(action: Action) {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
@@ -52,8 +52,8 @@ export class Actions {
   }
 
   /**
-   * Does several things as one: Undo takes them back together.
-   * @param told is said, too, if all were done
+   * Applies several actions as one undo step.
+   * @param told added to the caption if all succeed
    */
   actAll(actions: Action[], told?: string) {
     const lab = this.run.need();
@@ -67,7 +67,7 @@ export class Actions {
     else if (told) this.#add(told);
   }
 
-  /** Says one more sentence. */
+  /** Appends a sentence to the caption. */
   #add(text: string) {
     const caption = this.caption.current;
     this.caption.current = { ...caption, text: `${caption.text} ${text}` };

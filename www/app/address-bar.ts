@@ -6,17 +6,17 @@ import type { Settings } from "./preferences.ts";
 import type { OpenRun } from "./run.ts";
 
 export class AddressBar {
-  /** The address that was opened last: what lies over the page has one of its own. */
+  /** The last address opened. Overlays such as the catalog have their own address. */
   opened: string = "";
-  /** The address of the open run, which goes with it when it is left. */
+  /** The open run's hash, saved with the run when the user leaves it. */
   hash = "";
-  /** What could not be used of it. */
+  /** The invalid parts of the URL. */
   problems: Problem[] = [];
   /** Query parameters that other modules read: `stage/second-view.ts`, an embed. */
   readElsewhere = ["beside"];
-  /** Whether what the query says of the look has been read: it is written from then on. */
+  /** Whether the query's view settings have been read. They are not written before that. */
   lookRead = false;
-  /** Whether back and forward are minded by the comparison itself: from the first one on. */
+  /** Whether the comparison module handles Back and Forward. True after the first comparison. */
   followsComparison = false;
 
   constructor(
@@ -26,7 +26,7 @@ export class AddressBar {
     private readonly showNotice: (look?: LookQuery) => void,
   ) {}
 
-  /** Whether the address is that of the open run. */
+  /** Whether the URL points to the open run. */
   get addressed() {
     return this.hash === this.opened && this.opened === location.hash;
   }
@@ -41,7 +41,7 @@ export class AddressBar {
     this.showNotice(look);
   }
 
-  /** How the address wants a run to be looked at; what once stood in the query, and no server need see, goes where it belongs. */
+  /** Reads the view settings from the URL, and moves a legacy `compare` parameter to the hash, which servers do not see. */
   readLook() {
     const read = parseLook(location.search, this.readElsewhere);
     const { compare } = read.look;
@@ -50,7 +50,7 @@ export class AddressBar {
     return read;
   }
 
-  /** Enters in the address how the run is looked at, as far as that is not what it would be by itself. */
+  /** Writes the non-default view settings to the URL. */
   writeLook() {
     if (!this.lookRead) return;
     const { theme, present } = this.settings.values;
@@ -70,10 +70,7 @@ export class AddressBar {
     history.replaceState(state, "", `${location.pathname}${search}${location.hash}`);
   }
 
-  /**
-   * The link of the open run takes the place of its address.
-   * @param entry push: in an entry of its own
-   */
+  /** Sets the URL to the open run's link. `push` creates a new history entry. */
   enterLink(hash: string, { state = history.state, push = false }: { state?: unknown; push?: boolean } = {}) {
     const address = location.pathname + location.search + hash;
     try {
@@ -81,7 +78,7 @@ export class AddressBar {
       else history.replaceState(state, "", address);
       this.hash = this.opened = hash;
     } catch {
-      // A browser that takes no more of them for now: the next one will do.
+      // The browser is throttling history updates. The next update will catch up.
     }
   }
 }

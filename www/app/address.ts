@@ -1,7 +1,6 @@
 /**
- * The address. Behind `#` stands what is open: in words (`#raft/leader-crash?seed=7`), or a link that carries a whole run
- * (`#v1....`, see link.ts), or two that are compared (`#v1....*v1....`). Behind `?` stands how it is looked at:
- * `?view=log&tab=events&filter=S3&theme=dark`.
+ * URL parsing and formatting. The hash names a scenario (`#raft/leader-crash?seed=7`), a whole run (`#v1....`, see link.ts) or
+ * two compared runs (`#v1....*v1....`). The query holds view settings: `?view=log&tab=events&filter=S3&theme=dark`.
  */
 
 import type { Level } from "../netsplit.js";
@@ -9,40 +8,37 @@ import { LANGUAGES } from "../ui/language.ts";
 import type { Tab } from "./look.ts";
 
 type Address = {
-  /** Its id, or null where none is named. */
+  /** The scenario id, or null if the URL has none. */
   scenario: string | null;
   /** Decimal digits, or null for the scenario's own. */
   seed: string | null;
   problems: Problem[];
 };
 
-/**
- * Of an address: a name that nobody knows, or what stands there in place of a known value, or the scenario of a link that
- * cannot be opened; `ui/notice.ts` says it.
- */
+/** An unknown parameter, an invalid value, or the scenario of a broken link. `ui/notice.ts` reports it. */
 export type Problem = { name: string; value?: string; known?: readonly string[] };
 
 export type LookQuery = {
   view: string | null;
   tab: Tab | null;
   level: Level | null;
-  /** Of the list of events. */
+  /** The event list's filter. */
   filter: string | null;
   theme: "light" | "dark" | null;
-  /** What the lab names so; several nodes as `node:0,3`. */
+  /** An item id. Several nodes are written `node:0,3`. */
   select: string | null;
   /** Presentation mode. */
   present: "1" | null;
-  /** Two branches as links, as the page once wrote them: now they stand behind `#`. */
+  /** Legacy form of two compared links, which are now in the hash. */
   compare?: string;
 };
 
-/** The scenario that opens where none is named: the page tells it, as it holds the picture of it. */
+/** The default scenario. It comes from the HTML, which contains its opening picture. */
 export const HOME = document.documentElement.dataset.home ?? "";
 export const SEED_MAX = 2n ** 64n - 1n;
-/** What the query may say; an empty list means any text. */
+/** Allowed values of each query parameter. An empty list allows any text. */
 const LOOKS: Record<string, string[]> = {
-  // The lab knows which of them a run has.
+  // The available views depend on the run.
   view: [],
   tab: ["inspect", "events", "properties", "faults", "rules", "settings"],
   level: ["story", "protocol", "everything"],
@@ -50,24 +46,24 @@ const LOOKS: Record<string, string[]> = {
   theme: ["light", "dark"],
   select: [],
   present: ["1"],
-  // Spoken before anything is said: see ui/language.ts.
+  // Applied before any text is shown; see ui/language.ts.
   lang: Object.keys(LANGUAGES),
   compare: [],
 };
 
-/** Between the links of two branches that are compared, A and B. `#A*B` is seen from A, `#A*B*` from B. */
+/** Separates the links of two compared branches. `#A*B` is seen from A, `#A*B*` from B. */
 export const BETWEEN = "*";
 
-/** The address of the branch that one looks from, if that is of two. */
+/** Reduces a comparison's hash to the link of the current branch. */
 export function alone(hash: string): string {
   const [a = "", b, fromB] = hash.split(BETWEEN);
   return fromB === undefined ? a : `#${b}`;
 }
 
-/** Whether it is a link that carries a run. */
+/** Whether the hash encodes a whole run. */
 export const isLink = (hash: string) => /^#v\d+\./.test(hash);
 
-/** The address of the catalogue, which lies over the page and leaves the run alone. */
+/** The hash of the catalog overlay. Opening it keeps the run. */
 export const CATALOGUE = "#scenarios";
 
 export const isCatalogue = (hash: string) => hash === CATALOGUE || hash.startsWith(`${CATALOGUE}?`);
@@ -104,7 +100,7 @@ export function parseLook(search: string, elsewhere: string[] = []): { look: Loo
     if (elsewhere.includes(name)) continue;
     const known = Object.hasOwn(LOOKS, name) ? LOOKS[name] : undefined;
     if (!known) problems.push({ name });
-    // A language may be that of a country: `de-AT`.
+    // A language tag may include a region: `de-AT`.
     else if (known.length === 0 || known.includes(name === "lang" ? value.replace(/-.*/, "") : value)) look[name] = value;
     else problems.push({ name, value, known });
   }
@@ -112,13 +108,13 @@ export function parseLook(search: string, elsewhere: string[] = []): { look: Loo
 }
 
 /**
- * The query with another look; parameters that the lab does not know stay as they are.
- * @param look null: as it is by itself
+ * Updates the query's view settings and keeps unknown parameters.
+ * @param look a null value restores the default
  */
 export function formatLook(search: string, look: Partial<LookQuery> | { compare: null } | { beside: string | null }) {
   const query = new URLSearchParams(search);
   for (const [name, value] of Object.entries(look)) {
-    // In this order, whatever came first.
+    // Delete first to get a stable parameter order.
     query.delete(name);
     if (value !== null) query.append(name, value);
   }
@@ -130,7 +126,7 @@ export function formatAddress(scenario: string, seed: string | null) {
   return `#${scenario}${seed === null ? "" : `?seed=${seed}`}`;
 }
 
-/** A link to it that is one for every reader: with its path, it is no jump within the page. */
+/** Includes the path, so that the link is not mistaken for an in-page anchor. */
 export function linkTo(scenario: string) {
   return `${location.pathname}${location.search}${formatAddress(scenario, null)}`;
 }

@@ -83,7 +83,7 @@ export class App {
     return this.run.lab;
   }
 
-  /** Loads the wasm and opens what the address names. */
+  /** Loads the wasm and opens the run in the URL. */
   async start() {
     this.navigation.readAddress();
     try {

@@ -2,7 +2,7 @@
 
 import type { Branch, Lab } from "../netsplit.js";
 
-/** As they were read last. */
+/** Cached branches of each lab. */
 const read: WeakMap<Lab, Branch[]> = new WeakMap();
 
 export function branchesOf(lab: Lab) {
@@ -12,7 +12,7 @@ export function branchesOf(lab: Lab) {
   return branches;
 }
 
-/** What was read is no longer so. */
+/** Invalidates the cache. */
 export const forgetBranches = (lab: Lab) => read.delete(lab);
 
 export const currentBranchOf = (lab: Lab) => branchesOf(lab).find((branch) => branch.current);

@@ -8,20 +8,20 @@ import type { OpenRun } from "./run.ts";
 export type Caption = { text: string; event: EventRow | null; verdict: VerdictRow | null };
 
 const CAPTION_MS_MIN = 1500;
-/** The same for what weighs more: so that it is heard, too (`story/caption.ts`). */
+/** Minimum display time of a priority caption, long enough to be announced (`story/caption.ts`). */
 const WEIGHTY_MS_MIN = 2500;
-/** Among so many story events of a frame the one is found that weighs more. */
+/** How many story events per frame are scanned for a priority event. */
 const FRAME_EVENTS_MAX = 8;
 
 export class Captions {
   current: Caption = { text: "", event: null, verdict: null };
   #captionSince = 0;
-  /** The newest story event that the caption has not yet had time for. */
+  /** The newest story event waiting to be shown. */
   #waiting: EventRow | null = null;
   #violations = 0;
   /** The event last shown as a user action. */
   #lastAction: EventRow | null = null;
-  /** The story event that was played or told last. */
+  /** The last story event played or shown. */
   #played = 0;
 
   constructor(
@@ -46,9 +46,9 @@ export class Captions {
   }
 
   /**
-   * A story event was played: it is told when the caption has stood long enough or weighs less, or now. A lighter one does not
-   * take the place of what waits.
-   * @param event null: whatever still waits
+   * Queues a story event. It is shown once the current caption has had its time, or immediately if it has priority or `now` is
+   * set. It never replaces a queued event of higher priority.
+   * @param event null to process only the queued event
    */
   tellSoon(event: EventRow | null, now: boolean) {
     if (event) {
@@ -74,23 +74,23 @@ export class Captions {
     return event !== null && (event === this.#lastAction || event.weighty);
   }
 
-  /** Whether the caption says what a reader waits for, and could not be read yet: then it stays. */
+  /** Whether a priority caption still needs time to be read. */
   get isUnread() {
     return this.#weighs(this.current.event) && !this.#stood;
   }
 
-  /** Whether the caption could be read. */
+  /** Whether the caption has been shown long enough to read. */
   get #stood() {
     const { event, verdict } = this.current;
     return this.#stands >= (verdict || this.#weighs(event) ? WEIGHTY_MS_MIN : CAPTION_MS_MIN);
   }
 
-  /** For how long it stands, milliseconds. */
+  /** How long the caption has been shown, in milliseconds. */
   get #stands() {
     return performance.now() - this.#captionSince;
   }
 
-  /** The last event up to the cursor. */
+  /** Shows the last event up to the cursor. */
   tellLatest(level: "story" | "everything" = "story") {
     const event = this.run.need().recentEvents(level, 1).at(-1);
     if (event) this.tell(event);
@@ -134,8 +134,9 @@ export class Captions {
   }
 
   /**
-   * @param again what a comparison does once it can
-   * @returns null after saying why not, or when
+   * Unwraps a result.
+   * @param again retried once the compared branch has caught up
+   * @returns null after reporting the error or the delay
    */
   accept<T>(result: Result<T>, again?: () => void): { value: T } | null {
     if (result.ok) return { value: result.value };

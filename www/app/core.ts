@@ -1,10 +1,9 @@
 /**
- * The way to the wasm: loads it, opens runs in it, and notices when it stops.
+ * Loads the wasm, opens runs in it and detects crashes.
  *
- * A panic reports itself, wherever it happens: in a call, in a later slice of a promise, in a finalizer. Every call of a Lab
- * is total, so whatever is thrown by one is a trap, too. After either that instance is lost: it is reported once, no call
- * reaches it any more, the promises that it owes end, and callers unwind with {@link Stopped}. A fresh instance is a fresh
- * import of the glue, under an address of its own.
+ * Panics are reported wherever they occur: in a call, an async task or a finalizer. Lab methods never throw, so any exception
+ * from one is a trap. Either kills the instance: the failure is reported once, further calls are blocked, pending promises are
+ * rejected, and callers unwind with {@link Stopped}. Importing the glue under a new URL creates a fresh instance.
  */
 
 import type { Lab, PanicReport, Result, TraceFile, TraceOptions } from "../netsplit.js";
@@ -16,12 +15,12 @@ export type Source = Parameters<typeof Lab.open>[0];
 
 export type OnTrap = (error: unknown, report: PanicReport | null) => void;
 
-/** Thrown through the page's own code after a trap; says nothing new, and is not shown. */
+/** Unwinds the page's code after a trap. Never shown to the user. */
 export class Stopped extends Error {}
 
 /** One instance of the wasm. */
 export class Core {
-  /** @param again which instance it is */
+  /** @param again the instance number */
   constructor(glue: Glue, again: number, onTrap: OnTrap) {
     this.#glue = glue;
     this.#again = again;
@@ -33,11 +32,11 @@ export class Core {
   #glue;
   #again;
   #onTrap;
-  /** After a trap: nothing may be asked of this instance. */
+  /** Set after a trap. The instance must not be called again. */
   #stopped = false;
-  /** A panic was reported whose trap is still on its way through the page's code. */
+  /** A panic was reported, and its trap is still unwinding. */
   #falling = false;
-  /** How to end the promises that are under way. */
+  /** Reject functions of the pending promises. */
   #owed: Set<(reason: unknown) => void> = new Set();
 
   /** Loads the wasm. `again` is 0 for the first instance; every other number is an instance of its own. */
@@ -50,7 +49,7 @@ export class Core {
     return core;
   }
 
-  /** Hands the texts of the page's language on to the wasm. */
+  /** Passes the current language's texts to the wasm. */
   learn() {
     const code = language();
     if (code !== "en") this.#guard(() => this.#glue.addLanguage(code, labTexts()));
@@ -61,34 +60,34 @@ export class Core {
     return this.#guard(() => this.#glue.scenarios(language()));
   }
 
-  /** The shelves on which systems offer theirs. */
+  /** The catalog shelves that the systems declare. */
   shelves() {
     return this.#guard(() => this.#glue.shelves(language()));
   }
 
-  /** A seed that nobody has chosen. */
+  /** A random seed. */
   freshSeed() {
     return this.#guard(() => this.#glue.freshSeed());
   }
 
-  /** Opens a run. What is wrong with the source is a value, not an exception. */
+  /** Opens a run. An invalid source returns an error and does not throw. */
   open(source: Source): Result<Lab> {
     const opened = this.#guard(() => this.#glue.Lab.open(source, { lang: language() }));
     return opened.ok ? { ok: true, value: this.#guarded(opened.value) } : opened;
   }
 
-  /** Begins to read a file of another program. */
+  /** Starts importing a trace file. */
   beginTrace(options: TraceOptions): Result<TraceFile> {
     const begun = this.#guard(() => this.#glue.TraceFile.begin(options));
     return begun.ok ? { ok: true, value: this.#guarded(begun.value) } : begun;
   }
 
-  /** What is wrong with it. */
+  /** Validates a trace pattern. */
   checkPattern(which: "parser" | "delimiter", pattern: string) {
     return this.#guard(() => this.#glue.checkPattern(which, pattern, language()));
   }
 
-  /** The same, with every call guarded. */
+  /** Wraps every method to detect traps. */
   #guarded<T extends object>(lab: T): T {
     return new Proxy(lab, {
       get: (target, name) => {
@@ -114,7 +113,7 @@ export class Core {
     return result instanceof Promise ? (this.#owe(result) as T) : result;
   }
 
-  /** The same, which also ends when the instance stops. */
+  /** Wraps a promise so that it rejects if the instance crashes. */
   #owe(promise: Promise<unknown>): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#owed.add(reject);
@@ -128,13 +127,13 @@ export class Core {
     });
   }
 
-  /** Told from within the panic: nothing of the wasm may be called. */
+  /** Runs inside the panic hook, so it must not call the wasm. */
   #panicked(report: PanicReport) {
     this.#falling = true;
     this.#stop(new Error(report.message), report);
   }
 
-  /** What no caller of the page catches: a trap in a task of the wasm's own. */
+  /** Handles uncaught traps from the wasm's own async tasks. */
   #escaped = (event: ErrorEvent) => {
     const { error } = event;
     if (!(error instanceof WebAssembly.RuntimeError)) return;

@@ -3,7 +3,7 @@
 import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
 
-/** Where every button needs the lab; elsewhere it is marked. */
+/** Regions in which every button needs the lab. Other buttons are marked individually. */
 const NEEDS_LAB = ["netsplit-story", "netsplit-actions", "netsplit-time"].map((part) => `${part} button`).join();
 const MARKED = "button[data-key=share]";
 
@@ -25,7 +25,7 @@ export function pressEarly(app: App) {
     stop();
     removeEventListener("click", keep, { capture: true });
     if (!pressed) return;
-    // The lab may have made it anew; and one that says something else by now has nothing left to do, as Play, where the run plays by itself.
+    // The button may have been rebuilt. Skip it if its label changed, as Play does on autoplay.
     const { key } = pressed.dataset;
     const now = pressed.isConnected ? pressed : (document.querySelector(`button[data-key="${key}"]`) as HTMLElement | null);
     if (now && nameOf(now) === label) now.click();

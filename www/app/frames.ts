@@ -29,8 +29,8 @@ export class Frames {
   constructor(private readonly driver: Driver) {}
 
   /**
-   * Calls `listener` in the next frame after one of these changes; with `slow`, a few times a second while playing.
-   * @returns stops it
+   * Calls `listener` in the frame after any of these changes. `slow` limits it to a few calls a second during playback.
+   * @returns a function that unsubscribes
    */
   on(changes: Change[], listener: () => void, { slow = false }: { slow?: boolean } = {}): () => void {
     const entry = { changes, listener, slow, due: false, stopped: false };
@@ -64,7 +64,7 @@ export class Frames {
     const changes = this.#changes;
     this.#changes = new Set();
     for (const entry of this.#listeners) {
-      // One that was called before it may have ended this one: a tab that makes room for another.
+      // An earlier listener may have removed this one, for example by switching tabs.
       if (entry.stopped) continue;
       entry.due ||= entry.changes.some((change) => changes.has(change));
       if (!entry.due || (entry.slow && !slowNow && !changes.has("open"))) continue;

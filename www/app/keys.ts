@@ -1,6 +1,6 @@
 /**
- * Keys that work anywhere in the lab. They are off where keys mean something else: in fields, in menus, in dialogs; and
- * Space and Enter belong to the button that has the focus. Display switches the single ones off.
+ * Global keyboard shortcuts. They are disabled in fields, menus and dialogs, and a focused button keeps Space and Enter.
+ * Single-key shortcuts can be turned off under Display.
  */
 
 import { openRequest } from "../stage/request.ts";
@@ -25,7 +25,7 @@ const holdsOn = (app: App, event: KeyboardEvent) =>
 
 function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
   if (event.altKey) return false;
-  // A trace of another program cannot be played or changed.
+  // An imported trace cannot be played or changed.
   if (app.runs.trace && !["d", "?"].includes(event.key.toLowerCase())) return false;
   if (event.ctrlKey || event.metaKey) {
     if (event.key.toLowerCase() !== "z" || event.shiftKey) return false;
@@ -46,7 +46,7 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
       // Several events may happen at time 0: the start is before the first.
       void (event.key === "Home" ? app.time.seekEvent(0) : app.time.seekTime(app.lab?.cursor().end_us ?? 0));
       return true;
-    // What the clickers of lecturers send. Elsewhere these keys scroll.
+    // Presentation clickers send these keys. Otherwise they scroll.
     case "PageUp":
     case "PageDown":
       if (!app.settings.values.present) return false;
@@ -100,7 +100,7 @@ function toEvidence(app: App) {
   else app.caption.say(t("No property is violated at this moment."));
 }
 
-/** Esc leaves one thing at a time: mode, several that are selected, panel, selection. Menus and dialogs close themselves. */
+/** Each Esc dismisses one thing: mode, multiple selection, panel, selection. Menus and dialogs close themselves. */
 function leave(app: App) {
   if (app.look.cut) app.look.endCut();
   else if (app.look.sight.chosen.size > 0 || app.look.sight.choosing) app.look.chooseNone();

@@ -1,10 +1,10 @@
 /**
- * Links as text: `#v1.` and base64url(deflate-raw(packed)), where the packed form is what `lab.link()` gives.
+ * Encodes links as `#v1.` plus base64url(deflate-raw(packed)), where `packed` comes from `lab.link()`.
  *
- * The compressed bytes begin with a stored block that holds the head of the packed form (version, and length of the text in
- * three bytes): it can be read without inflating, so that even a link that was cut off tells how long it was; and which
- * scenario it is of, if that came through. Nothing here throws: what is wrong with a text is a value, with the character
- * where it is wrong.
+ * The stream starts with an uncompressed block holding the header: the version and a three-byte text length. So even a truncated
+ * link reveals its original length, and its scenario if that part survived.
+ *
+ * Nothing here throws. Errors are returned with the character position.
  */
 
 import { t } from "../ui/language.ts";
@@ -13,26 +13,26 @@ import { count } from "../ui/words.ts";
 type Wrong = { code: string; place: string; message: string; hint: string };
 
 type Unpacked = {
-  /** Its id. */
+  /** The scenario id. */
   scenario: string | null;
 } & ({ ok: true; value: Uint8Array<ArrayBuffer> } | { ok: false; error: Wrong });
 
 export const PREFIX = "#v1.";
-/** Longest packed form that is unfolded, bytes: as much as the lab reads (`tests/links/`). */
+/** Maximum decompressed size in bytes. Matches the lab's limit (`tests/links/`). */
 const PACKED_MAX = 1 << 18;
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const HEAD = 4;
 /** A stored block of `HEAD` bytes that is not the last. */
 const STORED = [0, HEAD, 0, 0xff - HEAD, 0xff];
-/** Longest stored block, bytes: `...block` stays far below what a call takes. */
+/** Maximum stored block size in bytes. Keeps `...block` well below the argument limit. */
 const BLOCK_MAX = 1 << 14;
-/** In so many bytes stands the scenario's id, if there is one. */
+/** The scenario id, if any, is within this many leading bytes. */
 const BEGINNING = 64;
-/** In so many compressed bytes that beginning stands. */
+/** Compressed bytes needed to decode `BEGINNING`. */
 const LOOKED_AT = 1024;
-/** They have so many letters. */
+/** `LOOKED_AT` in base64 characters. */
 const BEGINNING_LETTERS = Math.ceil((LOOKED_AT * 4) / 3);
-/** So much goes into a stream at a time, bytes: it may unfold to a thousand times as much before anybody can look. */
+/** Input chunk size in bytes. A chunk can inflate a thousandfold before the size check runs. */
 const PIECE = 1024;
 
 /** The text of a link, with its `#`. */
@@ -40,7 +40,7 @@ export async function textOf(packed: Uint8Array): Promise<string> {
   return textWith(packed, await through(packed.subarray(HEAD), new CompressionStream("deflate-raw"), Infinity));
 }
 
-/** The same at once, for a page that is being left: longer, for nothing of it is compressed. */
+/** Synchronous, uncompressed `textOf`, for page unload. */
 export function textNow(packed: Uint8Array) {
   const content = packed.subarray(HEAD);
   const blocks = Math.max(1, Math.ceil(content.length / BLOCK_MAX));
@@ -53,7 +53,7 @@ export function textNow(packed: Uint8Array) {
   return textWith(packed, Uint8Array.from(bytes));
 }
 
-/** @param packed whose head stands before what is compressed of it */
+/** Encodes the header of `packed`, followed by the deflated `content`. */
 function textWith(packed: Uint8Array, content: Uint8Array) {
   const size = STORED.length + HEAD + content.length;
   const length = PREFIX.length + Math.ceil((size * 4) / 3);
@@ -63,7 +63,7 @@ function textWith(packed: Uint8Array, content: Uint8Array) {
   return PREFIX + toBase64(bytes);
 }
 
-/** @param hash the part of an address from its `#` on */
+/** @param hash the URL fragment, including `#` */
 export async function packedOf(hash: string): Promise<Unpacked> {
   const [, version] = /^#v(\d+)\./.exec(hash) ?? [];
   if (version !== undefined && version !== "1") {
@@ -72,7 +72,7 @@ export async function packedOf(hash: string): Promise<Unpacked> {
   }
   if (version === undefined)
     return wrong("link-text", 1, t("This is not a link to a run."), null, t("A link begins with {start}", { start: PREFIX }));
-  // Of a link with the wrong length nothing more is read, however long it is.
+  // Check the declared length before decoding the rest.
   const beginning = fromBase64(hash.slice(0, PREFIX.length + BEGINNING_LETTERS));
   const whole = typeof beginning === "number" ? 0 : announced(beginning);
   if (typeof beginning !== "number" && whole > hash.length) {
@@ -108,8 +108,8 @@ export async function packedOf(hash: string): Promise<Unpacked> {
 }
 
 /**
- * @param at a character, from 1
- * @param scenario its id, where it is known
+ * @param at 1-based character position
+ * @param scenario the scenario id, if known
  */
 function wrong(
   code: string,
@@ -123,18 +123,15 @@ function wrong(
   return { ok: false, error: { code, place: `character ${at}`, message, hint }, scenario };
 }
 
-/**
- * The scenario's id.
- * @param packed the form that the lab makes, or its beginning
- */
+/** Extracts the scenario id from a packed link or a prefix of one. */
 function scenarioOf(packed: ArrayLike<number>): string | null {
   const bytes = Array.from({ length: Math.min(packed.length, BEGINNING) }, (_, at) => packed[at] ?? 0);
-  // It stands first in links of every version, before it a few bytes that are no letters.
+  // In every link version the id comes first, after a few non-letter bytes.
   const [, id = null] = /^[^a-z]{1,3}([a-z]+\/[a-z0-9-]+)[^a-z0-9-]/.exec(String.fromCharCode(...bytes.slice(HEAD))) ?? [];
   return id;
 }
 
-/** @param bytes a link that is cut off or damaged */
+/** Recovers the scenario id from a truncated or corrupt link. */
 async function scenarioIn(bytes: Uint8Array): Promise<string | null> {
   const { writable, readable } = new DecompressionStream("deflate-raw");
   const [writer, reader] = [writable.getWriter(), readable.getReader()];
@@ -144,11 +141,11 @@ async function scenarioIn(bytes: Uint8Array): Promise<string | null> {
   };
   void read().catch(() => {});
   try {
-    // Byte by byte, and never to its end: what has come out of a stream is lost when it fails.
+    // Feed single bytes and never close the stream, because an error discards its buffered output.
     for (let at = 0; at < Math.min(bytes.length, LOOKED_AT) && found.length < BEGINNING; at++)
       await writer.write(new Uint8Array(bytes.slice(at, at + 1)));
   } catch {
-    // Here it is damaged.
+    // Reached the corrupt part.
   }
   void reader.cancel().catch(() => {});
   return scenarioOf(found);
@@ -156,14 +153,14 @@ async function scenarioIn(bytes: Uint8Array): Promise<string | null> {
 
 class TooLong extends Error {}
 
-/** @param most bytes that may come out */
+/** @param most output limit in bytes */
 async function through(bytes: Uint8Array, stream: CompressionStream | DecompressionStream, most: number) {
   const writer = stream.writable.getWriter();
   const write = async () => {
     for (let at = 0; at < bytes.length; at += PIECE) await writer.write(new Uint8Array(bytes.subarray(at, at + PIECE)));
     await writer.close();
   };
-  // What fails on the way in is noticed where it comes out.
+  // Write errors also surface on the read side.
   const written = write().catch(() => {});
   const reader = stream.readable.getReader();
   const chunks: Uint8Array[] = [];
@@ -188,7 +185,7 @@ async function through(bytes: Uint8Array, stream: CompressionStream | Decompress
   return whole;
 }
 
-/** How long the text was when it was made; 0 if the bytes do not say so. */
+/** The text length declared in the header, or 0 if there is none. */
 function announced(bytes: Uint8Array): number {
   if (!STORED.every((byte, at) => bytes[at] === byte)) return 0;
   const [low = 0, middle = 0, high = 0] = bytes.subarray(STORED.length + 1, STORED.length + HEAD);
@@ -206,7 +203,7 @@ function toBase64(bytes: Uint8Array) {
   return text;
 }
 
-/** The bytes, or the position of the character that means none. */
+/** Returns the bytes, or the position of an invalid character. */
 function fromBase64(hash: string): Uint8Array | number {
   const values = new Map([...LETTERS].map((letter, value) => [letter, value]));
   const bytes = new Uint8Array(Math.floor(((hash.length - PREFIX.length) * 3) / 4));

@@ -1,4 +1,4 @@
-/** How the run is looked at: view, selection, panel, and the cut that is being drawn. */
+/** View state: view, selection, panel, and the partition being edited. */
 
 import type { Level, Result, VerdictRow, ViewName } from "../netsplit.js";
 import type { Captions } from "./caption.ts";
@@ -20,20 +20,20 @@ export type CutMode = {
 
 export class Look {
   view: ViewName = "cluster";
-  /** What is selected, as the lab names it: `node:0`, `message:...`. */
+  /** The selected item's id: `node:0`, `message:...`. */
   selected: string | null = null;
   hovered: string | null = null;
-  /** How the stage is looked at. */
+  /** The stage's view state. */
   sight = new Sight();
   tab: Tab | null = null;
   lastTab: Tab = "events";
-  /** Whether the focus goes to a panel that opens. */
+  /** Whether the panel takes the focus when it opens. */
   tabFocus = true;
   /** How much detail the list of events shows. */
   level: Level = "story";
-  /** Which events are in it, and what is sought among them: see details/event-filter.ts. */
+  /** The event list's filter and search text; see details/event-filter.ts. */
   filter = "";
-  /** The picture of a view that draws itself, as SVG; null while another is shown. */
+  /** Exports the diagram as SVG. Null while another view is shown. */
   diagram: ((size: { width: number; height: number }) => Result<string> | null) | null = null;
   cut: CutMode | null = null;
 
@@ -54,26 +54,20 @@ export class Look {
     return this.settings.values.layout;
   }
 
-  /** The node that is selected. */
   get selectedNode() {
     const [kind, id] = this.selected?.split(":") ?? [];
     return kind === "node" ? Number(id) : null;
   }
 
-  /**
-   * Another scenario has other nodes: nobody wants the events of these any more.
-   * @param scenario its id
-   */
+  /** Clears the event list's node filter when the scenario changes. */
   forgetNodes(scenario: string) {
     if (this.run.scenario && this.run.scenario.id !== scenario) this.filter = this.filter.replace(/^node:[\d,]+ ?/, "");
   }
 
-  /** The message that is selected. */
   get selectedMessage() {
     return this.selected?.startsWith("message:") ? this.selected.slice("message:".length) : null;
   }
 
-  /** What a painter needs to know. */
   paintOptions({ width, height, dpr }: { width: number; height: number; dpr: number }) {
     const islands = this.cut ? islandsOf(this.cut) : undefined;
     return {
@@ -96,14 +90,14 @@ export class Look {
     this.frames.changed("look");
   }
 
-  /** Selects no more than one node. */
+  /** Clears the multiple selection. */
   chooseNone() {
     this.sight.chosen = new Set();
     this.sight.choosing = false;
     this.frames.changed("look");
   }
 
-  /** What is selected, as the address names it: of several nodes all, `node:0,3`, the one that is inspected first. */
+  /** The selection in URL form. Several nodes are `node:0,3`, the inspected one first. */
   get selection() {
     const { selected, selectedNode } = this;
     return selected && [selected, ...[...this.sight.chosen].filter((node) => node !== selectedNode)].join();
@@ -120,7 +114,7 @@ export class Look {
     this.frames.changed("look");
   }
 
-  /** @param focus whether the focus goes along */
+  /** @param focus whether to focus the panel */
   openPanel(tab: Tab | null, focus = true) {
     this.tab = tab;
     this.tabFocus = focus;
@@ -128,7 +122,6 @@ export class Look {
     this.frames.changed("panel");
   }
 
-  /** @param level how much detail the list of events shows */
   setLevel(level: Level) {
     this.level = level;
     this.frames.changed("look");
@@ -149,7 +142,6 @@ export class Look {
     this.frames.changed("mode", "look");
   }
 
-  /** Shows the evidence of its violation. */
   async showEvidence(verdict: VerdictRow) {
     const { witness } = verdict;
     if (!witness) return;
@@ -164,7 +156,7 @@ export class Look {
     if (this.tab !== "properties") this.openPanel("properties", this.tab !== null);
   }
 
-  /** What the lab says of a view: what it shows a part of. */
+  /** The lab's description of a view. */
   viewText(view: ViewName = this.view) {
     return this.run.system?.view_texts.find(({ id }) => id === view);
   }

@@ -1,4 +1,4 @@
-/** Starts the page: defines its elements, loads the lab, opens what the address names. */
+/** Entry point: defines the elements, loads the lab and opens the run in the URL. */
 
 // First, because every other element asks the root for the App.
 import "./root.ts";

@@ -42,7 +42,7 @@ export class Navigation {
     document.addEventListener("click", (event) => this.#followLink(event));
   }
 
-  /** Opens what the address names, as it says. */
+  /** Opens the URL's run with its view settings. */
   async begin() {
     const { look, problems } = this.address.readLook();
     if (look.theme) this.settings.override("theme", look.theme);
@@ -53,7 +53,7 @@ export class Navigation {
     await this.openAddress();
     // The user may have navigated meanwhile. The view settings then apply to the run that opens there.
     await opened;
-    // Nobody has asked for the focus.
+    // Do not move the focus on page load.
     if (look.tab) this.look.openPanel(look.tab, false);
     await this.#lookAt(look, problems);
     this.address.lookRead = true;
@@ -69,7 +69,7 @@ export class Navigation {
     const { hash } = location;
     const address = this.address.opened;
     if (isCatalogue(hash) || hash === address) return;
-    // Another entry of the run that is open, or of one that is kept: what was done in it since stays.
+    // If the entry belongs to the open run or a saved one, reuse that run to keep later actions.
     const n = this.run.lab && state?.since === performance.timeOrigin ? state.run : null;
     const kept = this.runs.saved.find((run) => run.n === n);
     if (kept || n === this.run.n) this.address.opened = hash;
@@ -78,7 +78,7 @@ export class Navigation {
     if (state?.since && this.address.addressed && hash === location.hash) await this.#lookAt(look);
   }
 
-  /** What of a look belongs to the run. */
+  /** Applies the view settings that depend on the run. */
   async #lookAt(look: LookQuery, problems: Problem[] = []) {
     const known = this.run.system?.views.find((each) => each === look.view);
     await Promise.all([this.address.report(problems, look), known && this.look.setView(known)]);
@@ -107,12 +107,12 @@ export class Navigation {
     else location.hash = hash;
   }
 
-  /** Opens a scenario and enters it in the address. */
+  /** Opens a scenario and updates the URL. */
   visit(scenario: string, seed: string | null = null) {
     this.#go(formatAddress(scenario, seed));
   }
 
-  /** What lies over the page has an address of its own, and leaves that of the run. */
+  /** An overlay has its own URL, which does not replace the run's. */
   readAddress() {
     if (!isCatalogue(location.hash)) this.address.opened = location.hash;
   }
@@ -120,7 +120,7 @@ export class Navigation {
   async openAddress() {
     if (this.run.failure) return void (this.run.failure.loading || this.restore.lab());
     this.readAddress();
-    // Once the lab is there it opens what the address names then.
+    // The URL is read again once the wasm has loaded.
     if (!this.wasm.core) return;
     this.address.problems = [];
     const hash = this.address.opened;
@@ -128,7 +128,7 @@ export class Navigation {
     if (isLink(hash)) return this.#openLink(hash, left);
     const address = parseAddress(hash);
     const scenario = address.scenario ?? HOME;
-    // The id of a system names its empty cluster.
+    // A bare system id opens that system's empty cluster.
     const named = this.wasm.catalogue.some(({ system }) => system === scenario) ? { system: scenario } : { scenario };
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
     if (!(await this.runs.open(source, left ? { event: left.event } : {}))) await this.#openHome();
@@ -137,8 +137,8 @@ export class Navigation {
   }
 
   /**
-   * Opens what an address names without a new entry in the history.
-   * @returns whether it is open; if not, the caption says why, and the lab is as it was
+   * Opens a hash without adding a history entry.
+   * @returns false on failure, which is shown in the caption and leaves the lab unchanged
    */
   async replace(hash: string): Promise<boolean> {
     const run = this.run.n;
@@ -155,7 +155,7 @@ export class Navigation {
     return false;
   }
 
-  /** What is wrong with the address is said; if nothing is open, something opens all the same. */
+  /** If no run is open, opens the default scenario and reports the invalid URL. */
   async #openHome() {
     if (this.run.lab !== null || this.run.failure) return;
     const { text } = this.caption.current;
@@ -164,8 +164,8 @@ export class Navigation {
   }
 
   /**
-   * Opens the run that a link carries, where it points; a bad link leaves the lab as it is.
-   * @param left what the page had beside it before it was reloaded
+   * Opens a link's run at its cursor. An invalid link leaves the lab unchanged.
+   * @param left state saved before a reload
    */
   async #openLink(hash: string, left: Left | null) {
     const [first = "", second, fromSecond] = hash.split(BETWEEN);
@@ -181,21 +181,21 @@ export class Navigation {
     const run = this.run.n;
     await this.#arrive();
     if (second && wanted()) await this.restore.comparison(`#${second}`, fromSecond !== undefined);
-    // The address has been written anew by now.
+    // The URL has been rewritten by now.
     if (left && run === this.run.n) await this.restore.branches(left);
   }
 
-  /** An address that opens nothing gives way to that of the open run: a reload finds the run again. */
+  /** Replaces an invalid URL with the open run's, so that a reload restores the run. */
   #forget(hash: string) {
     if (!this.run.lab || this.run.failure || hash !== this.address.opened || hash !== location.hash) return;
     this.address.enterLink(this.address.hash === hash ? formatAddress(HOME, null) : this.address.hash);
   }
 
-  /** Waits until the run has got to its link's cursor, and says if it is not the one that was sent. */
+  /** Waits for the run to reach the link's cursor, and warns if it differs from the shared run. */
   async #arrive() {
     const { lab } = this.run;
     if (!lab) return;
-    // What was said on opening is no event: which run is kept. It stays.
+    // Keep a message shown on opening, such as which run was saved.
     const said = this.caption.current.text !== "" && !this.caption.current.event;
     await lab.arrive();
     if (lab !== this.run.lab) return;

@@ -1,16 +1,13 @@
-/**
- * How the visitor wants the page: theme, motion, shortcuts, language. Kept in this browser where it allows that; nothing
- * needs it.
- */
+/** User preferences: theme, motion, shortcuts, language. Stored in the browser if storage is available. */
 
 type Values = {
   theme: "system" | "light" | "dark";
   motion: "system" | "full" | "reduced";
   shortcuts: boolean;
   stopAtViolation: boolean;
-  /** Presentation mode; for one visit, never kept. */
+  /** Presentation mode. Never stored. */
   present: boolean;
-  /** The code of the language that was chosen, or nothing. */
+  /** The chosen language code, or empty. */
   lang: string;
   layout: "ring" | "row" | "two-sites";
 };
@@ -28,7 +25,7 @@ const DEFAULTS: Values = {
 
 let singleKeys = true;
 
-/** What a button says of the single key that presses it: nothing, while those are switched off. */
+/** A button's shortcut key, or false while single-key shortcuts are off. */
 export const singleKey = (key: string) => singleKeys && key;
 
 /** The settings. Notifies listeners when their effective values change. */
@@ -49,19 +46,18 @@ export class Settings extends EventTarget {
     forced: matchMedia("(forced-colors: active)"),
   };
 
-  /** What the painters should use. */
+  /** The effective theme for drawing. */
   get theme(): "light" | "dark" | "forced" {
     if (this.#queries.forced.matches) return "forced";
     if (this.values.theme !== "system") return this.values.theme;
     return this.#queries.dark.matches ? "dark" : "light";
   }
 
-  /** Whether things should hop instead of glide. */
   get reducedMotion() {
     return this.values.motion === "reduced" || (this.values.motion === "system" && this.#queries.reduced.matches);
   }
 
-  /** How much larger than usual a picture is drawn. */
+  /** The scale factor for pictures. */
   get zoom() {
     if (this.values.present) return 1.5;
     return "embed" in document.documentElement.dataset && this.#queries.slide.matches ? 4 / 3 : 1;
@@ -72,7 +68,7 @@ export class Settings extends EventTarget {
     try {
       localStorage.setItem(PLACE, JSON.stringify({ ...stored(), [name]: value }));
     } catch {
-      // A browser that keeps nothing: the setting holds for this visit.
+      // Without storage, the setting lasts for this visit.
     }
     this.#changed();
   }
@@ -97,7 +93,6 @@ export class Settings extends EventTarget {
   }
 }
 
-/** What this browser keeps. */
 export function stored(): Partial<Values> {
   try {
     const found = JSON.parse(localStorage.getItem(PLACE) ?? "{}");

@@ -9,10 +9,7 @@ import type { OpenRun } from "./run.ts";
 import type { Runs } from "./runs.ts";
 import type { Wasm } from "./wasm.ts";
 
-/**
- * After a trap: just before the event at which the run stopped, or from the scenario's opening, or what the address names by
- * now.
- */
+/** Where to reopen after a trap: just before the failing event, at the scenario's start, or at the current URL. */
 export type Again = "just-before" | "start" | "address";
 
 export class Recovery {
@@ -26,7 +23,7 @@ export class Recovery {
     private readonly navigation: Navigation,
   ) {}
 
-  /** @param report the lab's last words */
+  /** @param report the panic report, if any */
   fail(error: unknown, report: PanicReport | null = null) {
     const { failure } = this.run;
     if (failure) return;
@@ -34,7 +31,7 @@ export class Recovery {
     const { saved: runs, traces } = this.runs;
     this.run.failure = { error, kept: this.run.kept, loading: this.wasm.core === null, runs: runs.length, traces: traces.length };
     this.run.lab = this.runs.trace = null;
-    // Their labs are lost with the instance, what makes them again is not.
+    // Saved runs lose their Labs with the instance, but can be rebuilt from a link or plan.
     this.runs.saved = runs.filter(({ kept }) => kept.link ?? kept.plan);
     for (const run of runs) run.lab = null;
     this.runs.traces = [];
@@ -61,11 +58,11 @@ export class Recovery {
     const source = link ? { link } : plan && { plan, ...(scenario && { scenario }) };
     if (source && (where === "just-before" || !scenario)) {
       const at = { event: where === "start" ? 0 : Math.max(0, kept.event - 1) };
-      // What a link does not open, its plan does.
+      // Fall back to the plan if the link fails.
       const opened = (await this.runs.open(source, at)) || (link && plan && (await this.runs.open({ plan }, at)));
       if (opened) await this.runs.regrow(kept);
     } else if (this.run.hasNoAddress && plan) {
-      // With its broken rules, which no address names.
+      // Use the plan to keep the broken rules, which the URL does not include.
       await this.runs.openWithoutAddress({ plan: { ...plan, interventions: [] }, scenario });
     } else {
       await this.runs.open({ scenario, seed: kept.seed });

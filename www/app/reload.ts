@@ -19,14 +19,14 @@ export type Left = {
 
 const KEY = "netsplit.left";
 
-/** Keeps it as the page is left. */
+/** Saves the state on page unload. */
 export function keepForReload(app: App) {
   const { lab } = app;
   const { kept, playing } = app.run;
   try {
     sessionStorage.removeItem(KEY);
     if (!lab || !kept || app.runs.trace || !app.address.addressed) return;
-    // The one that is compared with is in the address.
+    // The compared branch is already in the URL.
     const compared = lab.compared()?.branch;
     const branches = [...kept.branches].filter(([id]) => id !== compared);
     const left: Left = {
@@ -38,25 +38,25 @@ export function keepForReload(app: App) {
     };
     sessionStorage.setItem(KEY, JSON.stringify(left));
   } catch {
-    // No storage here, or no room in it: the address has what it has.
+    // Storage is unavailable or full. Only the URL survives.
   }
 }
 
-/** What was left at this address, if the page was reloaded; once. */
+/** Takes the state saved for this URL, if the page was reloaded. */
 export function leftAt(address: string): Left | null {
   try {
     const text = sessionStorage.getItem(KEY);
     sessionStorage.removeItem(KEY);
     const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
     const left = text && visit?.type === "reload" ? JSON.parse(text) : null;
-    // What is written in the address while the page goes does not outlive a reload: that finds the link before.
+    // A reload ignores URL changes made during unload, so it sees the previous link.
     return left && (left.address === address || (isLink(left.address) && isLink(address))) ? left : null;
   } catch {
     return null;
   }
 }
 
-/** Goes to where the run stood, puts the other branches beside the open one, and names them all as they were. */
+/** Restores the cursor, the other branches and all branch names. */
 export async function regrowLeft(app: App, { event, branch, branches }: Left) {
   const read: Kept["branches"] = new Map();
   for (const [id, name, text] of branches) {

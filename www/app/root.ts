@@ -11,7 +11,7 @@ export class LabRoot extends HTMLElement {
     nameRegions(this);
   }
 
-  /** Makes every part anew, in the language of now; what they show is kept by the app. */
+  /** Rebuilds all elements in the current language. Their state lives in the app. */
   rebuild() {
     nameRegions(this);
     const compareAgain = this.app.run.comparing?.leavePage();

@@ -11,7 +11,7 @@ import { branchesOf } from "./branches.ts";
 import { textNow, textOf } from "./link.ts";
 import { keepForReload } from "./reload.ts";
 
-/** So long nothing has happened: then the link leads to where the run stands. */
+/** Idle time before the link is updated to the cursor. */
 const REST_MS = 500;
 
 export function followRun(app: App) {
@@ -26,7 +26,7 @@ export function followRun(app: App) {
   };
   app.on(["open", "branches"], () => void write(app));
   app.on(["open", "moment", "branches"], atRest, { slow: true });
-  // What is kept of a run that plays, for the case that the lab stops, is a link: it costs nothing more.
+  // Reuse the link from the periodic crash backup during playback.
   app.on(["moment"], () => void (app.run.playing && app.run.kept?.link !== written && write(app)), { slow: true });
   addEventListener("popstate", atRest);
   // Leaving a page fires both events, in either order.
@@ -43,10 +43,10 @@ export function followRun(app: App) {
 let written: Uint8Array | null = null;
 
 async function write(app: App) {
-  // On its way to where a link leads, it stands at its beginning.
+  // While seeking to a link's position, the cursor is still at the start.
   if (app.run.busy || !isNamed(app)) return;
   const { n: run, comparing, kept } = app.run;
-  // A link that nobody could open any more is none.
+  // Null if the run no longer fits in a link.
   const link = (written = kept?.link ?? null);
   const pair = pairOf(app);
   const text = comparing ? await linksOf(app) : link && (await textOf(link));
@@ -55,25 +55,25 @@ async function write(app: App) {
     app.address.enterLink(text, pair ? { state: { ...history.state, ...pair } } : {});
 }
 
-/** At once: a page that is left waits for nothing. */
+/** Synchronous, because an unloading page does not wait for promises. */
 function writeNow(app: App) {
   if (app.run.comparing || app.run.busy || !isNamed(app)) return;
   app.run.keepPlan();
   if (app.run.kept?.link) app.address.enterLink(textNow(app.run.kept.link));
 }
 
-/** Whether the address is the run's own, and is to name it by a link. */
+/** Whether the URL belongs to this run and should hold its link. */
 function isNamed(app: App) {
   const { lab } = app;
   const { failure, comparing, provenance } = app.run;
   const { trace } = app.runs;
   const { addressed } = app.address;
   if (!lab || failure || trace || !addressed || Boolean(comparing) !== location.hash.includes(BETWEEN)) return false;
-  // The link of a run that is not the one that was sent stays: opened again, it says so again.
+  // Keep the link if its replay differed from the shared run, so that reopening it warns again.
   return !provenance?.text && isByHand(app);
 }
 
-/** Whether the address in words would not lead back to it. */
+/** Whether the readable URL is not enough to reproduce the run. */
 function isByHand({ lab, run: { hasNoAddress } }: App) {
   const branches = lab ? branchesOf(lab) : [];
   return hasNoAddress || branches.length > 1 || branches.some(({ interventions }) => interventions.length > 0);

@@ -5,8 +5,8 @@ import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
 
 /**
- * Opens a changed plan, or the run that had it before.
- * @param said what is different now, as a sentence
+ * Opens a changed plan, or a saved run with that plan.
+ * @param said a sentence describing the change
  */
 export function runAgain(app: App, plan: object, said: string) {
   // A saved run with other actions would not show the effect of the change.

@@ -16,7 +16,7 @@ export type Kept = {
   plan: object | null;
   event: number;
   branch: number;
-  /** By number, each as it was left. */
+  /** The last state of each branch, by id. */
   branches: Map<number, KeptBranch>;
 };
 
@@ -33,41 +33,40 @@ export type Failure = {
   traces?: number;
 };
 
-/** How often the link of a run that plays is taken anew, for the case that the lab stops. */
+/** Interval between crash backups during playback. */
 const KEEP_MS = 2000;
 
 export class OpenRun {
   lab: Lab | null = null;
   failure: Failure | null = null;
-  /** Two branches that stand beside each other. */
+  /** The active branch comparison. */
   comparing: Comparison | null = null;
   /** The backup. */
   kept: Kept | null = null;
-  /** What the scenario tells and asks. */
+  /** The scenario's texts. */
   scenario: ScenarioText | null = null;
   #keptAt = 0;
-  /** Which of the runs that were opened is open: tells one from another with the same names. */
+  /** The run's serial number. Distinguishes runs with the same name. */
   n = 0;
-  /** What the system tells of itself, with the rules that are broken. */
+  /** The system's description, including its broken rules. */
   system: SystemText | null = null;
-  /** Whether the open run comes from no address: from a file, or with other rules. */
+  /** True for a run opened from a file or with changed rules. */
   hasNoAddress = false;
-  /** Whether this is the run that its link promised; null if it was not opened from one. */
+  /** Whether the replay matches the shared run. Null unless opened from a link. */
   provenance: Provenance | null = null;
 
   constructor(private readonly frames: Frames) {}
 
-  /** Whether the run plays. */
   get playing() {
     return this.lab !== null && this.failure === null && this.lab.cursor().playing;
   }
 
-  /** A long piece of work is under way. */
+  /** Whether a long task is running. */
   get busy() {
     return this.lab !== null && this.failure === null && this.lab.cursor().busy;
   }
 
-  /** The lab, which is open. */
+  /** Returns the Lab. A run must be open. */
   need() {
     if (!this.lab) throw new Stopped("no run is open");
     return this.lab;

@@ -14,24 +14,24 @@ import type { Kept, OpenRun } from "./run.ts";
 import type { Time } from "./time.ts";
 import type { Wasm } from "./wasm.ts";
 
-/** A file of another program, as it is read and as it was. */
+/** An imported trace and its source file. */
 export type OpenTrace = {
-  /** Which one it was, as several may have one name. */
+  /** A serial number, because names need not be unique. */
   n: number;
   file: TraceFile;
   source: Blob;
   name: string;
   execution: number;
-  /** The selected one, of that if side is 1. */
+  /** The selected event. It belongs to the compared execution if `side` is 1. */
   event: number | null;
-  /** What the execution is compared with. */
+  /** The compared execution. */
   beside?: { trace: OpenTrace; execution: number } | null;
   side?: number;
 };
 
-/** A run that was left and is kept, as a lab or as what makes one again. */
+/** A saved run: a live Lab, or the data to rebuild one. */
 export type Run = {
-  /** What it counted as. */
+  /** The run's serial number. */
   n: number;
   lab: Lab | null;
   kept: Kept;
@@ -40,29 +40,26 @@ export type Run = {
   name: string;
 };
 
-/**
- * Runs that are kept beside the open one; and so many of them as labs, whose memory they hold: the others are made again when
- * they are wanted.
- */
+/** Limits on saved runs, and on how many keep their Lab in memory. The others are rebuilt on demand. */
 const RUNS_MAX = 12;
 const LABS_MAX = 2;
 
 export class Runs {
-  /** Whether a scenario that is opened plays at once; a link never does. */
+  /** Whether scenarios autoplay. Links never do. */
   opensPlaying = true;
-  /** How many were opened. */
+  /** The number of runs opened so far. */
   #runs = 0;
   /** Saved runs with user actions, newest last. */
   saved: Run[] = [];
-  /** The trace of another program that lies over the run, which keeps its place. */
+  /** The imported trace shown instead of the run. The run keeps its position. */
   trace: OpenTrace | null = null;
-  /** All that were opened. */
+  /** All imported traces. */
   traces: OpenTrace[] = [];
   /** Called when a run is open. */
   isOpen: (value?: unknown) => void = () => {};
-  /** Whether the open run has yet to come to the moment at which it opens. */
+  /** Whether the run is still seeking to its opening position. */
   #opening = false;
-  /** Whether it plays then, if its story begins with something to do. */
+  /** Whether to autoplay after that, if the first step has an action. */
   #plays = false;
 
   constructor(
@@ -76,7 +73,7 @@ export class Runs {
     private readonly wasm: Wasm,
   ) {}
 
-  /** Whether it is open; if not, it is said why. */
+  /** Returns false after reporting an error. */
   async open(
     source: Source,
     { event, play = this.opensPlaying && !this.settings.reducedMotion }: { event?: number; play?: boolean } = {},
@@ -98,21 +95,21 @@ export class Runs {
     return true;
   }
 
-  /** Opens a run that no address names, at its start. */
+  /** Opens a run that has no URL, at its start. */
   async openWithoutAddress(source: Source) {
     if (await this.open(source, { event: 0 })) this.run.hasNoAddress = true;
   }
 
-  /** The window is called after what is open. */
+  /** Updates the window title. */
   title() {
     const title = this.trace?.name ?? this.run.scenario?.title;
     document.title = title ? `${title} - Netsplit` : "Netsplit";
   }
 
   /**
-   * Opens a run from a file: a plan, as Share saves it.
-   * @param name of the file
-   * @returns why not
+   * Opens a plan file saved by Share.
+   * @param name the file name
+   * @returns an error message, or null
    */
   async openPlan(plan: object, name: string): Promise<string | null> {
     if (!this.wasm.core) return null;
@@ -133,8 +130,8 @@ export class Runs {
   }
 
   /**
-   * Opens a run of the same scenario, beside the open one, which is kept; it is looked at, and plays, as that did.
-   * @returns whether it is open; if not, it is said why
+   * Saves the open run and opens another of the same scenario, with the same view and playback state.
+   * @returns false after reporting an error
    */
   openBeside(source: Source): boolean {
     const { scenario } = this.run;
@@ -143,7 +140,7 @@ export class Runs {
     const opened = this.caption.accept((this.wasm.core as Core).open(source));
     if (!opened || !scenario) return false;
     this.#leave(true);
-    // With other rules the scenario tells something else.
+    // The scenario's texts depend on the rules.
     this.#adopt(opened.value, opened.value.scenario() ?? (scenario.id ? toldOf(opened.value) : scenario));
     this.run.hasNoAddress = true;
     void this.look.setView(view);
@@ -154,8 +151,8 @@ export class Runs {
   }
 
   /**
-   * Makes a lab the open one.
-   * @param n of the run, if it was open before
+   * Makes `lab` the open run.
+   * @param n the run's serial number, when reopening
    */
   #adopt(lab: Lab, scenario: ScenarioText, n = ++this.#runs) {
     this.trace = null;
@@ -183,7 +180,7 @@ export class Runs {
     this.#plays = false;
   }
 
-  /** The run has come to the moment at which it opens: on a slow machine some frames after it was opened. */
+  /** Called when the run reaches its opening position, which can take a few frames. */
   opened() {
     if (!this.#opening) return;
     this.#opening = false;
@@ -195,8 +192,8 @@ export class Runs {
 
   /**
    * Leaves the open run, and saves it if it has user actions.
-   * @param keep in any case
-   * @returns whether it is kept
+   * @param keep save it even without actions
+   * @returns whether it was saved
    */
   #leave(keep = false) {
     const { lab, kept, scenario, system } = this.run;
@@ -243,8 +240,8 @@ export class Runs {
   }
 
   /**
-   * Goes back to a run that was left; the one that is open is kept in its place.
-   * @param hash of its entry, where back and forward have led there: then the other has one, too
+   * Swaps the open run for a saved one.
+   * @param hash the history entry's hash, if reached by Back or Forward
    */
   backTo(run: Run, hash: string | null = null) {
     if (!this.saved.includes(run)) return;
@@ -254,7 +251,7 @@ export class Runs {
     this.saved = this.saved.filter((each) => each !== run);
     this.#leave(hash === null);
     lab.setLanguage(language());
-    // Made again its branches have other numbers, and so it is another run.
+    // A rebuilt run has new branch ids, so it gets a new serial number.
     this.#adopt(lab, lab.scenario() ?? run.scenario, run.lab ? run.n : undefined);
     if (run.lab && this.run.kept) this.run.kept.branches = kept.branches;
     else void this.regrow(kept);
@@ -262,7 +259,7 @@ export class Runs {
     this.title();
   }
 
-  /** A lab of its own, where the run was left; if there is none, it is said why. */
+  /** Rebuilds a saved run at its cursor. Returns null after reporting an error. */
   #made({ scenario, link, plan }: Kept): Lab | null {
     const sources = [link && { link }, plan && { plan, ...(scenario && { scenario }) }].filter((source) => source !== null);
     for (const [n, source] of sources.entries()) {
@@ -273,10 +270,7 @@ export class Runs {
     return null;
   }
 
-  /**
-   * Puts the branches beside the one that is open, which was the current one, and gives it its name again. What could not be made
-   * again is said.
-   */
+  /** Restores the other branches and the current branch's name. Reports branches that could not be restored. */
   async regrow({ branches, branch: current }: Kept) {
     const { lab } = this.run;
     if (!lab || branches.size < 2) return;
@@ -307,7 +301,7 @@ export class Runs {
 const distinct = (title: string, n: number, others: Run[]) =>
   others.some(({ name }) => name === title) ? `${title} (${n})` : title;
 
-/** What is told of its run. */
+/** The scenario's texts, or generic ones. */
 export const toldOf = (lab: Lab): ScenarioText => lab.scenario() ?? untold(lab);
 
 /** Texts for a run that belongs to no scenario. */

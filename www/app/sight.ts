@@ -3,11 +3,11 @@
  * not carry it.
  */
 
-/** x, y: what is in the middle, parts (0 to 1) of the whole. */
+/** `x` and `y` are the viewport's center, as fractions of the whole picture. */
 type Camera = { zoom: number; x: number; y: number };
 
 type LogAt = {
-  /** Position at the left; null for the newest. */
+  /** The leftmost log position, or null to follow the newest. */
   first: number | null;
   row: number;
 };
@@ -17,16 +17,16 @@ const WHOLE: Camera = { zoom: 1, x: 0.5, y: 0.5 };
 export class Sight {
   camera: Camera = WHOLE;
   log: LogAt = { first: null, row: 0 };
-  /** The part of the time that is in view, as `time/window.ts` has it; null: each view shows its own. */
+  /** The visible time range from `time/window.ts`. Null lets each view choose. */
   span: [number, number] | null = null;
   /** Nodes selected together. */
   chosen: Set<number> = new Set();
-  /** A click adds to them. */
+  /** Whether a click adds to the selection. */
   choosing = false;
   /** Positions of dragged nodes, for each layout. */
   #moved: Record<string, Map<number, [number, number]>> = {};
 
-  /** For another run: nothing is chosen, moved or enlarged. */
+  /** Clears selection, dragged positions and zoom for a new run. */
   reset() {
     this.camera = WHOLE;
     this.log = { first: null, row: 0 };
@@ -39,7 +39,7 @@ export class Sight {
     return (this.#moved[layout] ??= new Map());
   }
 
-  /** What a painter needs to know. */
+  /** Options for the painter. */
   options(layout: "ring" | "row" | "two-sites") {
     const { zoom, x, y } = this.camera;
     const moved = [...this.moved(layout)].map(([node, [left, top]]) => [node, left, top] as [number, number, number]);

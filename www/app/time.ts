@@ -7,15 +7,15 @@ import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import type { OpenRun } from "./run.ts";
 
-/** How far a step looks for it, virtual microseconds. */
+/** How far ahead a step searches for an event, in virtual microseconds. */
 const FAR_US = 60_000_000;
-/** So many steps may be asked for before the first is done. */
+/** Maximum number of queued steps. */
 const STEPS_MAX = 3;
 
 export class Time {
-  /** The step of the scenario that is played until; after the last one comes its goal. */
+  /** The scenario step to play to. One past the last step means the goal. */
   watched: number | null = null;
-  /** The time to seek to when the seek that runs has ended. */
+  /** The target of the queued seek. */
   #nextSeek: number | null = null;
   #seeking = false;
   /** Story steps that were requested and are not done yet. */
@@ -36,7 +36,7 @@ export class Time {
     const tick = lab.tick(elapsed);
     if (tick.moved) this.run.moved();
     this.run.keepPlanIfDue();
-    // What it paused at is told now: no later frame will.
+    // On a pause, show the event now, because no further frame will.
     this.caption.tellSoon(tick.story, Boolean(tick.paused_by));
     if (tick.paused_by) this.frames.changed("moment", "caption");
     if (tick.paused_there)
@@ -54,7 +54,7 @@ export class Time {
       if (watched !== null && !lab.steps()[watched]?.done) return lab.play();
       this.#watch(null);
       if (watched === null) return;
-      // By the event at the cursor, which the story may leave out.
+      // Caused by the event at the cursor, which may not be a story event.
       if (!this.caption.isUnread) this.caption.tellLatest("everything");
       this.caption.show({
         ...this.caption.current,
@@ -90,7 +90,7 @@ export class Time {
     this.frames.changed("moment");
   }
 
-  /** Slower than the slowest is event by event. */
+  /** Below the slowest speed, playback goes event by event. */
   changeSpeed(way: 1 | -1) {
     const { speed, by_event } = this.run.need().cursor();
     const pace = this.run.scenario?.pace ?? speed;
@@ -108,7 +108,7 @@ export class Time {
     if (stepped) this.#stepped(stepped.value, t("Nothing more will happen in this run."));
   }
 
-  /** @param none what is said if there is none */
+  /** @param none the caption if there is no event */
   #stepped(event: EventRow | null, none: string) {
     if (event) this.caption.tell(event);
     else this.caption.say(none);
@@ -164,7 +164,7 @@ export class Time {
     await this.seekEvent(n);
   }
 
-  /** Where that was, as long as one is in the past of it. */
+  /** The position before a look-up, while the cursor is still earlier. */
   get lookedUpFrom() {
     const cursor = this.run.lab?.cursor();
     const stood = this.#stood;
@@ -177,22 +177,22 @@ export class Time {
     this.play();
   }
 
-  /** @param n the step whose doing pauses */
+  /** @param n pause when this step is done */
   #watch(n: number | null) {
     if (this.watched === n) return;
     this.watched = n;
     const lab = this.run.need();
     lab.pauseOn("step", n !== null);
-    // Once it does it always may: see `time/zoom.ts`.
+    // Pausing at the goal stays enabled afterward; see `time/zoom.ts`.
     if (n === lab.steps().length) lab.pauseOn("goal", true);
   }
 
-  /** Another run: nothing is on its way in it. */
+  /** Clears pending work for a new run. */
   startAnew() {
     this.watched = this.#nextSeek = this.#stood = null;
   }
 
-  /** Asked for again meanwhile, it goes on after the first. */
+  /** Calls made during a step are queued. */
   async #stepStory() {
     this.#asked = Math.min(this.#asked + 1, STEPS_MAX);
     if (this.#stepping) return;
@@ -205,7 +205,7 @@ export class Time {
     }
   }
 
-  /** Whether there was one. */
+  /** Returns whether there was an event to step to. */
   async #stepOnce(): Promise<boolean> {
     const lab = this.run.need();
     const stepped = await lab.stepStory({ limit_us: lab.cursor().at_us + FAR_US });

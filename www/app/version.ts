@@ -1,11 +1,11 @@
-/** A tab that was open before a new version of the page was published says so, and offers it. */
+/** Offers a reload when a new version of the page is published. */
 
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 
 const versionOf = (page: Document) => page.querySelector("meta[name=version]")?.getAttribute("content") ?? null;
 
-/** Whether the site has another version of this page by now: its HTML says which it is. */
+/** Compares this page's version with the published HTML. */
 export async function isOutdated() {
   const own = versionOf(document);
   try {
@@ -25,12 +25,12 @@ export function followVersion() {
     const text = h("p", { role: "status" });
     const button = h("button", { type: "button", onclick: () => void reload() }, t("Reload"));
     document.querySelector("netsplit-caption")?.before(h("div", { class: "new-version" }, text, button));
-    // Said once it stands in the page: then it is heard, too.
+    // Set the text after insertion, so that screen readers announce it.
     requestAnimationFrame(() => (text.textContent = t("A new version of this page is available.")));
   });
 }
 
-/** Two files have the same names in every version: a browser that keeps them would put the old lab into the new page. */
+/** The wasm and its glue have no hash in their names, so refresh the cached copies first. */
 export async function reload() {
   const fetched = ["netsplit.js", "netsplit_bg.wasm"].map(async (name) =>
     (await fetch(new URL(name, document.baseURI), { cache: "reload" })).arrayBuffer(),

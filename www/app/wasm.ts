@@ -5,14 +5,14 @@ import { Core, type OnTrap } from "./core.ts";
 
 export class Wasm {
   #instance = 0;
-  /** The wasm, once it is loaded: it makes fresh seeds, and reads traces of other programs. */
+  /** Null until the wasm has loaded. */
   core: Core | null = null;
-  /** The catalogue as it was read; null: it is read when it is wanted. */
+  /** The cached catalog, or null before first use. */
   cards: ScenarioCard[] | null = null;
 
   constructor(private readonly onTrap: OnTrap) {}
 
-  /** The built-in scenarios, read when they are first wanted; none as long as the wasm is on its way. */
+  /** The built-in scenarios, read lazily. Empty while the wasm loads. */
   get catalogue() {
     this.cards ??= this.core?.scenarios() ?? null;
     return this.cards ?? [];

@@ -44,10 +44,7 @@ function byProperty(cards: Card[]) {
     .map(([, group]) => group);
 }
 
-/**
- * Shelves by what one wants: the first hour, those of the systems, and all that is broken.
- * @returns few: what lies in front, if that is not what comes first
- */
+/** The introductory shelf, the systems' shelves and the broken rules. `few` overrides which cards a shelf previews. */
 const allShelves = ({
   wasm: { core },
 }: App): { id: string; name: string; pick: (cards: Card[]) => Card[]; few?: (cards: Card[]) => Card[] }[] => [
@@ -72,17 +69,17 @@ const allShelves = ({
 /** The names of the violated properties. */
 const fallsOf = (card: Card & { falls_names?: string[] }) => card.falls_names ?? card.falls;
 
-/** Pictures are drawn when the page is built for a host; without them cards are text. */
+/** Only a full build draws the pictures. Without them, cards show text only. */
 let pictures = true;
 
 let open: Catalogue | null = null;
 
-/** Opens it, if the address names it; it closes itself when the address no longer does. */
+/** Opens and closes the catalog as the URL changes. */
 export function followCatalogue(app: App) {
   if (isCatalogue(location.hash)) open ??= new Catalogue(app);
 }
 
-/** Enters it in the address: Back leaves it. */
+/** Adds a history entry, so that Back closes the catalog. */
 export function openCatalogue(app: App) {
   if (open) return;
   history.pushState({ over: app.address.opened }, "", CATALOGUE);
@@ -112,39 +109,39 @@ class Catalogue {
       if (isCatalogue(location.hash)) this.#back();
     });
     this.read();
-    // On a telephone its keyboard would cover half of the scenarios.
+    // On a phone, the keyboard would cover half of the scenarios.
     if (!matchMedia("(pointer: coarse)").matches) this.#search.focus();
   }
 
   #app;
-  /** Those that leave a choice; none as long as there are no scenarios. */
+  /** Filters with more than one value. Empty until the scenarios load. */
   #filters: Filter[] = [];
   #dialog;
   #search = h("input", { type: "search", oninput: () => this.#changed() });
   #selects: Map<string, HTMLSelectElement> = new Map();
   #filterPlace = h("div", { class: "filters-more", id: "filters" });
-  /** Where there is no room for all of them at once. */
+  /** Expands the filters on small screens. */
   #more = h("button", {
     type: "button",
     "aria-expanded": "false",
     "aria-controls": "filters",
     onclick: () => this.#more.setAttribute("aria-expanded", String(this.#more.ariaExpanded === "false")),
   });
-  /** What could not be used of the address. */
+  /** Reports invalid URL parameters. */
   #wrong = h("p", { role: "status", hidden: true });
   #status = h("p", { role: "status", class: "muted" });
   #results = h("div", { class: "shelves" });
-  /** The one shelf that is shown whole, or none. */
+  /** The expanded shelf, if any. */
   #shelf: string | null = null;
 
-  /** Takes over what the address says. */
+  /** Applies the URL's search and filters. */
   read() {
     const query = new URLSearchParams(location.hash.slice(CATALOGUE.length + 1));
     this.#search.value = query.get("search") ?? "";
     this.#fill(query);
   }
 
-  /** The scenarios come with the lab: what is searched for by then stays. */
+  /** Fills in the scenarios once the lab has loaded, and keeps any search text. */
   #fill(query = new URLSearchParams(location.hash.slice(CATALOGUE.length + 1))) {
     if (this.#filters.length === 0) {
       this.#filters = this.#allFilters().filter((filter) => this.#values(filter).length > 1);
@@ -175,12 +172,12 @@ class Catalogue {
     this.#wrong.hidden = wrong.length === 0;
   }
 
-  /** Closes it: the address is somewhere else already. */
+  /** Closes the catalog after the URL has changed. */
   leave() {
     this.#dialog.close();
   }
 
-  /** The address of the run that is under it. */
+  /** Returns to the open run's URL. */
   #back() {
     if (history.state?.over === this.#app.address.opened) history.back();
     else history.replaceState(null, "", `${location.pathname}${location.search}${this.#app.address.opened}`);
@@ -207,7 +204,7 @@ class Catalogue {
     ];
   }
 
-  /** What there is to choose from, in the order of the scenarios. */
+  /** A filter's values, in scenario order. */
   #values(filter: Filter) {
     return [...new Set(this.#app.wasm.catalogue.flatMap(filter.of))];
   }
@@ -245,7 +242,7 @@ class Catalogue {
   }
 
   #changed() {
-    // Filters that the address names wait for the scenarios.
+    // Keep the URL's filters until the scenarios load.
     const query = new URLSearchParams(this.#filters.length > 0 ? "" : location.hash.slice(CATALOGUE.length + 1));
     query.delete("search");
     if (this.#search.value.trim()) query.set("search", this.#search.value.trim());
@@ -355,7 +352,7 @@ class Catalogue {
     );
   }
 
-  /** Traces of other programs that were opened: in memory, as long as the page is open. */
+  /** Imported traces, held in memory until the page closes. */
   #files() {
     const { traces } = this.#app.runs;
     if (traces.length === 0) return false;
@@ -440,7 +437,7 @@ class Catalogue {
     event.preventDefault();
     this.#readOn();
     const address = formatAddress(id, null);
-    // In place of the catalogue: Back goes to the run that was under it.
+    // Replace the catalog's history entry, so that Back returns to the previous run.
     if (address !== this.#app.address.opened) {
       location.replace(address);
       return;

@@ -3,8 +3,7 @@
 import { language } from "../ui/language.ts";
 
 /**
- * The address of its picture.
- * @param id of a scenario
+ * The URL of a scenario's picture.
  * @param theme `light` or `dark`
  */
 export function pictureOf(id: string, theme: string, moment: "telling" | "opening" = "telling"): string {

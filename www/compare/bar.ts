@@ -1,6 +1,6 @@
 /**
- * `<netsplit-compare>`, above a stage in two halves: which branches they are, what happens in each, when they first differ, and
- * what waits until both are at this moment. Where there is no room for both halves, it changes between them.
+ * `<netsplit-compare>`: the bar above a split stage. Shows both branches, their latest events, their first difference and any
+ * postponed action. On small screens it switches between the halves.
  */
 
 import { html } from "lit-html";
@@ -15,12 +15,12 @@ import { differenceOf, eventOf, linksIn, linksOf, type Pair, pairOf, same } from
 
 type Here = { branch: number; event: number; at_us: number };
 
-/** While the run plays, two branches that were equal so far are compared again so often. */
+/** Interval for comparing still identical branches during playback. */
 const AGAIN_MS = 1000;
-/** The address is written when nothing has happened for so long. */
+/** Debounce delay for URL updates. */
 const WRITE_MS = 500;
 
-/** Where the cursor stands. */
+/** The cursor position. */
 function hereOf(lab: Lab): Here {
   const { branch, event, at_us } = lab.cursor();
   return { branch, event, at_us };
@@ -39,7 +39,7 @@ export class CompareBar extends Part {
   #pair: Pair | null = null;
   #soughtAt = 0;
   #timer = 0;
-  /** What is done once both are at this moment. */
+  /** An action postponed until the other branch catches up. */
   #waiting: { again: () => void; at: Here; there: number; from_us: number } | null = null;
   #progress = h("progress", { hidden: true, "aria-label": t("The other branch is catching up") });
   #cancel = h("button", { type: "button", hidden: true, onclick: () => this.#stopWaiting(t("Action canceled.")) }, t("Cancel"));
@@ -72,12 +72,12 @@ export class CompareBar extends Part {
     else this.#seek();
   }
 
-  /** Something waits until both are at this moment. */
+  /** Whether an action is postponed. */
   get waits() {
     return this.#waiting !== null;
   }
 
-  /** @param again is called when both are at this moment, unless the user leaves it */
+  /** @param again called when the other branch catches up, unless the user moves the cursor */
   wait(again: () => void) {
     const { lab } = this.app;
     const there = lab?.compared();
@@ -114,7 +114,7 @@ export class CompareBar extends Part {
     }
   }
 
-  /** @param why it is not done; null if it is */
+  /** @param why the reason for canceling, or null on success */
   #stopWaiting(why: string | null) {
     this.#waiting = null;
     if (document.activeElement === this.#cancel) this.#end.focus();
@@ -134,7 +134,7 @@ export class CompareBar extends Part {
       </div>`);
   }
 
-  /** What the first difference is, as long as it is not known to its end. */
+  /** Looks for the first difference until the result is final. */
   #seek() {
     const pair = pairOf(this.app);
     const known = same(pair, this.#pair);
@@ -144,7 +144,7 @@ export class CompareBar extends Part {
     this.#pair = pair;
     this.#soughtAt = now;
     this.#found = differenceOf(this.app);
-    // The caption has the sentence: once is enough.
+    // The caption already shows this sentence.
     this.#text.hidden = this.#found !== null;
     this.#go.hidden = this.#found === null;
     setText(this.#text, t("Both branches have the same events so far."));
@@ -172,7 +172,7 @@ export class CompareBar extends Part {
   async #write() {
     const pair = pairOf(this.app);
     const before = linksIn();
-    // What has not been entered yet is not replaced.
+    // Only update a comparison that is already in the URL.
     if (!pair || !before || this.app.run.playing) return;
     const links = await linksOf(this.app);
     if (links && links !== before && this.isConnected && same(pair, pairOf(this.app)))

@@ -1,8 +1,6 @@
 /**
- * Two branches beside each other: the stage has a second one beside it, and the lab a second cursor that follows the first.
- * What stands above the stage is `bar.ts`.
- *
- * Within the page, back and forward leave the comparison and come back to it; see `pair.ts`.
+ * Compares two branches side by side, with a second stage and a second cursor that follows the first. The bar is in `bar.ts`.
+ * Back and Forward leave and resume the comparison; see `pair.ts`.
  */
 
 import { alone, BETWEEN } from "../app/address.ts";
@@ -18,10 +16,10 @@ import type { CompareBar } from "./bar.ts";
 import { differenceOf, linksIn, linksOf, pairOf, same } from "./pair.ts";
 import "./bar.ts";
 
-/** For how long it is read what was said of a comparison that has ended, milliseconds. */
+/** How long a comparison's caption stays after it ends. */
 const SAID_MS = 4000;
 
-/** A comparison that is under way: what the rest of the page knows of it. */
+/** The page's interface to the active comparison. */
 export class Comparison {
   readonly app: App;
   readonly bar: CompareBar;
@@ -34,7 +32,7 @@ export class Comparison {
     this.stage = addStage(stage, "there", t("The other branch in the comparison"));
   }
 
-  /** Shows one of them where there is no room for both. */
+  /** Chooses the visible branch on small screens. */
   show(side: "here" | "there") {
     const { parentElement: stage } = this.stage;
     if (stage) stage.dataset.split = side;
@@ -50,9 +48,9 @@ export class Comparison {
   }
 
   /**
-   * What was to be done while the other branch is far behind is done in both when that has come to this moment.
-   * @param again does it
-   * @returns false if that is not what the problem is
+   * Postpones an action until the other branch has caught up.
+   * @param again retries the action
+   * @returns false for any other error
    */
   postpones({ code }: { code: string }, again: () => void): boolean {
     if (code !== "other-behind") return false;
@@ -67,7 +65,7 @@ export class Comparison {
     return lab;
   }
 
-  /** Ends it, and says so in the address. */
+  /** Ends the comparison and updates the URL. */
   end() {
     const { waits } = this.bar;
     const focused = this.bar.contains(document.activeElement);
@@ -77,13 +75,13 @@ export class Comparison {
     );
     giveWay(this.app);
     this.app.address.enterLink(alone(location.hash), { state: null, push: true });
-    // Its button is gone: the one that leads here again is below the time.
+    // The focused button is gone, so move the focus to the branch row.
     if (focused) (document.querySelector("netsplit-branches [data-key=compare]") as HTMLElement | null)?.focus();
   }
 
   /**
-   * Takes its parts out of a page that is made anew.
-   * @returns puts them into the new one
+   * Detaches the elements before a page rebuild.
+   * @returns a function that reattaches them
    */
   leavePage(): () => void {
     const there = this.#lab.compared()?.branch;
@@ -92,7 +90,7 @@ export class Comparison {
     return () => void (there !== undefined && enter(this.app, there));
   }
 
-  /** Takes its parts out of the page. */
+  /** Removes the comparison's elements. */
   remove() {
     const { parentElement: stage } = this.stage;
     if (stage) for (const name of ["data-split", "data-there-first"]) stage.removeAttribute(name);
@@ -101,7 +99,7 @@ export class Comparison {
   }
 }
 
-/** Ends the comparison; the address is left to who calls. */
+/** Ends the comparison. The caller updates the URL. */
 function leave(app: App) {
   if (app.run.comparing?.bar.waits) app.caption.say(t("Action canceled."));
   app.run.comparing?.remove();
@@ -110,7 +108,7 @@ function leave(app: App) {
   app.changed("look", "branches", "moment");
 }
 
-/** What was said of it gives way to what the run tells. */
+/** Replaces the comparison's caption with the run's. */
 function giveWay(app: App) {
   const said = app.caption.current;
   setTimeout(
@@ -141,15 +139,15 @@ function enter(app: App, branch: number) {
   return true;
 }
 
-/** Says what the first difference is. */
+/** Shows the first difference in the caption. */
 function tellDifference(app: App) {
   const found = differenceOf(app);
   app.caption.say(found?.text ?? t("Both branches have the same events so far."));
 }
 
-// ---- the address
+// ---- URL
 
-/** Goes back and forward with the address. */
+/** Handles Back and Forward. */
 function follow(app: App) {
   if (app.address.followsComparison) return;
   app.address.followsComparison = true;
@@ -159,7 +157,7 @@ function follow(app: App) {
     leave(app);
     giveWay(app);
   });
-  // Another run is opened: it is compared with nothing, unless back or forward led to its comparison.
+  // Opening another run ends the comparison, unless its history entry has one.
   app.on(["open"], () => {
     const over = app.run.comparing && !app.lab?.compared();
     if (over) leave(app);
@@ -168,8 +166,8 @@ function follow(app: App) {
 }
 
 /**
- * Goes on with the comparison that this entry of the history is of.
- * @returns false if it is none of the open run
+ * Resumes this history entry's comparison.
+ * @returns false if it has none for the open run
  */
 function comeBack(app: App): boolean {
   const { state } = history;
@@ -179,9 +177,9 @@ function comeBack(app: App): boolean {
 }
 
 /**
- * Puts the other branch that the address names beside the open run.
- * @param link of that branch
- * @param from whether one looks from there
+ * Restores the compared branch from the URL.
+ * @param link that branch's link
+ * @param from whether to make it the current branch
  */
 export async function resumeComparison(app: App, link: string, from: boolean) {
   const { lab } = app;
@@ -208,7 +206,7 @@ export async function resumeComparison(app: App, link: string, from: boolean) {
   });
 }
 
-/** The run that is open stays, and the address names it alone. */
+/** Keeps the open run and drops the comparison from the URL. */
 function refuse(app: App, why: string | null) {
   if (why) app.caption.say(why);
   if (linksIn()) app.address.enterLink(location.hash.split(BETWEEN, 1)[0] ?? "");

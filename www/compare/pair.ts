@@ -21,14 +21,14 @@ export function pairOf(app: App): Pair | null {
 
 export const same = (a: Pair | null, b: Pair | null) => a?.run === b?.run && a?.here === b?.here && a?.there === b?.there;
 
-/** Where they first differ: the older one is named first, as it stands first. */
+/** The first difference, with the older branch first, as on screen. */
 export function differenceOf(app: App): Divergence | null {
   const pair = pairOf(app);
   const found = pair && app.lab?.divergence(Math.min(pair.here, pair.there), Math.max(pair.here, pair.there));
   return found?.ok ? found.value : null;
 }
 
-/** The events before the difference, and its own on this branch. */
+/** The number of events on this branch up to and including the difference. */
 export function eventOf(pair: Pair, { position, event_a, event_b }: Divergence): number {
   const own = pair.here < pair.there ? event_a : event_b;
   return position + (own ? 1 : 0);
@@ -37,11 +37,11 @@ export function eventOf(pair: Pair, { position, event_a, event_b }: Divergence):
 /** Both links, if the address names a comparison. */
 export const linksIn = (): string | null => (isLink(location.hash) && location.hash.includes(BETWEEN) ? location.hash : null);
 
-/** The address of what is compared now. */
+/** The links of the current comparison. */
 export async function linksOf({ lab }: App): Promise<string | null> {
   if (!lab) return null;
   const [here, there] = [lab.link(), lab.linkThere()];
-  // A run that no link carries has no address.
+  // A run may be too long for a link.
   if (!here.ok || !there) return null;
   const fromB = (lab.compared()?.branch ?? 0) < lab.cursor().branch;
   const [own, other] = await Promise.all([textOf(here.value), textOf(there)]);

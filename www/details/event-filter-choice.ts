@@ -5,7 +5,7 @@ import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { type Filter, KINDS } from "./event-filter.ts";
 
-/** Of more nodes only those are offered that are chosen or selected; of more of these, all as one. */
+/** Above this many nodes, only chosen or selected ones are listed. If those are too many as well, they share one entry. */
 const MANY = 24;
 
 export class FilterChoice {
@@ -31,10 +31,10 @@ export class FilterChoice {
     this.button.setAttribute("aria-expanded", String(this.isOpen));
   }
 
-  /** @param occurring kinds */
+  /** @param occurring the event kinds in this run */
   draw(app: App, { nodes, kinds }: Filter, occurring: Set<string>) {
     const on = nodes.length + kinds.length;
-    // Its frame says it, too: as wide as before, it stays where it is.
+    // The border marks an active filter without changing the button's width.
     this.button.classList.toggle("quiet", on === 0);
     if (on > 0) this.button.setAttribute("aria-label", t("Filter: {n} active", { n: on }));
     else this.button.removeAttribute("aria-label");

@@ -7,18 +7,15 @@ import type { App } from "../app/app.ts";
 import type { EventRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 
-/** No nodes: all of them; no kinds: all of them. */
+/** An empty list matches everything. */
 export type Filter = { nodes: number[]; kinds: string[]; sought: string };
 
-/** What is done to the world, not by it. */
+/** Injected events, as opposed to the system's own. */
 const FAULTS = new Set(["acted", "crashed", "paused", "resumed", "missed", "write-failed"]);
 
-/**
- * Kinds of events, in the order in which they are offered. An event may be of several: a vote that arrives is a message, and
- * part of an election.
- */
+/** Event kinds in display order. They overlap: a delivered vote is both a message and part of an election. */
 export const KINDS: { id: string; name: () => string; has: (row: EventRow, clients: Set<number>) => boolean }[] = [
-  // What starts later than the run was down before.
+  // A node that starts after time 0 is restarting.
   {
     id: "faults",
     name: () => t("Faults and your actions"),
@@ -47,7 +44,7 @@ export function parseFilter(text: string): Filter {
 export const formatFilter = ({ nodes, kinds, sought }: Filter) =>
   [nodes.length && `node:${nodes}`, kinds.length && `kind:${kinds}`, sought].filter(Boolean).join(" ");
 
-/** Shows what happens to these nodes and to no others. */
+/** Filters the event list to these nodes. */
 export function onlyEventsOf(app: App, nodes: number[]) {
   app.look.filter = formatFilter({ nodes, kinds: [], sought: "" });
   app.look.openPanel("events");
@@ -55,10 +52,7 @@ export function onlyEventsOf(app: App, nodes: number[]) {
   app.changed("look");
 }
 
-/**
- * Whether an event is of one of these nodes. One that is lost on its way is of both ends; what is done to the network concerns
- * every node.
- */
+/** Whether an event involves one of these nodes. A lost message involves both ends, and a network fault involves all nodes. */
 export function isOf({ node, item }: EventRow, nodes: Set<number>) {
   if (node !== null) return nodes.has(node);
   const ends = /^n(\d+)>n(\d+)/.exec(item ?? "");

@@ -1,4 +1,4 @@
-/** Searching in the list of events, as a browser does in a page: nothing is hidden, Enter goes from one match to the next. */
+/** Search in the event list. Like a browser's Find, it hides nothing, and Enter goes to the next match. */
 
 import type { Lab } from "../netsplit.js";
 import { h, setText } from "../ui/dom.ts";
@@ -23,16 +23,16 @@ export class EventFind {
   #seek;
   #go;
   #matches: Matches | null = null;
-  /** Index of the event at the cursor, or of the one that the cursor is on its way to. */
+  /** Index of the event at the cursor, or of the seek target. */
   #at = -1;
-  /** The match that the cursor is on its way to. */
+  /** The match being navigated to. */
   #target: number | null = null;
   /** Whether the user has typed and not yet moved on. */
   #typed = false;
   /** The match that the list shows while the user types. The cursor stays where it is until Enter. */
   preview: number | null = null;
 
-  /** @param go to a match */
+  /** @param go navigates to a match */
   constructor(seek: (sought: string) => void, go: (event: number) => Promise<void>) {
     this.#seek = seek;
     this.#go = go;
@@ -52,8 +52,8 @@ export class EventFind {
   }
 
   /**
-   * Whether all of the list is searched.
    * @param at index of the event at the cursor
+   * @returns whether the search is complete
    */
   draw(lab: Lab, slices: Slices, list: Reading, sought: string, at: number): boolean {
     if (this.#words.value.trim() !== sought) this.#words.value = sought;
@@ -89,7 +89,7 @@ export class EventFind {
     void this.#next(event.shiftKey ? -1 : 1);
   }
 
-  /** After the last match comes the first one. */
+  /** Wraps around at the ends. */
   async #next(way: 1 | -1) {
     const found = this.#matches?.found ?? [];
     const before = this.#position();
@@ -104,7 +104,7 @@ export class EventFind {
 }
 
 /**
- * The text with what is sought marked in it.
+ * Highlights the matches in a text.
  * @param sought in lower case
  */
 export function marked(text: string, sought: string): (string | HTMLElement)[] {

@@ -1,15 +1,15 @@
-/** Reading the events of a branch, of which there may be a million: few at a time, and only their indices are kept. */
+/** Reads a branch's events in batches and keeps only their indices, because there may be a million. */
 
 import type { EventRow, Lab, Level } from "../netsplit.js";
 import { type Filter, isOf, KINDS } from "./event-filter.ts";
 
-/** Events that are read from the lab at a time: few, until it is known how long they take. */
+/** Batch size limits. Batches start small until their cost is measured. */
 const SLICE = { least: 16, most: 512 };
-/** Milliseconds in one go, and how long a slice of it may take. */
+/** Time budgets per pass and per batch. */
 const BUDGET_MS = 8;
 const SLICE_MS = 2;
 
-/** As many events at a time as the lab is quick with, and in one go no more than a frame has time for. */
+/** Adapts the batch size so that reading fits in a frame. */
 export class Slices {
   #size = SLICE.least;
   #until = 0;
@@ -22,7 +22,7 @@ export class Slices {
     return performance.now() >= this.#until;
   }
 
-  /** Where the slice ends that begins there. */
+  /** The end of the batch that starts at `from`. */
   end(from: number, total: number): number {
     return Math.min(total, from + this.#size);
   }
@@ -37,7 +37,7 @@ export class Slices {
   }
 }
 
-/** What has been read of a branch: the events that its list shows. */
+/** The events read so far that pass the filter. */
 export class Reading {
   readonly occurring: Set<string>;
   readonly of: string;
@@ -48,9 +48,9 @@ export class Reading {
   #latest = "";
 
   /**
-   * @param of run, branch, level and filter
-   * @param clients the nodes that are clients
-   * @param occurring kinds that are known to occur, whether they are in the list or not; more are added
+   * @param of a key for run, branch, level and filter
+   * @param clients the client nodes
+   * @param occurring collects all event kinds seen, including filtered ones
    */
   constructor(of: string, level: Level, { nodes, kinds }: Filter, clients: Set<number>, occurring: Set<string>) {
     this.occurring = occurring;
@@ -61,13 +61,13 @@ export class Reading {
     this.#clients = clients;
   }
 
-  /** Events that have been read. */
+  /** The number of events read. */
   upTo = 0;
-  /** Indices of those that are in the list. */
+  /** Indices of the listed events. */
   found: number[] = [];
   /** Positions in `found` at which an entry of the list begins. */
   entries: number[] = [];
-  /** How many the filter keeps out. */
+  /** The number of events filtered out. */
   hidden = 0;
 
   add(rows: EventRow[], upTo: number) {
@@ -78,7 +78,7 @@ export class Reading {
         this.hidden += 1;
         continue;
       }
-      // Story events are told one by one.
+      // Story events are never grouped.
       const alike = row.level === "story" ? "" : `${row.key} ${row.node}`;
       if (alike === "" || alike !== this.#latest) this.entries.push(this.found.length);
       this.#latest = alike;
@@ -100,7 +100,7 @@ export class Reading {
   }
 }
 
-/** The events of a list whose sentences contain what is sought. */
+/** The listed events that contain the search text. */
 export class Matches {
   readonly list: Reading;
   readonly sought: string;
@@ -112,12 +112,12 @@ export class Matches {
 
   /** How far the list has been searched. */
   #at = 0;
-  /** Indices. */
+  /** Indices of the matching events. */
   found: number[] = [];
 
   /**
-   * Searches on, as long as there is time.
-   * @returns whether all of the list is searched
+   * Continues searching within the time budget.
+   * @returns whether the search is complete
    */
   readOn(lab: Lab, slices: Slices): boolean {
     const { found: listed } = this.list;
@@ -133,7 +133,7 @@ export class Matches {
   }
 }
 
-/** Position of the last one that is not greater, or -1. */
+/** Index of the last element <= `value`, or -1. */
 export function last(ascending: number[], value: number): number {
   let [low, high] = [0, ascending.length];
   while (low < high) {

@@ -1,8 +1,9 @@
 /**
- * `<netsplit-events>`: what happened in this branch, at three levels of detail, with a filter and a search. A click seeks.
- * Neighbours that say the same of the same node are folded. Only a window of rows is in the page, and of a fold that is open,
- * too; it follows the cursor. A branch may have a million events, and they may come faster than they are read: so reading is
- * cut into slices, and goes on once in a frame.
+ * `<netsplit-events>`: the branch's events at three levels of detail, with filter and search. A click seeks. Consecutive similar
+ * events of one node are folded into a group.
+ *
+ * Only the rows around the cursor are rendered, even in an expanded group. A branch may have a million events, so they are read
+ * in batches, frame by frame.
  */
 
 import type { EventRow, Lab } from "../netsplit.js";
@@ -18,16 +19,16 @@ import { last, Reading, Slices } from "./event-reading.ts";
 
 type Level = EventRow["level"];
 
-/** from, to: positions of its events among those of the list; first, last: indices of the outermost. */
+/** `from` and `to` are list positions. `first` and `last` are event indices. */
 type Entry = {
   from: number;
   to: number;
   first: number;
   last: number;
   start: number;
-  /** Of those in the page beside the first, from position `start` on. */
+  /** The rendered events other than the first, from position `start`. */
   shown: number[];
-  /** null if it is no fold. */
+  /** Null unless the entry is a group. */
   open: boolean | null;
 };
 
@@ -36,9 +37,9 @@ const levels: () => [Level, string][] = () => [
   ["protocol", t("Protocol")],
   ["everything", t("Everything")],
 ];
-/** Entries of the list that are in the page: events, and folds of several. */
+/** The number of rendered entries (events or groups). */
 const WINDOW = 60;
-/** Fewer equal neighbours are not worth a fold. */
+/** Minimum group size. */
 const FOLD_MIN = 3;
 
 class Events extends TabPart {
@@ -55,11 +56,11 @@ class Events extends TabPart {
   /** Run, branch and level of what was read. */
   #among = "";
   #slices = new Slices();
-  /** Folds that are open, by the index of their first event: where their rows in the page begin, null follows the cursor. */
+  /** Maps each expanded group's first event to its first rendered row. Null follows the cursor. */
   #unfolded: Map<number, number | null> = new Map();
-  /** The rows that are in the page, by index. */
+  /** The rendered rows, by event index. */
   #rows: Map<number, EventRow> = new Map();
-  /** The frame in which reading goes on: one, however often it is drawn before. */
+  /** The animation frame that continues reading. At most one is pending. */
   #frame = 0;
   /** First entry of the window; null follows the cursor. */
   #from: number | null = null;
@@ -106,7 +107,7 @@ class Events extends TabPart {
     const shorter = this.#read.upTo > lab.eventCount();
     if (this.#read.of !== of || shorter) {
       const clients = this.app.run.system?.nodes.filter(({ client }) => client).map(({ id }) => id);
-      // Another filter is another choice among the same kinds: they stay where they are.
+      // Keep the known kinds when only the filter changes, so that its options do not move.
       const occurring = among === this.#among && !shorter ? this.#read.occurring : new Set<string>();
       this.#read = new Reading(of, this.app.look.level, filter, new Set(clients), occurring);
       this.#among = among;
@@ -118,7 +119,7 @@ class Events extends TabPart {
     const previewed = this.#find.preview;
     const searched = this.#find.draw(lab, this.#slices, read, filter.sought, cursor.event - 1);
     this.#choice.draw(this.app, filter, read.occurring);
-    // The last one that has happened at the cursor: event n has, once n + 1 events are executed.
+    // The cursor counts executed events, so the latest has index `cursor.event - 1`.
     const now = last(read.found, cursor.event - 1);
     const { preview } = this.#find;
     if (preview !== null && preview !== previewed) this.#unfold(preview);
@@ -162,8 +163,8 @@ class Events extends TabPart {
   }
 
   /**
-   * @param complete whether all is read
-   * @param sought what was searched for in all of it
+   * @param complete whether all events are read
+   * @param sought the text of a completed search
    */
   #tell(lab: Lab, complete: boolean, sought: string) {
     const { found, hidden, upTo } = this.#read;
@@ -184,7 +185,7 @@ class Events extends TabPart {
     this.#draw();
   }
 
-  /** @param part what is chosen otherwise */
+  /** @param part the changed filter fields */
   #filter(part: Partial<Filter>) {
     this.app.look.filter = formatFilter({ ...parseFilter(this.app.look.filter), ...part });
     this.app.changed("look");
@@ -216,8 +217,8 @@ class Events extends TabPart {
   }
 
   /**
-   * Reads on where it stopped, as long as there is time.
-   * @returns whether all is read
+   * Continues reading within the time budget.
+   * @returns whether all events are read
    */
   #readOn(lab: Lab): boolean {
     const total = lab.eventCount();
@@ -229,8 +230,8 @@ class Events extends TabPart {
   }
 
   /**
-   * Reads the rows that are not in the page yet, neighbours together.
-   * @param wanted indices of events
+   * Fetches missing rows, batching adjacent ones.
+   * @param wanted event indices
    */
   #fetch(lab: Lab, wanted: number[]) {
     const before = this.#rows;
@@ -256,7 +257,7 @@ class Events extends TabPart {
     const [first, last] = [found[from] ?? 0, found[to - 1] ?? 0];
     if (to - from < FOLD_MIN) return { from, to, first, last, start: from + 1, shown: found.slice(from + 1, to), open: null };
     if (!this.#unfolded.has(first)) return { from, to, first, last, start: to, shown: [], open: false };
-    // The first one stands above the fold's own button.
+    // The first event is shown above the group's toggle.
     const chosen = this.#unfolded.get(first) ?? (from < now && now < to ? now - WINDOW / 2 : 0);
     const start = Math.max(from + 1, Math.min(chosen, to - WINDOW));
     return { from, to, first, last, start, shown: found.slice(start, Math.min(to, start + WINDOW)), open: true };
@@ -274,7 +275,7 @@ class Events extends TabPart {
     const head = row(first, from);
     const rest = shown.flatMap((n, k) => row(n, start + k));
     if (open === null) return [...head, ...rest];
-    // A fold that holds the event at the cursor stands for it.
+    // A collapsed group is marked as current if it contains the cursor.
     if (!open && from < now && now < to) head[0]?.setAttribute("aria-current", "true");
     const toggle = () => {
       if (!this.#unfolded.delete(first)) this.#unfolded.set(first, null);

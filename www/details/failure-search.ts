@@ -8,18 +8,17 @@ import type { Failure, Lab, Searched, VerdictRow } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { count, duration, list } from "../ui/words.ts";
 
-/** How often it is told how far a search has got, milliseconds. */
+/** Interval between progress reports. */
 const TOLD_MS = 200;
-/** From when on it is said that the shortest run is looked for, milliseconds. */
+/** Delay before the search for the shortest run shows a message. */
 const SLOW_MS = 300;
 /** The most changes that the result lists by name. */
 const NAMED_MAX = 3;
 
 /**
- * Searches from the cursor; from the same place again, it goes on where it was.
+ * Searches from the cursor, resuming an earlier search from the same position. Moves the cursor to any failure found.
  * @param property the id of the property to violate; empty for any
- * @param goOn is told how far it has got, and says whether it is still wanted
- * @returns the cursor stands at the failure, if one was found
+ * @param goOn receives the progress; returns false to cancel
  */
 export async function searchFrom(app: App, property: string, goOn: (searched: Searched) => boolean): Promise<Searched | null> {
   const lab = app.run.need();
@@ -67,7 +66,7 @@ function isAt(lab: Lab, from: { branch: number; event: number }) {
 
 /**
  * Goes to a failure.
- * @param said beside the verdict
+ * @param said text to show with the verdict
  */
 async function lead(app: App, failure: Failure, said?: string) {
   const { lab } = app;

@@ -1,4 +1,4 @@
-/** Fields and buttons that the groups of faults are made of. */
+/** Fields and buttons for the Faults tab. */
 
 import type { App } from "../app/app.ts";
 import type { Action, NodeRow } from "../netsplit.js";
@@ -9,7 +9,7 @@ import { t } from "../ui/language.ts";
 
 export type Group = {
   content: (Node | string)[];
-  /** Shows what is the case now. */
+  /** Refreshes the displayed state. */
   draw?: () => void;
 };
 
@@ -18,7 +18,7 @@ export type Blank = { label: HTMLElement; value: number | null; present: number[
 /** Parts per million in one per cent. */
 export const PPM = 10_000;
 
-/** @param todo what to do, several things as one; or, as a sentence, why there is nothing to do */
+/** @param todo returns the actions for one undo step, or a sentence explaining why there are none */
 export function button(app: App, label: string, todo: () => Action | Action[] | string) {
   const run = () => {
     const what = asked(todo);
@@ -30,7 +30,7 @@ export function button(app: App, label: string, todo: () => Action | Action[] | 
   return h("button", { type: "button", key: label, onclick: run }, label);
 }
 
-/** @returns null if a field has said why not */
+/** @returns null if a field is invalid */
 function asked<T>(todo: () => T): T | null {
   try {
     return todo();
@@ -44,10 +44,7 @@ export const row = (...controls: HTMLElement[]) => h("div", { class: "row" }, ..
 
 export const fields = (...fields: { label: HTMLElement }[]) => h("div", { class: "fields" }, ...fields.map(({ label }) => label));
 
-/**
- * A choice among all nodes of one kind together, and each by itself.
- * @param options all: together they are the first choice
- */
+/** A select for one node or all nodes of a kind. With `all`, the group is the default. */
 export function nodeChoice(
   app: App,
   { label, each = "node", all = false }: { label: string; each?: "server" | "node"; all?: boolean },
@@ -68,11 +65,10 @@ export function nodeChoice(
   return {
     control,
     label: field(label, control),
-    /** Their numbers. */
     get ids(): number[] {
       return (groups[control.value] ?? nodes.filter(({ id }) => String(id) === control.value)).map(({ id }) => id);
     },
-    /** As they are now. */
+    /** The chosen nodes' current state. */
     get rows(): NodeRow[] {
       return this.ids.map((id) => app.lab?.node(id)).filter((node) => node !== null && node !== undefined);
     },
@@ -83,15 +79,15 @@ export function nodeChoice(
 }
 
 /**
- * A select whose options come and go. It does not update while the user is choosing.
- * @param most how many of them are offered
+ * A select with changing options. It does not update while the user is choosing.
+ * @param most maximum number of options
  */
 export function passing(label: string, most: number) {
   const control = h("select");
   return {
     control,
     label: field(label, control),
-    /** @param things what there is now */
+    /** @param things the current options */
     offer(things: { id: string; text: string }[]) {
       if (document.activeElement === control && things.some(({ id }) => id === control.value)) return;
       const { value } = control;
@@ -103,10 +99,10 @@ export function passing(label: string, most: number) {
   };
 }
 
-/** Thrown by a field that has said what is wrong with it: then nothing is done. */
+/** Thrown to cancel an action after a field has shown its validation error. */
 class Refused extends Error {}
 
-/** A field for a number. What cannot be used is not made to fit: the field says what it takes. */
+/** A number field. Invalid input shows an error instead of being clamped. */
 function figure(
   text: string,
   { min = 0, max = 1e9, step = 1 }: { min?: number; max?: number; step?: number | "any" },
@@ -124,7 +120,7 @@ function figure(
     setText(why, sentence);
     label.append(why);
     input.setAttribute("aria-invalid", "true");
-    // The label holds the sentence now, which is no part of the name.
+    // Keep the error text in the label out of the accessible name.
     input.setAttribute("aria-label", text);
     input.setAttribute("aria-describedby", why.id);
     input.focus();
@@ -140,7 +136,7 @@ function figure(
 }
 let figures = 0;
 
-/** A field for a number that may be left blank: then nothing changes. It shows what is the case now. */
+/** An optional number field that shows the current value. Blank means no change. */
 export function blank(text: string, range: { min?: number; max?: number } = {}): Blank {
   const { input, label, forgive, refuse, read } = figure(text, { ...range, step: "any" });
   let now: number[] = [];
@@ -164,11 +160,11 @@ export function blank(text: string, range: { min?: number; max?: number } = {}):
   };
 }
 
-/** Nothing for a blank. */
+/** Omits the property if the field is blank. */
 export const part = (name: string, value: number | null, unit: number): Record<string, number> =>
   value === null ? {} : { [name]: Math.round(value * unit) };
 
-/** A field for a number that is needed. */
+/** A required number field. */
 export function number(text: string, start: number, range: { min?: number; max?: number; step?: number } = {}) {
   const { label, refuse, read } = figure(text, range, String(start));
   return {
@@ -180,7 +176,7 @@ export function number(text: string, start: number, range: { min?: number; max?:
   };
 }
 
-/** Two fields that are a range say so if it ends before it begins. */
+/** Shows an error if a range ends before it starts. */
 export function checkRange(from: { value: number | null }, to: { value: number | null; refuse: (why: string) => never }) {
   const [least, most] = [from.value, to.value];
   if (least !== null && most !== null && most < least) to.refuse(t("The maximum must be at least {least}.", { least }));

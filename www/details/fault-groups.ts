@@ -15,9 +15,9 @@ import { links } from "./fault-links.ts";
 
 type DiskAct = Extract<Action, { disk: unknown }>["disk"]["act"];
 
-/** How many things that come and go are offered at a time. */
+/** Maximum length of a changing option list. */
 const OFFERED = 60;
-/** As in a quiet data centre; where the plan says nothing else. */
+/** The default fsync latency, typical of a quiet data center. */
 const FSYNC_US = [500, 1000] as const;
 
 function nodes(app: App): Group {
@@ -208,7 +208,7 @@ function disks(app: App): Group {
   };
 }
 
-/** What may happen next, in another order than the times say. */
+/** Lets the user trigger pending events out of order. */
 function order(app: App): Group {
   const choice = passing(t("Event to trigger"), OFFERED);
   const draw = () => choice.offer((app.lab?.enabled() ?? []).map(({ item, text }) => ({ id: item, text })));

@@ -9,10 +9,7 @@ import { type Blank, blank, button, checkRange, fields, type Group, nodeChoice, 
 const CLASSES = ["request", "reply", "oneway"] as const;
 const KIND = "kind:";
 
-/**
- * What is often wanted, as it fills in the fields: loss, duplication, reordering in per cent; reordering, delays in
- * milliseconds.
- */
+/** Preset values: loss, duplication and reordering in percent, then reordering time and delays in milliseconds. */
 const presets: () => [string, (number | null)[]][] = () => [
   [t("Healthy: 1 to 5 ms"), [0, 0, 0, null, 1, 5]],
   [t("Lossy: 30% lost"), [30, null, null, null, null, null]],
@@ -96,7 +93,7 @@ export function links(app: App): Group {
   };
 }
 
-/** All messages, those of a class, or of one kind of the system. */
+/** A select for all messages, one class or one type. */
 function messageChoice(app: App) {
   const kinds = app.run.system?.messages ?? [];
   const control = h(
@@ -116,7 +113,7 @@ function messageChoice(app: App) {
   return {
     control,
     label: field(t("Applies to"), control),
-    /** The class of all that are meant; empty: of any. */
+    /** The chosen messages' class, or empty for any. */
     get classOf(): string {
       const kind = number();
       return kind === null ? control.value : (kinds[kind]?.class ?? "");
@@ -131,26 +128,25 @@ function messageChoice(app: App) {
 const pairs = (from: number[], to: number[]): [number, number][] =>
   from.flatMap((a) => to.filter((b) => b !== a).map((b) => [a, b] as [number, number]));
 
-/** Every server in turn, freed in the opposite order. */
+/** Stalls the servers one by one, then releases them in reverse order. */
 function swizzle(app: App, step_us: number) {
   const nodes = app.run.system?.nodes.filter((node) => !node.client).map((node) => node.id) ?? [];
   return { "swizzle-clog": { nodes, step_us, free_order: nodes.map((_, n) => nodes.length - 1 - n) } };
 }
 
 /**
- * What links do now: the values, one where all agree, of loss, duplication, reordering in per cent, and of reordering and
- * delays in milliseconds.
- * @returns kind: position among the classes, or -1 for all
+ * The links' distinct current values, with the order and units of `presets`.
+ * @returns a lookup whose `kind` is a class index, or -1 for all
  */
 function present(app: App): (from: number[], to: number[], kind: number) => number[][] {
-  /** What a link does that is not listed as faulty. */
+  /** Links without faults use the plan's defaults. */
   const plan = app.lab?.plan() as { network?: { default?: Record<string, number> } } | undefined;
   const channel = plan?.network?.default ?? {};
   const base = (name: string) => channel[name] ?? 0;
   return (from, to, kind) => {
     const [starts, ends] = [new Set(from), new Set(to)];
     const rows = (app.lab?.links() ?? []).filter((row) => starts.has(row.from) && ends.has(row.to));
-    // Counted, not listed: a thousand servers have a million links. None leads from a node to itself.
+    // Count the links instead of listing them, because a thousand servers have a million. Exclude self-links.
     const meant = starts.size * ends.size - from.filter((id) => ends.has(id)).length;
     const quiet = rows.length < meant;
     const values: (start: number, of: (row: (typeof rows)[number]) => number[], unit: number) => number[] = (start, of, unit) =>
@@ -166,7 +162,7 @@ function present(app: App): (from: number[], to: number[], kind: number) => numb
   };
 }
 
-/** One end that is left blank stays as it is, unless the other one passes it. */
+/** A blank bound keeps its value, unless the other bound crosses it. */
 function delay(from: Blank, to: Blank): { delay_us?: [number, number] } {
   checkRange(from, to);
   const [least, most] = [from.value, to.value];

@@ -1,6 +1,6 @@
 /**
- * `<netsplit-faults>`: everything that can be done to nodes, messages, links, clocks and disks, in one place: what is wrong
- * now, and groups whose contents are made when the first of them is opened.
+ * `<netsplit-faults>`: the active faults, and controls for nodes, messages, links, clocks and disks. The controls are built when
+ * the first group is opened.
  */
 
 import { html } from "lit-html";
@@ -16,17 +16,17 @@ const LISTED = 20;
 
 class Faults extends TabPart {
   #wrong = h("div");
-  /** What draws the groups that are filled. */
+  /** Redraw callbacks of the built groups. */
   #groups: (() => void)[] = [];
   #filled = false;
-  /** The system whose nodes they offer. */
+  /** The system that the groups were built for. */
   #system: SystemText | null = null;
 
   setUp() {
     this.keep([], () => this.#draw());
   }
 
-  /** Makes the groups: what is offered in them belongs to one run. */
+  /** Builds the groups for the open run. */
   #make() {
     const open = [...this.querySelectorAll("details")].map((group) => group.open);
     this.#groups = [];
@@ -60,7 +60,7 @@ class Faults extends TabPart {
     }
   }
 
-  /** What is wrong now, in words. */
+  /** Lists the active faults. */
   #draw() {
     const { lab } = this.app;
     const { system } = this.app.run;
@@ -70,7 +70,7 @@ class Faults extends TabPart {
       this.#make();
     }
     for (const draw of this.#groups) draw();
-    // A cut says itself which links it takes.
+    // A partition's description already covers its links.
     const spoken = [...lab.cuts(), ...lab.links().filter((link) => !isOnlyCut(link))].map((row) => row.spoken);
     redraw(this.#wrong, spoken, () => [spoken.length > 0 && fragment(this.#active(spoken))]);
   }

@@ -1,7 +1,4 @@
-/**
- * Several nodes in Inspect: what is the same for all of them, and where they differ. Compared is what each of them has: a
- * server and a client have little in common.
- */
+/** Compares several nodes in Inspect. Only fields that all of them have are compared. */
 
 import { html } from "lit-html";
 import type { App } from "../app/app.ts";

@@ -1,6 +1,6 @@
 /**
- * `<netsplit-inspect>`: the selected node or message at the cursor: what it is, its state, what has just changed, and what
- * can be done to it. Of several nodes: how they differ, and what can be done to all. With nothing selected: the run itself.
+ * `<netsplit-inspect>`: the state, latest changes and actions of the selected node or message. Compares the nodes if several are
+ * selected, and describes the run if nothing is.
  */
 
 import { html, render } from "lit-html";
@@ -21,7 +21,7 @@ import { compareNodes, drawCompared } from "./inspect-several.ts";
 type Field = { label: string; value: string };
 
 const ENTRIES = 12;
-/** How far back the last event of a node is looked for. */
+/** How far back to search for a node's latest event. */
 const RECENT = 60;
 
 class Inspect extends TabPart {
@@ -29,9 +29,9 @@ class Inspect extends TabPart {
   #latest = h("div", { class: "latest" });
   #actions = h("div", { class: "row actions" });
   #state = h("div");
-  /** What a field of a node was before the last event that happened to it, if it was something else. */
+  /** Previous values of the fields that the node's latest event changed. */
   #was: Map<string, string> = new Map();
-  /** A node before the last event that happened to it; null as long as it is not known. */
+  /** The node's state before its latest event, or null until computed. */
   #before: { of: string; node: NodeRow | null } = { of: "", node: null };
   /** The fields of a message, kept after it has arrived. */
   #last: { id: string; fields: Field[] } | null = null;
@@ -65,7 +65,7 @@ class Inspect extends TabPart {
     }
   }
 
-  /** @param event the last one that happened to what is shown */
+  /** @param event the inspected item's latest event */
   #drawLatest(event?: EventRow) {
     redraw(this.#latest, event ?? null, () => [
       event && h("p", null, h("span", { class: "muted" }, time(event.at_us)), " ", event.text),
@@ -170,7 +170,7 @@ class Inspect extends TabPart {
     render(this.#table(fields), this.#state);
   }
 
-  /** A message that is not in flight becomes its delivery or its loss. */
+  /** Shows the delivery or loss of a message that is no longer in flight. */
   #drawGone(id: string) {
     const { lab } = this.app;
     if (!lab) return;
@@ -193,7 +193,7 @@ class Inspect extends TabPart {
     render(null, this.#state);
   }
 
-  /** @param index of one of its log's entries */
+  /** @param index the log index */
   #drawEntry(node: number, index: number) {
     const { lab } = this.app;
     const { system } = this.app.run;
@@ -250,7 +250,7 @@ class Inspect extends TabPart {
     render(this.#table(fields), this.#state);
   }
 
-  /** @param of what they are done to, as far as it matters to what they do */
+  /** @param of the state that the actions depend on */
   #drawActions(of: unknown[], items: Item[]) {
     redraw(this.#actions, [of, items.map(({ label }) => label)], () =>
       items.map(({ label, run }) => h("button", { type: "button", key: label, onclick: run }, label)),
@@ -268,7 +268,7 @@ class Inspect extends TabPart {
 }
 customElements.define("netsplit-inspect", Inspect);
 
-/** What the fields were that are something else now. */
+/** Previous values of the changed fields. */
 function changed(before: Field[], now: Field[]): Map<string, string> {
   const values = new Map(now.map(({ label, value }) => [label, value]));
   return new Map(
@@ -278,10 +278,10 @@ function changed(before: Field[], now: Field[]): Map<string, string> {
   );
 }
 
-/** What a node knows of each other one. */
+/** A node's per-peer fields. */
 const KNOWN = ["next", "matched", "inflight"] as const;
 
-/** What is compared beside the fields: the log, and what a node knows of the others. */
+/** The log and peer state as fields, for change detection. */
 function compared({ log, peers }: NodeRow): Field[] {
   const known = peers.flatMap((peer) => KNOWN.map((of) => ({ label: `${of} ${peer.node}`, value: String(peer[of]) })));
   return [
@@ -301,6 +301,5 @@ function compared({ log, peers }: NodeRow): Field[] {
   ];
 }
 
-/** @param state of an entry */
 const entryState = (state: string) =>
   ({ appended: t("appended"), committed: t("committed"), applied: t("applied") })[state] ?? state;

@@ -28,7 +28,7 @@ class Panel extends Part {
   #body = h("div", { class: "panel-body", role: "tabpanel", id: "panel-body", tabindex: 0 });
   /** Name of the element that the body holds. */
   #shown: string | null = null;
-  /** What had the focus when the panel was opened. */
+  /** The element that had the focus before the panel opened. */
   #back: Element | null = null;
 
   setUp() {
@@ -57,7 +57,7 @@ class Panel extends Part {
     if (tab === null) {
       this.#shown = null;
       this.#body.replaceChildren();
-      // What opened it may have been made anew.
+      // The opening button may have been rebuilt.
       if (hadFocus && this.#back instanceof HTMLElement && this.#back.isConnected) this.#back.focus();
       else if (hadFocus) focusNear(this);
       render(null, this.#tabs);
@@ -71,10 +71,10 @@ class Panel extends Part {
     this.#show(tab);
     if (!opened) return;
     if (this.app.look.tabFocus) document.getElementById(`tab-${tab}`)?.focus();
-    // Half a sheet covers the lower half: what is on the stage stays in view.
+    // The sheet covers the lower half of the screen, so scroll the stage into view.
     if (!matchMedia("(width < 768px)").matches) return;
     document.getElementById("stage")?.scrollIntoView({ block: "start" });
-    // And nothing of the actions, of which there would be half a row.
+    // Avoid showing half of the action bar.
     const caption = document.querySelector("netsplit-caption");
     if (caption) scrollBy(0, Math.min(0, caption.getBoundingClientRect().bottom - this.getBoundingClientRect().top));
   }

@@ -28,9 +28,9 @@ class Properties extends TabPart {
   #told = h("div", { role: "status" });
   /** The id of the property to search for; empty for any. */
   #property = "";
-  /** The search that is under way. */
+  /** The running search. */
   #under: { lab: Lab } | null = null;
-  /** What was tried so far from this place. */
+  /** The number of runs tried from this position. */
   #done = { of: "", runs: 0 };
 
   setUp() {
@@ -79,7 +79,7 @@ class Properties extends TabPart {
     this.#drawSearch();
   }
 
-  /** Names the place from which a search goes out. */
+  /** A key for the search's starting position. */
   #here() {
     const { event, branch } = this.app.run.need().cursor();
     return JSON.stringify([this.app.run.n, branch, event]);
@@ -148,7 +148,7 @@ class Properties extends TabPart {
     void this.#run(lab);
   }
 
-  /** @param lab from which it goes out */
+  /** @param lab the run to search from */
   async #run(lab: Lab | null) {
     if (this.#under || !lab || lab !== this.app.lab) return;
     const of = this.#here();

@@ -23,7 +23,7 @@ function translated(system: string, { source, rules }: Excerpts, words: Record<s
   };
 }
 
-/** A rule in words, and where it is from. */
+/** A rule's description and origin. */
 export function ruleWords(rule: Rule) {
   return [
     ...rule.about.map((paragraph) => h("p", null, inWords(paragraph))),
@@ -31,7 +31,7 @@ export function ruleWords(rule: Rule) {
   ];
 }
 
-/** @param text with `names of the code` and *stress* */
+/** @param text may contain `code` and *emphasis* */
 const inWords = (text: string) =>
   text
     .split(/(`[^`]*`|\*[^*]*\*)/)
@@ -40,8 +40,8 @@ const inWords = (text: string) =>
     );
 
 /**
- * A whole function, which the keyboard can scroll. Lines that only the broken version has are marked.
- * @param wrong the body of the variant that is in force
+ * A whole function, scrollable by keyboard. Highlights lines that only the broken version has.
+ * @param wrong the body of the active broken version
  */
 export function ruleCode(rule: Rule, wrong?: string[]) {
   return h(
@@ -56,7 +56,7 @@ export function ruleCode(rule: Rule, wrong?: string[]) {
   );
 }
 
-/** The right and the wrong lines beside each other. */
+/** The correct and broken code side by side. */
 export function rightAndWrong(rule: Rule, wrong: string[]) {
   const side = (title: string, lines: HTMLElement[]) =>
     h("figure", null, h("figcaption", null, title), h("pre", { class: "code" }, h("code", null, ...lines)));
@@ -83,6 +83,6 @@ const marked = (lines: string[], others: string[]) =>
 
 const line = (text: string) => h("span", null, ...breakable(`${text}\n`));
 
-/** Where a line is longer than there is room, it goes on before a dot, after an opening bracket or bar, or at a space. */
+/** Allows line breaks before a dot, after an opening bracket or bar, and at spaces. */
 const breakable = (text: string) =>
   text.split(/(?<=[(|])(?=\w)|(?<!\.)(?=\.\w)/).flatMap((part, n) => (n > 0 ? [h("wbr"), part] : [part]));

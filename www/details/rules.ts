@@ -1,7 +1,4 @@
-/**
- * `<netsplit-rules>`: the rules that the papers name, with their source, and their broken versions: right and wrong lines
- * beside each other, and a switch.
- */
+/** `<netsplit-rules>`: the protocol's rules with their source code. Each broken version has a diff and a switch. */
 
 import { linkTo } from "../app/address.ts";
 import { runWithCorrectRules, toggleRule } from "../app/run-again.ts";
@@ -117,7 +114,7 @@ class Rules extends TabPart {
     input.checked = this.app.run.system?.broken.some(({ id }) => id === mutant.id) ?? false;
   }
 
-  /** What comes of it, in words. */
+  /** Describes the consequences of a broken rule. */
   #falls(mutant: Mutant) {
     const property = this.app.lab?.rules().properties.find((property) => property.id === mutant.falls)?.name;
     return property ? t("This can violate {property}.", { property }) : (unchecked()[mutant.falls] ?? "");

@@ -6,7 +6,7 @@ import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
 
-/** What the controls show; `others` can be compared with. */
+/** The controls' state. `others` lists the candidates for comparison. */
 export type State = {
   timed: boolean;
   axis: "time" | "order";
@@ -83,7 +83,7 @@ const button = (label: string, onclick: (event: MouseEvent) => void, props: Reco
 
 /**
  * Chooses which lanes are drawn.
- * @param hidden is changed
+ * @param hidden modified in place
  */
 export function chooseLanes(lanes: SpaceTimeLane[], hidden: Set<number>, changed: () => void) {
   openDialog(t("Lanes"), () => [
@@ -107,7 +107,7 @@ export function chooseLanes(lanes: SpaceTimeLane[], hidden: Set<number>, changed
   ]);
 }
 
-/** @param name of the file, without its end */
+/** @param name file name without extension */
 export function save(svg: string, name: string) {
   const href = URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
   h("a", { href, download: `${name.replaceAll("/", "-")}-space-time.svg` }).click();

@@ -14,7 +14,7 @@ type Of = {
 
 export class CompareBranch {
   branch: number | null = null;
-  /** With which one the page compares. */
+  /** The branch in the page's comparison. */
   #followed: number | null = null;
   #of;
 
@@ -22,20 +22,20 @@ export class CompareBranch {
     this.#of = of;
   }
 
-  /** @param branch null: with none any more */
+  /** @param branch null ends the comparison */
   compare(branch: number | null) {
     if (!this.#take(branch)) return;
     if (branch !== null) this.#tell();
   }
 
-  /** What the page compares with is compared with here, too; the page says what differs. */
+  /** Mirrors the page's comparison. The page reports the difference. */
   follow(branch: number | null) {
     if (branch === this.#followed) return;
     this.#followed = branch;
     this.#take(branch);
   }
 
-  /** The run or its branch is another one: it is compared with nothing. */
+  /** Ends the comparison when the run or branch changes. */
   forget() {
     this.branch = this.#followed = null;
   }

@@ -1,6 +1,6 @@
 /**
- * What is chosen in a diagram: an event, whose past and future stay while the rest fades; a second one, and the shortest chain
- * between the two; and what is pointed at.
+ * A diagram's selection and hover. Selecting an event highlights its causal past and future. Selecting a second one shows the
+ * shortest chain between them.
  */
 
 import type { SpaceTimeHit as Hit, SpaceTimeLook } from "../netsplit.js";
@@ -12,9 +12,9 @@ import type { Telling } from "./telling.ts";
 type Of = {
   subject: () => Subject | null;
   look: () => SpaceTimeLook;
-  /** The controls show another state. */
+  /** Updates the controls. */
   changed: () => void;
-  /** The picture is another one. */
+  /** Requests a repaint. */
   ask: () => void;
   telling: () => Telling;
 };
@@ -23,9 +23,9 @@ export class Choice {
   selected: number | null = null;
   /** The chain's other end. */
   other: number | null = null;
-  /** What is pointed at, or has the keyboard's focus. */
+  /** The hovered or focused event. */
   hover: number | null = null;
-  /** The next event that is chosen is the chain's other end. */
+  /** Whether the next selected event ends the chain. */
   chaining = false;
   #of;
 
@@ -33,12 +33,12 @@ export class Choice {
     this.#of = of;
   }
 
-  /** What was chosen is not here any more. */
+  /** Clears a stale selection. */
   forget() {
     this.selected = this.other = this.hover = null;
   }
 
-  /** Something was chosen elsewhere. */
+  /** Mirrors a selection made in another view. */
   follow(event: number | null) {
     this.selected = event;
     this.other = null;
@@ -79,7 +79,7 @@ export class Choice {
     this.#of.ask();
   }
 
-  /** Begins to choose the other end of a chain, or does not any more. */
+  /** Toggles the mode for choosing the chain's other end. */
   chainTo() {
     this.chaining = !this.chaining;
     this.#of.changed();
@@ -101,7 +101,7 @@ export class Choice {
     if (!subject.tell(text)) this.#of.telling().tell(text);
   }
 
-  /** Hovering previews, here and in the other views. */
+  /** Previews the hovered item in all views. */
   point(hit: Hit | null) {
     const event = hit?.kind === "event" ? hit.event : null;
     this.#of.subject()?.hover(hit?.lane ?? null);

@@ -1,11 +1,9 @@
 /**
- * `<netsplit-space-time>`: the space-time diagram on the stage.
+ * `<netsplit-space-time>`: the space-time diagram. The lab draws it, and this element handles input.
  *
- * Dragging and wheels move and zoom the window; a click on an event goes there and selects it: its past and its future stay,
- * the rest fades. A second event, with Shift or with "Chain to…", shows the shortest chain between the two. With the
- * keyboard: Left and Right walk along a lane, with Shift along messages, Up and Down change the lane.
- *
- * The diagram is drawn by the lab; nothing here knows what happened.
+ * Dragging and the wheel pan and zoom. Clicking an event seeks to it and highlights its causal past and future. Shift-click or
+ * "Chain to…" shows the shortest chain to a second event. Left and Right move along a lane, or along messages with Shift. Up and
+ * Down change lanes.
  */
 
 import type { App } from "../app/app.ts";
@@ -113,7 +111,7 @@ class SpaceTime extends Part {
   #timed = true;
   #hidden: Set<number> = new Set();
   #collapsed = false;
-  /** The events of the match that is looked at. */
+  /** The events of the current match. */
   #match: number[] = [];
   #frame = 0;
   #of = "";
@@ -154,9 +152,9 @@ class SpaceTime extends Part {
   #resized() {
     this.#root = this.app;
     const shown = this.getBoundingClientRect().width > 0;
-    // On paper it has no place of its own, and is the picture all the same.
+    // Print styles hide this element, but the printout still needs its diagram.
     if (!shown && matchMedia("print").matches) return;
-    // A second view is no picture of the page.
+    // Only the main view is exported.
     if (shown && !this.closest("[data-beside]")) this.app.look.diagram = this.#picture;
     else if (this.app.look.diagram === this.#picture) this.app.look.diagram = null;
     const { width, height } = this.#plot.getBoundingClientRect();
@@ -170,7 +168,7 @@ class SpaceTime extends Part {
   }
 
   #look(): Look {
-    // Until it is known where the window stands, all is seen that is read.
+    // Show all loaded events until the initial range is set.
     const range = this.#window.begun ? this.#window.range : null;
     return {
       ...this.#size,
@@ -213,7 +211,7 @@ class SpaceTime extends Part {
     if (painted.ok) {
       this.#window.painted = painted.value;
       this.#stands(painted.value);
-      // What went through hidden lanes is looked for in slices.
+      // Paths through hidden lanes are computed over several frames.
       if (!painted.value.whole) this.#ask();
       this.dataset.whole = String(painted.value.whole);
       this.#plot.style.setProperty("--left", `${Math.round(painted.value.left * this.app.settings.zoom)}px`);
@@ -231,7 +229,7 @@ class SpaceTime extends Part {
     this.#drawTwin();
   }
 
-  /** Where the axis lies: the time bar stands beneath it, and hears when that is elsewhere. */
+  /** Publishes the axis position so that the time bar can align with it. */
   #stands({ by_time, left, right }: SpaceTimePainted) {
     const place = `${by_time} ${left} ${right}`;
     if (place === this.#place) return;
@@ -239,7 +237,7 @@ class SpaceTime extends Part {
     this.app.changed("look");
   }
 
-  /** Two executions have been compared: the first difference is told, and is in the window. */
+  /** Reports the first difference between two executions and brings it into view. */
   #compared() {
     const source = this.#source;
     this.#differences.show(source && "traceDiff" in source ? (source as TraceDiagram) : null);
@@ -257,12 +255,12 @@ class SpaceTime extends Part {
     return source && "traceDiff" in source ? (source as TraceDiagram) : null;
   }
 
-  /** @param number of the difference that is shown, from 0 */
+  /** @param number zero-based index of the difference */
   showDifference(number: number) {
     this.#differences.to(number);
   }
 
-  /** Another run, another branch, another trace: what was selected there is not here. */
+  /** Clears the selection when the run, branch or trace changes. */
   #forget() {
     const subject = this.#subject;
     if (!subject || subject.key === this.#of) return;
@@ -281,7 +279,7 @@ class SpaceTime extends Part {
     this.#bar.draw();
   }
 
-  /** A window that ends a little after the cursor. Until that is read, all that is read is in view. */
+  /** Sets the initial window to end just after the cursor, once events are loaded that far. */
   #first(upTo: number, all: number) {
     const event = this.#subject?.begins() ?? 0;
     if (upTo < Math.min(event, all)) return;
@@ -290,12 +288,12 @@ class SpaceTime extends Part {
     this.#window.begin(this.#placeOf(Math.max(0, event - FIRST)), this.#placeOf(Math.min(all - 1, event)));
   }
 
-  /** Its place along the axis. */
+  /** An event's position on the axis. */
   #placeOf(event: number): number {
     return this.#source?.spaceTimeWhere(event, this.#look())?.place ?? 0;
   }
 
-  /** The window goes with the cursor when that leaves it, and to what is selected elsewhere. */
+  /** Keeps the cursor, and selections from other views, in the window. */
   #follow() {
     const selection = this.#subject?.selection();
     if (selection !== undefined && selection !== this.#choice.selected) {
@@ -316,7 +314,7 @@ class SpaceTime extends Part {
     );
   }
 
-  // ---- pointing and choosing
+  // ---- hover and selection
 
   #hit(x: number, y: number): Hit | null {
     const hit = this.#source?.spaceTimeHit(x, y, this.#look());
@@ -350,7 +348,7 @@ class SpaceTime extends Part {
     });
   }
 
-  // ---- the keyboard, and the twin
+  // ---- keyboard and accessible twin
 
   #latest() {
     return this.#subject?.latest() ?? 0;
@@ -383,7 +381,6 @@ class SpaceTime extends Part {
     this.#ask();
   }
 
-  /** @param event has the keyboard's focus */
   #focusEvent(event: number) {
     if (!this.#source) return;
     this.#choice.hover = event;
@@ -414,14 +411,14 @@ class SpaceTime extends Part {
     };
   }
 
-  /** @param factor less than 1 comes nearer: around the focused or selected event, if it is in view */
+  /** @param factor below 1 zooms in, around the focused or selected event if visible */
   #zoom(factor: number) {
     const event = this.#choice.hover ?? this.#choice.selected;
     this.#window.zoom(factor, event === null ? undefined : this.#placeOf(event));
     this.#ask();
   }
 
-  /** Lanes or events are hidden or shown: in the order, everything gets another place. */
+  /** Hiding or showing lanes or events shifts all positions on the order axis. */
   #lanesChanged() {
     if (this.#axis === "order") this.#window.reset();
     this.#ask();
@@ -455,7 +452,7 @@ class SpaceTime extends Part {
     if (svg?.ok) save(svg.value, this.#subject?.name ?? "run");
   }
 
-  /** @param found the match that is looked at */
+  /** @param found the current match */
   #found(found: SpaceTimeFound | null) {
     this.#match = found?.events ?? [];
     if (!found) return;

@@ -12,7 +12,7 @@ export class Differences {
   #diagram: TraceDiagram | null = null;
   #go;
 
-  /** @param go shows one */
+  /** @param go navigates to a difference */
   constructor(go: (difference: TraceDifference) => void) {
     this.#go = go;
     const step = (back: boolean, label: string, sign: string) =>
@@ -36,7 +36,7 @@ export class Differences {
     return !this.element.hidden;
   }
 
-  /** @param diagram that is compared; null if there is none */
+  /** @param diagram null if there is no comparison */
   show(diagram: TraceDiagram | null) {
     const diff = diagram?.traceDiff() ?? null;
     this.#diagram = diff && diagram;
@@ -47,7 +47,7 @@ export class Differences {
     this.element.dataset.at = "0";
   }
 
-  /** @param back round the ends */
+  /** Wraps around at the ends. */
   next(back: boolean) {
     const all = this.#diagram?.traceDiff()?.differences ?? 0;
     if (all > 0) this.to((this.#at + (back ? all - 1 : 1)) % all);

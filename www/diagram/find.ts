@@ -1,7 +1,4 @@
-/**
- * Finding in a diagram: words in the events' sentences, or a drawn pattern; from one match to the next. The lab searches, a
- * slice in each frame.
- */
+/** Searches a diagram for text or a drawn pattern. The lab searches one batch per frame. */
 
 import type { SpaceTimeFound as Found, SpaceTimeSource as Source, SpaceTimeSought } from "../netsplit.js";
 import { h, setText } from "../ui/dom.ts";
@@ -9,7 +6,7 @@ import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 import { openPattern } from "./pattern.ts";
 
-/** Where it looks: `from` is the event to begin at, `found` a match that is gone to (null: none any more). */
+/** The diagram to search. `from` gives the starting event, and `found` receives the current match or null. */
 type Target = {
   source: () => Source | null;
   isConnected: () => boolean;
@@ -24,13 +21,13 @@ export class Find {
   #words = h("input", { type: "search", "aria-label": t("Search event text") });
   #count = h("output", { class: "muted" });
   #searching = false;
-  /** Something is looked for. */
+  /** Whether a search is active. */
   #seeks = false;
-  /** The first match is gone to when it is found. */
+  /** Whether to jump to the first match once found. */
   #jumps = false;
-  /** The events among which it is looked for. */
+  /** A key for the set of events being searched. */
   #among = "";
-  /** The first event of the match that is looked at. */
+  /** The first event of the current match. */
   #at: number | null = null;
   /** Its position among the matches. */
   #index = 0;
@@ -97,8 +94,8 @@ export class Find {
   }
 
   /**
-   * There are more events, or others: what is looked for is looked for in them, too.
-   * @param events names them
+   * Updates the search when the events change.
+   * @param events a key for the set of events
    */
   follow(events: string) {
     if (events === this.#among) return;
@@ -136,7 +133,7 @@ export class Find {
     if (this.#searching) requestAnimationFrame(() => this.#searchOn());
   }
 
-  /** The match is not looked at any more. */
+  /** Clears the current match. */
   forget() {
     this.#at = null;
     this.#target.found(null);

@@ -1,6 +1,4 @@
-/**
- * A diagram's keys: Left and Right walk along a lane, with Shift along messages; Up and Down change the lane; Enter chooses.
- */
+/** Diagram keys. Left and Right move along a lane, or along messages with Shift. Up and Down change lanes. Enter selects. */
 
 import type { SpaceTimeWay as Way } from "../netsplit.js";
 
@@ -19,7 +17,7 @@ type Handlers = {
 const PLAIN: Record<string, Way> = { ArrowRight: "later", ArrowLeft: "earlier", ArrowUp: "above", ArrowDown: "below" };
 const WITH_SHIFT: Record<string, Way> = { ...PLAIN, ArrowRight: "effect", ArrowLeft: "cause" };
 
-/** Whether it means anything here. */
+/** Returns whether the key was handled. */
 export function pressed(event: KeyboardEvent, handlers: Handlers): boolean {
   const { key, shiftKey } = event;
   if (event.ctrlKey || event.metaKey || event.altKey) return false;

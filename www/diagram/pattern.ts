@@ -1,6 +1,6 @@
 /**
- * Drawing a small pattern of events to search for: a grid of lanes and moments. A cell is a button: pressed, it is an event;
- * one event chosen after another makes a message between them, or takes it away.
+ * The editor for search patterns: a grid of lanes and time steps. Pressing a cell adds an event. Choosing two events in a row
+ * toggles a message between them.
  */
 
 import { openDialog } from "../ui/dialog.ts";
@@ -42,7 +42,7 @@ const presets: () => [string, Place[], [number, number][]][] = () => [
   ],
 ];
 
-/** The last one that was drawn. */
+/** The most recent pattern. */
 let drawing: { events: Place[]; messages: [Place, Place][] } = { events: [], messages: [] };
 
 export function openPattern(search: (lanes: number[], messages: [number, number][]) => void) {
@@ -198,7 +198,7 @@ function connected(events: Place[], messages: [number, number][]) {
   return reached.size === events.length;
 }
 
-/** Arrows walk the grid. */
+/** Arrow-key navigation in the grid. */
 function walk(event: KeyboardEvent) {
   const by = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: COLUMNS, ArrowUp: -COLUMNS }[event.key];
   if (by === undefined) return;

@@ -1,9 +1,9 @@
-/** Mice, pens and fingers on a diagram: dragging and wheels move and zoom its window; what is clicked or pointed at is told. */
+/** Pointer input for a diagram: pan, zoom, click and hover. */
 
 import type { SpaceTimeHit as Hit } from "../netsplit.js";
 import type { Window } from "./window.ts";
 
-/** What is pointed at: `moved` after each movement of the window, `choose` when a press ends; with null, if it was dragged. */
+/** `moved` is called after each pan or zoom. `choose` is called on release, with null after a drag. */
 type Target = {
   window: () => Window;
   zoom: () => number;
@@ -13,7 +13,7 @@ type Target = {
   choose: (hit: Hit | null, second: boolean) => void;
 };
 
-/** Pixels that a pointer must move before it drags. */
+/** Drag threshold in pixels. */
 const DRAG_MIN = 5;
 
 export class Pointer {

@@ -7,18 +7,18 @@ import type { SpaceTimeRead as Read, SpaceTimeSource as Source } from "../netspl
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 
-/** Longest reading within a frame, milliseconds: with a picture and what else is to do, less than 50. */
+/** Loading budget per frame. Keeps the whole frame, including painting, under 50 ms. */
 const READING_MS = 16;
-/** Between two pictures of what is read so far, milliseconds. */
+/** Interval between paints of partial results. */
 const PICTURE_MS = 200;
-/** What `compared` says when nothing is left to compare. */
+/** The value of `compared` when the comparison is complete. */
 const COMPARED = 1000;
 
 export class Reading {
   #paintedAt = 0;
-  /** How long was read in this frame, milliseconds. */
+  /** Milliseconds spent loading in this frame. */
   #took = 0;
-  /** A picture was put off to this frame, which is its own. */
+  /** Whether this frame is reserved for a deferred paint. */
   #owed = false;
 
   /** Reads one more slice. While paused with nothing left to paint, reads as many as fit in a frame. */
@@ -31,27 +31,26 @@ export class Reading {
     return read;
   }
 
-  /** Whether a picture had better wait for the next frame, because reading has filled this one; it waits only once. */
+  /** Whether to defer painting because loading used up this frame. Defers at most once. */
   putsOff() {
     this.#owed = !this.#owed && this.#took > READING_MS / 2;
     return this.#owed;
   }
 
-  /** A picture has been painted. */
   painted() {
     this.#paintedAt = performance.now();
   }
 
-  /** What is read so far is seen from time to time; the rest of the time is for reading. */
+  /** Whether it is time to paint partial results. */
   get isDue() {
     return performance.now() - this.#paintedAt >= PICTURE_MS;
   }
 }
 
-/** Nothing is left to do until the run goes on. */
+/** Whether all events so far are loaded and compared. */
 export const isWhole = ({ read, all, compared }: Read) => read >= all && compared >= COMPARED;
 
-/** What it is at; empty if nothing is left to do. */
+/** The progress message, or empty when done. */
 export function busyWith({ read, all, compared }: Read): string {
   if (read < all) return t("Reading events: {read} of {all}.", { read: count(read), all: count(all) });
   return compared < COMPARED

@@ -1,4 +1,4 @@
-/** What a space-time diagram shows: the lab's run. Its cursor, level and hovering are those of the whole page. */
+/** Adapts the open run for the space-time diagram. Cursor, detail level and hover are shared with the page. */
 
 import type { App } from "../app/app.ts";
 import type { SpaceTimeLook } from "../netsplit.js";
@@ -63,7 +63,7 @@ export class Run implements Subject {
     this.#app.look.select(`node:${lane}`);
   }
 
-  /** The axis is the time bar's: a click goes there. */
+  /** Clicking the axis seeks, as on the time bar. */
   choosePlace(axis: "time" | "order", place: number, event: number) {
     if (axis === "time") void this.#app.time.seekTime(Math.max(0, Math.round(place)));
     else void this.#app.time.seekEvent(event);

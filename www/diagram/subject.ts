@@ -1,21 +1,21 @@
-/** Whose diagram it is: a run (`run.ts`), or a trace of another program (`trace.ts`). */
+/** The source of a diagram: a run (`run.ts`) or an imported trace (`trace.ts`). */
 
 import type { SpaceTimeLook as Look, SpaceTimeSource } from "../netsplit.js";
 
 export type Subject = {
   readonly source: SpaceTimeSource | null;
-  /** With another one, what was selected is not here, and with `isAnother` nor is the window. */
+  /** A new key clears the selection. With `isAnother`, it also resets the window. */
   readonly key: string;
   readonly name: string;
   isAnother: (before: string) => boolean;
   look: () => Partial<Look>;
-  /** An event that the first window ends with. */
+  /** The last event of the initial window. */
   begins: () => number;
-  /** Where the keyboard begins. */
+  /** The starting event for keyboard navigation. */
   latest: () => number;
-  /** null if nothing is played. */
+  /** Null if the source has no playback. */
   cursor: () => { event: number; at: number } | null;
-  /** Undefined if it is the diagram's own. */
+  /** Undefined if the diagram manages its own selection. */
   selection: () => number | null | undefined;
   select: (event: number, lane: number | null) => void;
   unselect: () => void;
@@ -23,10 +23,10 @@ export type Subject = {
   /** `event` is the number of events before it. */
   choosePlace: (axis: "time" | "order", place: number, event: number) => void;
   hover: (lane: number | null) => void;
-  /** false if it has nowhere to. */
+  /** Returns false if there is no caption to show the text in. */
   tell: (text: string) => boolean;
   timeOf: (event: number) => number | undefined;
-  /** What it can be compared with. */
+  /** The candidates for comparison. */
   others: () => { id: number; name: string }[];
   free: () => void;
 };

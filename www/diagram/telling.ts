@@ -26,24 +26,24 @@ export class Telling {
     return [this.#note.element, this.#said];
   }
 
-  /** Something is shown for as long as nothing is pointed at. */
+  /** Whether there is a note to show while nothing is hovered. */
   get tells() {
     return this.#status !== "";
   }
 
-  /** @param text what is spoken */
+  /** Announces a text to screen readers. */
   say(text: string) {
     setText(this.#said, text);
   }
 
-  /** @param text what is shown for as long as nothing is pointed at */
+  /** Sets the note shown while nothing is hovered. */
   tell(text: string) {
     this.#status = text;
     if (text === "") this.#note.hide();
     else this.#note.show(["status", text], () => [text], this.#of.marks(null));
   }
 
-  /** The sentence of what is pointed at, with its vector stamp. */
+  /** Shows the hovered item's description and vector timestamp. */
   point(text: string | null, event: number | null) {
     const row = event === null ? null : this.#of.event(event);
     const lanes = row ? this.#of.lanes() : [];
@@ -58,15 +58,15 @@ export class Telling {
   }
 }
 
-/** Corners in the order in which they are preferred. */
+/** In order of preference. */
 const CORNERS = ["top right", "top left", "bottom right", "bottom left"];
-/** Pixels around a mark that stay free. */
+/** Clearance around a mark, in pixels. */
 const AIR = 12;
 
 export class Note {
   element = h("p", { class: "st-note", hidden: true });
 
-  /** @param marks that it is not to hide, pixels of the page */
+  /** @param marks page positions that the note must not cover */
   show(of: unknown, text: () => (Child | Child[])[], marks: { x: number; y: number }[]) {
     this.element.hidden = false;
     redraw(this.element, of, text);

@@ -1,6 +1,6 @@
 /**
- * What a space-time diagram shows: a trace of another program, or two of its executions beside each other. What is selected is
- * selected in its list and inspector, too.
+ * Adapts an imported trace, or two compared executions, for the space-time diagram. The selection is shared with the trace's list
+ * and inspector.
  */
 
 import type { App } from "../app/app.ts";
@@ -58,7 +58,7 @@ export class Trace implements Subject {
     return true;
   }
 
-  /** The head of the trace's page says what it is. */
+  /** The trace's header already shows its name. */
   look(): Partial<SpaceTimeLook> {
     return { level: "everything", lane: null, chips: false };
   }

@@ -1,11 +1,11 @@
-/** The twin of a diagram in the document: a list of the events in the picture, for screen readers, each where it is painted. */
+/** A diagram's accessible twin: a list of the visible events for screen readers, positioned over the canvas. */
 
 import type { SpaceTimeLook as Look, SpaceTimeSource as Source } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { time } from "../ui/words.ts";
 
-/** Most events that are listed. */
+/** Maximum number of listed events. */
 const TWIN_MAX = 300;
 /**
  * Delay before the accessible twin follows a settled picture, and its refresh interval while the picture moves, in
@@ -73,7 +73,7 @@ export class Twin {
   }
 }
 
-/** What is spoken of an event besides its sentence: when, and where its messages lead. */
+/** Extra screen reader text for an event: its time and where its messages go. */
 function around(source: Source, look: Look, event: number, timeOf: (event: number) => number | undefined) {
   const row = source.spaceTimeEvent(event, look);
   if (!row) return "";

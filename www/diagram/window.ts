@@ -1,21 +1,18 @@
-/**
- * The part of a diagram's axis that is in the picture: zoomed, panned, brought to an event, going along with the cursor. Only
- * figures; places are in units of the axis, as the lab tells them.
- */
+/** The visible range of a diagram's axis: zooming, panning and following the cursor. Positions are in the lab's axis units. */
 
 import type { SpaceTimePainted as Painted } from "../netsplit.js";
 
 export type Range = { from: number; to: number };
 
-/** Events that the first window holds, about. */
+/** Approximate number of events in the initial window. */
 export const FIRST = 120;
 
 export class Window {
-  /** The window; all of the run if it is null. */
+  /** Null shows the whole run. */
   #range: Range | null = null;
-  /** What was painted last. */
+  /** The result of the last paint. */
   painted: Painted | null = null;
-  /** Where it first stands has been decided. */
+  /** Whether the initial range is set. */
   begun = false;
   /** While the user drags the window, it does not follow the cursor. */
   held = false;
@@ -28,12 +25,11 @@ export class Window {
     this.#range = range;
   }
 
-  /** All there is. */
   get whole(): Range {
     return this.painted ?? { from: 0, to: 1 };
   }
 
-  /** All of another axis, or of another run. */
+  /** Shows the full range after the axis or run changes. */
   reset() {
     this.range = this.painted = null;
     this.begun = false;
@@ -45,38 +41,35 @@ export class Window {
     this.begun = true;
   }
 
-  /** All of it. */
+  /** Shows the full range. */
   all() {
     this.take(null);
   }
 
-  /** From where to where the picture reaches. */
+  /** The visible range. */
   get shown(): Range {
     const { from, to } = this.whole;
     return this.range ?? { from, to };
   }
 
-  /** Where the window begins in the picture, pixels. */
+  /** The window's left edge, in pixels. */
   get left() {
     return this.painted?.left ?? 0;
   }
 
-  /** How wide the window is in the picture, pixels. */
+  /** In pixels. */
   get width() {
     return this.painted ? Math.max(1, this.painted.right - this.painted.left) : 1;
   }
 
-  /**
-   * Its place.
-   * @param x pixels from the left
-   */
+  /** Converts pixels from the left to an axis position. */
   placeAt(x: number, { from, to }: Range = this.shown): number {
     return from + ((x - this.left) / this.width) * (to - from);
   }
 
   /**
-   * @param factor less than 1 comes nearer
-   * @param at what stays where it is; the middle, if it is not in view
+   * @param factor below 1 zooms in
+   * @param at the fixed point; the center is used if it is out of view
    */
   zoom(factor: number, at = NaN) {
     const all = this.whole;
@@ -88,36 +81,29 @@ export class Window {
     this.take(span >= all.to - all.from ? null : this.#kept(start, start + span));
   }
 
-  /**
-   * @param part of the window
-   * @param range from where
-   */
+  /** Shifts a range by the fraction `part` of its width. */
   pan(part: number, { from, to }: Range = this.shown) {
     const by = (to - from) * part;
     this.take(this.#kept(from + by, to + by));
   }
 
-  /** Two fingers on it. */
   pinch({ from, to }: Range, middle: number, factor: number) {
     this.take(this.#kept(middle - (middle - from) * factor, middle + (to - middle) * factor));
   }
 
-  /**
-   * @param place comes into the middle
-   * @param range of what width
-   */
+  /** Centers on `place`, with the width of `range`. */
   center(place: number, range: Range = this.shown) {
     this.take(this.#around(place, range));
   }
 
-  /** @param place comes into view */
+  /** Brings `place` into view. */
   show(place: number) {
     const { from, to } = this.shown;
     const air = (to - from) * 0.03;
     if (place < from + air || place > to - air) this.range = this.#around(place, { from, to });
   }
 
-  /** When the cursor leaves the window, the window goes with it. */
+  /** Keeps the cursor in view. */
   follow(place: number) {
     if (!this.range || this.held) return;
     const { from, to } = this.range;
@@ -133,15 +119,12 @@ export class Window {
     this.range = { from: Math.max(0, from - span * 0.02), to: to + span * 0.12 };
   }
 
-  /**
-   * @param place in the middle
-   * @param range of what width
-   */
+  /** A range of the same width, centered on `place`. */
   #around(place: number, { from, to }: Range) {
     return this.#kept(place - (to - from) / 2, place + (to - from) / 2);
   }
 
-  /** Where there is something to see. */
+  /** Clamps a range to the content. */
   #kept(from: number, to: number): Range {
     const all = this.whole;
     const span = to - from;

@@ -1,8 +1,4 @@
-/**
- * What a page may ask of the embed in it: reads a message without trusting anything about it.
- *
- * Every message is `{ netsplit: 1, type, id?, ... }`; `id` comes back in the answer.
- */
+/** Validates untrusted commands from the host page. Each is `{ netsplit: 1, type, id?, ... }`, and the reply echoes `id`. */
 
 import { isCatalogue, isLink, parseAddress } from "../app/address.ts";
 
@@ -21,14 +17,14 @@ type Wrong = "malformed" | "version" | "unknown-type" | "too-long";
 
 type Read = { ok: true; id: MessageId; command: Command } | { ok: false; id: MessageId; code: Wrong; place: string };
 
-/** The version of the messages. */
+/** The message protocol's version. */
 export const VERSION = 1;
-/** Longest address that is opened, characters: far above every link that the lab makes. */
+/** Maximum address length in characters, far above any link that the lab creates. */
 export const ADDRESS_MAX = 1 << 18;
 const ID_MAX = 64;
 const KEYS_MAX = 8;
 
-/** What each may say besides `netsplit`, `type` and `id`. */
+/** Each command's allowed fields besides `netsplit`, `type` and `id`. */
 const FIELDS: Record<Command["type"], string[]> = {
   play: [],
   pause: [],
@@ -38,7 +34,7 @@ const FIELDS: Record<Command["type"], string[]> = {
   open: ["address"],
 };
 
-/** @param data as it came; of any shape */
+/** @param data the raw message */
 export function readCommand(data: unknown): Read {
   if (typeof data !== "object" || data === null || Array.isArray(data)) return refuse(null, "malformed", "");
   const message = data as Record<string, unknown>;
@@ -80,7 +76,7 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
   }
 }
 
-/** The catalogue is none, and neither is nothing. */
+/** False for the catalog and for an empty hash. */
 const namesRun = (hash: string) => isLink(hash) || (!isCatalogue(hash) && parseAddress(hash).scenario !== null);
 
 const refuse = (id: MessageId, code: Wrong, place: string): Read => ({ ok: false, id, code, place });

@@ -12,15 +12,15 @@ import { drawPoster } from "./poster.ts";
 export class Embed {
   readonly poster;
   options = readOptions(location.search, location.hash);
-  /** Once it is loaded. */
+  /** Null until loaded. */
   app: App | null = null;
   #loading: Promise<App> | null = null;
   #isLoaded: (app: App) => void = () => {};
-  /** Ends when the lab is there. */
+  /** Resolves when the lab has loaded. */
   loaded: Promise<App> = new Promise((loaded) => (this.#isLoaded = loaded));
   #inView = false;
   #outdated = false;
-  /** Since when it is known whether it is in view. */
+  /** Resolves once the embed's visibility is known. */
   #looked: Promise<void>;
 
   constructor() {
@@ -44,10 +44,7 @@ export class Embed {
     return this.#inView;
   }
 
-  /**
-   * The lab behind the picture, paused; loads it, if it is not there yet. Fails if it cannot be loaded; the next call tries
-   * again.
-   */
+  /** Loads the lab, paused, behind the poster. After a failure, the next call retries. */
   load() {
     this.#loading ??= this.#load().catch(async (error) => {
       this.#loading = null;
@@ -69,7 +66,7 @@ export class Embed {
     const app = await openLab(this.options);
     this.app = app;
     this.poster.leave(app.run.failure !== null);
-    // Behind its picture the lab may be tried again, and be there.
+    // A retry may still succeed behind the poster.
     if (app.run.failure) {
       const stop = app.on(["open"], () => {
         if (!app.lab) return;
@@ -83,7 +80,7 @@ export class Embed {
 
   async play() {
     if (this.#outdated) return reload();
-    // Why not stands on the picture.
+    // The poster shows the error.
     const app = await this.load().catch(() => null);
     if (app?.lab && !app.run.playing) app.time.play();
   }

@@ -1,4 +1,4 @@
-/** The lab of an embed: stage, caption, transport and verdict chip; story, actions and views if they are asked for. */
+/** The embedded lab: stage, caption, playback controls and verdict chip. Story, actions and views are optional. */
 
 // First, as in `app/main.ts`: both share one bundle.
 import "../app/root.ts";
@@ -23,10 +23,7 @@ import "../details/panel.ts";
 import "../ui/failure.ts";
 import "./link.ts";
 
-/**
- * Opens what the address names, paused.
- * @returns once its picture is there, or the reason why it cannot be
- */
+/** Opens the URL's run, paused. Resolves once the run or an error is shown. */
 export async function openLab(options: EmbedOptions): Promise<App> {
   silenceStopped();
   await dress(new URL("../styles/embed-lab.css", import.meta.url));

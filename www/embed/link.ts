@@ -1,4 +1,4 @@
-/** `<netsplit-full>`: "Open in the full lab": the same run, where it stands, in a window of its own. */
+/** `<netsplit-full>`: the "Open in the full lab" link. Opens the run at its cursor in a new window. */
 
 import { textOf } from "../app/link.ts";
 import { h } from "../ui/dom.ts";
@@ -15,7 +15,7 @@ class FullLink extends Part {
 
   setUp() {
     this.append(this.#link);
-    // While it plays the link would be another with every frame: it is made when it is wanted.
+    // During playback the link changes every frame, so build it on demand.
     this.on(["open", "moment", "branches", "look"], () => this.app.run.playing || void this.#write(), { slow: true });
   }
 

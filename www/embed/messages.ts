@@ -1,10 +1,9 @@
 /**
- * The messages between an embed and the page that it is in: `window.postMessage`, in both directions.
+ * The `postMessage` protocol between an embed and its host page.
  *
- * Only the page whose origin the address names as `parent` is listened to and spoken to; what comes from elsewhere is
- * neither answered nor looked at. Every command is answered, with `done` or with `error`; an error has changed nothing. What
- * slides say to the frames on them (`slide:start`, `slide:stop`) is obeyed, and not answered; learning platforms are told the
- * height that the embed would like to have in their own words, too.
+ * The embed talks only to the origin in the `parent` parameter and ignores all others. Every command gets a `done` or `error`
+ * reply, and an error changes nothing. Slide messages (`slide:start`, `slide:stop`) get no reply. The preferred height is also
+ * sent in the format of learning platforms.
  */
 
 import type { App } from "../app/app.ts";
@@ -13,17 +12,17 @@ import { type Command, type MessageId, readCommand, VERSION } from "./commands.t
 import type { Embed } from "./embed.ts";
 import type { EmbedOptions } from "./options.ts";
 
-/** How often the page is told of changes at most. */
+/** Minimum interval between change notifications. */
 const NOTICE_MS = 250;
-/** Events that are told at once; of more, the last. */
+/** Maximum events per notification. The newest are kept. */
 const EVENTS_MAX = 64;
-/** What a slide that has just come may take until it is seen. */
+/** How long to wait for a new slide to become visible. */
 const APPEARS_MS = 2000;
 const LOOK_MS = 100;
-/** How far beyond what was played a page may send the cursor: further would keep the lab busy for long. */
+/** How far the host may seek beyond the played time. Limits how long the lab is busy. */
 const AHEAD_US_MAX = 600e6;
 const AHEAD_EVENTS_MAX = 100_000;
-/** A run that takes longer to where its link leads is open all the same: the next command does not wait for it. */
+/** How long the next command waits for a run to reach its link's cursor. */
 const ARRIVES_MS = 10_000;
 
 export function listen(embed: Embed) {
@@ -48,7 +47,7 @@ export function listen(embed: Embed) {
   };
   addEventListener("keydown", turnSlide, { capture: true });
 
-  /** Commands are obeyed in the order in which they came. */
+  /** Commands run in arrival order. */
   let before = Promise.resolve();
   addEventListener("message", (event) => {
     if (event.source !== parent || event.origin !== origin) return;
@@ -77,7 +76,7 @@ export function listen(embed: Embed) {
 
   let width = 0;
   const measure = () => {
-    // The height alone is what the page makes of it.
+    // Ignore height-only changes, which the host page controls.
     if (innerWidth === width || innerWidth === 0) return;
     width = innerWidth;
     const height = heightOf(embed.options, width);
@@ -88,14 +87,14 @@ export function listen(embed: Embed) {
   measure();
 }
 
-/** Height with room for all that is asked for, CSS pixels. */
+/** The preferred height for these options, in CSS pixels. */
 export function heightOf({ story, actions }: EmbedOptions, width: number): number {
   const stage = Math.min(600, 120 + Math.round(width / 2));
-  // In wide frames the story stands beside the stage.
+  // Wide frames show the story beside the stage.
   return stage + (story && width < 900 ? 100 : 0) + (actions ? 50 : 0);
 }
 
-/** The slide that it stands on comes, or goes. */
+/** Handles entering or leaving the embed's slide. */
 async function turn(embed: Embed, comes: boolean) {
   if (!comes) return void (embed.app?.run.playing && embed.app.time.pause());
   if (!embed.options.slides) return;
@@ -104,7 +103,7 @@ async function turn(embed: Embed, comes: boolean) {
   if (await embed.visible()) await embed.play();
 }
 
-/** Why not. */
+/** Runs a command and returns its error, if any. */
 async function obey(embed: Embed, command: Command): Promise<{ code: string; message: string } | null> {
   if (command.type === "state" || (command.type === "pause" && !embed.app)) return null;
   // Out of view nothing is loaded, and nothing plays.
@@ -142,10 +141,10 @@ async function obey(embed: Embed, command: Command): Promise<{ code: string; mes
   }
 }
 
-/** The lab cannot be loaded, or has stopped: it may do so while it obeys. */
+/** The error for a lab that failed to load or crashed, possibly during a command. */
 const stopped = () => ({ code: "stopped", message: t("The lab is not running.") });
 
-/** What a page is told of the run. */
+/** The run state sent to the host page. */
 function stateOf(app: App | null) {
   const lab = app?.lab;
   if (!app || !lab) return { loaded: false, playing: false };
@@ -170,7 +169,7 @@ function stateOf(app: App | null) {
   };
 }
 
-/** Tells the page of what changes from now on. */
+/** Starts notifying the host page of changes. */
 function notice(app: App, tell: (type: string, content: object) => void) {
   let told = "";
   let due = 0;
@@ -211,6 +210,6 @@ function notice(app: App, tell: (type: string, content: object) => void) {
   });
 }
 
-/** What is known of each property. */
+/** The status of each property. */
 const statusesOf = ({ lab }: App): Map<string, string> =>
   new Map(lab?.verdicts().map(({ property, status }) => [property, status]));

@@ -1,31 +1,30 @@
 /**
- * What the query of an embed asks for: `?story=1&actions=1&views=1&theme=dark&lang=de&picture=raft/leader-crash`, and
- * `&parent=https://course.example` for a page that talks to it, `&slides=1` for one of slides. The run itself stands behind
- * `#`, as everywhere.
+ * An embed's query options: `?story=1&actions=1&views=1&theme=dark&lang=de&picture=raft/leader-crash`.
+ * `&parent=https://course.example` enables messaging, and `&slides=1` is for slide decks. The hash names the run, as usual.
  */
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
 
 export type EmbedOptions = {
-  /** With the scenario's question and steps. */
+  /** Show the scenario's question and steps. */
   story: boolean;
-  /** With the row of what can be broken. */
+  /** Show the fault toolbar. */
   actions: boolean;
-  /** With the choice of views. */
+  /** Show the view tabs. */
   views: boolean;
-  /** Origin of the one page that may send messages and gets them. */
+  /** The only origin that may send and receive messages. */
   parent: string | null;
-  /** Plays while the slide that it stands on is shown. */
+  /** Play while the embed's slide is shown. */
   slides: boolean;
-  /** The scenario whose picture stands there before Play. */
+  /** The scenario shown on the poster. */
   picture: string | null;
-  /** `light` or `dark`, or as the system wants it. */
+  /** `light`, `dark`, or null for the system theme. */
   theme: string | null;
-  /** Names of parameters whose value cannot be used. */
+  /** Names of parameters with invalid values. */
   wrong: string[];
 };
 
-/** Parameters that the lab leaves to its embed. */
+/** Parameters that only the embed reads. */
 export const NAMES = ["story", "actions", "views", "parent", "slides", "picture"];
 
 export function readOptions(search: string, hash: string): EmbedOptions {
@@ -51,7 +50,7 @@ export function readOptions(search: string, hash: string): EmbedOptions {
   };
 }
 
-/** The scenario that it names. Links and empty clusters have no picture. */
+/** The hash's scenario, if it has a picture. Links and empty clusters have none. */
 function pictured(hash: string): string | null {
   if (isLink(hash)) return null;
   const { scenario } = parseAddress(hash);
@@ -60,7 +59,7 @@ function pictured(hash: string): string | null {
 
 const isId = (text: string) => /^[a-z0-9-]{1,40}(\/[a-z0-9-]{1,80})?$/.test(text);
 
-/** @param text scheme, host and port of a page, and nothing else */
+/** Whether the text is only a scheme, host and port. */
 export function isOrigin(text: string) {
   try {
     const url = new URL(text);
@@ -70,10 +69,7 @@ export function isOrigin(text: string) {
   }
 }
 
-/**
- * Attributes of a link to it.
- * @param hash what to open there
- */
+/** Attributes of a link that opens `hash` in the full lab. */
 export function fullLab(hash: string) {
   return { class: "full-lab", href: addressOf(hash), target: "_blank", rel: "noopener" };
 }

@@ -6,7 +6,7 @@ import { icon } from "../ui/icons.ts";
 import { language, t } from "../ui/language.ts";
 import { type EmbedOptions, fullLab } from "./options.ts";
 
-/** Of a scenario, as they are drawn beside its picture. */
+/** A scenario's poster texts. */
 type Words = { title: string; question: string; picture: string };
 
 export function drawPoster(options: EmbedOptions, play: () => void) {
@@ -24,7 +24,7 @@ export function drawPoster(options: EmbedOptions, play: () => void) {
 
   async function fill(scenario: string) {
     const words = await wordsOf(scenario);
-    // A scenario that there is no picture of: the button says enough.
+    // Without a picture, show only the button.
     if (!words) return;
     title.textContent = words.title;
     // Keep a loading or error message that is already there.
@@ -37,22 +37,22 @@ export function drawPoster(options: EmbedOptions, play: () => void) {
   }
 
   return {
-    /** Says that the lab is on its way. */
+    /** Shows a loading message. */
     wait(text: string) {
       button.setAttribute("aria-disabled", "true");
       question.setAttribute("role", "status");
       question.textContent = text;
     },
 
-    /** @param text why the lab is not there: the button tries again */
+    /** Shows a load error. The button then retries. */
     fail(text: string) {
       button.removeAttribute("aria-disabled");
       question.textContent = text;
     },
 
     /**
-     * The lab is there.
-     * @param failed it is not: the picture stays, behind the reason
+     * Hands over to the lab.
+     * @param failed keeps the picture behind the error message
      */
     leave(failed: boolean) {
       if (failed) {

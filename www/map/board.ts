@@ -1,4 +1,4 @@
-/** A board of switches as a dialog: the state of the map as a list, with one click for each change. */
+/** A dialog that lists the map's state, with a switch for each change. */
 
 import type { App } from "../app/app.ts";
 import type { Board, Switch, SwitchGroup } from "../netsplit.js";

@@ -1,4 +1,4 @@
-/** Why the lab refuses a setting, in the words of the form. */
+/** Rewrites a settings error with the form's labels. */
 
 import type { LabError, RulesText } from "../netsplit.js";
 import { sentence } from "../ui/words.ts";

@@ -1,4 +1,4 @@
-/** `<netsplit-settings>`: the size of the cluster, its load, and everything that its system lets one set. A change runs it again. */
+/** `<netsplit-settings>`: cluster size, load and the system's own settings. A change restarts the run. */
 
 import { runAgain } from "../app/run-again.ts";
 import type { Lab, RulesText, SystemText } from "../netsplit.js";
@@ -16,7 +16,7 @@ interface Plan {
   workload: { generator: { every_us_min: number; every_us_max: number } | null };
 }
 
-/** A number that can be typed, and what to do with it. */
+/** A numeric field and its change handler. */
 interface Field {
   key: string;
   label: string;
@@ -175,7 +175,7 @@ interface Choice {
   set: (value: number) => Plan;
 }
 
-/** Who takes part, and how much clients ask for. */
+/** Fields for the node counts and the request rate. */
 function clusterFields(plan: Plan, lab: Lab): Field[] {
   const { cluster } = plan;
   const { generator } = plan.workload;
@@ -198,7 +198,7 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
   const load: Field = {
     key: "load",
     label: t("Requests per client per second"),
-    // In thousandths: some ask less than once a second.
+    // In thousandths, because some rates are below one request per second.
     value: Math.round(1e9 / mean),
     min: 1,
     max: 10_000_000,
@@ -215,7 +215,7 @@ function ownSettings(plan: Plan, node?: number) {
   return plan.nodes.filter((each) => each.node === node).flatMap(({ settings }) => settings);
 }
 
-/** A setting of the system as a field: a switch and a word are chosen, a number is typed. */
+/** The field for a system setting: a choice for booleans and enums, an input for numbers. */
 function settingField(plan: Plan, setting: RulesText["settings"][number], node?: number): Field | Choice {
   const { name, label, about, min, max } = setting;
   const own = ownSettings(plan, node);

@@ -1,21 +1,21 @@
-/** How the numbers of settings are shown and typed: plans have microseconds, people have milliseconds and seconds. */
+/** Display units for settings. Plans use microseconds, and the form uses milliseconds and seconds. */
 import { numbers, t } from "../ui/language.ts";
 
 export interface Unit {
-  /** What is shown beside the number; empty if it only counts. */
+  /** The unit's label. Empty for plain counts. */
   name: string;
-  /** How many of the plan's units it is. */
+  /** Plan units per display unit. */
   size: number;
 }
 
-/** By the end of a setting's name. */
+/** Units by the suffix of a setting's name. */
 const ENDINGS: [string, () => string][] = [
   ["_ppm", () => t("millionths")],
   ["_percent", () => "%"],
   ["_mtok", () => t("thousandths of a token")],
 ];
 
-/** The unit in which a time is told best. */
+/** The most readable unit for a duration. */
 const timeUnit = (us: number): Unit =>
   us >= 10_000_000
     ? { name: "s", size: 1_000_000 }
@@ -30,7 +30,7 @@ export function unitOf(name: string, typical: number): Unit {
   return { name: ending?.[1]() ?? "", size: 1 };
 }
 
-/** A time as ranges tell it, whole in the largest unit that it fills: `1 h`. */
+/** Formats a range bound in the largest whole unit: `1 h`. */
 export function span(us: number): string {
   const [name, size] = SPANS.find(([, size]) => us >= size) ?? SPANS[SPANS.length - 1] ?? ["µs", 1];
   return `${numbers(us / size)} ${name}`;

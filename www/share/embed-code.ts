@@ -9,12 +9,12 @@ import { copyable, field, select } from "../ui/fields.ts";
 import { language, t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 
-/** Width and height of the frame, CSS pixels: the smallest that works, one beside text, one across a page. */
+/** Frame sizes in CSS pixels: the minimum, beside text, and full width. */
 const SIZES = { small: [320, 280], medium: [640, 420], large: [960, 600] } as const;
-/** What the lab needs of a frame: its modules, its own origin (static hosts serve modules to it alone), forms, the full lab. */
+/** The lab needs scripts, its own origin (to load modules from a static host), forms, and popups for the full lab. */
 const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-popups allow-popups-to-escape-sandbox";
 
-/** @param link the run as it stands, with its `#` */
+/** @param link the run's current link, including `#` */
 export function embedOptions(app: App, link: string): HTMLElement {
   const { lab } = app;
   const { scenario } = app.run;
@@ -62,7 +62,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
     if (isOrigin(parent.value)) url.searchParams.set("parent", parent.value);
     const seed = lab?.seed() ?? null;
     url.hash = start.value === "here" ? link : formatAddress(id, seed);
-    // As a person would write them: both are allowed in a query.
+    // Unescape for readability. Both characters are valid in a query.
     return url.href.replace(url.search, url.search.replaceAll("%2F", "/").replaceAll("%3A", ":"));
   };
 
@@ -79,7 +79,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
       height,
     });
     const scale = Math.min(1, (preview.clientWidth || width) / width);
-    // A new frame each time: one that is sent elsewhere leaves an entry in the history.
+    // Create a new frame each time, because navigating one adds a history entry.
     const frame = h("iframe", { title: t("Preview of the embed"), sandbox: SANDBOX, src: address() });
     Object.assign(frame.style, { width: `${width}px`, height: `${height}px`, scale: String(scale) });
     preview.replaceChildren(frame);
@@ -109,7 +109,7 @@ function check(name: string, text: string) {
   return { input, label: h("label", { class: "toggle" }, input, text) };
 }
 
-/** As a page holds it. */
+/** The iframe's HTML. */
 function frameOf({ src, title, width, height }: { src: string; title: string; width: number; height: number }): string {
   const attributes = {
     src,

@@ -1,7 +1,4 @@
-/**
- * Opens files: a run that Share saved, or a trace that another program wrote. What is wrong with one is said with line and
- * column.
- */
+/** Opens saved runs and imported traces. Errors include line and column. */
 
 import type { App } from "../app/app.ts";
 import { openPatterns, openTrace } from "../traces/open.ts";
@@ -10,7 +7,7 @@ import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { SIZE_MAX } from "./run-file.ts";
 
-/** As much of a file as tells what it is. */
+/** Bytes read to detect the file type. */
 const HEAD = 1 << 16;
 
 export function openFile(app: App, close: () => void) {
@@ -64,7 +61,7 @@ async function isRun(file: File) {
   return !/^\{.*"(host|netsplit-trace)"\s*:/.test(line);
 }
 
-/** Why not. */
+/** Returns the error message, if any. */
 async function openRun(app: App, file: File): Promise<(Node | string)[] | null> {
   if (file.size > SIZE_MAX)
     return [t("{file} is too large for a run. The limit is {n} MB.", { file: file.name, n: SIZE_MAX >> 20 })];
@@ -81,7 +78,7 @@ async function openRun(app: App, file: File): Promise<(Node | string)[] | null> 
   return wrong === null ? null : [`${file.name}: ${wrong}`];
 }
 
-/** Where a text stops being JSON, as far as the browser says it. */
+/** The position of a JSON syntax error, if the browser reports one. */
 function place(name: string, text: string, error: unknown) {
   const message = error instanceof Error ? error.message : String(error);
   const [, offset] = /position (\d+)/.exec(message) ?? [];

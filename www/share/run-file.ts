@@ -1,24 +1,21 @@
-/** Files of runs: what Save writes, and how much of it is read. */
+/** The format and size limit of saved runs. */
 
 import { h } from "../ui/dom.ts";
 
-/**
- * Longest file of a run that is read, bytes: a plan of the 16 million characters that the lab takes, each of three bytes, is
- * shorter.
- */
+/** Maximum file size in bytes. Fits the lab's limit of 16 million characters at three bytes each. */
 export const SIZE_MAX = 64 << 20;
-/** Plans up to so many characters are written for people, each thing in a line of its own; longer ones are not. */
+/** Plans up to this many characters are pretty-printed. */
 const FOR_PEOPLE_MAX = 1 << 20;
 
-/** Its file. */
+/** Serializes a plan for saving. */
 export function runText(plan: object): string {
   const text = JSON.stringify(plan);
   return text.length > FOR_PEOPLE_MAX ? text : JSON.stringify(plan, null, 2);
 }
 
 /**
- * What its files are called, without an ending.
- * @param name of a scenario, or nothing
+ * The file name without extension.
+ * @param name a scenario name, or empty
  */
 export const fileName = (name: string): string => (name || "run").replaceAll("/", "-");
 

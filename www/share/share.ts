@@ -1,4 +1,4 @@
-/** Ways to hand this run on: a link that carries it, a picture, the native command, a file. */
+/** The Share dialog: link, picture, CLI command and file. */
 
 import { html } from "lit-html";
 import type { App } from "../app/app.ts";
@@ -22,7 +22,7 @@ export async function openShare(app: App) {
   const { trace } = app.runs;
   if (!lab) return;
   if (trace) return void openDialog(t("Share"), () => shownTrace(app, trace));
-  // From the moment that the link is of.
+  // Pause now, so that the link matches the cursor.
   const goOn = holdRun();
   const link = lab.link();
   const text = link.ok ? await textOf(link.value) : null;
@@ -43,8 +43,8 @@ export async function openShare(app: App) {
 }
 
 /**
- * @param text of the link
- * @param event where it stands
+ * @param text the link
+ * @param event the cursor position
  */
 function linked(app: App, text: string, event: number) {
   return [
@@ -55,14 +55,14 @@ function linked(app: App, text: string, event: number) {
   ];
 }
 
-/** @param lab a run that no link carries */
+/** Shown when the run does not fit in a link. */
 function tooLong(lab: Lab) {
   const done = count(currentBranchOf(lab)?.interventions.length ?? 0);
   const text = t("This run is too large for a link because it has {n} actions. Save it as a file instead.", { n: done });
   return html`<p role="status">${text}</p>`;
 }
 
-/** An embed is made ready on demand. */
+/** The embed options are built on demand. */
 function embed(app: App, link: string) {
   const place = h("div");
   const fill = () => {
@@ -71,7 +71,7 @@ function embed(app: App, link: string) {
   return h("details", { ontoggle: fill }, h("summary", null, t("Embed")), place);
 }
 
-/** The events up to the cursor, as other programs open them. */
+/** Exports the events up to the cursor for other tools. */
 function traces(lab: Lab, name: string) {
   const said = h("span", { role: "status" });
   const write = async (format: "shiviz" | "jsonl", file: string) => {
@@ -86,7 +86,7 @@ function traces(lab: Lab, name: string) {
   ];
 }
 
-/** Of a trace of another program there is what it shows and its file: it is no run of the lab. */
+/** An imported trace can be shared only as a picture or a file. */
 function shownTrace(app: App, { name, source }: OpenTrace) {
   return html`
     <p>${t("Another program recorded this trace, so you cannot play or change it.")}</p>

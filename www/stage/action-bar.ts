@@ -11,7 +11,7 @@ import { startCut } from "./cutting.ts";
 import { openRequest } from "./request.ts";
 
 class Actions extends Part {
-  /** The one that Tab comes to; arrows lead to the others, as in every toolbar. */
+  /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
   #stop = "crash";
 
   setUp() {
@@ -25,7 +25,7 @@ class Actions extends Part {
     const { lab } = this.app;
     const { cut } = this.app.look;
     this.classList.toggle("away", cut !== null);
-    // Before there is a lab, it is offered what every run begins with: see `app/early.ts`.
+    // Until the lab loads, show the buttons for a healthy cluster; see `app/early.ts`.
     const { cut: hurt, down: fallen } = lab?.census() ?? { cut: false, down: 0 };
     const down = fallen > 0;
     const focused = this.contains(document.activeElement);

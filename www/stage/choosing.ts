@@ -10,10 +10,7 @@ import type { Stage } from "./stage.ts";
 
 type Point = { x: number; y: number };
 
-/**
- * The node that it names.
- * @param id as the lab names it
- */
+/** The node number in an item id, or null for other items. */
 export const nodeOf = (id: string | null): number | null => (id?.startsWith("node:") ? Number(id.slice("node:".length)) : null);
 
 export class Choosing {
@@ -41,7 +38,7 @@ export class Choosing {
     });
   }
 
-  /** Takes a node in, or out. */
+  /** Adds a node to the selection or removes it. */
   toggle(node: number) {
     const { chosen } = this.#sight;
     const selected = nodeOf(this.#app.look.selected);
@@ -52,7 +49,7 @@ export class Choosing {
     this.choose([...now]);
   }
 
-  /** @param nodes these and no others; none: no longer several */
+  /** Replaces the multiple selection. An empty list clears it. */
   choose(nodes: number[]) {
     if (nodes.length === 0 && this.#sight.chosen.size === 0 && !this.#sight.choosing) return;
     this.#sight.chosen = new Set(nodes);
@@ -61,7 +58,7 @@ export class Choosing {
     this.#announce();
   }
 
-  /** @param b corners of a band */
+  /** `a` and `b` are opposite corners of the rubber band. */
   within(a: Point, b: Point) {
     const inside = (p: Point) =>
       p.x >= Math.min(a.x, b.x) && p.x <= Math.max(a.x, b.x) && p.y >= Math.min(a.y, b.y) && p.y <= Math.max(a.y, b.y);
@@ -72,7 +69,7 @@ export class Choosing {
     this.choose(nodes);
   }
 
-  /** Walks on, and takes in where it comes. */
+  /** Extends the selection to the next or previous node. */
   extend(way: number) {
     const from = nodeOf(this.#app.look.selected);
     this.#stage.walk(way);

@@ -1,4 +1,4 @@
-/** The menus of the actions beside the stage: which node crashes, and which one starts again. */
+/** The toolbar's Crash and Restart menus. */
 
 import type { App } from "../app/app.ts";
 import { t } from "../ui/language.ts";
@@ -12,7 +12,7 @@ const MOST = 12;
 export function openCrash(app: App, at: Element) {
   const up = app.lab?.nodes().filter((node) => node.status === "running" || node.status === "paused") ?? [];
   if (up.length === 0) return app.caption.say(t("No node is running, so there is nothing to crash."));
-  // Of a crowd those that do something else than most; the others are on the stage.
+  // In a large cluster, list only nodes with an unusual role. The rest can be picked on the stage.
   const isUsual = (key: string) => up.filter(({ role }) => role.key === key).length > up.length / 2;
   const some = up.length > CROWD ? up.filter(({ client, role }) => client || !isUsual(role.key)).slice(0, MOST) : up;
   openMenu(

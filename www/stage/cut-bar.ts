@@ -24,7 +24,7 @@ const CROWD = 60;
 const NAMED = 9;
 
 class CutBar extends Part {
-  /** Lies over actions and caption, so that the stage does not move while one aims at its nodes. */
+  /** Overlays the toolbar and caption, so that the stage does not move while the user picks nodes. */
   #sheet = h("div", { class: "cut-sheet" });
 
   setUp() {
@@ -116,7 +116,7 @@ class CutBar extends Part {
       return t("From: {from}. To: {to}.", { from: names(0) || t("no nodes"), to: names(1) || t("no nodes") });
     const sides = { a: names(0) || t("no nodes"), b: names(1) || t("no nodes"), bridge: names(2) };
     if (cut.kind === "bridge") return t("Side A: {a}. Side B: {b}. Bridge: {bridge}.", sides);
-    // Where no client is, nobody will ask for anything.
+    // A side without clients gets no requests.
     const clients = nodes.filter((node) => node.client).map(({ id }) => cut.sides.get(id));
     const alone = [0, 1].filter((side) => clients.length > 0 && !clients.includes(side) && names(side));
     return [

@@ -22,7 +22,7 @@ export function startCut(app: App) {
   preset(app, "islands");
 }
 
-/** Fills in a usual cut of this kind. */
+/** Assigns the default sides for this partition shape. */
 export function preset(app: App, kind: CutKind) {
   const nodes = app.run.system?.nodes ?? [];
   const servers = nodes.filter((node) => !node.client).map((node) => node.id);
@@ -71,12 +71,11 @@ export function cutAlong(
   return true;
 }
 
-/** The nodes there. */
 export function nodesOn({ sides }: CutMode, side: number) {
   return [...sides].filter(([, each]) => each === side).map(([node]) => node);
 }
 
-/** The cut as the plan writes it. */
+/** The partition as a plan action. */
 export function cutAction(cut: CutMode, servers: number[]): Action {
   const [a, b] = [nodesOn(cut, A), nodesOn(cut, B)];
   switch (cut.kind) {

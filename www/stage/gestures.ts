@@ -1,14 +1,13 @@
 /**
- * What hands do on the stage.
+ * Pointer and keyboard gestures on the stage.
  *
- * Pointer: a click selects and shows in Inspect what it is; a second one opens the actions. With Shift, or after *Select
- * more*, a click adds to the selection. A node that is dragged stays where it is put. From an empty place a line cuts the
- * network; with Shift a band selects what it is drawn around; while only a part is in view the picture moves under the hand.
- * Ctrl and the wheel, or two fingers, zoom. A long press, or the other button, opens the actions at once. While the network
- * is being cut, a click moves a node to the other side.
+ * A click selects and inspects an item, and a second click opens its actions. So does a long press or right click. Shift or
+ * *Select more* adds to the selection. Dragging a node moves it. Dragging from empty space draws a partition line, selects a
+ * rectangle with Shift, or pans when zoomed in. Ctrl+wheel and pinching zoom. While editing a partition, a click moves a node to
+ * the other side.
  *
- * Keyboard, in the stage: Shift with Up and Down extends the selection, Shift+Space toggles a node, Alt with arrows moves
- * a node, Z and Shift+Z zoom, Ctrl with arrows looks elsewhere, 0 shows all.
+ * Shift+Up/Down extends the selection, Shift+Space toggles a node, Alt+arrows move a node, Z and Shift+Z zoom, Ctrl+arrows pan,
+ * and 0 shows everything.
  */
 
 import { s } from "../ui/dom.ts";
@@ -27,24 +26,24 @@ type Press = {
   what: "press" | "move" | "line" | "band" | "look" | "pinch" | "menu";
   shift: boolean;
   touch: boolean;
-  /** Soon after a click, at the same place. */
+  /** Whether this is the second press of a double click. */
   again: boolean;
 } & Point;
 
 /** Pixels that a pointer must move before it draws a line. */
 const LINE_MIN = 24;
-/** Before it drags. */
+/** Drag threshold in pixels. */
 const DRAG_MIN = 5;
 const DRAG_MIN_TOUCH = 12;
 const LONG_MS = 500;
-/** So soon, and so near, the second click of two follows, whatever has moved under it meanwhile. */
+/** Time and distance limits of a double click, even if the layout shifts in between. */
 const TWICE_MS = 500;
 const TWICE_MAX = 12;
-/** So long after a finger was lifted no click comes any more. */
+/** How long to wait for a click event after a touch ends. */
 const NO_CLICK_MS = 400;
-/** So long a panel waits for a second tap: it would lie under the finger. */
+/** Delay before opening the panel, which would intercept a second tap. */
 const SHEET_MS = 300;
-/** How far one key moves a node: parts of what is in view. */
+/** How far a key press moves a node, as a fraction of the viewport. */
 const KEY_STEP = 0.03;
 
 export class Gestures {
@@ -56,11 +55,11 @@ export class Gestures {
   #band = s("rect", { class: "band" });
   #overlay = s("svg", { class: "overlay", "aria-hidden": "true", hidden: true }, this.#line, this.#band);
   #press: Press | null = null;
-  /** Where the pointers are that are down. */
+  /** Positions of the pressed pointers. */
   #pointers: Map<number, Point> = new Map();
-  /** What a click is on, and whether the press was a long one. */
+  /** The pending click's target, and whether it was a long press. */
   #clicked: { id: string | null; shift: boolean; touch: boolean; menu: boolean } | null = null;
-  /** What was clicked last: where on the page, and when. */
+  /** The previous click's target, page position and time. */
   #before: { id: string; at: Point; ms: number } | null = null;
   #long = 0;
   #sheet = 0;
@@ -102,14 +101,14 @@ export class Gestures {
       case "contextmenu":
         return this.#other(pointer);
       case "touchmove":
-        // The page does not scroll under a hand that does something here.
+        // Prevent page scrolling during a gesture.
         if (this.#press && this.#press.what !== "press" && event.cancelable) event.preventDefault();
         else if (this.#press?.id?.startsWith("node:") && this.#stage.view === "cluster" && event.cancelable)
           event.preventDefault();
     }
   }
 
-  /** On the stage. */
+  /** Converts to stage coordinates. */
   #at({ clientX, clientY }: { clientX: number; clientY: number }): Point {
     const box = this.#stage.getBoundingClientRect();
     const { zoom } = this.#app.settings;
@@ -120,9 +119,8 @@ export class Gestures {
     return this.#app.lab?.hit(this.#stage.view, x, y, this.#stage.options()) ?? null;
   }
 
-  // ---- a pointer comes
+  // ---- pointer down
 
-  /** @param id what it is over */
   #hover(id: string | null) {
     this.#app.look.hover(id);
     const clickable = this.#app.look.cut ? nodeOf(id) !== null : isInspected(id);
@@ -137,7 +135,7 @@ export class Gestures {
     try {
       this.#stage.setPointerCapture(event.pointerId);
     } catch {
-      // It is gone already.
+      // The pointer was already released.
     }
     if (this.#pointers.size === 2) return this.#pinch();
     if (this.#pointers.size > 2) return;
@@ -149,7 +147,7 @@ export class Gestures {
     if (touch) this.#long = window.setTimeout(() => this.#longPress(), LONG_MS);
   }
 
-  /** The second click of two is on what the first was on, although the panel that this opened has moved it. */
+  /** A double click keeps the first click's target, even if opening the panel has moved it. */
   #isAgain({ clientX, clientY }: PointerEvent) {
     const before = this.#before;
     if (!before || before.id !== this.#app.look.selected || performance.now() - before.ms > TWICE_MS) return false;
@@ -163,10 +161,10 @@ export class Gestures {
     this.#app.look.select(press.id);
   }
 
-  /** The other button of a mouse. */
+  /** Handles a right click. */
   #other(event: PointerEvent) {
     event.preventDefault();
-    // A key that asks for the menu means what is selected, not what is in the middle: see `stage.ts`.
+    // The menu key applies to the selection, not the event's position; see `stage.ts`.
     if (event.pointerType === "touch" || event.pointerType === "" || this.#app.look.cut) return;
     const id = this.#hit(this.#at(event));
     if (!id) return;
@@ -176,7 +174,7 @@ export class Gestures {
     this.#menu(id);
   }
 
-  // ---- it moves
+  // ---- pointer move
 
   #move(event: PointerEvent) {
     const at = this.#at(event);
@@ -202,7 +200,7 @@ export class Gestures {
     }
   }
 
-  /** What a hand means that has moved. */
+  /** Decides which gesture a drag is. */
   #meant(press: Press, at: Point): Press["what"] {
     const { view, scrolls, zooms } = this.#stage;
     const { cut } = this.#app.look;
@@ -243,7 +241,7 @@ export class Gestures {
     this.#outline(this.#band, box);
   }
 
-  /** @param numbers on the stage */
+  /** @param numbers attributes in stage coordinates */
   #outline(shape: Element, numbers: Record<string, number>) {
     for (const [name, value] of Object.entries(numbers)) shape.setAttribute(name, String(value * this.#app.settings.zoom));
   }
@@ -261,7 +259,7 @@ export class Gestures {
     if (was > 0) this.#lens.zoomTo((this.#lens.zoom * is) / was, { x: (at.x + other.x) / 2, y: (at.y + other.y) / 2 });
   }
 
-  // ---- it goes
+  // ---- pointer up
 
   #up(event: PointerEvent) {
     const press = this.#press;
@@ -276,14 +274,14 @@ export class Gestures {
           ? { id: this.#clicked.id, at: { x: event.clientX, y: event.clientY }, ms: performance.now() }
           : null;
     }
-    // Not every browser makes a click of a long press.
+    // Some browsers fire no click after a long press.
     if (press.what === "menu") setTimeout(() => this.#clicked?.menu && this.#click(), NO_CLICK_MS);
     if (press.what === "line") this.#cutAlong(press, at);
     if (press.what === "band") this.#choosing.within(press, at);
     if (!press.touch) this.#hover(this.#hit(at));
   }
 
-  /** A click, once the browser has made it one: a menu that is opened earlier is closed by it. */
+  /** Runs on the click event, which would close a menu opened any earlier. */
   #click() {
     const click = this.#clicked;
     this.#clicked = null;
@@ -305,7 +303,7 @@ export class Gestures {
     else this.#inspect();
   }
 
-  /** Shows what is selected beside the stage, where the focus stays. An embed has no room for that, nor have two branches. */
+  /** Opens Inspect without moving the focus. Embeds and comparisons have no room for it. */
   #inspect() {
     const { tab } = this.#app.look;
     const { comparing } = this.#app.run;
@@ -332,7 +330,7 @@ export class Gestures {
     openActions(this.#app, id, this.#stage.placeOf(id));
   }
 
-  /** @param y parts (0 to 1) of the whole picture */
+  /** `x` and `y` are fractions of the whole picture. */
   #put(node: number, x: number, y: number) {
     const inside = (part: number) => Math.min(1, Math.max(0, part));
     this.#sight.moved(this.#app.look.layout).set(node, [inside(x), inside(y)]);
@@ -341,7 +339,7 @@ export class Gestures {
 
   // ---- keys
 
-  /** @param event one that `isGesture` knows */
+  /** Handles a key that `isGesture` accepts. */
   key({ key, shiftKey, altKey, ctrlKey }: KeyboardEvent) {
     const selected = nodeOf(this.#app.look.selected);
     const ways: Record<string, [number, number] | undefined> = {
@@ -373,5 +371,5 @@ export class Gestures {
   }
 }
 
-/** Whether it has a state that Inspect shows. */
+/** Whether Inspect can show this item. */
 const isInspected = (id: string | null) => id !== null && /^(node|message|link|entry):/.test(id);

@@ -6,14 +6,14 @@ type Point = { x: number; y: number };
 
 const ZOOM_MAX = 24;
 const ZOOM_STEP = 1.4;
-/** How far one key looks: parts of what is in view. */
+/** How far a key press pans, as a fraction of the viewport. */
 const KEY_STEP = 0.12;
-/** Pixels of the wheel for one row or column of the logs. */
+/** Wheel pixels per log row or column. */
 const WHEEL_STEP = 40;
 
 export class Lens {
   #stage: Stage;
-  /** Pixels that have not yet made a row or a column of the logs. */
+  /** Leftover scroll distance, less than one row or column. */
   #rest = { x: 0, y: 0 };
 
   constructor(stage: Stage) {
@@ -28,22 +28,19 @@ export class Lens {
     return this.#app.look.sight;
   }
 
-  /** How large the cluster is drawn; 1 is whole. */
+  /** At 1, the whole cluster fits. */
   get zoom() {
     return this.#sight.camera.zoom;
   }
 
-  /**
-   * Parts (0 to 1) of the whole picture.
-   * @param at on the stage
-   */
+  /** Converts stage coordinates to fractions of the whole picture. */
   whole({ x, y }: Point): Point {
     const { width, height } = this.#stage.options();
     const { zoom, x: left, y: top } = this.#sight.camera;
     return { x: (x / width - 0.5) / zoom + left, y: (y / height - 0.5) / zoom + top };
   }
 
-  /** @param about what stays where it is, on the stage */
+  /** @param about the fixed point, in stage coordinates */
   zoomTo(zoom: number, about?: Point) {
     const { width, height } = this.#stage.options();
     const at = about ?? { x: width / 2, y: height / 2 };
@@ -52,12 +49,12 @@ export class Lens {
     this.#lookAt(to, held.x - (at.x / width - 0.5) / to, held.y - (at.y / height - 0.5) / to);
   }
 
-  /** @param way a step closer or farther */
+  /** Zooms in or out by one step. */
   zoomBy(way: 1 | -1, about?: Point) {
     this.zoomTo(this.zoom * ZOOM_STEP ** way, about);
   }
 
-  /** @param dy pixels by which the picture goes along with a hand */
+  /** Pans by a drag distance in pixels. */
   move(dx: number, dy: number) {
     if (this.#stage.scrolls) return this.#scroll(-dx, -dy);
     const { width, height } = this.#stage.options();
@@ -65,14 +62,14 @@ export class Lens {
     this.#lookAt(zoom, x - dx / width / zoom, y - dy / height / zoom);
   }
 
-  /** @param way by a key */
+  /** Pans by one key press. */
   step([dx, dy]: [number, number]) {
     if (this.#stage.scrolls) return this.#scrollBy(dx, dy);
     const { zoom, x, y } = this.#sight.camera;
     this.#lookAt(zoom, x + (dx * KEY_STEP) / zoom, y + (dy * KEY_STEP) / zoom);
   }
 
-  /** @param at on the stage */
+  /** @param at in stage coordinates */
   wheel(event: WheelEvent, at: Point) {
     const { scrolls, zooms } = this.#stage;
     if (scrolls) {
@@ -87,7 +84,7 @@ export class Lens {
     event.preventDefault();
   }
 
-  /** The whole cluster; of the logs the newest entries. */
+  /** Shows the whole cluster, or the newest log entries. */
   showAll() {
     this.#sight.camera = { zoom: 1, x: 0.5, y: 0.5 };
     this.#sight.log = { first: null, row: this.#sight.log.row };
@@ -101,10 +98,7 @@ export class Lens {
     this.#app.changed("look");
   }
 
-  /**
-   * Over the logs.
-   * @param dy pixels to the right and down
-   */
+  /** Scrolls the logs right and down, in pixels. */
   #scroll(dx: number, dy: number) {
     const rest = this.#rest;
     rest.x += dx;
@@ -121,7 +115,7 @@ export class Lens {
     if (!part) return;
     const first = Math.max(1, part.first + columns);
     const row = Math.max(0, Math.min(part.of - part.rows, part.row + rows));
-    // At the newest entries it goes along with them.
+    // At the end of the log, follow new entries.
     this.#sight.log = { first: first >= part.newest ? null : first, row };
     this.#app.changed("look");
   }

@@ -1,11 +1,11 @@
-/** A link between two nodes: what it is at the cursor, in both directions, and what can be done to it. */
+/** The state and actions of a link between two nodes, in both directions. */
 
 import type { App } from "../app/app.ts";
 import type { Link } from "../netsplit.js";
 import { t } from "../ui/language.ts";
 import { type Item, openMenu } from "../ui/menu.ts";
 
-/** @param id as the lab names it: `link:0:1` */
+/** Parses an id such as `link:0:1`. */
 export function linkOf(id: string | null): Link | null {
   const [, from, to] = /^link:(\d+):(\d+)$/.exec(id ?? "") ?? [];
   return from === undefined ? null : [Number(from), Number(to)];
@@ -16,7 +16,7 @@ const directions = (app: App, [a, b]: Link) =>
 
 const nameOf = (app: App, id: number) => app.run.system?.nodes.find((node) => node.id === id)?.name ?? String(id);
 
-/** Its ends, and what is wrong with it. */
+/** Describes a link's ends and faults. */
 export function toldLink(app: App, link: Link): { name: string; spoken: string[] } {
   const [a, b] = link.map((id) => nameOf(app, id));
   const spoken = directions(app, link).map((row) => row.spoken);
@@ -49,7 +49,6 @@ export function linkActions(app: App, link: Link): Item[] {
   ];
 }
 
-/** @param id as the lab names it */
 export function openLinkActions(app: App, id: string, at: DOMRect) {
   const link = linkOf(id);
   if (link)

@@ -1,4 +1,4 @@
-/** What can be done to a node or to a message: one list for menus and for Inspect. */
+/** Node and message actions, shared by the menus and Inspect. */
 
 import type { App } from "../app/app.ts";
 import { onlyEventsOf } from "../details/event-filter.ts";
@@ -37,7 +37,7 @@ export function nodeActions(app: App, node: NodeRow): Item[] {
   ];
 }
 
-/** What is done to the picture, not to the run. */
+/** Layout actions, which do not affect the run. */
 function placeActions(app: App, nodes: number[]): Item[] {
   const { sight } = app.look;
   const moved = sight.moved(app.look.layout);
@@ -58,7 +58,7 @@ function placeActions(app: App, nodes: number[]): Item[] {
   ];
 }
 
-/** What can be done to several nodes at once: whatever can be done to one of them, to all of which that is true. */
+/** Actions for several nodes. Each applies to the nodes that support it. */
 export function groupActions(app: App, nodes: NodeRow[]): Item[] {
   const ids = nodes.map(({ id }) => id);
   const each: (label: string, statuses: string[], action: (id: number) => Action) => Item[] = (label, statuses, action) => {
@@ -99,7 +99,7 @@ export function messageActions(app: App, message: MessageRow): Item[] {
   ];
 }
 
-/** What else is on its way now. */
+/** The other messages in flight. */
 const othersThan = (app: App, message: MessageRow): MessageRow[] =>
   app.lab?.messages().filter((other) => other.id !== message.id) ?? [];
 
@@ -114,14 +114,14 @@ function openSwap(app: App, message: MessageRow) {
   openMenu(t("Swap arrival times with"), items, at);
 }
 
-/** The nodes that are selected together, if they are several, in order. */
+/** The nodes of a multiple selection, in order. */
 export function severalOf({ lab, look: { sight, selectedNode } }: App): NodeRow[] {
   const { chosen } = sight;
   if (chosen.size < 2 || selectedNode === null || !chosen.has(selectedNode)) return [];
   return [...chosen].sort((a, b) => a - b).flatMap((id) => lab?.node(id) ?? []);
 }
 
-/** Opens the menu of what is selected, as the lab names it. */
+/** Opens an item's action menu. */
 export function openActions(app: App, id: string, at: DOMRect) {
   const number = id.startsWith("node:") ? Number(id.slice("node:".length)) : null;
   const node = number === null ? null : app.lab?.node(number);

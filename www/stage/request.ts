@@ -1,4 +1,4 @@
-/** Send a request: a small form, filled in so that Enter sends it. */
+/** The "Send a request" form, prefilled so that Enter submits it. */
 
 import type { App } from "../app/app.ts";
 import type { Ask, AskedNumber } from "../netsplit.js";
@@ -17,7 +17,7 @@ export function openRequest(app: App, client?: number) {
   if (!system) return;
   const clients = system.nodes.filter((node) => node.client);
   const servers = system.nodes.filter((node) => !node.client);
-  // What the open variant of the system understands, and in which form, it says itself.
+  // The system declares its request types and their formats.
   const asks = app.run.need().asks();
   if (clients.length === 0 || asks.length === 0) return app.caption.say(t("This scenario has no clients."));
 

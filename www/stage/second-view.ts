@@ -1,7 +1,6 @@
 /**
- * `<netsplit-second-view>`, beside the views: another view of the run at the right of the stage, by choice, where the window
- * is wide enough for both. Both show the same moment and the same selection. The address keeps it, as `beside`; while two
- * branches are compared they have the stage.
+ * `<netsplit-second-view>`: adds a second view to the right of the stage in wide windows. Both share the cursor and selection.
+ * The URL stores it as `beside`. It is hidden during a branch comparison.
  */
 
 import { formatLook } from "../app/address.ts";
@@ -15,15 +14,15 @@ import { addStage } from "./split.ts";
 const WIDE = matchMedia("(width >= 1600px)");
 const NAME = "beside";
 
-/** @param view as its tab calls it */
+/** The label of a view's tab. */
 const nameOf = (view: ViewName) => document.getElementById(`view-${view}`)?.textContent ?? view;
 
-/** What the address asks for. */
+/** The second view requested in the URL. */
 const asked = () => new URLSearchParams(location.search).get(NAME);
 
 class SecondView extends Part {
   #select = h("select", { onchange: () => this.#choose(this.#select.value as ViewName | "") });
-  /** What the first stage showed when it was looked at last. */
+  /** The main stage's view at the last update. */
   #first: ViewName | null = null;
 
   setUp() {
@@ -45,7 +44,7 @@ class SecondView extends Part {
     const { trace } = this.app.runs;
     const views = system?.views ?? [];
     this.hidden = !WIDE.matches || comparing !== null || trace !== null || views.length < 2;
-    // What comes to the left while it stands at the right changes places with it.
+    // Choosing the right-hand view for the main stage swaps the two.
     if (asked() === view && this.#first && this.#first !== view) this.#enter(this.#first);
     this.#first = view;
     const second = views.find((each) => each === asked() && each !== view) ?? "";
@@ -90,7 +89,7 @@ class SecondView extends Part {
 }
 customElements.define("netsplit-second-view", SecondView);
 
-/** Offers it as soon as there is room, also when the views are made anew. */
+/** Adds the control once there is room, and again after a rebuild. */
 export function offerSecondView(app: App) {
   const offer = () => {
     if (!WIDE.matches) return;

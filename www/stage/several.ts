@@ -1,4 +1,4 @@
-/** Several nodes at once: who they are, in words, and doing the same to each. */
+/** Naming several nodes and acting on all of them. */
 
 import type { App } from "../app/app.ts";
 import type { Action } from "../netsplit.js";
@@ -15,7 +15,7 @@ export function namesOf(app: App, nodes: Iterable<number>): string {
   return names.length > NAMED ? "" : list(names);
 }
 
-/** Does several things as one: Undo takes them back together. Says to which nodes beside the last one. */
+/** Applies the actions as one undo step, and names the other affected nodes in the caption. */
 export function actOnAll(app: App, actions: Action[]) {
   const nodes = new Set(actions.map(nodeIn));
   const [last] = [...nodes].slice(-1);
@@ -24,7 +24,7 @@ export function actOnAll(app: App, actions: Action[]) {
   app.actions.actAll(actions, nodes.size > 0 ? t("Also applied to {names}. Undo reverts them all.", { names }) : "");
 }
 
-/** The node to which something is done. */
+/** An action's target node. */
 function nodeIn(action: Action) {
   const [what] = Object.values(action);
   return Number(typeof what === "object" ? (what.node ?? what.isolate) : what);

@@ -1,11 +1,10 @@
 /**
- * `<netsplit-stage>`: the canvas, and its live twin for keyboards and screen readers.
+ * `<netsplit-stage>`: the canvas and its accessible twin for keyboards and screen readers.
  *
- * Pointer: hovering previews, a click selects and shows what it is, a second one opens its actions. Keyboard: the stage is
- * one Tab stop; Up and Down walk what is drawn, Enter opens the actions. Everything else that hands do here (lines that cut,
- * dragging, zooming, selecting several) is in `gestures.ts`, which comes with the first hand.
+ * Hovering previews an item, a click selects it, and a second click opens its actions. The stage is one tab stop: Up and Down
+ * move between items, and Enter opens the actions. Other gestures are in `gestures.ts`.
  *
- * Until the lab is there, the page holds a picture of the moment at which it opens; the canvas takes its place.
+ * A prerendered opening frame is shown until the lab has loaded.
  */
 
 import { HOME, parseAddress } from "../app/address.ts";
@@ -18,11 +17,11 @@ import { openActions } from "./node-actions.ts";
 import "../diagram/diagram.ts";
 import "./rule-sign.ts";
 
-/** Most things in the twin; of a crowd it holds those around the selected one. */
+/** Maximum items in the twin. A large cluster lists those around the selection. */
 const TWIN_MAX = 300;
 const TWIN_MAX_CROWD = 60;
 const CROWD = 60;
-/** A crowd's twin is made anew so often while the run plays and nobody is in it. */
+/** Refresh interval of a large cluster's twin while it is unfocused during playback. */
 const CROWD_MS = 2000;
 const HANDS = [
   "pointerenter",
@@ -50,25 +49,24 @@ export class Stage extends Part {
   });
   #size = { width: 0, height: 0, dpr: 1 };
   #twinAt = 0;
-  /** Made with the first hand. */
+  /** Created on first use. */
   #gestures: Gestures | null = null;
 
-  /** Whether it shows the branch that is compared with. */
+  /** Whether this stage shows the compared branch. */
   get #there() {
     return "there" in this.dataset;
   }
 
-  /** The view that it shows. */
   get view(): ViewName {
     return (this.dataset.beside as ViewName | undefined) ?? this.app.look.view;
   }
 
-  /** Whether one can look closer at a part of it. */
+  /** Whether the view can be zoomed. */
   get zooms() {
     return this.app.look.viewText(this.view)?.axis === "stage";
   }
 
-  /** Whether it shows a part of the logs, which can be scrolled. */
+  /** Whether the view shows scrollable logs. */
   get scrolls() {
     return this.app.look.viewText(this.view)?.axis === "positions";
   }
@@ -94,7 +92,7 @@ export class Stage extends Part {
   }
 
   #drawDiagram() {
-    // It is called as the tab that shows it; one that lies within another has a name: see `split.ts`.
+    // The main stage is labeled by its tab. A nested stage gets its label in `split.ts`.
     if (this.id === "stage") {
       this.setAttribute("role", "tabpanel");
       this.setAttribute("aria-labelledby", `view-${this.view}`);
@@ -118,7 +116,7 @@ export class Stage extends Part {
     this.app.changed("look");
   }
 
-  /** What the painter is told. */
+  /** Options for the painter. */
   options() {
     return { ...this.app.look.paintOptions(this.#size), ...(this.#there ? { there: true } : {}) };
   }
@@ -135,7 +133,7 @@ export class Stage extends Part {
     this.removeAttribute("data-loading");
   }
 
-  /** Takes away the picture of the opening moment: it is of another run, or the canvas is there. */
+  /** Removes the prerendered frame once the canvas is ready or another run opens. */
   #dropOpening() {
     for (const picture of this.querySelectorAll(".opening")) picture.remove();
   }
@@ -146,7 +144,7 @@ export class Stage extends Part {
     return (this.app.run.system?.nodes.length ?? 0) > CROWD;
   }
 
-  /** What can be pointed at, in reading order. */
+  /** The selectable items, in reading order. */
   targets(): Target[] {
     const { lab } = this.app;
     const { selected } = this.app.look;
@@ -167,7 +165,7 @@ export class Stage extends Part {
         h("li", { role: "option", id: this.#twinId(id), "aria-selected": String(marked(id)) }, label),
       ),
     );
-    // Each option lies where its picture is: for touch with a screen reader, and for magnifiers.
+    // Position each option over its drawing, for touch screen readers and magnifiers.
     for (const [n, target] of targets.entries()) place(this.#twin.children[n] as HTMLElement, target, this.app.settings.zoom);
     const active = targets.some(({ id }) => id === selected) ? selected : null;
     if (active) this.#twin.setAttribute("aria-activedescendant", this.#twinId(active));
@@ -183,7 +181,7 @@ export class Stage extends Part {
     if (this.app.look.selected === null && this.matches(":has(:focus-visible)")) this.walk(0);
   }
 
-  /** @param way so many further; 0 is the first */
+  /** @param way how many items to move by; 0 goes to the first */
   walk(way: number) {
     const ids = this.targets().map(({ id }) => id);
     const at = ids.indexOf(this.app.look.selected ?? "");
@@ -219,7 +217,7 @@ export class Stage extends Part {
     if (selected) openActions(this.app, selected, this.placeOf(selected));
   }
 
-  /** Where it is on the page. */
+  /** An item's bounds on the page. */
   placeOf(id: string): DOMRect {
     const box = this.getBoundingClientRect();
     const target = this.targets().find((each) => each.id === id);
@@ -228,27 +226,27 @@ export class Stage extends Part {
     return new DOMRect(box.x + target.x * zoom, box.y + target.y * zoom, target.width * zoom, target.height * zoom);
   }
 
-  // ---- hands
+  // ---- input
 
   #withGestures() {
     return (this.#gestures ??= new Gestures(this));
   }
 
-  /** What is done on the stage beside it, which lies within it. */
+  /** Whether the event comes from the nested stage. */
   #isOthers({ target }: Event) {
     return target instanceof Element && target.closest("netsplit-stage") !== this;
   }
 
   #hand(event: Event) {
     if (this.#diagrammed || this.#isOthers(event)) return;
-    // A browser zooms the page with the same wheel.
+    // Ctrl+wheel would also zoom the page.
     if (event.type === "wheel" && (event as WheelEvent).ctrlKey) event.preventDefault();
     this.#withGestures().handle(event);
   }
 }
 customElements.define("netsplit-stage", Stage);
 
-/** Whether `gestures.ts` knows what it means. */
+/** Whether `gestures.ts` handles this key. */
 function isGesture({ key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent) {
   if (metaKey) return false;
   const arrow = /^Arrow/.test(key);

@@ -39,6 +39,6 @@ export function stageTools(stage: Stage, lens: Lens, choosing: Choosing): HTMLEl
   return tools;
 }
 
-/** @param spoken where the label is a sign */
+/** @param spoken the accessible name, if the label is a symbol */
 const button = (key: string, label: string, run: (event: Event) => void, spoken?: string) =>
   h("button", { type: "button", key, "aria-label": spoken, onclick: run }, label);

@@ -1,4 +1,4 @@
-/** `<netsplit-views>`: the views of the stage, the properties chip, and the way to the details. */
+/** `<netsplit-views>`: the view tabs, the properties chip and the Details button. */
 
 import { singleKey } from "../app/preferences.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
@@ -18,7 +18,7 @@ function summary(failed: number, passed: number, unknown: number) {
 class Views extends Part {
   #tabs = h("div", { role: "tablist", "aria-label": t("View"), onkeydown: (event: KeyboardEvent) => this.#key(event) });
   #chip = h("button", { type: "button", class: "chip", onclick: () => this.app.look.openPanel("properties") });
-  /** The picture itself says which rules are broken; this says it to those who do not see the picture. */
+  /** Announces the broken rules, which are otherwise only on the canvas. */
   #broken = h("p", { role: "status", class: "hidden" });
   #details = h(
     "button",
@@ -84,7 +84,7 @@ class Views extends Part {
       verdictIcon(worst),
       h("span", { class: "hidden" }, `${t("Properties")}: `),
       h("span", { class: "chip-words" }, text),
-      // Where there is no room for words.
+      // The short form for narrow screens.
       h("span", { class: "chip-count", "aria-hidden": "true" }, String(most)),
     ]);
     this.#chip.classList.toggle("violated", violated > 0);

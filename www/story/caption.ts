@@ -1,6 +1,6 @@
 /**
- * `<netsplit-caption>`: what just happened, in one sentence. The same sentence is the spoken status, at most one every two
- * seconds while playing: one that comes sooner waits, and the newest is spoken. A violation is spoken at once.
+ * `<netsplit-caption>`: the latest event in one sentence. During playback, screen readers get the newest sentence at most every
+ * two seconds. Violations are announced immediately.
  */
 
 import { singleKey } from "../app/preferences.ts";
@@ -20,7 +20,7 @@ class CaptionBar extends Part {
   #status = h("p", { role: "status", class: "hidden" });
   #alert = h("p", { role: "alert", class: "hidden" });
   #spokenAt = 0;
-  /** Until the newest sentence is spoken; 0 if it was. */
+  /** The timer of the pending announcement, or 0. */
   #waits = 0;
 
   setUp() {
@@ -71,12 +71,12 @@ class CaptionBar extends Part {
         shorter &&
         h("button", { type: "button", key: "shortest", onclick: () => void shortestRun(this.app, seen) }, t("Shortest run")),
     ]);
-    // Emptied in between: the same violation, met again, is news.
+    // Clear the alert in between, so that a repeated violation is announced again.
     setText(this.#alert, verdict ? text : "");
     clearTimeout(this.#waits);
     this.#waits = 0;
     const wait = this.app.run.playing ? this.#spokenAt + SPOKEN_MS_MIN - performance.now() : 0;
-    // Told already: what was said before is no longer so.
+    // The alert supersedes the previous status.
     if (verdict) setText(this.#status, "");
     else if (wait > 0) this.#waits = setTimeout(() => this.#speak(), wait);
     else this.#speak();

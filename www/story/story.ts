@@ -1,6 +1,6 @@
 /**
- * `<netsplit-story>`: the scenario's question, its steps, and what came of it. A step is done when its predicate holds in
- * the run, however that came about. The first open step is the page's only filled button.
+ * `<netsplit-story>`: the scenario's question, steps and outcome. A step is done once its predicate is true, whatever caused
+ * that. The next step is the page's only primary button.
  */
 
 import { HOME, isLink, linkTo, parseAddress } from "../app/address.ts";
@@ -16,15 +16,15 @@ class Story extends Part {
   #guess = h("div", { class: "story-guess" });
   #steps = h("ol", { class: "steps" });
   #end = h("div", { class: "story-end" });
-  /** Says that the goal is met to those who do not see the end appear. */
+  /** Tells screen readers that the goal is met. */
   #said = h("p", { role: "status", class: "hidden" });
-  /** The answer that was chosen, from 0. */
+  /** Index of the chosen answer. */
   #answer: number | null = null;
   /** Whether the user asked for the explanation before finishing the steps. */
   #asked = false;
 
   setUp() {
-    // What stands there while the page loads is of the scenario that it opens with by itself, and in English.
+    // The prerendered story is the default scenario's, in English.
     const { scenario } = parseAddress(location.hash);
     if ((scenario ?? HOME) !== HOME || isLink(location.hash) || language() !== "en") this.replaceChildren();
     this.append(this.#head, this.#guess, this.#steps, this.#end, this.#said);
@@ -39,7 +39,7 @@ class Story extends Part {
     this.#asked = false;
     this.removeAttribute("data-unfolded");
     this.querySelector(".opening-story")?.remove();
-    // Who comes from a link of the story before goes on reading at its successor's head.
+    // After following a link in the previous story, focus the new story's heading.
     const focused = this.contains(document.activeElement);
     const other = redraw(this.#head, [scenario.id, scenario.other_rules], () => [
       h(
@@ -75,7 +75,7 @@ class Story extends Part {
     if (!lab || !scenario) return;
     const goal = lab.goal();
     const steps: { done: boolean; text: string; action: Action | null }[] = lab.steps();
-    // What the steps lead to may take longer than they do.
+    // The goal may be reached some time after the last step.
     if (steps[0] && !goal && steps.every((step) => step.done))
       steps.push({ done: false, text: t("Watch how it ends"), action: null });
     const done = steps.map((step) => step.done);
@@ -96,7 +96,7 @@ class Story extends Part {
             h("span", { class: "hidden" }, " ", t("Done.")),
           );
         if (n !== open) return h("li", null, h("span", null, step.text));
-        // While it plays until then there is nothing to do but to watch.
+        // While playing to a step, the button pauses.
         const press = () => (watched ? this.app.time.pause() : void this.app.actions.doStep(n));
         const label = acts ? step.text : watched ? t("Stop") : t("Play to the next step");
         const button = h(
@@ -113,16 +113,16 @@ class Story extends Part {
         return h("li", { "aria-current": "step" }, h("div", null, !acts && h("p", { id: "then" }, step.text), button));
       }),
     );
-    // Before the moment that it explains it has not happened.
+    // Hide the explanation until the goal is met or the user asks.
     const told = goal || this.#asked;
-    // What happened stands in its place.
+    // The explanation replaces the introduction.
     this.#head.querySelector("p")?.toggleAttribute("hidden", told);
     this.#drawGuess(scenario, told);
     this.#drawEnd(scenario, told, done.includes(true));
-    // One thing to press: the next step, or else this.
+    // This is the primary button only when no step is left.
     for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", goal);
     setText(this.#said, goal ? t('The scenario is complete. See "What happened" for the explanation.') : "");
-    // Its button is gone with the last step, or with the question what happens.
+    // The focused button disappears after the last step or when the explanation opens.
     const step = this.#steps.querySelector("[data-key=step]") as HTMLElement | null;
     const lost = pressed ? !step : focused && document.activeElement === document.body;
     if (lost && told) this.#toEnd();
@@ -135,7 +135,7 @@ class Story extends Part {
     this.#showEnd();
   }
 
-  /** It is in view from its beginning; and where to go on, if there is room. */
+  /** Scrolls to the start of the explanation, including the next links if they fit. */
   #showEnd() {
     this.scrollTop = this.#end.offsetTop - this.offsetTop;
     // Never leave the question cut in half.
@@ -143,7 +143,7 @@ class Story extends Part {
     if (question && question.bottom > this.getBoundingClientRect().top) this.scrollTop = 0;
   }
 
-  /** @param told whether the answer is */
+  /** @param told whether the answer is revealed */
   #drawGuess(scenario: ScenarioText, told: boolean) {
     const { id, prediction } = scenario;
     redraw(this.#guess, [id, this.#answer, told, scenario.other_rules], () => {
@@ -195,7 +195,7 @@ class Story extends Part {
     this.#draw();
   }
 
-  /** What the checks say of a run that the scenario's own explanation is not about. */
+  /** The check results, for a run that the scenario's explanation does not cover. */
   #checks() {
     const verdicts = this.app.run.need().verdicts();
     const failed = verdicts.filter(({ status }) => status === "violated");
@@ -217,7 +217,7 @@ class Story extends Part {
       if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
       const [next, ...others] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
       return [
-        // Where the story is a strip, this unfolds it.
+        // Expands the story when it is collapsed to a strip.
         h("button", { type: "button", class: "told", onclick: () => this.#unfold() }, t("What happened")),
         h("h3", { tabindex: -1 }, t("What happened")),
         h("p", null, happened),

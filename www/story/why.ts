@@ -1,7 +1,4 @@
-/**
- * Why?: the reason of an event, the rules that decided it, in words and as they stand in the protocol's source, and the
- * earlier event that caused it.
- */
+/** The "Why?" dialog: an event's reason, the rules that decided it with their source code, and the event that caused it. */
 
 import { html } from "lit-html";
 import type { App } from "../app/app.ts";
@@ -25,7 +22,7 @@ export function openWhy(app: App, event: EventRow) {
   );
 }
 
-/** The rules that decided an event, by the protocol whose they are: a note's key begins with it. Locks may rest on Raft. */
+/** The rules behind an event, grouped by protocol (the prefix of a note's key). There can be several, as with locks on Raft. */
 function decided(app: App, event: EventRow): Map<string, string[]> {
   const own = app.run.system?.id ?? "";
   const noted = event.notes.map(({ key, rule }) => ({ protocol: key.split(".")[0] ?? own, rule }));
@@ -57,7 +54,7 @@ function told(app: App, protocol: string, names: string[]) {
   });
 }
 
-/** A rule that uses a broken one is broken, too: that one is told after it. */
+/** Lists after each rule any broken rule that it uses. */
 function withBroken(app: App, names: string[], rules: Rule[]) {
   const broken = (app.run.system?.broken ?? []).map((mutant) => mutant.rule);
   const used = broken.filter((name) =>
@@ -78,6 +75,6 @@ function tell(app: App, rule: Rule, source: string) {
     <p class="muted">${t("{file}, line {n}", { file: source, n: rule.line })}</p>`;
 }
 
-/** Whether there is more to say of it than its sentence: then *Why?* is offered. */
+/** Whether to offer *Why?* for an event. */
 export const hasReason = (event: EventRow) =>
   event.rule !== null || event.cause_n !== null || event.notes.some((note) => note.text !== event.text);

@@ -12,7 +12,7 @@ import { Part } from "../ui/part.ts";
 import { count, speed, speeds, time } from "../ui/words.ts";
 import "./branch-tree.ts";
 
-/** The speed that is none. */
+/** The speed option for stepping event by event. */
 const BY_EVENT = "event";
 
 class TimeBar extends Part {
@@ -42,7 +42,7 @@ class TimeBar extends Part {
     { type: "button", class: "quiet", key: "undo", "aria-keyshortcuts": "Control+Z", onclick: () => this.app.actions.undo() },
     t("Undo"),
   );
-  /** The runs before. */
+  /** Saved runs. */
   #kept = h("div", { class: "kept" });
   #branches = h("div", { class: "branches", role: "group", "aria-label": t("Branches") }, this.#kept, this.#undo);
 
@@ -89,7 +89,7 @@ class TimeBar extends Part {
       ),
     ]);
     setText(this.#now, time(cursor.at_us));
-    // Offered where it makes a difference: in the past. Its place stays free, so that nothing jumps.
+    // Fork applies only in the past. Its space stays reserved to avoid layout shifts.
     this.#fork.classList.toggle("away", cursor.at_end);
     this.#range.max = String(Math.max(1, cursor.end_us));
     this.#range.value = String(cursor.at_us);
@@ -133,7 +133,7 @@ class TimeBar extends Part {
           ),
         ),
     );
-    // What was pressed may be gone with what it did: Fork, Undo, the way back.
+    // Fork, Undo and Back can disappear when pressed.
     if (focused && !this.querySelector(":focus")?.checkVisibility({ visibilityProperty: true })) this.#play.focus();
   }
 

@@ -1,12 +1,9 @@
 /**
- * `<netsplit-branches>`: the branches of a run as a tree, below the time.
+ * `<netsplit-branches>`: the branch tree below the time bar. The row shows the current branch and a few others. Hover or focus
+ * shows a thumbnail of a branch's final state. *Branches* lists all of them with thumbnails, which also works by touch.
  *
- * The row shows the current branch and a few beside it; pointed at or focused, a branch shows a miniature of its cluster as
- * it is at its end. *Branches* unfolds all of them, one below the other, each with its miniature: what a finger cannot hover
- * over.
- *
- * Keyboard: Up and Down walk the branches, Left leads to the parent, Right to the first child, Home and End to the first and
- * the last, Enter goes there, F2 renames, the menu key shows what else can be done.
+ * Up and Down move between branches, Left to the parent, Right to the first child, Home and End to the first and last. Enter
+ * switches, F2 renames, and the menu key opens more actions.
  */
 
 import { branchesOf, currentBranchOf, letterOf } from "../app/branches.ts";
@@ -22,19 +19,19 @@ import "./forks.ts";
 /** size, position: among its siblings. */
 type Item = { branch: Branch; level: number; size: number; position: number };
 
-/** So many branches stand in the row. */
+/** Maximum branches in the row. */
 const ROW_MAX = 4;
 const ROW_MAX_NARROW = 2;
-/** So many are offered to compare with at once; to any other its own menu leads. */
+/** Maximum branches in the Compare menu. The rest can be compared from their own menus. */
 const COMPARISONS_MAX = 8;
-/** Deeper ones are not set in any further. */
+/** Maximum indentation level. */
 const LEVEL_MAX = 8;
-/** Pictures as they are shown, and by how much they are drawn larger: a whole cluster needs so much room. */
+/** A thumbnail's display size. It is drawn `scale` times larger so that a whole cluster fits. */
 const MINIATURE = { width: 208, height: 136, scale: 1.6 };
 const SMALL = { width: 104, height: 68, scale: 3 };
 /** As in branches.css. */
 const LITTLE_ROOM = "(width < 600px), (height < 500px)";
-/** A pointer that only passes shows nothing, and one on its way to the picture does not lose it. */
+/** Hover delay. Ignores a passing pointer and leaves time to reach the thumbnail. */
 const HOVER_MS = 200;
 
 class Branches extends Part {
@@ -66,7 +63,7 @@ class Branches extends Part {
   #timer = 0;
   /** The branch whose picture is shown. */
   #shown: number | null = null;
-  /** Pictures that have come into view and are still to be painted, one in each frame. */
+  /** Visible thumbnails waiting to be painted, one per frame. */
   #unpainted: Element[] = [];
   #painting = false;
   #seen = new IntersectionObserver((entries) => {
@@ -223,7 +220,7 @@ class Branches extends Part {
     event.stopPropagation();
   }
 
-  // ---- all of them
+  // ---- the full list
 
   #folded() {
     const focused = document.activeElement as HTMLElement | null;
@@ -237,7 +234,7 @@ class Branches extends Part {
     else if (within) this.#unfold.focus();
   }
 
-  // ---- pictures
+  // ---- thumbnails
 
   #repaint() {
     this.#unpainted = [];
@@ -294,7 +291,7 @@ class Branches extends Part {
     const branch = this.#branch(id);
     if (!branch || !button.isConnected || id === this.#shown) return;
     this.#hide();
-    // Where there is little room, it hides little: its words stand beside it.
+    // On small screens, the text goes beside the thumbnail so that it covers less.
     const glance = this.#paint(this.#canvas, id, matchMedia(LITTLE_ROOM).matches ? SMALL : MINIATURE);
     if (!glance) return;
     this.#shown = id;
@@ -319,7 +316,7 @@ class Branches extends Part {
     for (const button of this.#tree.querySelectorAll("[aria-describedby]")) button.removeAttribute("aria-describedby");
   }
 
-  // ---- what can be done
+  // ---- actions
 
   #menu(event: Event) {
     const button = event.target instanceof Element ? event.target.closest("button") : null;
@@ -367,13 +364,13 @@ class Branches extends Part {
     if (current) this.#startRename(current.id);
   }
 
-  /** Where all of them are listed: the row has only some. */
+  /** Renames in the full list, because the row may not show this branch. */
   #renameUnfolded(id: number) {
     this.#sheet.addEventListener("toggle", () => this.#startRename(id), { once: true });
     this.#sheet.showPopover();
   }
 
-  /** The name of a branch becomes a field. */
+  /** Replaces a branch's name with an input. */
   #startRename(id: number) {
     const branch = this.#branch(id);
     const button = this.#button(id);
@@ -408,7 +405,7 @@ class Branches extends Part {
 }
 customElements.define("netsplit-branches", Branches);
 
-/** Each followed by its children. */
+/** Flattens the tree in preorder. */
 function itemsOf(branches: Branch[]): Item[] {
   const below = (parent: number | null, level: number): Item[] => {
     const children = branches.filter((branch) => branch.parent === parent);
@@ -420,7 +417,7 @@ function itemsOf(branches: Branch[]): Item[] {
   return below(null, 1);
 }
 
-/** The current one, its parent, and the newest, in their order. */
+/** The current branch, its parent and the newest branches, in tree order. */
 function rowOf(items: Item[], most: number): Item[] {
   const current = items.find(({ branch }) => branch.current)?.branch;
   const wanted = [current?.id, current?.parent, ...items.map(({ branch }) => branch.id).sort((a, b) => b - a)];
@@ -428,7 +425,7 @@ function rowOf(items: Item[], most: number): Item[] {
   return items.filter(({ branch }) => ids.has(branch.id));
 }
 
-/** Where it comes from, and how far it goes. */
+/** Describes a branch's origin and end. */
 function about({ parent, from_us, end_us }: Branch, items: Item[]) {
   const from = items.find(({ branch }) => branch.id === parent)?.branch.name;
   const end = time(end_us);

@@ -1,9 +1,8 @@
 /**
- * `<netsplit-forks>`: below the time played so far, where other branches part from the one that has the cursor: a corner that
- * hangs from the track, with the branches' letters.
+ * `<netsplit-forks>`: marks below the track where other branches fork from the current one, labeled with their letters.
  *
- * A mark is for the pointer and the finger: pressed it goes there, dragged it is the time bar beneath it. B and Shift+B go from
- * fork to fork, so that marks are no stops for Tab; the time bar's value says who parts at the cursor.
+ * Clicking a mark seeks to it, and dragging it scrubs. Marks are not tab stops: B and Shift+B move between forks, and the
+ * scrubber's value text names the branches that fork at the cursor.
  */
 
 import { branchesOf, letterOf } from "../app/branches.ts";
@@ -14,19 +13,19 @@ import { Part } from "../ui/part.ts";
 import { timeScale } from "./window.ts";
 
 type Fork = {
-  /** How many events before it are common. */
+  /** The number of shared events before the fork. */
   event: number;
   at_us: number;
   branches: Branch[];
 };
 
-/** Forks nearer to each other than this share their letters, pixels. */
+/** Forks closer than this many pixels share one mark. */
 const APART = 22;
-/** The same where a finger points: as wide as its marks. */
+/** The same for touch, where marks are wider. */
 const APART_TOUCH = 44;
-/** So many letters are written. */
+/** Maximum letters per mark. */
 const LETTERS_MAX = 3;
-/** A mark that is moved by more is no longer pressed but dragged, pixels. */
+/** Drag threshold in pixels. */
 const STILL = 6;
 
 const finger = matchMedia("(pointer: coarse)");
@@ -34,11 +33,11 @@ const finger = matchMedia("(pointer: coarse)");
 class Forks extends Part {
   #picture = s("svg", { "aria-hidden": "true" });
   #targets = h("div");
-  /** A mark that is held: none is drawn anew meanwhile. */
+  /** Marks are not redrawn while one is pressed. */
   #pressed = false;
   #forks: Fork[] = [];
 
-  /** Said to its app when it is gone: then it finds no way there any more. */
+  /** Unregisters from the app, which a detached element can no longer look up. */
   #leave = () => {};
 
   setUp() {
@@ -84,7 +83,7 @@ class Forks extends Part {
     }));
     redraw(this.#picture, [width, corners], () => corners.map((mark) => corner(mark, width)));
     if (this.#pressed) return;
-    // A mark that the cursor stands at leads nowhere, and is not in the thumb's way.
+    // A mark at the cursor gets no button, which would block the thumb.
     const targets = marks.flatMap(({ x, forks }) => {
       const to = forks.find((fork) => fork.event > event) ?? forks.find((fork) => fork.event !== event);
       return to ? [{ x, to: to.event, name: forks.map(sentenceOf).join(" ") }] : [];
@@ -105,7 +104,7 @@ class Forks extends Part {
     return button;
   }
 
-  /** @param down if it moves, the time is dragged from here, as if no mark lay over it */
+  /** Dragging from a mark scrubs the time bar beneath it. */
   #press({ clientX: from }: PointerEvent) {
     const ends = new AbortController();
     const { signal } = ends;
@@ -134,7 +133,7 @@ class Forks extends Part {
     return Math.round(Math.max(0, from, Math.min(at(clientX - left), to, this.app.lab?.cursor().end_us ?? 0)));
   }
 
-  /** Who parts at the cursor, as a sentence; empty where nobody does. */
+  /** A sentence naming the branches that fork at the cursor, or empty. */
   here() {
     const event = this.app.lab?.cursor().event;
     const fork = this.#forks.find((each) => each.event === event);
@@ -152,7 +151,7 @@ class Forks extends Part {
     await this.#go(to.event);
   }
 
-  /** @param event a fork's: says who parts there */
+  /** Seeks to a fork and announces its branches. */
   async #go(event: number) {
     const { app } = this;
     const { lab } = app;
@@ -168,7 +167,7 @@ function sentenceOf({ branches }: Fork) {
   return t("{branches} {n|forks|fork} from this branch here.", { n: names.length, branches: names.join(", ") });
 }
 
-/** @param width to the left of the track's end, so that it is in view */
+/** @param width the track's width, to keep the label in view */
 function corner({ x, letters }: { x: number; letters: string[] }, width: number) {
   const more = letters.length - LETTERS_MAX;
   const text = more > 0 ? `${letters.slice(0, LETTERS_MAX - 1).join("")}+${more + 1}` : letters.join("");
@@ -181,13 +180,10 @@ function corner({ x, letters }: { x: number; letters: string[] }, width: number)
   );
 }
 
-/**
- * Where branches part from the line of the current one: those that left it, and its ancestors where it left them.
- * @returns in order
- */
+/** The forks along the current branch's history, in order: branches that left it, and ancestors that it left. */
 function forksOf(branches: Branch[]): Fork[] {
   const byId = new Map(branches.map((branch) => [branch.id, branch]));
-  /** Up to where the current branch shares each of its line's. */
+  /** How much history the current branch shares with each ancestor. */
   const line: Map<number, { event: number; at_us: number }> = new Map();
   let until = { event: Infinity, at_us: Infinity };
   for (
@@ -203,7 +199,7 @@ function forksOf(branches: Branch[]): Fork[] {
     if (branch.current) continue;
     const left = line.get(branch.id) ?? { event: branch.from_event, at_us: branch.from_us };
     const shared = line.get(branch.id) ?? (branch.parent === null ? undefined : line.get(branch.parent));
-    // It left a branch of the line where the current one was gone already.
+    // Skip branches that forked from an ancestor after the current one did.
     if (!shared || left.event > shared.event) continue;
     const fork = forks.get(left.event) ?? { ...left, branches: [] };
     fork.branches.push(branch);

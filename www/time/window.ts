@@ -8,20 +8,20 @@
 import type { App } from "../app/app.ts";
 import { type Range, Window } from "../diagram/window.ts";
 
-/** Of a long run so much is shown as takes so long to watch at the scenario's pace, milliseconds. */
+/** A long run's window covers this much playback time at the scenario's speed. */
 const WATCHED_MS = 30_000;
-/** A run is long when it is so many times that. */
+/** A run counts as long at this multiple of `WATCHED_MS`. */
 const LONG = 4;
-/** A run without a scenario, microseconds for each millisecond. */
+/** The speed of a run without a scenario, in virtual microseconds per millisecond. */
 const PACE = 100;
-/** The cursor takes at least so long from one end to the other, milliseconds. */
+/** Minimum time for the cursor to cross the window. */
 const FOLLOWED_MS = 3000;
-/** How much of the window lies before the cursor when it comes anew. */
+/** The fraction of the window before the cursor after repositioning. */
 const BEFORE = 0.85;
 
 const windows: WeakMap<App, TimeWindow> = new WeakMap();
 
-/** Its only one. */
+/** The app's shared window. */
 export function timeWindow(app: App): TimeWindow {
   const known = windows.get(app) ?? new TimeWindow(app);
   windows.set(app, known);
@@ -32,9 +32,9 @@ export class TimeWindow extends Window {
   #app;
   /** The length that the user chose, in microseconds, or null for automatic. */
   #chosen: number | null = null;
-  /** How long a diagram wants it, as long as there is one. */
+  /** The length that the open diagram prefers, if any. */
   #fitting: number | null = null;
-  /** How long it is now; Infinity: all; NaN: not known yet. */
+  /** The current length. Infinity means the whole run, and NaN not yet known. */
   #length = Infinity;
   /** Where the cursor was: branch and time. */
   #at = "";
@@ -65,7 +65,7 @@ export class TimeWindow extends Window {
     return Math.max(1, this.#app.lab?.cursor().end_us ?? 1);
   }
 
-  /** The least that the view shows, microseconds; 0 where it is content with any. */
+  /** The view's minimum span in microseconds, or 0 if it has none. */
   get #least() {
     return this.#app.look.viewText()?.least_us ?? 0;
   }
@@ -74,23 +74,23 @@ export class TimeWindow extends Window {
     return { from: 0, to: Math.max(this.end, this.#least) };
   }
 
-  /** Whether the run is so long that all of it is too much to work with. */
+  /** Whether the run is too long to show in full by default. */
   get isLong() {
     return this.end > LONG * this.#watched;
   }
 
-  /** Whether something of what was played is not in it. */
+  /** Whether part of the played time is out of view. */
   get isPart() {
     const { from, to } = this.shown;
     return from > 0 || to < this.end;
   }
 
-  /** What the scenario's pace makes of half a minute, microseconds. */
+  /** Virtual microseconds played in `WATCHED_MS` at the scenario's speed. */
   get #watched() {
     return WATCHED_MS * (this.#app.run.scenario?.pace ?? PACE);
   }
 
-  /** Another diagram, or another axis of it: what was chosen stays. */
+  /** Called when the diagram or its axis changes. Keeps the user's zoom. */
   reset() {
     this.painted = null;
     this.begun = false;
@@ -107,21 +107,21 @@ export class TimeWindow extends Window {
     return this.#chosen === Infinity;
   }
 
-  /** It stands by itself again; a diagram that comes then says how much it wants. */
+  /** Returns to the automatic range, which a diagram may then set. */
   free() {
     this.#chosen = null;
     this.begun = this.#fitting !== null;
     this.follow();
   }
 
-  /** A diagram has more events than it can show at once. */
+  /** Called by a diagram with more events than it can show at once. */
   begin(from: number, to: number) {
     this.#renew();
     this.#fitting = Math.max(1, to - from) / BEFORE;
     this.follow();
   }
 
-  /** The diagram is gone. */
+  /** Called when the diagram closes. */
   leave() {
     this.#fitting = null;
     this.held = false;
@@ -129,7 +129,7 @@ export class TimeWindow extends Window {
     this.follow();
   }
 
-  /** Goes along with the run, its cursor and its pace. */
+  /** Updates the range for the run, cursor and speed. */
   follow() {
     const { lab } = this.#app;
     if (!lab) return;
@@ -145,13 +145,13 @@ export class TimeWindow extends Window {
     if (length === Infinity) this.range = this.#all();
     else if (length !== this.#length || (moved && (left || empty)))
       this.range = around(at_us, end_us, length, moved && at_us < from);
-    // Another view may see it otherwise.
+    // Reapply the range, because the view may have changed.
     else this.range = super.range;
     this.#length = length;
     this.#at = at;
   }
 
-  /** What was chosen of a run is forgotten with it. */
+  /** Resets the user's zoom when the run changes. */
   #renew() {
     const run = this.#app.run.n;
     if (run === this.#run) return;
@@ -161,7 +161,7 @@ export class TimeWindow extends Window {
     this.held = false;
   }
 
-  /** How long it is to be. */
+  /** Computes the window's length. */
   #fit() {
     const { playing, by_event, speed } = this.#app.run.need().cursor();
     const wanted = this.#chosen ?? this.#fitting ?? (this.isLong ? this.#watched : Infinity);
@@ -169,25 +169,25 @@ export class TimeWindow extends Window {
     return length < this.whole.to ? length : Infinity;
   }
 
-  /** All of a run: a short one each view shows in its own way. */
+  /** The whole run's range. Null for a short run, so that each view chooses. */
   #all(): Range | null {
     return this.isLong || this.#least > 0 ? this.whole : null;
   }
 }
 
 /**
- * @param end nothing was played after it: that takes no more room than it must
- * @param back whether one goes back: then what comes later is of interest
+ * @param end the end of the played time; space after it is minimized
+ * @param back whether the cursor moved backward, which shows more of the time after it
  */
 function around(at: number, end: number, length: number, back: boolean): Range {
   const from = Math.max(0, Math.min(at - length * (back ? 1 - BEFORE : BEFORE), end - length * BEFORE));
   return { from, to: from + length };
 }
 
-/** Half of the slider's thumb: its track is shorter by as much at both ends. */
+/** Half the thumb's width. The track is inset by this at both ends. */
 const THUMB = 8;
 
-/** @param width of the time bar's track, pixels: where on it a time is, and which time is there */
+/** Converts between times and positions on a track `width` pixels wide. */
 export function timeScale(app: App, width: number) {
   const { from, to } = timeWindow(app).shown;
   const room = Math.max(1, width - 2 * THUMB);

@@ -1,10 +1,8 @@
 /**
- * `<netsplit-zoom>`, in the time bar: its window of time. Once a run is long, or the user zooms, a thin line above the marks
- * says where the window lies in all that was played: it can be dragged, and a double click shows all. It also draws the
- * track for that window.
+ * `<netsplit-zoom>`: zooms the time bar and draws its track. For a long or zoomed run, an overview line shows the visible range.
+ * Dragging it pans, and a double click shows everything.
  *
- * On the scrubber + and - zoom and 0 shows all, or no longer; so does the wheel with Ctrl, or two fingers on a touchpad;
- * sideways it moves.
+ * On the scrubber, + and - zoom and 0 toggles the full range. Ctrl+wheel and pinching also zoom, and horizontal scrolling pans.
  */
 
 import type { App } from "../app/app.ts";
@@ -26,7 +24,7 @@ class Zoom extends Part {
     this.#cursor,
   );
   #said = h("span", { role: "status", class: "hidden" });
-  /** Where there is room below the scrubber, which has a text for ears. */
+  /** The legend, shown if there is room. Screen readers use the scrubber's text. */
   #key = h("ul", { "aria-hidden": "true" });
   #switch = button(t("All"), t("Show the whole run"), () => this.#all());
   #buttons = h(
@@ -38,7 +36,7 @@ class Zoom extends Part {
   );
   /** The window stays fixed while the user drags the scrubber. */
   #grasped = false;
-  /** Said to the scrubber when this is gone. */
+  /** Removes the scrubber's listeners on disconnect. */
   #ends = new AbortController();
 
   setUp() {
@@ -87,7 +85,7 @@ class Zoom extends Part {
     window.follow();
     const { at_us } = lab.cursor();
     const { isPart, end } = window;
-    // A diagram has the same.
+    // A diagram has its own zoom controls.
     const elsewhere = this.app.look.diagram !== null;
     const idle = elsewhere || (!isPart && !window.isLong);
     // If one of these buttons had the focus, move it to the scrubber.
@@ -104,7 +102,7 @@ class Zoom extends Part {
     this.#cursor.style.left = `${100 * share(at_us)}%`;
   }
 
-  /** The scrubber reaches as far as something was played: what is to come cannot be chosen. */
+  /** Limits the scrubber to the played time. */
   #drawRange(at_us: number, end: number) {
     const range = this.#scrubber.querySelector("input") as HTMLInputElement;
     const { from, to, x, thumb } = timeScale(this.app, this.#marks.clientWidth);
@@ -128,13 +126,13 @@ class Zoom extends Part {
     bar.style.setProperty("--axis-right", `${Math.round(right - axis.right)}px`);
   }
 
-  /** Where the axis lies in the page; null if the view has none, or if there are two. */
+  /** The axis position on the page, or null unless there is exactly one axis. */
   #axis() {
     const { settings } = this.app;
     const { view } = this.app.look;
     const stage = this.closest("netsplit-lab")?.querySelector("netsplit-stage");
     if (!stage || stage.querySelector("netsplit-stage")) return null;
-    // Where it is a part of the view, that is called like it.
+    // If the axis is in a part of the view, that part's id ends in the view's name.
     const part = document.getElementById(`${stage.id}-${view}`);
     if (part) return part.getBoundingClientRect();
     const { painted } = this.#window;
@@ -161,15 +159,15 @@ class Zoom extends Part {
   // ---- zooming and moving
 
   /**
-   * @param factor less than 1 comes nearer
-   * @param at what stays in its place; the cursor
+   * @param factor below 1 zooms in
+   * @param at the fixed point
    */
   #zoom(factor: number, at = this.app.lab?.cursor().at_us) {
     this.#window.zoom(factor, at);
     this.#say();
   }
 
-  /** All of it, and back to the window that stands by itself. */
+  /** Toggles between the full and the automatic range. */
   #all() {
     if (this.#window.isAll) this.#window.free();
     else this.#window.all();
@@ -214,7 +212,7 @@ class Zoom extends Part {
     this.#moveTo(event);
   }
 
-  /** @param event its place comes into the middle */
+  /** Centers the window on the pointer. */
   #moveTo({ clientX }: PointerEvent) {
     const { left, width } = this.#whole.getBoundingClientRect();
     this.#window.center(((clientX - left) / width) * this.#window.end);
@@ -225,7 +223,7 @@ customElements.define("netsplit-zoom", Zoom);
 const button = (text: string, label: string, onclick: () => void) =>
   h("button", { type: "button", class: "quiet", "aria-label": label, title: label, onclick }, text);
 
-/** Gives its time bar a window, also when the bar is made anew. */
+/** Adds zoom controls to the time bar, and again after a rebuild. */
 export function offerZoom(app: App) {
   const offer = () => {
     const bar = document.querySelector("netsplit-time");

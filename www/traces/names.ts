@@ -1,10 +1,10 @@
-/** What executions of traces are called, and which of their events is selected. */
+/** Execution names and event selection for imported traces. */
 
 import type { App } from "../app/app.ts";
 import type { OpenTrace } from "../app/runs.ts";
 import { t } from "../ui/language.ts";
 
-/** @param seen from where: of another file, the file's name stands before it */
+/** @param seen the trace on screen; executions from other files get their file name as a prefix */
 export function executionName(trace: OpenTrace, execution = trace.execution, seen: OpenTrace = trace) {
   const { executions } = trace.file.about();
   const own =
@@ -12,7 +12,7 @@ export function executionName(trace: OpenTrace, execution = trace.execution, see
   return seen === trace ? own : [trace.name, own].filter((part) => part !== "").join(": ");
 }
 
-/** What a trace can be compared with: its other executions, and those of the other files. */
+/** The candidates for comparison: all other executions, in any open file. */
 export const others = (trace: OpenTrace, traces: OpenTrace[]) =>
   [trace, ...traces.filter((other) => other !== trace)].flatMap((other) =>
     other.file
@@ -22,13 +22,13 @@ export const others = (trace: OpenTrace, traces: OpenTrace[]) =>
       ),
   );
 
-/** Whose event is selected: the execution's, or that of the one beside it. */
+/** The execution that the selected event belongs to. */
 export const selectedOf = (trace: OpenTrace) =>
   trace.side === 1 && trace.beside
     ? { file: trace.beside.trace.file, execution: trace.beside.execution }
     : { file: trace.file, execution: trace.execution };
 
-/** @param event of the trace that is shown */
+/** Selects an event in the open trace. */
 export function selectEvent(app: App, event: number | null) {
   if (!app.runs.trace) return;
   app.runs.trace.event = event;

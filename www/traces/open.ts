@@ -1,7 +1,4 @@
-/**
- * Opens a trace of another program: reads it in slices, says what is wrong with it and what was expected, and asks for the
- * patterns where the file does not bring them.
- */
+/** Imports a trace in chunks, reports parse errors, and asks for patterns if the file has none. */
 
 import type { App } from "../app/app.ts";
 import { Stopped } from "../app/core.ts";
@@ -15,15 +12,15 @@ import { showTraces } from "./trace.ts";
 
 type Patterns = { parser: string; delimiter: string };
 
-/** Bytes that are handed over at a time. */
+/** Chunk size in bytes. */
 const PIECE = 1 << 20;
 const PROGRESS_MS = 200;
 const SIZE_MAX = 1 << 30;
 
-/** Traces that are kept. */
+/** Maximum number of traces in memory. */
 const TRACES_MAX = 6;
 
-/** Parsers that many logs are read with. */
+/** Parsers for common log formats. */
 const presets: () => [string, string][] = () => [
   ["GoVector", String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`],
   ["ShiViz", String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`],
@@ -68,14 +65,14 @@ async function isBinary(file: Blob) {
   return !byteOrderMark && head.filter((byte) => byte > 0 && byte < 8).length > head.length / 200;
 }
 
-/** @param trace one more under *Your files* */
+/** Adds a trace to *Your files*. */
 function addTrace(app: App, trace: OpenTrace) {
   app.runs.traces.push(trace);
   if (app.runs.traces.length > TRACES_MAX) app.runs.traces.shift()?.file.free();
   void showTrace(app, trace);
 }
 
-/** Shows it, or the lab's run again. */
+/** Shows a trace, or returns to the run if null. */
 export function showTrace(app: App, trace: OpenTrace | null) {
   if (trace) {
     if (app.run.playing) app.time.pause();
@@ -87,12 +84,12 @@ export function showTrace(app: App, trace: OpenTrace | null) {
   app.changed("open", "panel", "look");
 }
 
-/** Whether the stage minds which trace is shown: from the first one on. */
+/** Whether the stage listens for trace changes. True after the first import. */
 let followed = false;
-/** How many were opened. */
+/** The number of traces opened so far. */
 let opened = 0;
 
-/** Why not. */
+/** Returns the trace, or an error message. */
 async function read(
   app: App,
   file: Blob,
@@ -137,7 +134,7 @@ function refuse(app: App, file: Blob, name: string, found: FindingRow[], pattern
   ]);
 }
 
-/** @param found what was found, each with its place, the line, and what was expected */
+/** Lists parse problems with their position, source line and expected input. */
 export function findings(found: FindingRow[]) {
   return h(
     "ul",
@@ -161,7 +158,7 @@ export function findings(found: FindingRow[]) {
   );
 }
 
-/** Asks for the patterns; without a file, for the log itself, too. What is wrong with a pattern is said while it is typed. */
+/** Asks for the patterns, and for the log text if there is no file. Validates patterns as the user types. */
 export function openPatterns(app: App, source: { file: Blob; name: string } | null, patterns: Patterns | null = null) {
   const all = presets();
   const log = h("textarea", { rows: 8, spellcheck: "false", required: true });

@@ -1,6 +1,6 @@
 /**
- * A trace of another program on the page: `<netsplit-foreign>` takes the place of the lab on the stage, and two tabs of the
- * panel list and inspect its events. The lab's run keeps its place, one click leads back to it.
+ * `<netsplit-foreign>` shows an imported trace in place of the lab. Two panel tabs list and inspect its events. The run keeps its
+ * position, and one click returns to it.
  */
 
 import { html } from "lit-html";
@@ -17,12 +17,12 @@ import { executionName, others, selectEvent, selectedOf } from "./names.ts";
 import { findings, showTrace } from "./open.ts";
 import "../diagram/diagram.ts";
 
-/** Rows of the list that are in the page. */
+/** The number of rendered rows. */
 const WINDOW = 60;
 /** Differences that are listed at a time. */
 const LISTED = 50;
 
-/** Puts it on the stage, and takes it away when no trace is shown. */
+/** Adds or removes the trace element as traces open and close. */
 export function showTraces(app: App) {
   const root = document.querySelector("netsplit-lab");
   const sync = () => {
@@ -67,7 +67,7 @@ class Foreign extends Part {
     });
     this.on(["open", "look", "panel"], () => this.#draw());
     this.#draw();
-    // What opened it is closed, or belongs to the lab: keys mean the trace now.
+    // The opening control is gone or hidden, so focus the trace.
     this.later(() => this.#body.focus(), 0);
   }
 
@@ -77,7 +77,7 @@ class Foreign extends Part {
     const about = trace.file.about(language());
     const execution = about.executions[trace.execution];
     if (!execution) return;
-    // A file that was closed meanwhile cannot be compared with.
+    // End the comparison if the other file was closed.
     if (trace.beside && !this.app.runs.traces.includes(trace.beside.trace)) trace.beside = null;
     if (!trace.beside) this.#differences.hidden = true;
     const errors = about.findings.filter((each) => each.weight === "error").length;
@@ -162,7 +162,7 @@ class Foreign extends Part {
     return h("label", { class: "field" }, trace.beside ? t("Execution B") : t("Compare with"), select);
   }
 
-  /** What both executions have, and every difference with the way to it. */
+  /** Summarizes what the executions share, and links to each difference. */
   #drawDifferences() {
     const diagram = this.querySelector("netsplit-space-time") as
       | (Element & { diagram: TraceDiagram | null; showDifference: (number: number) => void })
@@ -203,9 +203,9 @@ class ForeignEvents extends TabPart {
   #status = h("p", { class: "muted", role: "status" });
   #list = h("ol", { class: "events" });
   #sought = "";
-  /** What was found so far, or null: all events are listed. */
+  /** The matches so far, or null to list all events. */
   #found: number[] | null = null;
-  /** The first event that was not looked at. */
+  /** The next event to search. */
   #next = 0;
   /** The first row of the window; null follows the selection. */
   #from: number | null = null;

@@ -13,20 +13,20 @@ import { icon } from "./icons.ts";
 import { t } from "./language.ts";
 import { fragment } from "./templates.ts";
 
-/** @param options a layer covers the page */
+/** @param options `layer` makes the dialog cover the page */
 export function openDialog(
   title: string,
   content: (close: () => void) => TemplateResult | (TemplateResult | Node | string)[],
   { layer = false }: { layer?: boolean } = {},
 ) {
-  // Asked for twice, while its module was on its way: it is there once.
+  // Avoid a duplicate if the dialog is requested twice.
   for (const open of document.querySelectorAll("dialog")) if (open.querySelector("h2")?.textContent === title) open.close();
   const id = `dialog-title-${(opened += 1)}`;
   const app = appOfPage();
   const lab = app?.lab;
   const goOn = holdRun();
   const close = () => {
-    // Before whatever is done after it, which may pause.
+    // Resume first, because the next action may pause again.
     goOn();
     dialog.close();
   };
@@ -40,7 +40,7 @@ export function openDialog(
         stop?.();
         dialog.remove();
       },
-      // A click beside it: on the dialog itself, which has no padding, and so on its backdrop.
+      // The dialog has no padding, so a click that targets it is on the backdrop.
       onclick: (event: MouseEvent) => event.target === dialog && close(),
     },
     fragment(html`
@@ -55,7 +55,7 @@ export function openDialog(
   document.querySelector("netsplit-lab")?.append(dialog);
   dialog.showModal();
   const stop = app?.on(["open", "moment", "failed"], () => {
-    // What it is about is gone with the run; and one that was there before the lab holds the run that comes.
+    // Close when the run is replaced. A dialog opened before the lab loaded pauses the first run instead.
     if (lab ? app.lab !== lab : app.run.failure) close();
     else if (!lab) pauseRun();
   });
@@ -82,7 +82,7 @@ function pauseRun() {
 
 /**
  * Pauses the run if it is playing.
- * @returns once nobody holds it, it goes on, unless another has taken its place
+ * @returns a release function; the last release resumes the run, unless it was replaced
  */
 export function holdRun(): () => void {
   const app = appOfPage();

@@ -44,7 +44,7 @@ export function openDisplay(app: App) {
       settings.override("present", on),
     ),
   ]);
-  // What opened it may have been made anew.
+  // The opening button may have been rebuilt.
   dialog.addEventListener("close", () => {
     if (document.activeElement === document.body)
       (document.querySelector("netsplit-header [data-key=display]") as HTMLElement | null)?.focus();
@@ -57,7 +57,7 @@ function rebuild() {
   if (root instanceof LabRoot) root.rebuild();
 }
 
-/** The languages, each in its own. */
+/** Lists the languages by their native names. */
 function languages(choose: (code: Lang) => void) {
   const options = Object.entries(LANGUAGES).map(([code, name]) =>
     h("option", { value: code, lang: code, selected: code === language() }, name),

@@ -1,4 +1,4 @@
-/** Making elements, and replacing them only when what they show has changed. */
+/** Helpers that create elements and redraw them only on change. */
 
 export type Child = Node | string | number | null | undefined | false;
 
@@ -41,10 +41,9 @@ function append(element: Element, children: (Child | Child[])[]) {
 const drawn: WeakMap<Element, string> = new WeakMap();
 
 /**
- * Replaces an element's children if `state` is not what they were drawn from. The focus stays on the child with the same key,
- * or else goes to what has come in its place. So a list that has not changed is left alone: a click on it, or its place in a
- * screen reader, is not lost.
- * @returns whether it was drawn anew
+ * Replaces an element's children only if `state` changed, which preserves clicks and screen reader positions. The focus moves to
+ * the child with the same key, or else to its replacement.
+ * @returns whether it redrew
  */
 export function redraw(element: Element, state: unknown, draw: () => (Child | Child[])[]): boolean {
   const signature = JSON.stringify(state);
@@ -83,10 +82,10 @@ export function setText(element: Element, text: string) {
   if (element.textContent !== text) element.textContent = text;
 }
 
-/** Stylesheets by their address. */
+/** Style sheets by URL. */
 const sheets: Map<string, Promise<unknown>> = new Map();
 
-/** Loads a stylesheet, once: what it is for comes into the page when it is there, or nothing would be in its place. */
+/** Loads a style sheet once. Await it to avoid showing unstyled content. */
 export function dress({ href }: URL) {
   const sheet =
     sheets.get(href) ??

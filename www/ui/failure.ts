@@ -23,7 +23,7 @@ class FailureScreen extends Part {
     const lab = this.closest("netsplit-lab");
     if (failure === null) lab?.removeAttribute("data-failed");
     else lab?.setAttribute("data-failed", failure.loading ? "loading" : "stopped");
-    // Nothing of what is behind can be used any more; the last picture stays.
+    // Disable the regions behind the error, but keep them visible.
     const behind = "netsplit-story, netsplit-time, netsplit-panel, main > :not(netsplit-failure)";
     for (const region of lab?.querySelectorAll(behind) ?? []) {
       region.toggleAttribute("inert", failure !== null);

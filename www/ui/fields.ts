@@ -20,7 +20,7 @@ export function lineToCopy(text: string): HTMLInputElement {
   return input;
 }
 
-/** @param input what it holds when it is copied */
+/** @param input its value is read at the time of copying */
 export function copyable(label: string, input: HTMLInputElement | HTMLTextAreaElement) {
   const said = h("span", { role: "status" });
   return h(
@@ -36,7 +36,7 @@ export function copyable(label: string, input: HTMLInputElement | HTMLTextAreaEl
   );
 }
 
-/** @param input where the user can copy it */
+/** @param input the fallback for manual copying */
 export async function copy(text: string, said: HTMLElement, input?: HTMLInputElement | HTMLTextAreaElement) {
   try {
     await navigator.clipboard.writeText(text);

@@ -30,7 +30,7 @@ class Header extends Part {
     );
     const follow = () => isCatalogue(location.hash) && followCatalogue(this.app);
     this.onWindow("popstate", follow);
-    // A trace may open while the address is on its way back from the catalogue.
+    // A trace may open while the navigation back from the catalog is pending.
     this.on(["open"], () => this.app.runs.trace || follow());
     this.on(["open"], () => {
       const { scenario } = this.app.run;

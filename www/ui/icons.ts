@@ -1,4 +1,4 @@
-/** Small pictures in ink: transport and verdicts. Always beside words or a name for screen readers. */
+/** Playback and verdict icons. Always used with a label or an accessible name. */
 
 import { s } from "./dom.ts";
 

@@ -1,12 +1,12 @@
 /**
- * The language of the page. English stands where it is used, `t("Send a request…")`; every other language is one file,
+ * The language of the page. English texts are inline, `t("Send a request…")`; every other language is one file,
  * `data/words/<code>.json`, which is loaded on demand:
  *
- * - `page`: what the page says itself, by its English text;
+ * - `page`: the page's texts, keyed by their English version;
  * - `lab`: the lab's sentences by their keys, and the scenarios' texts; they are handed on to the lab;
- * - `rules`: what the comments of the protocols' rules say.
+ * - `rules`: the descriptions of the protocols' rules.
  *
- * A module that imports this one is not run before the language that the page opens with is there.
+ * Importing modules run only after the initial language has loaded.
  */
 
 import { stored } from "../app/preferences.ts";
@@ -14,7 +14,7 @@ import type { Lang } from "../netsplit.js";
 
 type Texts = { page: Record<string, string>; lab: Record<string, string>; rules: Record<string, string> };
 
-/** All languages, each by its own name. */
+/** Languages by their native names. */
 export const LANGUAGES = { en: "English", de: "Deutsch" } as Record<Lang, string>;
 
 const ENGLISH = { page: {}, lab: {}, rules: {} };
@@ -25,9 +25,9 @@ let texts: Texts = ENGLISH;
 /** The code of the language, as `Intl` and HTML's `lang` take it. */
 export const language = () => code;
 
-/** What the lab must be told to speak it. */
+/** The translations to pass to the lab. */
 export const labTexts = () => texts.lab;
-/** What is said of rules, by their names. */
+/** Translated rule descriptions, by rule name. */
 export const ruleTexts = () => texts.rules;
 
 async function textsIn(wanted: Lang): Promise<Texts> {
@@ -37,9 +37,8 @@ async function textsIn(wanted: Lang): Promise<Texts> {
 }
 
 /**
- * A text of the page: `{name}` stands for an argument, `{n|event|events}` for a word that follows a number. Numbers are
- * written as the language writes them; pass a string to control the digits.
- * `#word` at the end is not shown: it tells two texts apart that are the same in English only.
+ * Translates a text. `{name}` inserts an argument, and `{n|event|events}` picks a plural form. Numbers are localized; pass a
+ * string to control the digits. A trailing `#word` is hidden, and distinguishes texts that are identical only in English.
  */
 export function t(english: string, args: Record<string, string | number> = {}) {
   const template = texts.page[english] ?? english.replace(/#\w+$/, "");
@@ -51,7 +50,7 @@ export function t(english: string, args: Record<string, string | number> = {}) {
   });
 }
 
-/** Numbers in the page's texts: with the language's marks. */
+/** The cached number format for the current language. */
 let format: { code: Lang; format: Intl.NumberFormat } | null = null;
 
 export function numbers(value: number) {
@@ -60,8 +59,8 @@ export function numbers(value: number) {
 }
 
 /**
- * Loads a language; if that fails, the page goes on in the one it has.
- * @returns whether the page speaks it now
+ * Loads a language, and keeps the current one on failure.
+ * @returns whether it succeeded
  */
 export async function speak(wanted: Lang): Promise<boolean> {
   try {
@@ -74,7 +73,7 @@ export async function speak(wanted: Lang): Promise<boolean> {
   return true;
 }
 
-/** Says the names of the regions that stand in the page's HTML. */
+/** Translates the region labels in the static HTML. */
 export function nameRegions(root: Element) {
   for (const region of root.querySelectorAll("[data-label]")) {
     region.setAttribute("aria-label", t((region as HTMLElement).dataset.label ?? ""));
@@ -88,7 +87,7 @@ export function keepInAddress() {
   history.replaceState(history.state, "", url);
 }
 
-/** What the address asks for, or the visitor chose, or the browser prefers. */
+/** The language from the URL, else the user's setting, else the browser's. */
 function preferred() {
   const known = (each: string): each is Lang => Object.hasOwn(LANGUAGES, each);
   const asked = [new URLSearchParams(location.search).get("lang"), stored().lang, ...navigator.languages];

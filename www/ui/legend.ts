@@ -1,6 +1,6 @@
 /**
- * What the shapes on the stage mean, drawn as they are there. Only what the open run has is named: the roles that its nodes
- * play now, the kinds of messages that its system knows. The lab describes all views but the cluster.
+ * The stage's legend. It lists only the open run's current roles and message types. The lab supplies the entries for all views
+ * except the cluster.
  */
 
 import type { App } from "../app/app.ts";
@@ -13,10 +13,10 @@ import { list } from "./words.ts";
 
 type MessageKind = SystemText["messages"][number];
 
-/** A mark, and what it says. */
+/** A symbol and its meaning. */
 type Entry = [Element, string];
 
-/** More kinds than this of one shape are not all named. */
+/** Maximum message types named per shape. */
 const KINDS = 4;
 
 /** The legends of all views, the open one first. An imported trace has only the space-time diagram. */
@@ -74,7 +74,7 @@ function rolesOf(servers: NodeRow[]): Entry[] {
   return [...roles.values()].map(({ letter, name }) => [mark(circle(8), text(letter)), `${letter}: ${name}`]);
 }
 
-/** @param epoch what their numbers are */
+/** @param epoch the system's word for an epoch, such as "term" */
 function nodeMarks(nodes: NodeRow[], servers: NodeRow[], epoch: string): Entry[] {
   const marks: (Entry | false)[] = [
     nodes.some(({ client }) => client) && [mark(s("rect", { x: -8, y: -8, width: 16, height: 16, rx: 4 })), t("A client")],
@@ -91,7 +91,7 @@ function nodeMarks(nodes: NodeRow[], servers: NodeRow[], epoch: string): Entry[]
   return marks.filter((each) => each !== false);
 }
 
-/** What each shape of a message is for. */
+/** The meaning of each message shape. */
 const purposes: () => Record<MessageKind["shape"], string> = () => ({
   data: t("Data"),
   control: t("Control"),
@@ -100,7 +100,7 @@ const purposes: () => Record<MessageKind["shape"], string> = () => ({
 
 function messageMarks(kinds: MessageKind[]): Entry[] {
   const shapes = [...new Set(kinds.map(({ shape }) => shape))];
-  /** @param shape replies are named like what they answer */
+  /** Replies are named after their requests. */
   const named = (shape: MessageKind["shape"]) => {
     const same = kinds.filter((kind) => kind.shape === shape);
     const asking = same.filter((kind) => kind.class !== "reply");
@@ -140,7 +140,7 @@ const faultMarks = (): Entry[] => [
   [mark(s("path", { class: "dashed", d: "M-11 0H11" })), t("A faulty link")],
 ];
 
-/** @param label as the time bar draws it, larger */
+/** An enlarged time bar mark. */
 const timeMark = (name: Mark["shape"]) => s("svg", { class: "marks", viewBox: "-8 0 16 16", "aria-hidden": "true" }, shape(name));
 
 /** @param shapes around the origin */
@@ -150,7 +150,7 @@ const circle = (r: number, look?: string) => s("circle", { r, class: look });
 
 const text = (content: string, look?: string) => s("text", { class: look, y: 4 }, content);
 
-/** @param look as the lab draws it */
+/** A message symbol, matching the lab's drawing. */
 function glyph(shape: MessageKind["shape"], look?: string) {
   if (shape === "data") return s("rect", { class: look, x: -6, y: -6, width: 12, height: 12, rx: 1.5 });
   return shape === "control" ? circle(6.5, look) : s("path", { class: look, d: "M0-8.5 8.5 0 0 8.5-8.5 0Z" });

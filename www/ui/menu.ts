@@ -1,7 +1,4 @@
-/**
- * `<netsplit-menu>`: one list of actions at a time, at a place on the page. Arrow keys walk it, Enter does it, Esc closes
- * it and gives the focus back.
- */
+/** `<netsplit-menu>`: the popup menu. Arrow keys navigate, Enter activates, and Esc closes it and restores the focus. */
 
 import { h } from "./dom.ts";
 
@@ -20,8 +17,8 @@ class Menu extends HTMLElement {
   }
 
   /**
-   * @param title what the actions are about
-   * @param at beside this place
+   * @param title names the actions' target
+   * @param at the anchor rectangle
    */
   open(title: string, items: Item[], at: DOMRect) {
     if (this.matches(":popover-open")) this.hidePopover();
@@ -78,7 +75,7 @@ let menu: Menu | null = null;
 export function openMenu(title: string, items: Item[], at: Element | DOMRect) {
   if (!menu) {
     menu = document.createElement("netsplit-menu") as Menu;
-    // Within a landmark, where screen readers look for it; it is drawn above everything all the same.
+    // Put the menu in a landmark for screen readers. It still renders on top.
     document.querySelector("netsplit-lab main")?.append(menu);
   }
   menu.open(title, items, at instanceof Element ? at.getBoundingClientRect() : at);

@@ -12,7 +12,7 @@ import { t } from "./language.ts";
 import { Part } from "./part.ts";
 import { list } from "./words.ts";
 
-/** What can be selected, as the lab names it; nodes are counted. */
+/** Ids of selectable items. Node numbers are checked separately. */
 const SELECTABLE = /^(node|message|link|entry|event|edge):./;
 
 /** Applies the URL's selection, and reports the URL's problems. */
@@ -26,7 +26,7 @@ export function showNotice(app: App, look?: LookQuery) {
   document.querySelector("netsplit-caption")?.before(document.createElement("netsplit-notice"));
 }
 
-/** @param select as `Look.selection` names it */
+/** @param select in the format of `Look.selection` */
 function choose(app: App, select: string) {
   const [first = "", ...others] = select.startsWith("node:") ? select.split(",") : [select];
   app.look.select(first);
@@ -79,7 +79,7 @@ class Notice extends Part {
         this.#dismiss();
     });
     this.#keep();
-    // Said once it stands in the page: then it is heard, too.
+    // Set the text after insertion, so that screen readers announce it.
     requestAnimationFrame(() => this.show());
   }
 
@@ -88,7 +88,7 @@ class Notice extends Part {
     this.draw();
   }
 
-  /** Stands for the open run and its address from now on. */
+  /** Ties the notice to the open run and its URL. */
   #keep() {
     this.#run = this.app.run.n;
     this.#problems = this.app.address.problems;

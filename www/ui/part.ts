@@ -20,27 +20,27 @@ export class Part extends HTMLElement {
     this.setUp();
   }
 
-  /** Hears of changes for as long as it is in the page, as `App.on` says. */
+  /** Like `App.on`, but unsubscribes on disconnect. */
   on(changes: Change[], listener: () => void, options?: { slow?: boolean }) {
     const stop = this.app.on(changes, listener, options);
     this.#stops.push(stop);
     return stop;
   }
 
-  /** Hears of its size, or a child's, for as long as it is in the page. */
+  /** Observes an element's size until disconnect. */
   onResize(listener: () => void, element: Element = this) {
     const observer = new ResizeObserver(listener);
     observer.observe(element);
     this.#stops.push(() => observer.disconnect());
   }
 
-  /** Hears of an event of the window for as long as it is in the page. */
+  /** Listens to a window event until disconnect. */
   onWindow(type: string, listener: () => void) {
     addEventListener(type, listener);
     this.#stops.push(() => removeEventListener(type, listener));
   }
 
-  /** Once, later, if it is in the page then. */
+  /** A timeout that fires only if the element is still connected. */
   later(run: () => void, ms: number) {
     const timer = setTimeout(run, ms);
     this.#stops.push(() => clearTimeout(timer));
@@ -50,7 +50,7 @@ export class Part extends HTMLElement {
     for (const stop of this.#stops) stop();
   }
 
-  /** Builds what never changes and says which changes it wants to hear of. */
+  /** Builds the static content and subscribes to changes. */
   setUp() {}
 }
 

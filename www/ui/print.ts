@@ -1,4 +1,4 @@
-/** On paper: the picture as SVG, and the events that led there. */
+/** The printout: the picture as SVG, and the events leading up to it. */
 
 import type { App } from "../app/app.ts";
 import type { OpenTrace } from "../app/runs.ts";
@@ -50,7 +50,7 @@ export function preparePrint(app: App) {
   addEventListener("afterprint", () => sheet?.remove());
 }
 
-/** A trace of another program: what of it is in the picture, and what its page says of it. */
+/** The printout of an imported trace: its visible part and its summary. */
 function traceSheet(app: App, trace: OpenTrace) {
   const svg = app.look.diagram?.(SIZE);
   const about = document.querySelector("netsplit-foreign .foreign-body")?.cloneNode(true);

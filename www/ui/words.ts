@@ -1,9 +1,9 @@
-/** Figures with units, as the page writes them. Sentences about the run come from the lab, never from here. */
+/** Formats numbers and units. Sentences about the run come from the lab. */
 
 import { language, t } from "./language.ts";
 
 const LADDER_US_PER_MS = [1, 2, 5, 10, 20, 33, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 60_000];
-/** The lab's fastest: as many events as a frame has time for. */
+/** The maximum speed: as many events as fit in a frame. */
 const FASTEST = 1_000_000;
 
 /** Virtual time, e.g. `1.204 s`: cut off, not rounded, as the command line writes it. */
@@ -25,10 +25,10 @@ const trimmed = (value: number) => figure(value, 0, value < 10 ? 2 : 1);
 /** A number with thousands separators. */
 export const count = (n: number) => figure(n, 0, 0, true);
 
-/** By language and form: making one takes longer than using it. */
+/** Cached by language and options, because formatters are slow to create. */
 const formats: Map<string, Intl.NumberFormat> = new Map();
 
-/** @param least digits after the point */
+/** `least` and `most` bound the number of decimals. */
 function figure(value: number, least: number, most: number, grouped = false) {
   const name = `${language()} ${least} ${most} ${grouped}`;
   let format = formats.get(name);
@@ -81,7 +81,7 @@ export const unbroken = (text: string) => text.replace(/(\d) (?=[mµ]?s\b|min\b|
 /** Adds a period if there is none. */
 export const sentence = (text: string) => (/[.?]$/.test(text) ? text : `${text}.`);
 
-/** A refusal in one line. */
+/** Formats an error and its hint as one line. */
 export const refusal = ({ message, hint }: { message: string; hint?: string }) =>
   hint ? `${sentence(message)} ${hint}` : sentence(message);
 
