@@ -75,7 +75,9 @@ test("every card has its picture, in the colours of the page", async (t) => {
     await cards(page).first().waitFor();
     const pictures = layer(page).locator(".card img");
     assert.equal(await pictures.count(), await cards(page).count());
-    for (const picture of await pictures.all()) await picture.scrollIntoViewIfNeeded();
+    await pictures.evaluateAll((all) => {
+      for (const picture of all) picture.loading = "eager";
+    });
     await page.waitForFunction(() => [...document.images].every((image) => image.complete && image.naturalWidth > 0));
     assert.ok(visit.requests.some((url) => url.endsWith(`.${theme}.svg`)));
   }

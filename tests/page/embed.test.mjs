@@ -363,8 +363,11 @@ test("out of view nothing loads and nothing plays", async (t) => {
     ({ state }) => state?.playing,
   );
   await page.evaluate(() => scrollTo(0, 0));
-  await page.waitForFunction(() => Reflect.get(window, "got").findLast((each) => each.state)?.state.playing === false);
-  assert.equal((await ask(page, { type: "state" })).state.playing, false);
+  await until(
+    page,
+    () => ask(page, { type: "state" }),
+    ({ state }) => state.playing === false,
+  );
 });
 
 test("a frame of any size has room for all of the embed, with what was asked for, too", async (t) => {

@@ -233,6 +233,8 @@ test("in an embed, which has no room beside its stage, a click selects, and a se
   });
   await page.locator(".poster-play").click();
   await page.waitForSelector(":root[data-lab=ready]", { state: "attached" });
+  // While it plays, a message can pass under the pointer.
+  await page.locator("netsplit-time").getByRole("button", { name: "Pause" }).click();
   const { x, y } = await still(page, /^S1\b/);
   await page.mouse.click(x, y);
   await selected(page).filter({ hasText: /^S1\b/ }).waitFor({ state: "attached" });
