@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
     Case { name: "requests, 4 clients, all checkers", unit: "events/s", run: || requests::events(true) },
     Case { name: "requests, a server kept down by retries, all checkers", unit: "times real time", run: requests::metastable },
     Case { name: "router, 21 regions, 21,000 requests/s, all checkers", unit: "times real time", run: router::hour },
-    Case { name: "the router's map, 21 regions and 200 bands", unit: "frames/s", run: map::frames },
+    Case { name: "the router's map, 21 regions and 200 bands, without painting", unit: "frames/s", run: map::frames },
 ];
 
 const RUNS: usize = 5;
