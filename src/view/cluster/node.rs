@@ -38,6 +38,8 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: 
     if named {
         draw_badges(&mut shapes, node, spot);
     }
+    // The rings pass beneath the epoch's capsule.
+    draw_pointed(scene, input, node, spot);
     let strength = input.strength(node.id);
     for shape in shapes {
         // Lines must not show through a dimmed node or its capsule.
@@ -46,7 +48,6 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: 
         }
         scene.push(shape.faded(strength));
     }
-    draw_pointed(scene, input, node, spot);
 }
 
 /// Crashed or not yet started, so the node's state is stale or empty.
