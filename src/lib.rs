@@ -30,7 +30,7 @@
 //! # Ok::<(), netsplit::contract::open::OpenError>(())
 //! ```
 //!
-//! The layers, from lowest to highest: [`base`], [`contract`], [`sim`], [`drawing`], [`systems`], [`timeline`],
+//! The layers, from lowest to highest: [`base`], [`judge`], [`contract`], [`sim`], [`drawing`], [`systems`], [`timeline`],
 //! [`scenario`], [`view`], and `web`, the only one that uses the browser. ARCHITECTURE.md has the map and the invariants.
 
 #[cfg(doctest)]
@@ -40,6 +40,7 @@ mod adding_a_system {}
 pub mod base;
 pub mod contract;
 pub mod drawing;
+pub mod judge;
 mod released;
 pub mod scenario;
 pub mod sim;

@@ -8,8 +8,20 @@ use std::path::{Path, PathBuf};
 
 /// The floors, from the ground up, by the beginning of a module's path. What stands on one may use those below it, and itself. The
 /// longest beginning counts: the contract of a core stands below the world that runs it, the rest of the contract above.
-const FLOORS: [&str; 11] =
-    ["base", "contract::core", "sim", "contract", "drawing", "systems", "timeline", "scenario", "view", "released", "web"];
+const FLOORS: [&str; 12] = [
+    "base",
+    "judge",
+    "contract::core",
+    "sim",
+    "contract",
+    "drawing",
+    "systems",
+    "timeline",
+    "scenario",
+    "view",
+    "released",
+    "web",
+];
 
 /// What may be used all the same: by whom, what, and why.
 const STAIRS: [(&str, &str, &str); 3] = [
@@ -24,7 +36,7 @@ const SERVICES: [(&str, &str); 1] = [("lock", "raft")];
 /// What a part of a system may use: nothing that stands above it, in its own system or in those that it uses.
 const PARTS: [(&str, &[&str]); 2] = [
     ("core", &["base", "contract::core", "contract::mutants", "systems::*::core", "systems::replicated"]),
-    ("checks", &["base", "contract", "sim", "systems::*::core", "systems::*::checks", "systems::replicated"]),
+    ("checks", &["base", "judge", "contract", "sim", "systems::*::core", "systems::*::checks", "systems::replicated"]),
 ];
 
 /// Words that must not stand in a room, and why. A star stands for any system.

@@ -1,0 +1,189 @@
+//! A history: what clients asked, what they were told, and in which order.
+
+use std::sync::Arc;
+
+/// A stored value: nil, a number, a character or a text. The judge only compares values, and adds those of a counter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Value(pub i64);
+
+impl Value {
+    /// No value: an unwritten register, a deleted key, the answer of an empty queue.
+    pub const NIL: Value = Value(i64::MIN);
+    const FIRST_CHARACTER: i64 = i64::MIN + 1;
+    const FIRST_TEXT: i64 = i64::MIN + (1 << 32);
+    /// Smaller numbers stand for nil, characters and texts.
+    pub const SMALLEST_NUMBER: i64 = i64::MIN + (2 << 32);
+
+    /// The text with this index in [`Labels::texts`].
+    pub fn text(index: u32) -> Value {
+        Value(Self::FIRST_TEXT + i64::from(index))
+    }
+
+    /// One character. A string that clients append to is a list of them.
+    pub fn character(character: char) -> Value {
+        Value(Self::FIRST_CHARACTER + i64::from(u32::from(character)))
+    }
+
+    /// The index in [`Labels::texts`], if this is a text.
+    pub fn as_text(self) -> Option<u32> {
+        u32::try_from(self.0.checked_sub(Self::FIRST_TEXT)?).ok()
+    }
+
+    /// The character, if this is one.
+    pub fn as_character(self) -> Option<char> {
+        char::from_u32(u32::try_from(self.0.checked_sub(Self::FIRST_CHARACTER)?).ok()?)
+    }
+
+    /// The value as a list: nil is the empty one.
+    pub(super) fn as_list(&self) -> &[Value] {
+        if *self == Value::NIL { &[] } else { std::slice::from_ref(self) }
+    }
+}
+
+/// A request together with its answer. The answer counts only if the outcome is [`Outcome::Ok`].
+///
+/// A register holds a list: nil is the empty list, and a single value is a list of one.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Call {
+    /// Reads a register and gets this value.
+    Read(Value),
+    /// Writes a register. Writing nil deletes.
+    Write(Value),
+    /// Compare-and-set on a register.
+    Cas {
+        /// The value required for the swap.
+        expected: Value,
+        /// The value to write.
+        new: Value,
+        /// The answer: whether the register held `expected`.
+        swapped: bool,
+    },
+    /// Reads a register and gets this list.
+    ReadList(Arc<[Value]>),
+    /// Replaces a register's list.
+    WriteList(Arc<[Value]>),
+    /// Extends a register's list.
+    Append(Arc<[Value]>),
+    /// Adds to a counter.
+    Add(i64),
+    /// Reads a counter and gets this sum.
+    ReadCounter(i64),
+    /// Adds to the end of a queue.
+    Enqueue(Value),
+    /// Takes this value from the front of a queue; nil if the queue is empty.
+    Dequeue(Value),
+    /// Adds an element to a set.
+    Insert(Value),
+    /// Removes an element from a set, if it is there.
+    Remove(Value),
+    /// Asks whether a set has an element, and gets this answer.
+    Contains(Value, bool),
+    /// Reads a set and gets these elements, in any order.
+    ReadSet(Arc<[Value]>),
+    /// Takes a free lock.
+    Acquire,
+    /// Frees a held lock. Any client may do so.
+    Release,
+}
+
+/// The kind of object behind a key. It follows from the calls.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DataType {
+    /// A value or a list, with or without compare-and-set. Several keys make a key-value map.
+    Register,
+    /// A sum.
+    Counter,
+    /// First in, first out.
+    Queue,
+    /// Distinct elements.
+    Set,
+    /// Free or held.
+    Lock,
+}
+
+impl Call {
+    /// The kind of object that has this call.
+    pub fn data_type(&self) -> DataType {
+        use Call::*;
+        match self {
+            Read(_) | Write(_) | Cas { .. } | ReadList(_) | WriteList(_) | Append(_) => DataType::Register,
+            Add(_) | ReadCounter(_) => DataType::Counter,
+            Enqueue(_) | Dequeue(_) => DataType::Queue,
+            Insert(_) | Remove(_) | Contains(..) | ReadSet(_) => DataType::Set,
+            Acquire | Release => DataType::Lock,
+        }
+    }
+
+    /// Whether the request changes nothing, whatever its answer.
+    pub fn is_read(&self) -> bool {
+        matches!(self, Call::Read(_) | Call::ReadList(_) | Call::ReadCounter(_) | Call::Contains(..) | Call::ReadSet(_))
+    }
+}
+
+/// How an operation ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// It took effect between call and answer.
+    Ok,
+    /// It had no effect.
+    Fail,
+    /// It may take effect at any time after the call, or never. Also an operation that is still open.
+    Unknown,
+}
+
+/// One operation. Calls and answers are numbered in their order; such a number is a *moment*, and no two are equal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Operation {
+    /// The client's number.
+    pub client: u32,
+    /// The key's number; 0 in a history without keys.
+    pub key: u32,
+    /// Request and answer.
+    pub call: Call,
+    /// How it ended.
+    pub outcome: Outcome,
+    /// The moment of the call.
+    pub invoked: u32,
+    /// The moment of the answer or timeout, or [`Operation::OPEN`].
+    pub returned: u32,
+}
+
+impl Operation {
+    /// In place of a moment: the operation has not returned.
+    pub const OPEN: u32 = u32::MAX;
+
+    /// Whether it says or may change anything.
+    pub(super) fn matters(&self) -> bool {
+        self.outcome == Outcome::Ok || (self.outcome == Outcome::Unknown && !self.call.is_read())
+    }
+
+    /// The last moment at which it can take effect.
+    pub(super) fn deadline(&self) -> u32 {
+        if self.outcome == Outcome::Ok { self.returned } else { Operation::OPEN }
+    }
+}
+
+/// The operations of all clients.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct History {
+    /// In the order of their calls. A judgment names operations by their index here.
+    pub operations: Vec<Operation>,
+    /// The content of every key at the start. Empty means nil, zero, an empty queue or set, a free lock.
+    pub initial: Vec<Value>,
+}
+
+/// Names, times and places with which a history is shown. The judge does not read them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Labels {
+    /// By client.
+    pub clients: Vec<String>,
+    /// By key; empty in a history without keys.
+    pub keys: Vec<String>,
+    /// See [`Value::text`].
+    pub texts: Vec<String>,
+    /// By moment, never decreasing; empty in a history without times.
+    pub times_ns: Vec<u64>,
+    /// By moment, the line in the file; empty for a live run.
+    pub lines: Vec<u32>,
+}

@@ -1,0 +1,7 @@
+//! The judge of histories.
+
+mod history;
+mod judgment;
+
+pub use history::{Call, DataType, History, Labels, Operation, Outcome, Value};
+pub use judgment::{Budget, Evidence, Judgment, Model, Reason};
