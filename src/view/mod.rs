@@ -9,6 +9,7 @@ pub mod failure;
 pub mod findings;
 mod groups;
 pub mod help;
+pub mod history;
 mod islands;
 pub mod playback;
 pub mod problem;

@@ -1,6 +1,6 @@
 //! The English texts by key, from the tables of all systems.
 
-use super::en;
+use super::{en, judge};
 use crate::systems::SYSTEMS;
 use std::sync::LazyLock;
 
@@ -17,5 +17,5 @@ pub(super) fn text(key: &str) -> Option<&'static str> {
 
 /// The common texts, followed by each system's.
 pub(super) fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
-    en::TEXTS.iter().chain(SYSTEMS.iter().flat_map(|entry| entry.words)).copied()
+    en::TEXTS.iter().chain(judge::TEXTS).chain(SYSTEMS.iter().flat_map(|entry| entry.words)).copied()
 }

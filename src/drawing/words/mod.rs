@@ -6,6 +6,7 @@
 mod en;
 mod english;
 mod everyday;
+mod judge;
 pub(crate) mod lang;
 pub(crate) mod render;
 pub(crate) mod stage;

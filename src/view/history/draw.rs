@@ -1,0 +1,151 @@
+//! The shapes of the History view.
+
+use super::layout::{AXIS, Bar, Layout, MARGIN, PADDING, SIZE, TAIL, text_width};
+use super::wording::abridged;
+use super::{Finding, HistoryView, Mark, Position};
+use crate::drawing::geometry::Point;
+use crate::drawing::layout::{Naming, ViewOptions};
+use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
+use crate::drawing::words::{self, render::capital};
+use crate::judge::Outcome;
+
+const HEADING: f64 = 14.0;
+const LINE: f64 = 20.0;
+
+fn text(x: f64, y: f64, content: impl Into<String>) -> Shape {
+    Shape::text(Point::new(x, y), content, SIZE).anchored(Anchor::Start)
+}
+
+fn fitted(text: &str, width: f64) -> String {
+    let mut versions = (1..=text.chars().count()).rev().map(|most| abridged(text, most));
+    versions.find(|version| text_width(version) <= width + 0.5).unwrap_or_default()
+}
+
+fn wrapped(text: &str, width: f64) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(line) if Text::width_of(&format!("{line} {word}"), HEADING) <= width => line.extend([" ", word]),
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+impl HistoryView<'_> {
+    /// A picture that stands alone: verdict, reason, lanes, and which operations they show.
+    pub fn scene(&self, position: Position, options: &ViewOptions) -> Scene {
+        let standing = self.standing();
+        let verdict = capital(standing.verdict);
+        let mut scene = Scene::new(options.width, options.height, format!("{verdict}. {}", standing.sentence));
+        let room = options.width - 2.0 * MARGIN;
+        let color = if matches!(self.finding, Finding::Violated(_)) { self.highlight().0 } else { Role::Ink };
+        let line = |content: String| Shape::text(Point::new(MARGIN, LINE / 2.0), content, HEADING).anchored(Anchor::Start);
+        let heading = wrapped(&verdict, room / Text::BOLD).into_iter().map(|content| line(content).bold().filled(color));
+        let mut top = MARGIN;
+        for shape in heading.chain(wrapped(&standing.sentence, room).into_iter().map(line)) {
+            scene.push(shape.moved(0.0, top));
+            top += LINE;
+        }
+        top += PADDING;
+        let layout = self.layout(position, options.width, options.height - top - LINE - PADDING);
+        scene.shapes.extend(self.shapes(&layout, options).into_iter().map(|shape| shape.moved(0.0, top)));
+        scene.push(text(MARGIN, top + layout.bottom() + AXIS + LINE / 2.0, layout.caption).filled(Role::Muted));
+        scene
+    }
+
+    /// Only the lanes, for a rectangle of any size. [`Shape::moved`] puts them into another scene.
+    pub fn lanes(&self, position: Position, options: &ViewOptions) -> Scene {
+        let layout = self.layout(position, options.width, options.height);
+        Scene { shapes: self.shapes(&layout, options), ..Scene::new(options.width, options.height, layout.caption) }
+    }
+
+    /// The color of evidence and of text on it. Red is reserved for a broken promise.
+    fn highlight(&self) -> (Role, Role) {
+        if self.unpromised_by.is_some() { (Role::Ink, Role::Paper) } else { (Role::Violated, Role::OnEpoch) }
+    }
+
+    fn shapes(&self, layout: &Layout, options: &ViewOptions) -> Vec<Shape> {
+        let mut shapes = Vec::new();
+        for (row, client) in layout.rows.iter().enumerate() {
+            let y = layout.y(row);
+            let lane = Shape::line(Point::new(layout.gutter, y), Point::new(options.width - MARGIN, y));
+            shapes.push(lane.outlined(Role::Line, 1.0).faded(0.35));
+            shapes.push(text(MARGIN, y, fitted(&self.client(*client), layout.gutter - MARGIN - PADDING)).bold());
+        }
+        self.draw_axis(&mut shapes, layout, options.width);
+        for bar in &layout.bars {
+            self.draw_bar(&mut shapes, layout, bar, options);
+        }
+        shapes
+    }
+
+    /// Marks the gaps, and labels calls with their time or line where there is room.
+    fn draw_axis(&self, shapes: &mut Vec<Shape>, layout: &Layout, width: f64) {
+        let (bottom, y) = (layout.bottom(), layout.bottom() + AXIS / 2.0);
+        let mut taken: Vec<(f64, f64)> = Vec::new();
+        let mut claim = |label: &Shape| {
+            let (left, _, right, _) = label.bounds();
+            let free = right <= width && taken.iter().all(|(from, to)| right + PADDING < *from || to + MARGIN < left);
+            taken.extend(free.then_some((left, right)));
+            free
+        };
+        for (offset, label) in &layout.gaps {
+            let x = layout.x(*offset);
+            shapes.push(Shape::line(Point::new(x, 2.0), Point::new(x, bottom)).stroked(Role::Muted, 1.5, Dash::Dotted));
+            shapes.extend(Some(text(x, y, label).anchored(Anchor::Middle).filled(Role::Muted)).filter(&mut claim));
+        }
+        for bar in &layout.bars {
+            let (moment, x) = (self.source.operation(bar.index).invoked, layout.area(bar).left);
+            let time = self.source.time_us(moment).map(|us| words::time(self.lang, us));
+            let place = time.or_else(|| Some(self.say("line", &[("from", &self.source.line(moment)?.to_string())])));
+            if let Some(label) = place.map(|place| text(x + 4.0, y, place).filled(Role::Muted)).filter(&mut claim) {
+                shapes.extend([Shape::line(Point::new(x, bottom), Point::new(x, y + 5.0)).outlined(Role::Line, 1.0), label]);
+            }
+        }
+    }
+
+    fn draw_bar(&self, shapes: &mut Vec<Shape>, layout: &Layout, bar: &Bar, options: &ViewOptions) {
+        let (outcome, mark, area) = (self.source.operation(bar.index).outcome, self.mark(bar.index), layout.area(bar));
+        let (corner, right, y) = (area.corner(), area.left + area.width, area.top + area.height / 2.0);
+        let (fill, ink) = match (mark, outcome) {
+            (Some(Mark::Evidence), _) => self.highlight(),
+            (_, Outcome::Fail) => (Role::Raised, Role::Muted),
+            _ => (Role::Paper, Role::Ink),
+        };
+        let (edge, weight) = match (mark, outcome) {
+            (Some(Mark::Stuck), _) => (Role::Ink, 2.5),
+            (Some(_), _) => (self.highlight().0, 2.5),
+            (None, Outcome::Fail) => (Role::Line, 1.0),
+            (None, _) => (Role::Ink, 1.25),
+        };
+        let id = format!("operation:{}", bar.index);
+        if options.selected.as_ref() == Some(&id) {
+            shapes.push(Shape::rect(corner.by(-4.0, -4.0), area.width + 8.0, area.height + 8.0, 7.0).outlined(Role::Ink, 2.0));
+        }
+        let body = Shape::rect(corner, area.width, area.height, 4.0).filled(fill);
+        let body = match options.naming {
+            Naming::Full => body.named(id, self.description(bar.index)),
+            Naming::Ids => body.named(id, ""),
+            Naming::None => body,
+        };
+        if outcome == Outcome::Unknown {
+            let open = vec![corner.by(area.width, 0.0), corner, corner.by(0.0, area.height), corner.by(area.width, area.height)];
+            let tail = Shape::line(Point::new(right, y), Point::new(right + TAIL, y)).stroked(edge, 2.0, Dash::Dotted);
+            shapes.extend([body, Shape::polyline(open).stroked(edge, weight, Dash::Dashed), tail]);
+        } else {
+            shapes.push(body.outlined(edge, weight));
+        }
+        if let Some(rank) = &bar.rank {
+            shapes.push(Shape::rect(corner, bar.rank_width(), area.height, 4.0).filled(Role::Muted));
+            shapes.push(text(area.left + bar.rank_width() / 2.0, y, rank).anchored(Anchor::Middle).filled(Role::Paper).bold());
+        }
+        let label = if layout.stacked {
+            text(right + PADDING, y, fitted(&bar.label, options.width - right - 2.0 * PADDING)).rimmed()
+        } else {
+            let room = area.width - bar.rank_width();
+            text(right - room / 2.0, y, fitted(&bar.label, room - PADDING)).anchored(Anchor::Middle).filled(ink)
+        };
+        shapes.push(if mark == Some(Mark::Evidence) { label.bold() } else { label });
+    }
+}

@@ -1,0 +1,243 @@
+//! Chooses the sentence for a contradiction. Each pattern tests the facts that its sentence states; evidence that fits no pattern
+//! gets a general sentence.
+
+use super::HistoryView;
+use crate::drawing::words::{self, render};
+use crate::judge::{Call, Evidence, Model, Operation, Outcome, Value};
+use std::collections::BTreeSet;
+
+/// A sentence names this many operations or clients and counts the rest.
+const NAMED: usize = 4;
+/// Patterns that combine operations are tried on evidence up to this size, sources included.
+const COMBINED: usize = 12;
+
+/// Whether `first` was acknowledged before `second` was called.
+fn precedes(first: &Operation, second: &Operation) -> bool {
+    first.outcome == Outcome::Ok && first.returned < second.invoked
+}
+
+/// The key and the value that it holds right after the operation.
+fn content(operation: &Operation) -> Option<(u32, Value)> {
+    match operation.call {
+        Call::Read(value) | Call::Write(value) | Call::Cas { new: value, swapped: true, .. } => Some((operation.key, value)),
+        _ => None,
+    }
+}
+
+/// An element that was in the set after `first` and that `second` did not find.
+fn missing(first: &Call, second: &Call) -> Option<Value> {
+    let present = match first {
+        Call::Insert(value) | Call::Contains(value, true) => std::slice::from_ref(value),
+        Call::ReadSet(values) => &values[..],
+        _ => return None,
+    };
+    match second {
+        Call::Contains(value, false) => present.contains(value).then_some(*value),
+        Call::ReadSet(found) => {
+            let found: BTreeSet<&Value> = found.iter().collect();
+            let mut absent = present.iter().filter(|value| !found.contains(value));
+            // Of several, some may have been removed rightly.
+            absent.next().copied().filter(|_| absent.next().is_none())
+        }
+        _ => None,
+    }
+}
+
+pub(super) fn contradiction(view: &HistoryView<'_>, evidence: &Evidence) -> String {
+    let resolve = |indexes: &[u32]| indexes.iter().map(|index| view.source.operation(*index)).collect::<Vec<_>>();
+    let (all, sources) = (resolve(&evidence.operations), resolve(&evidence.sources));
+    let Some((last, others)) = all.split_last() else { return String::new() };
+    let case = Case { view, all: &all, last, others, sources: &sources };
+    if others.is_empty() {
+        return case.alone();
+    }
+    // Unless the evidence is minimal, a pattern could blame an innocent operation.
+    let patterns = [Case::dependency, Case::lock, Case::queue, Case::flip, Case::pair];
+    let specific = if evidence.minimal { patterns.iter().find_map(|pattern| pattern(&case)) } else { None };
+    specific.or_else(|| case.counter()).unwrap_or_else(|| case.together())
+}
+
+struct Case<'a> {
+    view: &'a HistoryView<'a>,
+    /// `others`, then `last`.
+    all: &'a [&'a Operation],
+    others: &'a [&'a Operation],
+    last: &'a Operation,
+    sources: &'a [&'a Operation],
+}
+
+impl Case<'_> {
+    /// A sentence about one operation.
+    fn about(&self, key: &str, operation: &Operation, more: &[(&str, &str)]) -> String {
+        let view = self.view;
+        let (client, what, quoted) = (view.client(operation.client), view.object(operation), view.quoted(operation));
+        view.say(key, &[more, &[("client", &client), ("what", &what), ("operation", &quoted)]].concat())
+    }
+
+    /// A sentence that sets the last operation against another.
+    fn against(&self, key: &str, first: &Operation, more: &[(&str, &str)]) -> String {
+        let view = self.view;
+        let when = match view.source.time_us(first.returned).zip(view.source.time_us(self.last.invoked)) {
+            Some((from, to)) if from < to => view.say("earlier.by", &[("time", &words::duration(view.lang, to - from))]),
+            _ => view.say("earlier", &[]),
+        };
+        let (other, value, call, quoted) = (view.client(first.client), view.object(first), view.call(first), view.quoted(first));
+        let args: [(&str, &str); 5] =
+            [("other", &other), ("value", &value), ("call", &call), ("first", &quoted), ("when", &when)];
+        self.about(key, self.last, &[more, &args].concat())
+    }
+
+    /// Whether the model requires `second` to take effect after `first`, on the same key.
+    fn ordered(&self, first: &Operation, second: &Operation) -> bool {
+        first.key == second.key
+            && precedes(first, second)
+            && (self.view.model == Model::Linearizable || first.client == second.client)
+    }
+
+    /// The operations and their sources, if they are few.
+    fn pool(&self) -> Option<Vec<&Operation>> {
+        let pool = self.all.iter().chain(self.sources).copied().filter(|each| each.outcome != Outcome::Fail);
+        (self.all.len() + self.sources.len() <= COMBINED).then(|| pool.collect())
+    }
+
+    fn listed(&self, names: impl ExactSizeIterator<Item = String>) -> String {
+        let rest = if names.len() > NAMED { names.len() + 1 - NAMED } else { 0 };
+        let named = names.len() - rest;
+        let rest = (rest > 0).then(|| words::filled(self.view.lang, "list.others", &[("n", &rest.to_string())]));
+        render::listed(self.view.lang, &names.take(named).chain(rest).collect::<Vec<_>>())
+    }
+
+    fn clients(&self) -> String {
+        let clients: BTreeSet<u32> = self.all.iter().map(|each| each.client).collect();
+        self.listed(clients.into_iter().map(|client| self.view.client(client)))
+    }
+
+    fn alone(&self) -> String {
+        let refused = |source: &Operation| source.outcome == Outcome::Fail;
+        let impossible = self.sources.iter().all(|source| refused(source) || precedes(self.last, source));
+        let key = match (&self.last.call, self.sources.first()) {
+            (Call::ReadCounter(_), _) => "no-sum",
+            (Call::Release, _) => "not-held",
+            (Call::Cas { swapped: false, .. } | Call::Contains(_, false) | Call::Dequeue(Value::NIL) | Call::Acquire, _) => {
+                "alone"
+            }
+            (_, Some(source)) if impossible => {
+                return self.against(if refused(source) { "from-refused" } else { "from-later" }, source, &[]);
+            }
+            (Call::Read(_), None) => "never-written",
+            (Call::Dequeue(_), None) => "never-enqueued",
+            _ => "alone",
+        };
+        self.about(key, self.last, &[])
+    }
+
+    /// A client sees a write, and then misses what the writer had written or read before.
+    fn dependency(&self) -> Option<String> {
+        let (model, last) = (self.view.model, self.last);
+        if matches!(model, Model::Linearizable | Model::ReadYourWrites | Model::MonotonicReads)
+            || !matches!(last.call, Call::Read(_))
+        {
+            return None;
+        }
+        let pool = self.pool()?;
+        let in_session = |first: &Operation, second: &Operation| first.client == second.client && precedes(first, second);
+        let mut reads = self.others.iter().filter(|seen| matches!(seen.call, Call::Read(_)) && in_session(seen, last));
+        reads.find_map(|seen| {
+            let write = pool.iter().find(|write| matches!(write.call, Call::Write(_)) && content(write) == content(seen))?;
+            pool.iter().find_map(|cause| {
+                let key = match cause.call {
+                    Call::Write(_) if model != Model::WritesFollowReads => "write-order",
+                    Call::Read(_) if model != Model::MonotonicWrites => "read-order",
+                    _ => return None,
+                };
+                // On one key the client goes back to the cause; on another it has not reached it.
+                let missed = cause.key == last.key && (content(cause) == content(last)) == (seen.key == last.key);
+                (missed && in_session(cause, write)).then(|| self.against(key, cause, &[("seen", &self.view.object(seen))]))
+            })
+        })
+    }
+
+    fn lock(&self) -> Option<String> {
+        self.all.iter().all(|each| each.call == Call::Acquire && each.key == self.last.key).then(|| match self.others {
+            [first] if self.ordered(first, self.last) => self.against("acquired-twice", first, &[]),
+            _ => self.view.say("acquired", &[("n", &self.all.len().to_string()), ("clients", &self.clients())]),
+        })
+    }
+
+    fn queue(&self) -> Option<String> {
+        let pool = self.pool().filter(|pool| pool.iter().all(|each| each.key == self.last.key))?;
+        if let ([first], Call::Dequeue(value)) = (self.others, &self.last.call) {
+            if *value == Value::NIL && matches!(first.call, Call::Enqueue(_)) && self.ordered(first, self.last) {
+                return Some(self.against("not-empty", first, &[]));
+            }
+            if *value != Value::NIL && first.call == self.last.call {
+                return Some(
+                    self.view.say("dequeued-twice", &[("what", &self.view.value(*value)), ("clients", &self.clients())]),
+                );
+            }
+        }
+        self.all.iter().find_map(|dequeue| {
+            let Call::Dequeue(taken) = dequeue.call else { return None };
+            let enqueues: Vec<_> = pool.iter().filter(|each| each.call == Call::Enqueue(taken)).collect();
+            let [enqueue] = enqueues[..] else { return None };
+            pool.iter().find_map(|first| {
+                let Call::Enqueue(skipped) = first.call else { return None };
+                let removals: Vec<_> = pool.iter().filter(|each| each.call == Call::Dequeue(skipped)).collect();
+                let nothing_else = pool.len() == 3 + removals.len();
+                let overtaken = self.ordered(first, enqueue) && removals.iter().all(|each| self.ordered(dequeue, each));
+                (nothing_else && overtaken).then(|| self.about("overtaken", dequeue, &[("value", &self.view.object(first))]))
+            })
+        })
+    }
+
+    fn counter(&self) -> Option<String> {
+        let amount = |each: &&Operation| match (&each.call, &self.last.call) {
+            (Call::Add(amount), Call::ReadCounter(_)) if self.ordered(each, self.last) => Some(i128::from(*amount)),
+            _ => None,
+        };
+        let sum: i128 = self.others.iter().map(amount).sum::<Option<_>>().filter(|_| self.others.len() > 1)?;
+        Some(self.about("sum", self.last, &[("n", &self.others.len().to_string()), ("sum", &sum.to_string())]))
+    }
+
+    /// Three reads in a row, of which the last returns to the value of the first.
+    fn flip(&self) -> Option<String> {
+        let [first, second] = self.others else { return None };
+        let reads = self.all.iter().all(|each| matches!(each.call, Call::Read(_)));
+        (reads && first.call == self.last.call && self.ordered(first, second) && self.ordered(second, self.last))
+            .then(|| self.against("flip", second, &[]))
+    }
+
+    /// The last operation ignores an earlier one.
+    fn pair(&self) -> Option<String> {
+        let last = self.last;
+        let first = match (self.others, &last.call) {
+            ([first], _) => first,
+            ([old, new], Call::Read(_)) if content(old) == content(last) && self.ordered(old, new) => new,
+            _ => return None,
+        };
+        if !self.ordered(first, last) {
+            return None;
+        }
+        if let Some(element) = missing(&first.call, &last.call) {
+            let key = if first.call.is_read() { "vanished" } else { "lost" };
+            return Some(self.against(key, first, &[("element", &self.view.value(element))]));
+        }
+        let own = first.client == last.client;
+        let key = match (&first.call, &last.call) {
+            (Call::Read(_), Call::Read(_)) if own => "backward.own",
+            (Call::Read(_), Call::Read(_)) => "backward",
+            (Call::Cas { swapped: false, .. }, _) | (_, Call::Contains(..)) => "pair",
+            (first, last) if first.is_read() || !last.is_read() => "pair",
+            _ if own => "stale.own",
+            _ => "stale",
+        };
+        Some(self.against(key, first, &[]))
+    }
+
+    fn together(&self) -> String {
+        // The last answer exposes the contradiction, so a shortened list starts there.
+        let quoted = self.all.iter().map(|each| self.view.quoted(each));
+        let operations = if self.all.len() > NAMED { self.listed(quoted.rev()) } else { self.listed(quoted) };
+        self.view.say("together", &[("operations", &operations)])
+    }
+}

@@ -1,0 +1,224 @@
+//! Chooses the operations that fit a rectangle, and places them.
+
+use super::{Finding, HistoryView};
+use crate::drawing::geometry::Area;
+use crate::drawing::scene::Text;
+use crate::judge::{Operation, Outcome};
+
+pub(super) const SIZE: f64 = Text::LEAST;
+pub(super) const MARGIN: f64 = 12.0;
+/// Between a bar's end and its label.
+pub(super) const PADDING: f64 = 6.0;
+/// The dotted line after an operation without an answer.
+pub(super) const TAIL: f64 = 14.0;
+/// The height of the axis below the lanes.
+pub(super) const AXIS: f64 = 20.0;
+/// The least distance between two moments.
+const STEP: f64 = 8.0;
+const ROW_MIN: f64 = 22.0;
+const ROW_MAX: f64 = 44.0;
+const STRETCH_MAX: f64 = 1.6;
+const BARS_MAX: u32 = 400;
+
+/// Which part of a history is in view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Position {
+    /// The evidence. Without any, the start of a file or the end of a live run.
+    #[default]
+    Evidence,
+    /// This operation and those called after it.
+    From(u32),
+    /// This operation, or the last one, and those called before it.
+    UpTo(u32),
+}
+
+pub(super) struct Bar {
+    pub(super) index: u32,
+    pub(super) label: String,
+    pub(super) rank: Option<String>,
+    left: f64,
+    right: f64,
+    row: usize,
+}
+
+impl Bar {
+    pub(super) fn rank_width(&self) -> f64 {
+        self.rank.as_deref().map_or(0.0, |rank| text_width(rank) + PADDING)
+    }
+
+    fn least_width(&self) -> f64 {
+        self.rank_width() + text_width(&self.label) + 2.0 * PADDING
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Layout {
+    /// In the order of their calls.
+    pub(super) bars: Vec<Bar>,
+    /// The client of each row. Overlapping operations of one client take several rows.
+    pub(super) rows: Vec<u32>,
+    /// Where operations are left out, and their number as a label.
+    pub(super) gaps: Vec<(f64, String)>,
+    /// Each bar has its own row and its label to the right, because the evidence is too wide otherwise.
+    pub(super) stacked: bool,
+    pub(super) caption: String,
+    /// Where the names end and the lanes begin.
+    pub(super) gutter: f64,
+    pub(super) row_height: f64,
+    scale: f64,
+    fits: bool,
+}
+
+impl Layout {
+    pub(super) fn x(&self, offset: f64) -> f64 {
+        self.gutter + offset * self.scale
+    }
+
+    pub(super) fn y(&self, row: usize) -> f64 {
+        (row as f64 + 0.5) * self.row_height
+    }
+
+    pub(super) fn bottom(&self) -> f64 {
+        self.rows.len() as f64 * self.row_height
+    }
+
+    pub(super) fn area(&self, bar: &Bar) -> Area {
+        let height = (self.row_height - 4.0).min(28.0);
+        Area { left: self.x(bar.left), top: self.y(bar.row) - height / 2.0, width: (bar.right - bar.left) * self.scale, height }
+    }
+}
+
+/// With room for the bold weight.
+pub(super) fn text_width(text: &str) -> f64 {
+    Text::width_of(text, SIZE) * Text::BOLD
+}
+
+/// The layout of the most operations that fit, and of at least one. The count doubles until it is too large, then bisects.
+fn fullest(available: u32, layout: impl Fn(u32) -> Layout) -> Layout {
+    let (mut fitting, mut excessive) = (1, available.min(BARS_MAX) + 1);
+    while fitting + 1 < excessive {
+        let count = (2 * fitting).min(fitting.midpoint(excessive));
+        if layout(count).fits {
+            fitting = count;
+        } else {
+            excessive = count;
+        }
+    }
+    layout(fitting)
+}
+
+impl HistoryView<'_> {
+    pub(super) fn layout(&self, position: Position, width: f64, height: f64) -> Layout {
+        let Some(end) = self.source.count().checked_sub(1) else { return Layout::default() };
+        let all = self.source.count().to_string();
+        let range = |first: u32, last: u32| Layout {
+            caption: self.say("range", &[("first", &(first + 1).to_string()), ("last", &(last + 1).to_string()), ("all", &all)]),
+            ..self.place((first..=last).collect(), false, width, height)
+        };
+        let from = |first: u32| fullest(end - first + 1, |count| range(first, first + count - 1));
+        let up_to = |last: u32| fullest(last + 1, |count| range(last + 1 - count, last));
+        let shows = |layout: &Layout, index: u32| layout.bars.iter().any(|bar| bar.index == index);
+        // At either end of the history, fill the picture from that end.
+        let ending_at = |last: u32| Some(up_to(last)).filter(|layout| !shows(layout, 0)).unwrap_or_else(|| from(0));
+        match (position, self.finding) {
+            (Position::From(first), _) => {
+                Some(from(first.min(end))).filter(|layout| !shows(layout, end)).unwrap_or_else(|| up_to(end))
+            }
+            (Position::UpTo(last), _) => ending_at(last.min(end)),
+            (Position::Evidence, Finding::Violated(evidence)) => {
+                let by_weight = evidence.operations.iter().rev().chain(&evidence.sources).copied();
+                let wanted: Vec<u32> = by_weight.take(BARS_MAX as usize + 1).collect();
+                let in_context = ending_at(wanted.iter().copied().max().unwrap_or(end));
+                if wanted.iter().all(|index| shows(&in_context, *index)) {
+                    return in_context;
+                }
+                self.selection(&wanted, evidence.operations.len() + evidence.sources.len(), width, height)
+            }
+            (Position::Evidence, _) => self.layout(self.stuck_at().map_or(self.home, Position::UpTo), width, height),
+        }
+    }
+
+    /// The evidence without the operations in between. If its `size` is too large, the first ones of `wanted`.
+    fn selection(&self, wanted: &[u32], size: usize, width: f64, height: f64) -> Layout {
+        let [in_lanes, stacked] = [false, true].map(|stacked| {
+            fullest(wanted.len() as u32, |count| self.place(wanted[..count as usize].to_vec(), stacked, width, height))
+        });
+        let layout = if stacked.bars.len() > in_lanes.bars.len() { stacked } else { in_lanes };
+        let (key, all) =
+            if layout.bars.len() < size { ("selection.part", size) } else { ("selection", self.source.count() as usize) };
+        Layout { caption: self.say(key, &[("n", &layout.bars.len().to_string()), ("all", &all.to_string())]), ..layout }
+    }
+
+    fn place(&self, mut indexes: Vec<u32>, stacked: bool, width: f64, height: f64) -> Layout {
+        indexes.sort_unstable();
+        let bar = |index: u32| {
+            let (label, rank) = (self.label(self.source.operation(index)), self.source.rank(index).map(|rank| rank.to_string()));
+            Bar { index, label, rank, left: 0.0, right: 0.0, row: 0 }
+        };
+        let mut layout = Layout { bars: indexes.into_iter().map(bar).collect(), stacked, ..Layout::default() };
+        let length = self.spread(&mut layout);
+        self.assign_rows(&mut layout);
+        let names = layout.rows.iter().map(|client| text_width(&self.client(*client))).fold(0.0, f64::max);
+        layout.gutter = MARGIN + names.min(width / 4.0) + PADDING;
+        let mut room = (width - layout.gutter - MARGIN).max(1.0);
+        if stacked {
+            room = (room - layout.bars.iter().map(Bar::least_width).fold(0.0, f64::max)).max(room / 4.0);
+        }
+        let row_height = ((height - AXIS) / layout.rows.len() as f64).floor();
+        layout.fits = row_height >= ROW_MIN && (stacked || length <= room);
+        layout.row_height = row_height.clamp(ROW_MIN, ROW_MAX);
+        layout.scale = (room / length).min(STRETCH_MAX);
+        layout
+    }
+
+    /// Puts each call and answer as far left as their order and the labels allow. Returns the total length.
+    fn spread(&self, layout: &mut Layout) -> f64 {
+        let Layout { bars, gaps, stacked, .. } = layout;
+        let operations: Vec<&Operation> = bars.iter().map(|bar| self.source.operation(bar.index)).collect();
+        let mut moments: Vec<_> =
+            operations.iter().enumerate().flat_map(|(n, each)| [(each.invoked, false, n), (each.returned, true, n)]).collect();
+        moments.sort_unstable();
+        let mut x = 0.0;
+        for (moment, is_answer, n) in moments {
+            x += STEP;
+            if is_answer {
+                x = f64::max(x, bars[n].left + if *stacked { 3.0 * STEP } else { bars[n].least_width() });
+                bars[n].right = x;
+                if operations[n].outcome == Outcome::Unknown && moment != Operation::OPEN {
+                    x += TAIL;
+                }
+                continue;
+            }
+            if n > 0 && bars[n].index > bars[n - 1].index + 1 {
+                let label = format!("+{}", bars[n].index - bars[n - 1].index - 1);
+                let width = text_width(&label);
+                gaps.push((x + width / 2.0, label));
+                x += width + STEP;
+            }
+            bars[n].left = x;
+        }
+        for (bar, _) in bars.iter_mut().zip(operations).filter(|(_, each)| each.returned == Operation::OPEN) {
+            bar.right = x;
+        }
+        x + PADDING
+    }
+
+    fn assign_rows(&self, layout: &mut Layout) {
+        let mut bars: Vec<_> = layout.bars.iter_mut().map(|bar| (self.source.operation(bar.index).client, bar)).collect();
+        // Shorter names first, so that client 9 is above client 10.
+        bars.sort_by_cached_key(|(client, _)| {
+            let name = self.client(*client);
+            (name.len(), name, *client)
+        });
+        let mut ends: Vec<f64> = Vec::new();
+        for (client, bar) in bars {
+            let free = (0..ends.len()).find(|row| !layout.stacked && layout.rows[*row] == client && ends[*row] < bar.left);
+            bar.row = free.unwrap_or(ends.len());
+            if free.is_none() {
+                layout.rows.push(client);
+                ends.push(0.0);
+            }
+            ends[bar.row] = bar.right;
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! The History view: a lane per client, a bar per operation, and the verdict in one sentence.
+//!
+//! The axis is the order of calls and answers, not time, so every label has room. A picture shows some of the operations, each
+//! from call to answer: no bar is ever cut off.
+
+mod draw;
+mod explain;
+mod file;
+mod layout;
+mod report;
+mod wording;
+
+pub use file::Judged;
+pub use layout::Position;
+pub use report::{OperationRow, Page, Report, StandingRow};
+
+use crate::drawing::words::Lang;
+use crate::judge::{Evidence, Model, Operation, Reason};
+
+/// The operations of a file or a live run, with their names, times and places.
+trait Source {
+    fn count(&self) -> u32;
+    fn operation(&self, index: u32) -> &Operation;
+    fn client(&self, lang: Lang, client: u32) -> String;
+    fn key(&self, key: u32) -> Option<String>;
+    fn time_us(&self, moment: u32) -> Option<u64>;
+    /// The operation's place, from 1, in the order that explains all answers.
+    fn rank(&self, index: u32) -> Option<u32>;
+
+    fn text(&self, _index: u32) -> Option<&str> {
+        None
+    }
+
+    fn line(&self, _moment: u32) -> Option<u32> {
+        None
+    }
+}
+
+/// What the judge says about one model.
+#[derive(Clone, Copy)]
+enum Finding<'a> {
+    Passes,
+    Violated(&'a Evidence),
+    Unknown(Reason),
+}
+
+/// Why an operation is highlighted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Mark {
+    Evidence,
+    Source,
+    Stuck,
+}
+
+/// A history with the judgment for one model, ready to be drawn or described.
+pub struct HistoryView<'a> {
+    source: Box<dyn Source + 'a>,
+    model: Model,
+    finding: Finding<'a>,
+    /// The name of the system, if it does not promise the model.
+    unpromised_by: Option<&'static str>,
+    /// Where the view opens if there is no evidence.
+    home: Position,
+    lang: Lang,
+}
+
+impl HistoryView<'_> {
+    /// The operation at which the judge gave up.
+    fn stuck_at(&self) -> Option<u32> {
+        match self.finding {
+            Finding::Unknown(Reason::TooManyOrders { stuck_at }) => stuck_at,
+            Finding::Unknown(Reason::NotReadOrWrite(index) | Reason::MixedTypes(index)) => Some(index),
+            _ => None,
+        }
+    }
+
+    fn mark(&self, index: u32) -> Option<Mark> {
+        match self.finding {
+            Finding::Violated(evidence) if evidence.operations.contains(&index) => Some(Mark::Evidence),
+            Finding::Violated(evidence) if evidence.sources.contains(&index) => Some(Mark::Source),
+            _ => (self.stuck_at() == Some(index)).then_some(Mark::Stuck),
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! A judgment in words and rows, for the page and the command line.
+
+use super::{Finding, HistoryView, Position, explain};
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::words::{self, render::capital};
+use crate::judge::{Model, Outcome, Reason};
+use serde::Serialize;
+
+/// A report lists this many operations of the evidence, and as many sources.
+const LISTED: usize = 50;
+
+/// How a history stands with one model.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct StandingRow {
+    /// See [`Model::name`].
+    pub model: &'static str,
+    /// `passes`, `violated` or `unknown`.
+    pub status: &'static str,
+    /// False if the model is only measured.
+    pub promised: bool,
+    /// `not linearizable; the AP store does not promise it`.
+    pub verdict: String,
+    /// The reason for the verdict.
+    pub sentence: String,
+}
+
+/// A verdict with its evidence.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Report {
+    /// See [`Model::name`].
+    pub model: &'static str,
+    /// `passes`, `violated` or `unknown`.
+    pub status: &'static str,
+    /// `not linearizable`.
+    pub verdict: String,
+    /// The reason for the verdict.
+    pub sentence: String,
+    /// The length of the history.
+    pub operations: u32,
+    /// The operations that contradict each other, in the order of their answers; at most the last 50.
+    pub evidence: Vec<OperationRow>,
+    /// The operations that wrote what those returned; at most the last 50.
+    pub sources: Vec<OperationRow>,
+    /// How many operations the two lists leave out.
+    pub unlisted: usize,
+    /// False if the evidence may contain operations that it does not need.
+    pub minimal: bool,
+    /// The search reached its limit, so a larger budget may decide.
+    pub exhausted: bool,
+}
+
+/// An operation of a history.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct OperationRow {
+    /// Its place in the order of calls, from 0.
+    pub index: u32,
+    /// The client's name.
+    pub client: String,
+    /// `write x = 1`.
+    pub label: String,
+    /// `ok`, `fail` or `unknown`.
+    pub outcome: &'static str,
+    /// The line of the call in the file.
+    pub line: Option<u32>,
+    /// Client, label, times, lines and part in the verdict, on one line.
+    pub text: String,
+}
+
+/// The content of one picture of the lanes.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Page {
+    /// The length of the history.
+    pub operations: u32,
+    /// `Operations 1 to 12 of 480`.
+    pub caption: String,
+    /// In the order of their calls.
+    pub shown: Vec<OperationRow>,
+    /// Left, top, width and height of each one's bar.
+    pub boxes: Vec<[f64; 4]>,
+}
+
+impl HistoryView<'_> {
+    /// The verdict and its reason.
+    pub fn standing(&self) -> StandingRow {
+        let model = self.model.name();
+        let status = match self.finding {
+            Finding::Passes => "passes",
+            Finding::Violated(_) => "violated",
+            Finding::Unknown(_) => "unknown",
+        };
+        let own = words::text(self.lang, &format!("judge.{model}.{status}"));
+        let mut verdict = own.map_or_else(|| self.say(status, &[("model", &self.say(model, &[]))]), str::to_owned);
+        if let (Finding::Violated(_), Some(system)) = (self.finding, self.unpromised_by) {
+            verdict = self.say("unpromised", &[("verdict", &verdict), ("system", system)]);
+        }
+        StandingRow { model, status, promised: self.unpromised_by.is_none(), verdict, sentence: capital(self.sentence()) }
+    }
+
+    fn sentence(&self) -> String {
+        let key = match self.finding {
+            Finding::Violated(evidence) => return explain::contradiction(self, evidence),
+            Finding::Passes if self.source.count() == 0 => "empty",
+            Finding::Passes if self.model <= Model::Sequential => "one-order",
+            Finding::Passes => "fits",
+            Finding::Unknown(Reason::TooManyOrders { stuck_at: None }) => "too-many",
+            Finding::Unknown(Reason::TooManyOrders { .. }) => "too-many.at",
+            Finding::Unknown(Reason::RepeatedValues) => "repeated",
+            Finding::Unknown(Reason::NotReadOrWrite(_)) => "not-read-or-write",
+            Finding::Unknown(Reason::MixedTypes(_)) => "mixed",
+        };
+        let operation = self.stuck_at().map(|index| self.quoted(self.source.operation(index)));
+        self.say(key, &[("operation", &operation.unwrap_or_default())])
+    }
+
+    /// The verdict, its reason and its evidence.
+    pub fn report(&self) -> Report {
+        let StandingRow { model, status, verdict, sentence, .. } = self.standing();
+        let (lists, minimal): ([&[u32]; 2], bool) = match self.finding {
+            Finding::Violated(evidence) => ([&evidence.operations, &evidence.sources], evidence.minimal),
+            _ => ([&[], &[]], true),
+        };
+        let excess = |list: &[u32]| list.len().saturating_sub(LISTED);
+        let [evidence, sources] = lists.map(|list| list[excess(list)..].iter().map(|index| self.row(*index)).collect());
+        let (operations, unlisted) = (self.source.count(), lists.into_iter().map(excess).sum());
+        let exhausted = matches!(self.finding, Finding::Unknown(Reason::TooManyOrders { .. }));
+        Report { model, status, verdict, sentence, operations, evidence, sources, unlisted, minimal, exhausted }
+    }
+
+    /// What [`HistoryView::lanes`] draws with the same arguments.
+    pub fn page(&self, position: Position, options: &ViewOptions) -> Page {
+        let layout = self.layout(position, options.width, options.height);
+        Page {
+            operations: self.source.count(),
+            shown: layout.bars.iter().map(|bar| self.row(bar.index)).collect(),
+            boxes: layout
+                .bars
+                .iter()
+                .map(|bar| layout.area(bar))
+                .map(|area| [area.left, area.top, area.width, area.height])
+                .collect(),
+            caption: layout.caption,
+        }
+    }
+
+    fn row(&self, index: u32) -> OperationRow {
+        let operation = self.source.operation(index);
+        let outcome = match operation.outcome {
+            Outcome::Ok => "ok",
+            Outcome::Fail => "fail",
+            Outcome::Unknown => "unknown",
+        };
+        let (client, label, line) = (self.client(operation.client), self.label(operation), self.source.line(operation.invoked));
+        OperationRow { index, client, label, outcome, line, text: self.description(index) }
+    }
+}

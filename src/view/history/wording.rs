@@ -1,0 +1,140 @@
+//! Values and operations as text.
+
+use super::{HistoryView, Mark};
+use crate::drawing::words;
+use crate::drawing::words::render::{Arg, fill};
+use crate::judge::{Call, Operation, Outcome, Value};
+
+/// Longer names and strings lose their middle.
+const CHARACTERS_MAX: usize = 28;
+/// So do longer lists.
+const ELEMENTS_MAX: usize = 6;
+
+/// At most `most` printable characters. Both ends stay, because appends differ at the end.
+pub(super) fn abridged(text: &str, most: usize) -> String {
+    let mut characters: Vec<char> = text.chars().map(|each| if each.is_control() { ' ' } else { each }).collect();
+    if characters.len() > most {
+        characters.splice(most / 2..characters.len() - most.saturating_sub(1) / 2, ['…']);
+    }
+    characters.into_iter().collect()
+}
+
+impl HistoryView<'_> {
+    /// The text `judge.<key>`, filled in.
+    pub(super) fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
+        let args: Vec<(&str, Arg)> = args.iter().map(|&(name, text)| (name, text.into())).collect();
+        fill(words::word(self.lang, &format!("judge.{key}")), &args)
+    }
+
+    pub(super) fn client(&self, client: u32) -> String {
+        abridged(&self.source.client(self.lang, client), CHARACTERS_MAX)
+    }
+
+    pub(super) fn value(&self, value: Value) -> String {
+        if value == Value::NIL {
+            "nil".to_owned()
+        } else if value.as_character().is_some() {
+            self.list(&[value])
+        } else {
+            let text = value.as_text().and_then(|index| self.source.text(index));
+            text.map_or_else(|| value.0.to_string(), |text| abridged(text, CHARACTERS_MAX))
+        }
+    }
+
+    fn list(&self, values: &[Value]) -> String {
+        match values.iter().map(|value| value.as_character()).collect::<Option<String>>() {
+            Some(text) if !text.is_empty() => format!("\"{}\"", abridged(&text, CHARACTERS_MAX)),
+            _ => format!("[{}]", self.elements(values)),
+        }
+    }
+
+    fn elements(&self, values: &[Value]) -> String {
+        if values.len() > ELEMENTS_MAX {
+            return format!("{} … {}", self.elements(&values[..2]), self.elements(&values[values.len() - 3..]));
+        }
+        values.iter().map(|value| self.value(*value)).collect::<Vec<_>>().join(" ")
+    }
+
+    /// The key with the argument or answer: `x = 1`.
+    pub(super) fn object(&self, operation: &Operation) -> String {
+        use Call::*;
+        let (joint, value) = match &operation.call {
+            Read(_) | ReadList(_) | ReadCounter(_) | ReadSet(_) | Dequeue(_) if operation.outcome != Outcome::Ok => {
+                ("", String::new())
+            }
+            Acquire | Release => ("", String::new()),
+            Read(value) | Write(value) => (" = ", self.value(*value)),
+            ReadList(values) | WriteList(values) => (" = ", self.list(values)),
+            ReadCounter(sum) => (" = ", sum.to_string()),
+            ReadSet(values) => (" = ", format!("{{{}}}", self.elements(values))),
+            Cas { expected, new, .. } => (": ", format!("{} → {}", self.value(*expected), self.value(*new))),
+            Append(values) => (": ", self.list(values)),
+            Add(amount) => (": ", amount.to_string()),
+            Enqueue(value) | Dequeue(value) | Insert(value) | Remove(value) | Contains(value, _) => (": ", self.value(*value)),
+        };
+        match self.source.key(operation.key) {
+            Some(key) if key.parse::<i64>().is_ok() => format!("#{key}{joint}{value}"),
+            Some(key) => format!("{}{joint}{value}", abridged(&key, CHARACTERS_MAX)),
+            None => value,
+        }
+    }
+
+    /// `write x = 1`.
+    pub(super) fn call(&self, operation: &Operation) -> String {
+        use Call::*;
+        let answered = operation.outcome == Outcome::Ok;
+        let key = match operation.call {
+            Read(_) | ReadList(_) | ReadCounter(_) | ReadSet(_) => "call.read",
+            Write(_) | WriteList(_) => "call.write",
+            Cas { swapped: false, .. } if answered => "call.mismatch",
+            Cas { .. } => "call.cas",
+            Append(_) => "call.append",
+            Add(_) => "call.add",
+            Enqueue(_) => "call.enqueue",
+            Dequeue(_) => "call.dequeue",
+            Insert(_) => "call.insert",
+            Remove(_) => "call.remove",
+            Contains(..) if !answered => "call.contains",
+            Contains(_, true) => "call.present",
+            Contains(_, false) => "call.absent",
+            Acquire => "call.acquire",
+            Release => "call.release",
+        };
+        self.say(key, &[("what", &self.object(operation))]).trim_end().to_owned()
+    }
+
+    /// The text on a bar: `write x = 1: refused`.
+    pub(super) fn label(&self, operation: &Operation) -> String {
+        let call = self.call(operation);
+        if operation.outcome == Outcome::Fail { self.say("refused", &[("call", &call)]) } else { call }
+    }
+
+    /// For use in a sentence: `client 1's “write x = 1”`.
+    pub(super) fn quoted(&self, operation: &Operation) -> String {
+        self.say("quoted", &[("client", &self.client(operation.client)), ("call", &self.call(operation))])
+    }
+
+    /// Everything known about an operation, on one line.
+    pub(super) fn description(&self, index: u32) -> String {
+        let operation = self.source.operation(index);
+        let moments = [operation.invoked, operation.returned];
+        let span = |one: &str, two: &str, [from, to]: [Option<String>; 2]| {
+            let key = if to.is_some() && to != from { two } else { one };
+            Some(self.say(key, &[("from", &from?), ("to", &to.unwrap_or_default())]))
+        };
+        let mark = self.mark(index).map(|mark| match mark {
+            Mark::Evidence => "is-evidence",
+            Mark::Source => "is-source",
+            Mark::Stuck => "is-stuck",
+        });
+        let parts = [
+            Some(format!("{}: {}", self.client(operation.client), self.label(operation))),
+            (operation.outcome == Outcome::Unknown).then(|| self.say("no-answer", &[])),
+            span("time", "times", moments.map(|moment| Some(words::time(self.lang, self.source.time_us(moment)?)))),
+            span("line", "lines", moments.map(|moment| Some(self.source.line(moment)?.to_string()))),
+            self.source.rank(index).map(|rank| self.say("rank", &[("n", &rank.to_string())])),
+            mark.map(|key| self.say(key, &[])),
+        ];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    }
+}
