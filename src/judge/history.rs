@@ -1,5 +1,6 @@
 //! A history: what clients asked, what they were told, and in which order.
 
+use crate::base::{Encode, Encoder};
 use std::sync::Arc;
 
 /// A stored value: nil, a number, a character or a text. The judge only compares values, and adds those of a counter.
@@ -160,7 +161,35 @@ impl Operation {
 
     /// The last moment at which it can take effect.
     pub(super) fn deadline(&self) -> u32 {
-        if self.outcome == Outcome::Ok { self.returned } else { Operation::OPEN }
+        if self.outcome == Outcome::Ok { self.returned.max(self.invoked) } else { Operation::OPEN }
+    }
+}
+
+impl Encode for Operation {
+    fn encode(&self, to: &mut Encoder) {
+        let (tag, values): (u32, &[Value]) = match &self.call {
+            Call::Read(value) => (0, value.as_list()),
+            Call::ReadList(list) => (0, list),
+            Call::Write(value) => (1, value.as_list()),
+            Call::WriteList(list) => (1, list),
+            Call::Cas { expected, new, swapped } => (2 + u32::from(*swapped), &[*expected, *new]),
+            Call::Append(list) => (4, list),
+            Call::Add(amount) => (5, &[Value(*amount)]),
+            Call::ReadCounter(sum) => (6, &[Value(*sum)]),
+            Call::Enqueue(item) => (7, item.as_list()),
+            Call::Dequeue(item) => (8, item.as_list()),
+            Call::Insert(element) => (9, element.as_list()),
+            Call::Remove(element) => (10, element.as_list()),
+            Call::Contains(element, has) => (11 + u32::from(*has), element.as_list()),
+            Call::ReadSet(elements) => (13, elements),
+            Call::Acquire => (14, &[]),
+            Call::Release => (15, &[]),
+        };
+        for number in [self.client, self.key, self.outcome as u32, self.invoked, self.returned, tag] {
+            to.u32(number);
+        }
+        to.len(values.len());
+        values.iter().for_each(|value| to.i64(value.0));
     }
 }
 

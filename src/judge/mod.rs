@@ -1,7 +1,53 @@
-//! The judge of histories.
+//! The judge of histories: do the answers that clients got fit a consistency model?
+//!
+//! ```
+//! use netsplit::judge::{Budget, Call, History, Judgment, Model, Operation, Outcome, Value, judge};
+//!
+//! let done = |client, call, invoked| Operation { client, key: 0, call, outcome: Outcome::Ok, invoked, returned: invoked + 1 };
+//! let operations = vec![done(0, Call::Write(Value(1)), 0), done(1, Call::Read(Value::NIL), 2)];
+//! let stale_read = History { operations, ..History::default() };
+//! assert!(matches!(judge(&stale_read, Model::Linearizable, Budget::default()), Judgment::Violated(_)));
+//! assert_eq!(judge(&stale_read, Model::Sequential, Budget::default()), Judgment::Passes { order: vec![1, 0] });
+//! ```
+//!
+//! [`judge`] takes a whole history, and a [`Monitor`] follows a growing one. Hash tables are only looked up, never iterated, so
+//! judgments are the same on every platform. Every shortcut must survive the comparison with brute force in `tests/judge/`.
 
+mod arrays;
+mod content;
+mod entry;
+mod evidence;
+mod fuel;
 mod history;
 mod judgment;
+mod linear;
+mod machine;
+mod monitor;
+mod weak;
 
 pub use history::{Call, DataType, History, Labels, Operation, Outcome, Value};
 pub use judgment::{Budget, Evidence, Judgment, Model, Reason};
+#[doc(hidden)]
+pub use linear::{Search, search_only};
+pub use monitor::{Monitor, Standing};
+
+use fuel::Fuel;
+
+/// Judges a history.
+pub fn judge(history: &History, model: Model, budget: Budget) -> Judgment {
+    let History { operations, initial } = history;
+    let keys = entry::by_key(operations);
+    if let Some(stranger) = keys.iter().find_map(|entries| entry::of_another_type(entries)) {
+        return Judgment::Unknown(Reason::MixedTypes(stranger));
+    }
+    let mut fuel = Fuel::new(budget, operations.len());
+    let judgment = if model == Model::Linearizable {
+        linear::judge(&keys, initial, &mut fuel)
+    } else if let Ok(order) = fuel.share(4, |fuel| linear::order(&keys, initial, fuel)) {
+        Judgment::Passes { order }
+    } else {
+        drop(keys);
+        weak::judge(&entry::in_sessions(operations.iter()), initial, model, &mut fuel)
+    };
+    evidence::with_sources(judgment, operations.len(), |index| &operations[index])
+}

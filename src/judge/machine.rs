@@ -1,0 +1,197 @@
+//! The data type of one key, compiled for search: a state is one number, and a call is a small step.
+//!
+//! Values that no answer mentions are indistinguishable, so they all become [`UNSEEN`].
+
+use super::arrays::{Array, Arrays, EMPTY};
+use super::entry::Entry;
+use super::{Call, DataType, Value};
+use rustc_hash::FxHashMap;
+
+/// A register's list as a node of [`Machine::seen`]; a sum; a set's array; a queue's array above its length; 1 for a held lock.
+pub(super) type State = u64;
+
+pub(super) const UNSEEN: u32 = u32::MAX;
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum Step {
+    Is(State),
+    IsNot(State),
+    Has(u32, bool),
+    Write(u32),
+    Swap(u32, u32),
+    /// The index in [`Machine::suffixes`].
+    Append(u32),
+    Add(i64),
+    Enqueue(u32),
+    /// `None` takes any item.
+    Dequeue(Option<u32>),
+    Put(u32, bool),
+}
+
+impl Step {
+    pub(super) fn is_read(self) -> bool {
+        matches!(self, Step::Is(_) | Step::IsNot(_) | Step::Has(..))
+    }
+}
+
+pub(super) struct Machine<'a> {
+    pub(super) data_type: DataType,
+    pub(super) start: State,
+    pub(super) arrays: Arrays,
+    /// The tree of all lists that answers mention: from a list and a further value to the longer list. The empty list is 0.
+    seen: FxHashMap<(u32, Value), u32>,
+    suffixes: Vec<&'a [Value]>,
+    /// Some answer says what the register does *not* hold, so even an unseen value can explain it.
+    pub(super) has_mismatch: bool,
+    /// The set that was compiled last. The next one usually differs little.
+    last_set: (Vec<u64>, Array),
+}
+
+impl<'a> Machine<'a> {
+    /// The machine for the entries of a key, and the step of each.
+    pub(super) fn compile(entries: &[Entry<'a>], initial: &[Value]) -> (Machine<'a>, Vec<Step>) {
+        let mut machine = Machine {
+            data_type: entries.first().map_or(DataType::Register, |entry| entry.call().data_type()),
+            start: 0,
+            arrays: Arrays::default(),
+            seen: FxHashMap::default(),
+            suffixes: Vec::new(),
+            has_mismatch: false,
+            last_set: (Vec::new(), EMPTY),
+        };
+        for entry in entries {
+            match entry.call() {
+                Call::Read(value) | Call::Cas { expected: value, .. } => machine.see(value.as_list()),
+                Call::Dequeue(value) if entry.is_answered() => machine.see(value.as_list()),
+                Call::ReadList(list) => machine.see(list),
+                _ => continue,
+            };
+        }
+        machine.start = machine.state_of(initial);
+        let steps = entries.iter().map(|entry| machine.step_of(entry)).collect();
+        (machine, steps)
+    }
+
+    /// The state after a step, or `None` if the step's answer is wrong in this state.
+    #[inline]
+    pub(super) fn apply(&mut self, state: State, step: Step) -> Option<State> {
+        match step {
+            Step::Is(wanted) => (state == wanted).then_some(state),
+            Step::IsNot(other) => (state != other).then_some(state),
+            Step::Has(element, has) => (self.arrays.get(state as Array, element) == u32::from(has)).then_some(state),
+            Step::Write(new) => Some(new.into()),
+            Step::Swap(old, new) => (state == old.into()).then_some(new.into()),
+            Step::Append(suffix) => Some(self.extend(state as u32, self.suffixes[suffix as usize]).into()),
+            Step::Add(amount) => Some(state.wrapping_add_signed(amount)),
+            Step::Enqueue(item) => Some(self.enqueue(state, item)),
+            Step::Dequeue(item) => self.dequeue(state, item),
+            Step::Put(element, has) => Some(self.arrays.set(state as Array, element, has.into()).into()),
+        }
+    }
+
+    /// Whether an optional step can explain no answer.
+    pub(super) fn is_useless(&self, step: Step) -> bool {
+        step.is_read() || (self.gives(step) == Some(UNSEEN) && !self.has_mismatch)
+    }
+
+    /// The value that a step stores in a register, queue or lock.
+    pub(super) fn gives(&self, step: Step) -> Option<u32> {
+        match step {
+            Step::Write(value) | Step::Swap(_, value) | Step::Enqueue(value) => Some(value),
+            _ => None,
+        }
+    }
+
+    /// The value that must have been there from the start, or [given](Self::gives), before a step can happen.
+    pub(super) fn needs(&self, step: Step) -> Option<u32> {
+        match step {
+            _ if !self.suffixes.is_empty() => None,
+            Step::Is(value) if self.data_type == DataType::Register => Some(value as u32),
+            Step::Swap(value, _) | Step::Dequeue(Some(value)) => Some(value),
+            _ => None,
+        }
+    }
+
+    /// The values that are there from the start.
+    pub(super) fn given_at_start(&self) -> Vec<u32> {
+        match self.data_type {
+            DataType::Queue => (0..self.start as u32).map(|at| self.arrays.get((self.start >> 32) as Array, at)).collect(),
+            _ => vec![self.start as u32],
+        }
+    }
+
+    fn enqueue(&mut self, queue: State, item: u32) -> State {
+        let (items, length) = ((queue >> 32) as Array, queue as u32);
+        State::from(self.arrays.set(items, length, item)) << 32 | State::from(length + 1)
+    }
+
+    fn dequeue(&mut self, queue: State, item: Option<u32>) -> Option<State> {
+        let (items, length) = ((queue >> 32) as Array, (queue as u32).checked_sub(1)?);
+        let is_first = item.is_none_or(|item| item == self.arrays.get(items, 0));
+        is_first.then(|| State::from(self.arrays.shift(items)) << 32 | State::from(length))
+    }
+
+    fn state_of(&mut self, content: &[Value]) -> State {
+        match self.data_type {
+            DataType::Register => self.extend(0, content).into(),
+            DataType::Counter => content.first().map_or(0, |sum| sum.0 as State),
+            DataType::Queue => content.iter().fold(0, |queue, item| self.enqueue(queue, self.extend(0, &[*item]))),
+            DataType::Set => self.set_of(content).into(),
+            DataType::Lock => (!content.is_empty()).into(),
+        }
+    }
+
+    fn step_of(&mut self, entry: &Entry<'a>) -> Step {
+        match entry.call() {
+            Call::Read(value) => Step::Is(self.state_of(value.as_list())),
+            Call::ReadList(content) | Call::ReadSet(content) => Step::Is(self.state_of(content)),
+            Call::Write(value) => Step::Write(self.extend(0, value.as_list())),
+            Call::WriteList(list) => Step::Write(self.extend(0, list)),
+            Call::Cas { expected, swapped: false, .. } if entry.is_answered() => {
+                self.has_mismatch = true;
+                Step::IsNot(self.state_of(expected.as_list()))
+            }
+            Call::Cas { expected, new, .. } => Step::Swap(self.extend(0, expected.as_list()), self.extend(0, new.as_list())),
+            Call::Append(suffix) => {
+                self.suffixes.push(suffix);
+                Step::Append(self.suffixes.len() as u32 - 1)
+            }
+            Call::Add(amount) => Step::Add(*amount),
+            Call::ReadCounter(sum) => Step::Is(*sum as State),
+            Call::Enqueue(item) => Step::Enqueue(self.extend(0, &[*item])),
+            Call::Dequeue(_) if !entry.is_answered() => Step::Dequeue(None),
+            Call::Dequeue(Value::NIL) => Step::Is(0),
+            Call::Dequeue(item) => Step::Dequeue(Some(self.extend(0, &[*item]))),
+            Call::Insert(element) => Step::Put(self.see(&[*element]), true),
+            Call::Remove(element) => Step::Put(self.see(&[*element]), false),
+            Call::Contains(element, has) => Step::Has(self.see(&[*element]), *has),
+            Call::Acquire => Step::Swap(0, 1),
+            Call::Release => Step::Swap(1, 0),
+        }
+    }
+
+    fn set_of(&mut self, elements: &[Value]) -> Array {
+        let (old, mut array) = std::mem::take(&mut self.last_set);
+        let mut new: Vec<u64> = elements.iter().map(|element| self.see(&[*element]).into()).collect();
+        crate::base::sorted::sort(&mut new);
+        for (these, others, has) in [(&old, &new, 0), (&new, &old, 1)] {
+            for element in these.iter().filter(|element| others.binary_search(element).is_err()) {
+                array = self.arrays.set(array, *element as u32, has);
+            }
+        }
+        self.last_set = (new, array);
+        array
+    }
+
+    fn see(&mut self, list: &[Value]) -> u32 {
+        self.arrays.work += list.len() * 4;
+        list.iter().fold(0, |node, value| {
+            let fresh = self.seen.len() as u32 + 1;
+            *self.seen.entry((node, *value)).or_insert(fresh)
+        })
+    }
+
+    fn extend(&self, list: u32, suffix: &[Value]) -> u32 {
+        suffix.iter().try_fold(list, |node, value| self.seen.get(&(node, *value)).copied()).unwrap_or(UNSEEN)
+    }
+}

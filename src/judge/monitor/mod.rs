@@ -1,0 +1,184 @@
+//! Judges a history while it grows.
+//!
+//! Linearizability is decided at every answer, and implies all other models. Once it fails, those are judged on the whole
+//! history: at every answer while that is short, later whenever it has grown by a quarter.
+
+mod key;
+
+use super::entry::{Entry, in_sessions};
+use super::fuel::Fuel;
+use super::{Budget, Call, Evidence, Judgment, Model, Operation, Outcome, Reason, evidence, linear, weak};
+use crate::base::{Chunked, Encoder};
+use key::Key;
+use std::sync::Arc;
+
+/// For one answer: a few milliseconds.
+const BUDGET: Budget = Budget { steps: 2_000_000 };
+
+/// The number of operations up to which a history is short.
+const SHORT: usize = 100;
+
+/// The state of one model in a growing history.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Standing {
+    /// All answers so far fit.
+    #[default]
+    Passes,
+    /// This many operations fit. The later ones have not been judged yet.
+    PassesUpTo(u32),
+    /// The first violation that was found.
+    Violated(Arc<Evidence>),
+    /// Not decided.
+    Unknown(Reason),
+}
+
+/// A growing history and the standing of every model. All keys start empty. A clone shares most of its memory.
+#[derive(Clone, Debug, Default)]
+pub struct Monitor {
+    operations: Chunked<Operation>,
+    moments: u32,
+    /// Sorted by number. A key whose order is lost is `None`.
+    keys: Vec<(u32, Option<Arc<Key>>)>,
+    standings: [Standing; Model::ALL.len()],
+    /// The number of operations when the weaker models were last judged.
+    judged: usize,
+}
+
+impl Monitor {
+    /// Records a call at the next moment, and returns the operation's index.
+    pub fn invoke(&mut self, client: u32, key: u32, call: Call) -> u32 {
+        let (index, data_type) = (self.operations.len() as u32, call.data_type());
+        let invoked = self.next_moment();
+        self.operations.push(Operation { client, key, call, outcome: Outcome::Unknown, invoked, returned: Operation::OPEN });
+        if self.is_violated(Model::Linearizable) {
+            return index;
+        }
+        let at = self.place_of(key).unwrap_or_else(|at| {
+            self.keys.insert(at, (key, Some(Arc::new(Key::new(data_type)))));
+            at
+        });
+        match &mut self.keys[at].1 {
+            Some(key) if key.data_type == data_type => Arc::make_mut(key).invoke(index),
+            Some(_) => self.lose(at, Judgment::Unknown(Reason::MixedTypes(index))),
+            None => {}
+        }
+        index
+    }
+
+    /// Records an outcome at the next moment. `call` is the same request, now with its answer. A second outcome is ignored.
+    pub fn complete(&mut self, index: u32, outcome: Outcome, call: Call) {
+        let returned = self.next_moment();
+        let Some(operation) = self.operations.get_mut(index as usize).filter(|open| open.returned == Operation::OPEN) else {
+            return;
+        };
+        *operation = Operation { call, outcome, returned, ..*operation };
+        let key = operation.key;
+        if let Ok(at) = self.place_of(key)
+            && let Some(key) = &mut self.keys[at].1
+            && let Err(judgment) = Arc::make_mut(key).complete(index, &self.operations)
+        {
+            self.lose(at, judgment);
+        }
+        if *self.standing(Model::Linearizable) != Standing::Passes {
+            self.judge_weaker_models();
+        }
+    }
+
+    /// The state of a model after the last answer.
+    pub fn standing(&self, model: Model) -> &Standing {
+        &self.standings[model as usize]
+    }
+
+    /// All operations, in the order of their calls.
+    pub fn operations(&self) -> &Chunked<Operation> {
+        &self.operations
+    }
+
+    /// An order that explains all answers; empty unless the history is linearizable.
+    pub fn order(&self) -> Vec<u32> {
+        let mut points = linear::Points::default();
+        if *self.standing(Model::Linearizable) == Standing::Passes {
+            for key in self.keys.iter().filter_map(|(_, key)| key.as_ref()) {
+                points.add(key.order.iter().map(|index| Entry::new(*index, &self.operations[*index as usize])));
+            }
+        }
+        points.merged()
+    }
+
+    /// Appends the history as canonical bytes. Any part of it can matter to a later judgment of a weaker model.
+    pub fn encode_state(&self, to: &mut Encoder) {
+        to.len(self.operations.len());
+        self.operations.iter().for_each(|operation| to.put(operation));
+    }
+
+    fn next_moment(&mut self) -> u32 {
+        self.moments += 1;
+        self.moments - 1
+    }
+
+    fn place_of(&self, key: u32) -> Result<usize, usize> {
+        self.keys.binary_search_by_key(&key, |(number, _)| *number)
+    }
+
+    fn is_violated(&self, model: Model) -> bool {
+        matches!(self.standing(model), Standing::Violated(_))
+    }
+
+    /// Gives up the order of a key. After a violation the other keys need none either.
+    fn lose(&mut self, at: usize, judgment: Judgment) {
+        self.keys[at].1 = None;
+        self.record(Model::Linearizable, judgment);
+        if self.is_violated(Model::Linearizable) {
+            self.keys.clear();
+        }
+    }
+
+    fn record(&mut self, model: Model, judgment: Judgment) {
+        self.standings[model as usize] = match evidence::with_sources(judgment, self.operations.len(), |at| &self.operations[at])
+        {
+            Judgment::Passes { .. } => Standing::Passes,
+            Judgment::Violated(evidence) => Standing::Violated(Arc::new(evidence)),
+            Judgment::Unknown(reason) => Standing::Unknown(reason),
+        };
+    }
+
+    fn judge_weaker_models(&mut self) {
+        let count = self.operations.len();
+        if count > SHORT && count < self.judged + self.judged / 4 {
+            for standing in self.standings.iter_mut().filter(|standing| **standing == Standing::Passes) {
+                *standing = Standing::PassesUpTo(self.judged as u32);
+            }
+            return;
+        }
+        self.judged = count;
+        let operations = self.operations.clone();
+        let entries = std::cell::LazyCell::new(|| in_sessions(operations.iter()));
+        let mut implied = false;
+        for model in Model::ALL.into_iter().skip(1) {
+            // A search that has exhausted its budget would only do so again.
+            if matches!(
+                self.standing(model),
+                Standing::Violated(_) | Standing::Unknown(Reason::TooManyOrders { .. } | Reason::RepeatedValues)
+            ) {
+                continue;
+            }
+            let judgment = match implied {
+                true => Judgment::Passes { order: Vec::new() },
+                false => weak::judge(&entries, &[], model, &mut Fuel::new(BUDGET, count)),
+            };
+            self.record(model, judgment);
+            implied |= model <= Model::Causal && *self.standing(model) == Standing::Passes;
+        }
+        self.pass_violations_up();
+    }
+
+    /// Evidence against a weaker model decides the stronger ones that are unknown.
+    fn pass_violations_up(&mut self) {
+        for stronger in [Model::Causal, Model::Sequential, Model::Linearizable] {
+            let weaker = Model::ALL.into_iter().find(|weaker| *weaker > stronger && self.is_violated(*weaker));
+            if let Some(weaker) = weaker.filter(|_| !self.is_violated(stronger)) {
+                self.standings[stronger as usize] = self.standing(weaker).clone();
+            }
+        }
+    }
+}

@@ -1,0 +1,6 @@
+//! The judge of histories against brute force, against known verdicts, and on long histories.
+
+mod brute_force;
+mod generated;
+mod generator;
+mod known;
