@@ -72,7 +72,7 @@ fn every_language_tells_every_rule_its_group_and_its_sources_and_nothing_else() 
 }
 
 /// Properties that no live check covers; `www/ui/words.ts` has words for each.
-const UNCHECKED: [&str; 2] = ["liveness", "linearizability"];
+const UNCHECKED: [&str; 1] = ["liveness"];
 
 #[test]
 fn every_mutant_names_the_violated_property_or_a_described_harm() {

@@ -109,7 +109,15 @@ fn every_rule_that_a_twin_repairs_finds_a_scenario() {
     }
 }
 
-/// No checker tells whether clients see one store.
+/// Without the read, no client sees that the write was applied twice.
+#[test]
+fn a_broken_rule_need_not_violate_a_consistency_model() {
+    let text = include_str!("../src/systems/raft/scenarios/no-session-dedup.toml").replace("\"get x\"", "\"put x 8\"");
+    let passes = |text: &str| scenario::verify(&read(text).expect("a scenario")).unwrap().passed();
+    assert!(!passes(&text));
+    assert!(passes(&text.replace("linearizable = violated", "linearizable = holds")));
+}
+
 #[test]
 fn a_goal_that_alone_shows_the_harm_is_out_of_reach_without_the_broken_rule() {
     const TWICE: &str = include_str!("../src/systems/raft/scenarios/no-session-dedup.toml");

@@ -384,7 +384,7 @@ impl SystemInfo {
         self.choices.iter().find(|(name, _)| *name == setting).map_or(&[], |(_, words)| words)
     }
 
-    /// Whether a live checker covers the property that a broken rule violates. None covers liveness or linearizability.
+    /// Whether a live checker covers the property that a broken rule violates. None covers liveness.
     pub fn checks(&self, mutant: &Mutant) -> bool {
         self.properties.contains(&mutant.falls)
     }

@@ -1,5 +1,6 @@
 //! A running system: a world with its live checkers, behind the object-safe [`Run`].
 
+use super::consistency::{Consistency, Meaning};
 use super::inspect::{
     Detail, Enabled, EntryView, Field, LinkView, LogSummary, MessageView, NodeStatus, NodeView, OperationView, PeerView,
     RoleView, SystemInfo, TimerView, Verdict,
@@ -11,6 +12,7 @@ use crate::base::ids::PlaceKind;
 use crate::base::{Encoder, EventId, Fingerprint, NodeId, sorted};
 use crate::contract::checker::Checker;
 use crate::contract::core::{Class, Core, Outcome, TimerName};
+use crate::judge::Model;
 use crate::sim::fired::Fired;
 use crate::sim::history::{self, PENDING};
 use crate::sim::kernel::{Flight, Process, timer_item};
@@ -36,6 +38,17 @@ pub trait System: Deployment + 'static {
 
     /// Checkers that have seen nothing yet.
     fn checks(&self, cluster: Cluster) -> Self::Checks;
+
+    /// The consistency models promised with these settings; `None` if the history is not judged. Their verdicts follow those of
+    /// the checkers, and [`SystemInfo::properties`] must list their names. All other models are only measured.
+    fn promised_models(&self) -> Option<&'static [Model]> {
+        None
+    }
+
+    /// What a request is to the judge. Asked at the call and again at the return, then with the response if there is one.
+    fn meaning(_: &<Self::Node as Core>::Request, _: Option<&<Self::Node as Core>::Response>) -> Meaning {
+        Meaning::Unsupported
+    }
 
     /// How a node is shown.
     fn portray(world: &World<Self>, node: NodeId) -> Portrait;
@@ -138,6 +151,7 @@ pub struct Description {
 pub struct Live<S: System> {
     world: World<S>,
     checks: S::Checks,
+    consistency: Option<Consistency>,
     checking: bool,
     /// The viewer's most recent actions, kept so that their events can be described.
     hand: Vec<(u32, Action)>,
@@ -153,7 +167,9 @@ impl<S: System> Live<S> {
     /// A world before its first event.
     pub fn new(world: World<S>) -> Live<S> {
         let checks = world.deployment().checks(world.plan().cluster);
-        Live { world, checks, checking: true, hand: Vec::new() }
+        let promised = world.deployment().promised_models();
+        let consistency = promised.map(|models| Consistency::new(models, world.plan().cluster.servers));
+        Live { world, checks, consistency, checking: true, hand: Vec::new() }
     }
 
     /// A run with its types, if it is one of this system.
@@ -195,6 +211,11 @@ impl<S: System> Live<S> {
     fn check(&mut self, event: &Event) {
         if self.checking {
             self.checks.step(event, &self.world);
+        }
+        match &mut self.consistency {
+            Some(consistency) if self.checking => consistency.step::<S>(event, self.world.history()),
+            Some(consistency) => consistency.skip(),
+            None => {}
         }
     }
 
@@ -407,6 +428,9 @@ impl<S: System> Run for Live<S> {
         let mut to = Encoder::new();
         self.world.encode_state(&mut to);
         self.checks.encode_state(&self.world, &mut to);
+        if let Some(consistency) = &self.consistency {
+            consistency.encode_state(&mut to);
+        }
         to.fingerprint()
     }
 
@@ -511,11 +535,17 @@ impl<S: System> Run for Live<S> {
     }
 
     fn verdicts(&self) -> Vec<Verdict> {
-        self.checks.verdicts(&self.world)
+        let mut verdicts = self.checks.verdicts(&self.world);
+        verdicts.extend(self.consistency.iter().flat_map(Consistency::verdicts));
+        verdicts
     }
 
     fn fallen(&self) -> u32 {
-        self.checks.fallen()
+        self.checks.fallen() + self.consistency.as_ref().map_or(0, Consistency::violated)
+    }
+
+    fn consistency(&self) -> Option<&Consistency> {
+        self.consistency.as_ref()
     }
 
     fn fired(&self) -> Fired {

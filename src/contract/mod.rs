@@ -2,6 +2,7 @@
 //! rules, and how its state is shown. Everything above sees only a [`run::Run`]: painters and panels never match on a protocol.
 
 pub mod checker;
+pub mod consistency;
 pub mod core;
 pub mod corrections;
 pub mod excerpts;

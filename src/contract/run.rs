@@ -1,5 +1,6 @@
 //! The object-safe interface of a running world. The timeline, scenario, view and web modules see nothing else.
 
+use super::consistency::Consistency;
 use super::inspect::{
     Enabled, EntryView, LinkView, MessageView, NodeBefore, NodeStatus, NodeView, OperationView, SystemInfo, Verdict,
 };
@@ -117,6 +118,10 @@ pub trait Run {
     fn verdicts(&self) -> Vec<Verdict>;
     /// How many properties are violated: cheap enough to be asked after every event.
     fn fallen(&self) -> u32;
+    /// The history as the judge sees it; `None` if the system's history is not judged.
+    fn consistency(&self) -> Option<&Consistency> {
+        None
+    }
     /// How often each kind of fault has taken effect.
     fn fired(&self) -> Fired {
         Fired::default()

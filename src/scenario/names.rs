@@ -3,6 +3,7 @@
 use super::diagnostic::{Diagnostic, did_you_mean, nearest};
 use super::predicate::{OUTCOMES, STATUSES, names_of};
 use crate::contract::inspect::{FieldKind, NodeStatus, SystemInfo};
+use crate::judge::Model;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Action;
 use crate::sim::trace::Event;
@@ -56,11 +57,13 @@ pub(super) fn event(key: &str, info: &SystemInfo) -> Known {
 
 /// Checks the id of a property.
 pub(super) fn property(id: &str, info: &SystemInfo) -> Known {
+    let measured = Model::ALL.into_iter().map(Model::name).filter(|model| !info.properties.contains(model));
+    let known = info.properties.iter().copied().chain(measured);
     let unknown = || {
-        let hint = did_you_mean(id, info.properties.iter().copied());
+        let hint = did_you_mean(id, known.clone());
         Diagnostic::at("", format!("{} has no property `{id}`", info.id), hint)
     };
-    if info.properties.contains(&id) { Ok(()) } else { Err(unknown()) }
+    if known.clone().any(|known| known == id) { Ok(()) } else { Err(unknown()) }
 }
 
 /// Checks the name of a field: at least one role must have it.

@@ -8,6 +8,7 @@
 //! event raft.becomes-leader at S3          happened so far
 //! 3 x event world.crashed                  at least three times; also: exactly 3 x, at most 3 x, no event ...
 //! verdict election-safety = violated       holds, violated, unknown
+//! verdict causal = holds                   any consistency model, promised or not
 //! 2 operations ok                          at least two; ok, fail, unknown, pending
 //! time >= 3 s
 //! not ..., ... and ..., ... or ..., ( ... )

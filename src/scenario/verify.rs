@@ -4,13 +4,14 @@
 //! steps, and then the goal, must be reached before the end. Every expectation must be true when it is due. Each mutant must
 //! violate its property, and without mutants no property may be violated.
 //!
-//! Some mutants break liveness or linearizability, which no checker covers. In their scenarios the goal describes the harm
-//! itself, and it must not be reached without the mutant.
+//! Some mutants break liveness, which no checker covers, or a consistency model, which is violated only if a client sees the harm.
+//! In their scenarios the goal describes the harm itself, and it must not be reached without the mutant.
 
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
 use super::predicate::Shown;
 use crate::base::{Fingerprint, Note};
+use crate::contract::consistency;
 use crate::contract::inspect::{Status, Verdict};
 use crate::contract::open::OpenError;
 use crate::contract::run::Run;
@@ -76,20 +77,22 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     let mut checks = reader.expected();
     let info = reader.run.info();
     checks.extend(fallen(&reader.run.verdicts(), &info.falls_with(&plan.mutants)));
-    if info.falls_with(&twin.without).is_empty() {
+    if info.falls_with(&twin.without).iter().all(|property| consistency::model(property).is_some()) {
         checks.push(reader.spared());
     }
     Ok(Some(reader.report(checks)))
 }
 
-/// Checks that these properties end up violated or, if the list is empty, that none does.
+/// Checks that these properties end up violated or, if the list is empty, that none does. A consistency model may pass.
 fn fallen(verdicts: &[Verdict], falls: &[&str]) -> Vec<Check> {
+    let is_violated = |id: &str| verdicts.iter().any(|verdict| verdict.property == id && verdict.status == Status::Violated);
+    let falls: Vec<&str> = falls.iter().copied().filter(|id| consistency::model(id).is_none() || is_violated(id)).collect();
     if falls.is_empty() {
         let violated = verdicts.iter().find(|verdict| verdict.status == Status::Violated);
         let failure = violated.map(|verdict| format!("{} is violated", verdict.property));
         return vec![Check { what: "no property is violated".to_owned(), at_us: None, failure }];
     }
-    falls_of(verdicts, falls)
+    falls_of(verdicts, &falls)
 }
 
 /// Checks that these properties end up violated.

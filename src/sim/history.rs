@@ -33,6 +33,7 @@ pub struct History<Q, A> {
     first_client: u16,
     /// Operations that have returned, by [`Outcome::number`].
     returned: [usize; 3],
+    returns: Chunked<u32, 256>,
 }
 
 #[derive(Clone, Debug)]
@@ -48,7 +49,13 @@ impl<Q: Clone, A: Clone> History<Q, A> {
     /// An empty history for clients `first_client..first_client + clients`.
     pub fn new(first_client: u16, clients: u16) -> History<Q, A> {
         let client = |n| Client { invoked: 0, process: u32::from(n), open: Vec::new(), returned: None };
-        History { operations: Chunked::new(), clients: (0..clients).map(client).collect(), first_client, returned: [0; 3] }
+        History {
+            operations: Chunked::new(),
+            clients: (0..clients).map(client).collect(),
+            first_client,
+            returned: [0; 3],
+            returns: Chunked::new(),
+        }
     }
 
     /// Records an invocation and names it. `None` if the node is no client.
@@ -75,6 +82,7 @@ impl<Q: Clone, A: Clone> History<Q, A> {
             entry.process += clients;
         }
         self.returned[outcome.number()] += 1;
+        self.returns.push(place as u32);
         if let Some(operation) = self.operations.get_mut(place) {
             operation.returned = Some((at_us, event, outcome));
         }
@@ -100,6 +108,11 @@ impl<Q: Clone, A: Clone> History<Q, A> {
     /// All operations, in order of invocation.
     pub fn operations(&self) -> &Chunked<Operation<Q, A>> {
         &self.operations
+    }
+
+    /// The places of the operations that have returned, in the order in which they did.
+    pub(crate) fn returns(&self) -> &Chunked<u32, 256> {
+        &self.returns
     }
 
     /// How many operations have this outcome, by its name; [`PENDING`] is the name of having none yet.

@@ -34,7 +34,7 @@ pub enum Predicate {
     },
     /// A property has this verdict: `holds`, `violated`, `unknown`.
     Verdict {
-        /// Id of the property.
+        /// Id of the property, or the name of a consistency model that is only measured.
         property: String,
         /// Name of the status.
         status: String,

@@ -2,8 +2,10 @@
 
 use super::predicate::{Compare, Count, Operand, Predicate, Test};
 use crate::base::{NodeId, Note};
+use crate::contract::consistency;
 use crate::contract::inspect::{FieldValue, NodeView, Status};
 use crate::contract::run::Run;
+use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
 
 /// A predicate being watched along a run. It counts what happened, event by event, and looks at a node only when something
@@ -33,6 +35,7 @@ enum State {
     Nodes { of: Vec<NodeId>, count: Count, tests: Vec<Test>, pass: Vec<bool> },
     Event { key: String, node: Option<NodeId>, times: Count, seen: u32 },
     Verdict { property: String, status: String },
+    Consistency { model: Model, status: String },
     Operations { outcome: String, count: Count },
     Time { at_us: u64 },
 }
@@ -99,7 +102,10 @@ impl State {
                 State::Nodes { of: of.clone(), count: *count, tests: tests.clone(), pass: Vec::new() }
             }
             Predicate::Event { key, node, times } => State::Event { key: key.clone(), node: *node, times: *times, seen: 0 },
-            Predicate::Verdict { property, status } => State::Verdict { property: property.clone(), status: status.clone() },
+            Predicate::Verdict { property, status } => match consistency::model(property) {
+                Some(model) => State::Consistency { model, status: status.clone() },
+                None => State::Verdict { property: property.clone(), status: status.clone() },
+            },
             Predicate::Operations { outcome, count } => State::Operations { outcome: outcome.clone(), count: *count },
             Predicate::Time { at_us } => State::Time { at_us: *at_us },
         }
@@ -160,6 +166,9 @@ impl State {
                 // Fast path: the predicate usually waits for a violation, and there is none yet.
                 (run.fallen() > 0 || status != Status::Violated.name())
                     && run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status.name() == status)
+            }
+            State::Consistency { model, status } => {
+                run.consistency().map_or(Status::Unknown, |consistency| consistency.status(*model)).name() == status
             }
             State::Operations { outcome, count } => count.holds(run.operations_with(outcome), run.operation_count()),
             State::Time { at_us } => now_us >= *at_us,

@@ -167,7 +167,7 @@ export interface RuleSource {
 
 /**
  * A broken rule. `rule` is the function it replaces, `name` is a short label, and `about` says what it does instead.
- * `falls` is the property it violates, and `checked` says whether a live check covers it. None covers liveness or linearizability.
+ * `falls` is the property it violates, and `checked` says whether a live check covers it. None covers liveness.
  */
 export interface MutantRow {
   id: string;

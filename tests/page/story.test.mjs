@@ -163,7 +163,7 @@ test("a story whose broken rule was put right comes to its end and tells what th
   }
   await page.getByRole("heading", { name: "What happened" }).waitFor();
   const told = await page.locator("netsplit-story").innerText();
-  assert.match(told, /None of the 8 checks failed\./);
+  assert.match(told, /None of the 9 checks failed\./);
   assert.doesNotMatch(told, /the broken rule made both leader of term 1/);
 });
 

@@ -2,6 +2,7 @@
 
 mod clocks;
 mod common;
+mod consistency;
 mod elections;
 mod jitter;
 mod large_clusters;

@@ -146,10 +146,11 @@ fn fallen(run: &dyn Run) -> Vec<&'static str> {
 #[track_caller]
 fn all_hold(run: &dyn Run) {
     let verdicts = run.verdicts();
-    assert_eq!(verdicts.iter().map(|verdict| verdict.property).collect::<Vec<_>>(), PROPERTIES);
+    assert_eq!(verdicts.iter().map(|verdict| verdict.property).collect::<Vec<_>>(), [PROPERTIES, &["linearizable"]].concat());
     for verdict in verdicts {
         assert_eq!(verdict.status, Status::Holds, "{verdict:?}");
-        assert_eq!(verdict.note.kind.key, format!("raft.{}.holds", verdict.property));
+        let own = format!("raft.{}.holds", verdict.property);
+        assert_eq!(verdict.note.kind.key, if verdict.property == "linearizable" { "consistency.passes" } else { &own });
         assert_eq!(verdict.witness, None);
     }
 }

@@ -88,5 +88,4 @@ export const refusal = ({ message, hint }: { message: string; hint?: string }) =
 /** Consequences of broken rules that no property checks, keyed by the id in `falls`. */
 export const unchecked: () => Record<string, string> = () => ({
   liveness: t("No property is violated, but the cluster may stop making progress."),
-  linearizability: t("The history is not linearizable, but no check here detects that."),
 });

@@ -415,7 +415,27 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     // Properties
     ("monotonicity.name", "Monotonicity"),
     ("monotonicity.about", "A server's term, commit index and applied index never decrease."),
-    ("linearizability.name", "Linearizability"),
-    ("linearizability.about", "Each operation appears to take effect at a single instant between its request and its response."),
+    ("consistency.passes", "{property} passes in this run: the answers to all clients fit together."),
+    ("consistency.passes-up-to", "{property} passes for the first {operations} operations; the rest is not judged yet."),
+    ("consistency.unsupported", "{property} is unknown: {client} used an operation or a number that cannot be judged."),
+    ("consistency.mixed-types", "{property} is unknown: {key} is used as two data types. Give each type its own key."),
+    ("consistency.not-read-or-write", "{property} is unknown: it is defined only for reads and writes."),
+    ("consistency.too-many-orders", "{property} is unknown: the operations have too many possible orders."),
+    ("consistency.stale-read", "{property} is violated at {at}: {me} reads {key} = {value} after {writer} wrote {written}."),
+    ("consistency.missed-write", "{property} is violated at {at}: {me} finds {key} empty after {writer} wrote {written}."),
+    (
+        "consistency.repeated",
+        "{property} is violated at {at}: {me} finds {value} repeated in {key}, but it was written only once.",
+    ),
+    (
+        "consistency.wrong-value",
+        "{property} is violated at {at}: {me} gets {value} from {key}, which no order of the operations explains.",
+    ),
+    (
+        "consistency.wrong-answer",
+        "{property} is violated at {at}: no order of the operations on {key} explains the answer to {me}.",
+    ),
+    ("linearizable.name", "Linearizability"),
+    ("linearizable.about", "Each operation appears to take effect at a single instant between its request and its response."),
     ("liveness.name", "Liveness"),
 ];

@@ -122,7 +122,7 @@ pub fn verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String 
         return filled(lang, "verdict.unchecked", &[("property", property_name(lang, verdict.property)), ("events", &events)]);
     }
     let node = verdict.witness.as_ref().and_then(|witness| witness.nodes.first().copied());
-    sentence(lang, &verdict.note, node, names)
+    fill(&sentence(lang, &verdict.note, node, names), &[("property", property_name(lang, verdict.property).into())])
 }
 
 /// The unfilled template for this key, falling back to English. `None` if the key is unknown.

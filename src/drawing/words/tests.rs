@@ -2,7 +2,9 @@
 
 use super::*;
 use crate::base::{ArgType, NodeId, NoteKind, Place};
+use crate::contract::consistency;
 use crate::contract::core::{Class, Shape};
+use crate::contract::verdict::Witness;
 use crate::sim::plan::{ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Plan, Selector};
 use crate::sim::trace::{EventKind, Loss, NoTrace};
 use crate::systems::SYSTEMS;
@@ -161,6 +163,18 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
             args[last] += 1;
             check_sentence(lang, kind.key, &sentence(lang, &Note { kind, args }, Some(NodeId(0)), &names()));
         }
+    }
+}
+
+#[test]
+fn a_verdict_on_consistency_names_its_model() {
+    for (lang, kind) in Lang::ALL.into_iter().flat_map(|lang| consistency::notes::ALL.iter().map(move |kind| (lang, *kind))) {
+        let note = Note { kind, args: std::array::from_fn(|n| kind.args.get(n).map_or(0, |(_, ty)| typical(*ty))) };
+        let witness = Some(Witness { nodes: vec![NodeId(5)], ..Witness::default() });
+        let told =
+            verdict_sentence(lang, &Verdict { property: "linearizable", status: Status::Violated, note, witness }, &names());
+        check_sentence(lang, kind.key, &told);
+        assert!(told.contains("Lineari"), "{told}");
     }
 }
 

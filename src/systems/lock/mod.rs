@@ -11,6 +11,7 @@ mod words;
 use super::raft::show::{SERVER_FIELDS, SERVER_ROLES};
 use crate::base::NodeId;
 use crate::base::draw::{Purpose, Sequence, mix};
+use crate::contract::consistency::Meaning;
 use crate::contract::core::{Message as _, TimerName};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{EntryView, Field, Mutant, SystemInfo};
@@ -20,6 +21,7 @@ use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises, Recovery};
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
 use crate::contract::stored::Stored;
+use crate::judge::{Call, Model};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
@@ -176,6 +178,20 @@ impl System for Locks {
 
     fn checks(&self, _: Cluster) -> LockChecks {
         LockChecks::new(self.config.clone())
+    }
+
+    /// A lease that expires frees its lock without a release, so even correct rules promise no model. A semaphore is not judged.
+    fn promised_models(&self) -> Option<&'static [Model]> {
+        (self.config.consensus.permits == 1).then_some(&[])
+    }
+
+    fn meaning(request: &Request, _: Option<&LockResponse>) -> Meaning {
+        match request.ask {
+            Ask::Acquire if request.mode == Mode::Exclusive => Meaning::Call(request.key, Call::Acquire),
+            Ask::Release => Meaning::Call(request.key, Call::Release),
+            Ask::Extend | Ask::Write(_) => Meaning::Irrelevant,
+            Ask::Acquire | Ask::Use { .. } => Meaning::Unsupported,
+        }
     }
 
     fn stored(world: &World<Locks>, node: NodeId) -> Stored {

@@ -9,6 +9,7 @@ mod words;
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
 use crate::base::NodeId;
 use crate::base::draw::Sequence;
+use crate::contract::consistency::Meaning;
 use crate::contract::core::{Message as _, TimerName};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Detail, EntryView, Field, Mutant, SystemInfo};
@@ -18,15 +19,16 @@ use crate::contract::open::{MAX_NODES, OpenError, check_operations};
 use crate::contract::promises::{Promises, Recovery};
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
 use crate::contract::stored::Stored;
+use crate::judge::Model;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{Client, Config, MUTANTS, Message, Node, NodeSet, Request, Rules, Server, Timer, notes};
 use crate::systems::replicated::kv::{Key, Op};
-use crate::systems::replicated::log_grid;
-use crate::systems::replicated::machine::ApplyResult;
+use crate::systems::replicated::machine::{self, ApplyResult};
 use crate::systems::replicated::text::{answer_text, op_text};
+use crate::systems::replicated::{calls, log_grid};
 use crate::systems::{Entry, Number, Shelf, Usual, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
@@ -50,7 +52,14 @@ pub static ENTRY: Entry = Entry {
     shelf: Shelf { id: "agree", broken_rules: false },
     template: "raft/leader-crash",
     usual_verb: "put",
-    numbers: &[("put", &[VALUE]), ("append", &[VALUE]), ("cas", &[EXPECTED, NEW])],
+    numbers: &[
+        ("put", &[VALUE]),
+        ("append", &[VALUE]),
+        ("cas", &[EXPECTED, NEW]),
+        ("add", &[VALUE]),
+        ("enqueue", &[VALUE]),
+        ("insert", &[VALUE]),
+    ],
 };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
@@ -84,11 +93,20 @@ impl Deployment for Raft {
         // Unique among all generated operations, and small enough to read.
         let value = n as u64 * self.cluster.clients as u64 + (client.0 - self.cluster.servers) as u64 + 1;
         let expected = draws.range(0, value.saturating_sub(1));
+        // Each data type has its own keys, because a key of mixed types cannot be judged.
+        let stride = generator.keys.max(keys::LETTERS);
+        let [counter, queue, set] = [1, 2, 3].map(|nth| Key(key.0.wrapping_add(stride.wrapping_mul(nth))));
         let op = match verb.unwrap_or("put") {
             "get" => Op::Get(key),
             "delete" => Op::Delete(key),
             "cas" => Op::CompareAndSwap { key, expected, new: value },
             "append" => Op::Append(key, value),
+            "add" => Op::Add(counter, 1),
+            "sum" => Op::Sum(counter),
+            "enqueue" => Op::Enqueue(queue, value),
+            "dequeue" => Op::Dequeue(queue),
+            "insert" => Op::Insert(set, value),
+            "members" => Op::Members(set),
             _ => Op::Put(key, value),
         };
         Request::new(op)
@@ -107,6 +125,15 @@ impl Deployment for Raft {
             "put" => numbers(1, "one number").map(|()| Op::Put(key, arg(0)))?,
             "append" => numbers(1, "one number").map(|()| Op::Append(key, arg(0)))?,
             "cas" => numbers(2, "two numbers").map(|()| Op::CompareAndSwap { key, expected: arg(0), new: arg(1) })?,
+            "add" => {
+                numbers(1, "one number")?;
+                Op::Add(key, u32::try_from(arg(0)).map_err(|_| format!("add takes a number up to {}", u32::MAX))?)
+            }
+            "sum" => numbers(0, "no number").map(|()| Op::Sum(key))?,
+            "enqueue" => numbers(1, "one number").map(|()| Op::Enqueue(key, arg(0)))?,
+            "dequeue" => numbers(0, "no number").map(|()| Op::Dequeue(key))?,
+            "insert" => numbers(1, "one number").map(|()| Op::Insert(key, arg(0)))?,
+            "members" => numbers(0, "no number").map(|()| Op::Members(key))?,
             other => return Err(format!("\"{other}\" is not an operation; known: {}", VERBS.join(", "))),
         };
         match operation.target {
@@ -118,7 +145,7 @@ impl Deployment for Raft {
     }
 }
 
-const VERBS: &[&str] = &["get", "put", "delete", "cas", "append"];
+const VERBS: &[&str] = &["get", "put", "delete", "cas", "append", "add", "sum", "enqueue", "dequeue", "insert", "members"];
 
 impl System for Raft {
     type Checks = RaftChecks;
@@ -138,6 +165,18 @@ impl System for Raft {
 
     fn checks(&self, cluster: Cluster) -> RaftChecks {
         RaftChecks::new(cluster)
+    }
+
+    fn promised_models(&self) -> Option<&'static [Model]> {
+        Some(&[Model::Linearizable])
+    }
+
+    fn meaning(request: &Request, response: Option<&ApplyResult>) -> Meaning {
+        match (request.op, response) {
+            (machine::Op::Kv(op), None) => calls::meaning(op, None),
+            (machine::Op::Kv(op), Some(ApplyResult::Kv(result))) => calls::meaning(op, Some(result)),
+            _ => Meaning::Unsupported,
+        }
     }
 
     fn stored(world: &World<Raft>, node: NodeId) -> Stored {
@@ -196,7 +235,7 @@ pub fn info() -> &'static SystemInfo {
         behaviour: BEHAVIOUR,
         messages: Message::KINDS,
         timers: Timer::NAMES,
-        properties: PROPERTIES,
+        properties: Vec::leak([PROPERTIES, &[Model::Linearizable.name()]].concat()),
         mutants: Mutant::catalogue(MUTANTS),
         settings: settings::catalogue(SETTINGS),
         scopes: &[],

@@ -35,10 +35,12 @@ pub(super) fn of(server: &Server) -> Stored {
 /// What an operation writes; `None` for a read.
 fn write(op: Op, store: &Store) -> Option<Item> {
     let text = match op {
-        Op::Get(_) => return None,
+        Op::Get(_) | Op::Sum(_) | Op::Members(_) => return None,
         Op::Delete(key) => return Some(Item { deleted: true, ..Item::new(key.0, store.get(key).map(|list| list_value(&list))) }),
         Op::Put(_, value) | Op::CompareAndSwap { new: value, .. } => value.to_string(),
-        Op::Append(_, value) => format!("+{value}"),
+        Op::Append(_, value) | Op::Enqueue(_, value) | Op::Insert(_, value) => format!("+{value}"),
+        Op::Add(_, amount) => format!("+{amount}"),
+        Op::Dequeue(_) => op.verb().to_owned(),
     };
     Some(Item::new(op.key().0, [FieldValue::Data(text)]))
 }

@@ -57,7 +57,7 @@ impl Command {
     pub fn writes(&self) -> bool {
         match self {
             Command::Noop => false,
-            Command::Client { op, .. } => !matches!(op, kv::Op::Get(_)),
+            Command::Client { op, .. } => !op.is_read(),
             Command::Lock { command, .. } => !command.is_read(),
         }
     }

@@ -1,7 +1,8 @@
 //! The replicated key-value store that consensus and quorum systems serve: operations, answers, and the state machine.
 //!
 //! Keys are numbers; their names stand in the plan. Values are lists of numbers: `put` writes a list of one, `append` adds
-//! to the end. Workloads write unique values, so that histories stay cheap to check.
+//! to the end. Workloads write unique values, so that histories stay cheap to check. A key can also serve as a counter (a list of
+//! one), a queue (oldest first) or a set (in order of insertion).
 
 use crate::base::{Encode, Encoder};
 use serde::{Deserialize, Serialize};
@@ -31,6 +32,18 @@ pub enum Op {
     },
     /// Add a number to the end of the value.
     Append(Key, u64),
+    /// Increase a counter.
+    Add(Key, u32),
+    /// Read a counter, which starts at 0.
+    Sum(Key),
+    /// Add a number to the end of a queue.
+    Enqueue(Key, u64),
+    /// Remove and return the first number of a queue, if there is one.
+    Dequeue(Key),
+    /// Add a number to a set, unless it is there.
+    Insert(Key, u64),
+    /// Read a set.
+    Members(Key),
 }
 
 impl Op {
@@ -38,7 +51,15 @@ impl Op {
     pub fn key(&self) -> Key {
         match *self {
             Op::Get(key) | Op::Put(key, _) | Op::Delete(key) | Op::Append(key, _) | Op::CompareAndSwap { key, .. } => key,
+            Op::Add(key, _) | Op::Sum(key) | Op::Enqueue(key, _) | Op::Dequeue(key) | Op::Insert(key, _) | Op::Members(key) => {
+                key
+            }
         }
+    }
+
+    /// Whether it only reads.
+    pub fn is_read(&self) -> bool {
+        matches!(self, Op::Get(_) | Op::Sum(_) | Op::Members(_))
     }
 
     /// The operation's name as scenarios write it.
@@ -49,19 +70,36 @@ impl Op {
             Op::Delete(_) => "delete",
             Op::CompareAndSwap { .. } => "cas",
             Op::Append(..) => "append",
+            Op::Add(..) => "add",
+            Op::Sum(_) => "sum",
+            Op::Enqueue(..) => "enqueue",
+            Op::Dequeue(_) => "dequeue",
+            Op::Insert(..) => "insert",
+            Op::Members(_) => "members",
+        }
+    }
+
+    /// The tag and arguments for encodings and hashes. No command of the lock table has one of these tags.
+    pub(super) fn parts(&self) -> (u8, u64, u64) {
+        match *self {
+            Op::Get(_) => (0, 0, 0),
+            Op::Put(_, value) => (1, value, 0),
+            Op::Delete(_) => (2, 0, 0),
+            Op::CompareAndSwap { expected, new, .. } => (3, expected, new),
+            Op::Append(_, value) => (4, value, 0),
+            Op::Add(_, amount) => (5, amount.into(), 0),
+            Op::Sum(_) => (6, 0, 0),
+            Op::Enqueue(_, value) => (7, value, 0),
+            Op::Dequeue(_) => (8, 0, 0),
+            Op::Insert(_, value) => (9, value, 0),
+            Op::Members(_) => (10, 0, 0),
         }
     }
 }
 
 impl Encode for Op {
     fn encode(&self, to: &mut Encoder) {
-        let (tag, a, b) = match *self {
-            Op::Get(_) => (0, 0, 0),
-            Op::Put(_, value) => (1, value, 0),
-            Op::Delete(_) => (2, 0, 0),
-            Op::CompareAndSwap { expected, new, .. } => (3, expected, new),
-            Op::Append(_, value) => (4, value, 0),
-        };
+        let (tag, a, b) = self.parts();
         to.u8(tag);
         to.u32(self.key().0);
         to.u64(a);
@@ -117,7 +155,7 @@ impl Store {
     /// Applies one operation and answers it.
     pub fn apply(&mut self, op: &Op) -> KvResult {
         match *op {
-            Op::Get(key) => KvResult::Value(self.get(key)),
+            Op::Get(key) | Op::Members(key) => KvResult::Value(self.get(key)),
             Op::Put(key, value) => {
                 *self.value_mut(key) = Arc::new(vec![value]);
                 KvResult::Done
@@ -135,11 +173,30 @@ impl Store {
                 }
                 KvResult::Swapped(holds)
             }
-            Op::Append(key, value) => {
+            Op::Insert(key, value) if self.get(key).is_some_and(|set| set.contains(&value)) => KvResult::Done,
+            Op::Append(key, value) | Op::Enqueue(key, value) | Op::Insert(key, value) => {
                 Arc::make_mut(self.value_mut(key)).push(value);
                 KvResult::Done
             }
+            Op::Add(key, amount) => self.apply(&Op::Put(key, self.sum(key).saturating_add(amount.into()))),
+            Op::Sum(key) => KvResult::Value(Some(Arc::new(vec![self.sum(key)]))),
+            Op::Dequeue(key) => KvResult::Value(self.dequeue(key).map(|first| Arc::new(vec![first]))),
         }
+    }
+
+    fn sum(&self, key: Key) -> u64 {
+        self.get(key).map_or(0, |list| list.iter().copied().fold(0, u64::saturating_add))
+    }
+
+    /// An emptied queue is removed, so no stored list is empty.
+    fn dequeue(&mut self, key: Key) -> Option<u64> {
+        let at = self.place(key).ok()?;
+        let values = Arc::make_mut(&mut self.values);
+        let first = Arc::make_mut(&mut values[at].1).remove(0);
+        if values[at].1.is_empty() {
+            values.remove(at);
+        }
+        Some(first)
     }
 
     /// The value of a key.

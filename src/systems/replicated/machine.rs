@@ -30,21 +30,15 @@ impl Op {
 
     /// Whether it only reads.
     pub fn is_read(&self) -> bool {
-        matches!(self, Op::Kv(kv::Op::Get(_))) || matches!(self, Op::Lock(command) if command.is_read())
+        matches!(self, Op::Kv(op) if op.is_read()) || matches!(self, Op::Lock(command) if command.is_read())
     }
 
     /// Its content in four words, for a chain of hashes: no two operations have the same.
     pub fn words(&self) -> [u64; 4] {
         match self {
             Op::Kv(op) => {
-                let (tag, a, b) = match *op {
-                    kv::Op::Get(_) => (1, 0, 0),
-                    kv::Op::Put(_, value) => (2, value, 0),
-                    kv::Op::Delete(_) => (3, 0, 0),
-                    kv::Op::CompareAndSwap { expected, new, .. } => (4, expected, new),
-                    kv::Op::Append(_, value) => (5, value, 0),
-                };
-                [tag, u64::from(op.key().0), a, b]
+                let (tag, a, b) = op.parts();
+                [u64::from(tag) + 1, u64::from(op.key().0), a, b]
             }
             Op::Lock(command) => command.words(),
         }

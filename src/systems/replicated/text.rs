@@ -8,13 +8,14 @@ use crate::contract::keys;
 /// An operation in short: `put x 7`.
 pub(crate) fn op_text(op: &Op) -> String {
     let Op::Kv(op) = op else { return label_of(op) };
-    let name = keys::name(op.key().0);
+    let (verb, name) = (op.verb(), keys::name(op.key().0));
     match op {
-        kv::Op::Get(_) => format!("get {name}"),
-        kv::Op::Delete(_) => format!("delete {name}"),
-        kv::Op::Put(_, value) => format!("put {name} {value}"),
-        kv::Op::Append(_, value) => format!("append {name} {value}"),
-        kv::Op::CompareAndSwap { expected, new, .. } => format!("cas {name} {expected} {new}"),
+        kv::Op::Get(_) | kv::Op::Delete(_) | kv::Op::Sum(_) | kv::Op::Dequeue(_) | kv::Op::Members(_) => format!("{verb} {name}"),
+        kv::Op::Put(_, value) | kv::Op::Append(_, value) | kv::Op::Enqueue(_, value) | kv::Op::Insert(_, value) => {
+            format!("{verb} {name} {value}")
+        }
+        kv::Op::Add(_, amount) => format!("{verb} {name} {amount}"),
+        kv::Op::CompareAndSwap { expected, new, .. } => format!("{verb} {name} {expected} {new}"),
     }
 }
 
@@ -24,10 +25,12 @@ pub(crate) fn label_of(op: &Op) -> String {
     match op {
         Op::Lock(command) => format!("{} {name}", command.verb()).trim_end().to_owned(),
         Op::Kv(op) => match op {
-            kv::Op::Get(_) => format!("{name}?"),
+            kv::Op::Get(_) | kv::Op::Sum(_) | kv::Op::Members(_) => format!("{name}?"),
             kv::Op::Delete(_) => format!("{name}=_"),
             kv::Op::Put(_, value) => format!("{name}={value}"),
-            kv::Op::Append(_, value) => format!("{name}+{value}"),
+            kv::Op::Append(_, value) | kv::Op::Enqueue(_, value) | kv::Op::Insert(_, value) => format!("{name}+{value}"),
+            kv::Op::Add(_, amount) => format!("{name}+={amount}"),
+            kv::Op::Dequeue(_) => format!("{name}-"),
             kv::Op::CompareAndSwap { expected, new, .. } => format!("{name}:{expected}>{new}"),
         },
     }

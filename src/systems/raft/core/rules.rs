@@ -20,7 +20,7 @@ const LM: &str = "log-matching";
 const LC: &str = "leader-completeness";
 const SMS: &str = "state-machine-safety";
 const MON: &str = "monotonic-commit";
-const LIN: &str = "linearizability";
+const LIN: &str = "linearizable";
 const LIV: &str = "liveness";
 
 mutants! {

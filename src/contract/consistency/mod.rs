@@ -1,0 +1,224 @@
+//! Consistency as a live check: feeds a run's calls and answers to the judge's [`Monitor`].
+//!
+//! A system takes part through [`System::promised_models`] and [`System::meaning`]. Every model is measured, but only a promised one
+//! is a property, whose id is [`Model::name`].
+
+pub mod notes;
+
+use super::core;
+use super::live::System;
+use super::verdict::{Status, Verdict, Witness};
+use crate::base::{Chunked, Encoder, EventId, NodeId, Note, OpId};
+use crate::judge::{Call, Evidence, Model, Monitor, Outcome, Reason, Standing};
+use crate::sim::trace::Event;
+use crate::sim::world::HistoryOf;
+use std::sync::Arc;
+
+/// The model that a property id names, if any.
+pub(crate) fn model(property: &str) -> Option<Model> {
+    Model::ALL.into_iter().find(|model| model.name() == property)
+}
+
+/// What an operation of a system is to the judge.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Meaning {
+    /// A call on the key with this number.
+    Call(u32, Call),
+    /// It neither reads nor changes what is judged.
+    Irrelevant,
+    /// No call describes it, so the rest of the run cannot be judged.
+    Unsupported,
+}
+
+/// A call or an answer in the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Moment {
+    /// Simulated time, microseconds.
+    pub at_us: u64,
+    /// The event in which it happened.
+    pub event: EventId,
+    /// The operation that was called or answered.
+    pub op: OpId,
+}
+
+/// A run's history and its standing under each model. Clients are numbered from 0, and [`keys`](super::keys) names the keys.
+#[derive(Clone, Debug)]
+pub struct Consistency {
+    monitor: Monitor,
+    promised: &'static [Model],
+    first_client: u16,
+    moments: Chunked<Moment>,
+    /// For each operation read from the world's history, its index in the monitor.
+    indexes: Chunked<Option<u32>, 256>,
+    /// The number of returns read from the world's history.
+    returns: usize,
+    unchecked_events: u64,
+    /// The client whose operation was [`Meaning::Unsupported`].
+    unsupported: Option<NodeId>,
+    violations: Vec<Arc<Verdict>>,
+}
+
+impl Consistency {
+    pub(super) fn new(promised: &'static [Model], first_client: u16) -> Consistency {
+        Consistency {
+            monitor: Monitor::default(),
+            promised,
+            first_client,
+            moments: Chunked::new(),
+            indexes: Chunked::new(),
+            returns: 0,
+            unchecked_events: 0,
+            unsupported: None,
+            violations: Vec::new(),
+        }
+    }
+
+    /// The operations so far, and the judge's findings.
+    pub fn monitor(&self) -> &Monitor {
+        &self.monitor
+    }
+
+    /// The models that are properties of this run.
+    pub fn promised(&self) -> &'static [Model] {
+        self.promised
+    }
+
+    /// The calls and answers, indexed by the monitor's moments.
+    pub fn moments(&self) -> &Chunked<Moment> {
+        &self.moments
+    }
+
+    /// The node behind one of the monitor's clients.
+    pub fn client(&self, client: u32) -> NodeId {
+        NodeId(self.first_client.saturating_add(client as u16))
+    }
+
+    /// Whether the monitor has the whole history. If not, only its violations are certain.
+    pub fn is_complete(&self) -> bool {
+        self.unchecked_events == 0 && self.unsupported.is_none()
+    }
+
+    /// Whether the run fits a model so far, promised or not.
+    pub fn status(&self, model: Model) -> Status {
+        match self.monitor.standing(model) {
+            Standing::Violated(_) => Status::Violated,
+            Standing::Passes if self.is_complete() => Status::Holds,
+            _ => Status::Unknown,
+        }
+    }
+
+    /// An event was executed with checking turned off.
+    pub(super) fn skip(&mut self) {
+        self.unchecked_events += 1;
+    }
+
+    /// An event was executed. Most events neither call nor answer, and cost two comparisons.
+    #[inline]
+    pub(super) fn step<S: System>(&mut self, event: &Event, history: &HistoryOf<S>) {
+        let changed = history.operations().len() != self.indexes.len() || history.returns().len() != self.returns;
+        if changed && self.is_complete() {
+            self.unsupported = self.read::<S>(history).err();
+            self.record_violations(event);
+        }
+    }
+
+    /// Within one event, the call precedes all answers. The error is the client of an unsupported operation.
+    fn read<S: System>(&mut self, history: &HistoryOf<S>) -> Result<(), NodeId> {
+        for operation in history.operations().iter_from(self.indexes.len()) {
+            let (op, (at_us, event)) = (operation.op, operation.invoked);
+            self.indexes.push(match S::meaning(&operation.request, None) {
+                Meaning::Call(key, call) => {
+                    self.moments.push(Moment { at_us, event, op });
+                    Some(self.monitor.invoke(u32::from(op.client.0 - self.first_client), key, call))
+                }
+                Meaning::Irrelevant => None,
+                Meaning::Unsupported => return Err(op.client),
+            });
+        }
+        for &place in history.returns().iter_from(self.returns) {
+            self.returns += 1;
+            let operation = &history.operations()[place as usize];
+            let (Some(index), Some((at_us, event, outcome))) = (self.indexes[place as usize], &operation.returned) else {
+                continue;
+            };
+            let (outcome, response) = match outcome {
+                core::Outcome::Ok(response) => (Outcome::Ok, Some(response)),
+                core::Outcome::Fail => (Outcome::Fail, None),
+                core::Outcome::Unknown => (Outcome::Unknown, None),
+            };
+            let Meaning::Call(_, call) = S::meaning(&operation.request, response) else { return Err(operation.op.client) };
+            self.moments.push(Moment { at_us: *at_us, event: *event, op: operation.op });
+            self.monitor.complete(index, outcome, call);
+        }
+        Ok(())
+    }
+
+    fn record_violations(&mut self, event: &Event) {
+        for &model in self.promised {
+            if let (Standing::Violated(evidence), None) = (self.monitor.standing(model), self.violation(model)) {
+                let (note, witness) = (notes::violation(self, evidence, event.at_us), Some(self.witness(evidence, event)));
+                self.violations.push(Arc::new(Verdict { property: model.name(), status: Status::Violated, note, witness }));
+            }
+        }
+    }
+
+    fn violation(&self, model: Model) -> Option<&Arc<Verdict>> {
+        self.violations.iter().find(|verdict| verdict.property == model.name())
+    }
+
+    /// The calls and answers of the evidence. The first node is the client that was answered last.
+    fn witness(&self, evidence: &Evidence, event: &Event) -> Witness {
+        let operations = evidence.operations.iter().map(|index| &self.monitor.operations()[*index as usize]);
+        let mut moments: Vec<u32> = operations.clone().flat_map(|operation| [operation.invoked, operation.returned]).collect();
+        moments.sort_unstable();
+        let moments = moments.into_iter().filter_map(|moment| self.moments.get(moment as usize));
+        let mut events: Vec<EventId> = moments.map(|moment| moment.event).chain([event.id]).collect();
+        events.dedup();
+        let operations: Vec<OpId> = operations.map(|operation| self.moments[operation.invoked as usize].op).collect();
+        let mut nodes = Vec::new();
+        for op in operations.iter().rev() {
+            if !nodes.contains(&op.client) {
+                nodes.push(op.client);
+            }
+        }
+        Witness { at_us: event.at_us, event: Some(event.id), events, nodes, indexes: Vec::new(), operations }
+    }
+
+    /// The verdicts on the promised models.
+    pub(super) fn verdicts(&self) -> impl Iterator<Item = Verdict> + '_ {
+        self.promised.iter().map(|&model| match self.violation(model) {
+            Some(verdict) => Verdict::clone(verdict),
+            None => Verdict { property: model.name(), status: self.status(model), note: self.note(model), witness: None },
+        })
+    }
+
+    /// Explains the status of a model that is not violated.
+    fn note(&self, model: Model) -> Note {
+        if let Some(client) = self.unsupported {
+            return Note::new(&notes::UNSUPPORTED, [client.0.into()]);
+        }
+        match *self.monitor.standing(model) {
+            _ if self.unchecked_events > 0 => Note::new(&notes::UNCHECKED, [self.unchecked_events]),
+            Standing::Passes => Note::new(&notes::PASSES, []),
+            Standing::PassesUpTo(operations) => Note::new(&notes::PASSES_UP_TO, [operations.into()]),
+            Standing::Unknown(Reason::MixedTypes(index)) => {
+                Note::new(&notes::MIXED_TYPES, [self.monitor.operations()[index as usize].key.into()])
+            }
+            Standing::Unknown(Reason::NotReadOrWrite(_)) => Note::new(&notes::NOT_READ_OR_WRITE, []),
+            _ => Note::new(&notes::TOO_MANY_ORDERS, []),
+        }
+    }
+
+    /// The number of promised models that are violated.
+    pub(super) fn violated(&self) -> u32 {
+        self.violations.len() as u32
+    }
+
+    /// See [`Checker::encode_state`](super::checker::Checker::encode_state).
+    pub(super) fn encode_state(&self, to: &mut Encoder) {
+        self.promised.iter().for_each(|model| to.u8(self.status(*model) as u8));
+        if self.is_complete() && self.violations.len() < self.promised.len() {
+            self.monitor.encode_state(to);
+        }
+    }
+}
