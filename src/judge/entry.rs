@@ -3,7 +3,7 @@
 use super::{Call, Operation, Outcome};
 use rustc_hash::FxHashMap;
 
-/// An operation that says or may change something.
+/// An operation that succeeded, or an update with an unknown outcome.
 #[derive(Clone, Copy)]
 pub(super) struct Entry<'a> {
     pub(super) operation: &'a Operation,

@@ -154,7 +154,7 @@ impl Operation {
     /// In place of a moment: the operation has not returned.
     pub const OPEN: u32 = u32::MAX;
 
-    /// Whether it says or may change anything.
+    /// Whether it succeeded, or is an update with an unknown outcome.
     pub(super) fn matters(&self) -> bool {
         self.outcome == Outcome::Ok || (self.outcome == Outcome::Unknown && !self.call.is_read())
     }
@@ -196,7 +196,7 @@ impl Encode for Operation {
 /// The operations of all clients.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
-    /// In the order of their calls. A judgment names operations by their index here.
+    /// Best in the order of their calls, which saves a copy. A judgment names operations by their index here.
     pub operations: Vec<Operation>,
     /// The content of every key at the start. Empty means nil, zero, an empty queue or set, a free lock.
     pub initial: Vec<Value>,

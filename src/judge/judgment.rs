@@ -1,6 +1,9 @@
 //! The question put to the judge, and its answer.
 
 /// A consistency model. Each of the first three implies all that follow it.
+///
+/// Only linearizability looks at real time. For the others, *older* means causally older, and a client that calls again before
+/// its answer has come counts as several clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Model {
     /// One order explains all answers, and each operation takes effect between its call and its answer.
@@ -96,7 +99,7 @@ pub struct Budget {
 }
 
 impl Default for Budget {
-    /// A few seconds.
+    /// About two seconds. The allowance adds up to ten more for millions of operations.
     fn default() -> Budget {
         Budget { steps: 400_000_000 }
     }

@@ -91,7 +91,7 @@ impl<'a> Machine<'a> {
 
     /// Whether an optional step can explain no answer.
     pub(super) fn is_useless(&self, step: Step) -> bool {
-        step.is_read() || (self.gives(step) == Some(UNSEEN) && !self.has_mismatch)
+        step.is_read() || step == Step::Add(0) || (self.gives(step) == Some(UNSEEN) && !self.has_mismatch)
     }
 
     /// The value that a step stores in a register, queue or lock.

@@ -36,9 +36,12 @@ use fuel::Fuel;
 /// Judges a history.
 pub fn judge(history: &History, model: Model, budget: Budget) -> Judgment {
     let History { operations, initial } = history;
+    if !operations.is_sorted_by_key(|operation| operation.invoked) {
+        return judge_unsorted(history, model, budget);
+    }
     let keys = entry::by_key(operations);
-    if let Some(stranger) = keys.iter().find_map(|entries| entry::of_another_type(entries)) {
-        return Judgment::Unknown(Reason::MixedTypes(stranger));
+    if let Some(mismatched) = keys.iter().find_map(|entries| entry::of_another_type(entries)) {
+        return Judgment::Unknown(Reason::MixedTypes(mismatched));
     }
     let mut fuel = Fuel::new(budget, operations.len());
     let judgment = if model == Model::Linearizable {
@@ -50,4 +53,21 @@ pub fn judge(history: &History, model: Model, budget: Budget) -> Judgment {
         weak::judge(&entry::in_sessions(operations.iter()), initial, model, &mut fuel)
     };
     evidence::with_sources(judgment, operations.len(), |index| &operations[index])
+}
+
+/// Judges a copy in the order of calls, and translates the indexes back.
+fn judge_unsorted(history: &History, model: Model, budget: Budget) -> Judgment {
+    let places: Vec<usize> = entry::sorted_by(history.operations.len(), |at| history.operations[at].invoked).collect();
+    let operations = places.iter().map(|at| history.operations[*at].clone()).collect();
+    let mut judgment = judge(&History { operations, initial: history.initial.clone() }, model, budget);
+    let translate = |index: &mut u32| *index = places[*index as usize] as u32;
+    match &mut judgment {
+        Judgment::Passes { order } => order.iter_mut().for_each(translate),
+        Judgment::Violated(evidence) => evidence.operations.iter_mut().chain(&mut evidence.sources).for_each(translate),
+        Judgment::Unknown(
+            Reason::TooManyOrders { stuck_at: Some(index) } | Reason::NotReadOrWrite(index) | Reason::MixedTypes(index),
+        ) => translate(index),
+        Judgment::Unknown(_) => {}
+    }
+    judgment
 }

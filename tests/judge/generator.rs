@@ -8,6 +8,7 @@ pub(crate) enum Kind {
     Register,
     Cas,
     Map,
+    MapWithCas,
     Counter,
     SignedCounter,
     Queue,
@@ -16,9 +17,9 @@ pub(crate) enum Kind {
     Lock,
 }
 
-pub(crate) const KINDS: [Kind; 9] = {
+pub(crate) const KINDS: [Kind; 10] = {
     use Kind::*;
-    [Register, Cas, Map, Counter, SignedCounter, Queue, GrowingSet, Set, Lock]
+    [Register, Cas, Map, MapWithCas, Counter, SignedCounter, Queue, GrowingSet, Set, Lock]
 };
 
 #[derive(Clone, Copy, Debug)]
@@ -90,12 +91,12 @@ fn request(shape: Shape, number: usize, random: &mut Random) -> Call {
     let old =
         Value(if shape.values == 0 { (number + 1).saturating_sub(random.below(4)) } else { random.below(shape.values) } as i64);
     match (shape.kind, random.below(12)) {
-        (Kind::Cas, 0..4) | (Kind::Map, 0) => Call::Cas { expected: old, new: value, swapped: false },
-        (Kind::Map, 1) => Call::Write(Value::NIL),
-        (Kind::Map, 2..6) => Call::Append([value].into()),
-        (Kind::Register, 0..6) | (Kind::Cas, 4..8) | (Kind::Map, 6) => Call::Write(value),
-        (Kind::Map, 7) => Call::WriteList([old, value].into()),
-        (Kind::Register | Kind::Cas | Kind::Map, _) => Call::Read(Value::NIL),
+        (Kind::Cas, 0..4) | (Kind::MapWithCas, 0 | 8 | 9) => Call::Cas { expected: old, new: value, swapped: false },
+        (Kind::Map | Kind::MapWithCas, 1) => Call::Write(Value::NIL),
+        (Kind::Map | Kind::MapWithCas, 2..6) => Call::Append([value].into()),
+        (Kind::Register, 0..6) | (Kind::Cas, 4..8) | (Kind::Map | Kind::MapWithCas, 6) => Call::Write(value),
+        (Kind::Map | Kind::MapWithCas, 7) => Call::WriteList([old, value].into()),
+        (Kind::Register | Kind::Cas | Kind::Map | Kind::MapWithCas, _) => Call::Read(Value::NIL),
         (Kind::SignedCounter, 0..3) => Call::Add(-(value.0 % 3)),
         (Kind::Counter | Kind::SignedCounter, 0..7) => Call::Add(value.0 % 5),
         (Kind::Counter | Kind::SignedCounter, _) => Call::ReadCounter(0),

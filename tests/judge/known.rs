@@ -43,6 +43,21 @@ fn evidence_of_a_stale_read_names_both_writes() {
 }
 
 #[test]
+fn operations_may_be_listed_in_any_order() {
+    let mut reversed = history("1wx1 1wx1 2rx1");
+    reversed.operations.reverse();
+    assert_eq!(judge(&reversed, Model::Linearizable, Budget::default()), Judgment::Passes { order: vec![2, 1, 0] });
+}
+
+#[test]
+fn a_client_must_find_its_own_element_in_a_set() {
+    let mut set = History { initial: vec![], ..history("1wx1 1rx0") };
+    (set.operations[0].call, set.operations[1].call) = (Call::Insert(Value(1)), Call::ReadSet([].into()));
+    assert!(matches!(judge(&set, Model::ReadYourWrites, Budget::default()), Judgment::Violated(_)));
+    assert_eq!(judge(&set, Model::MonotonicWrites, Budget::default()), Judgment::Unknown(Reason::NotReadOrWrite(0)));
+}
+
+#[test]
 fn a_key_that_explodes_the_search_is_unknown_and_hides_no_violation() {
     // No subset of sixty even numbers has an odd sum.
     let calls = (1..=60).map(|n| Call::Add(2 * n * n * n * n)).chain([Call::ReadCounter(100_000_001)]);

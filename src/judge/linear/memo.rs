@@ -1,7 +1,7 @@
 //! The search states that have been reached.
 //!
-//! A state *covers* another one with the same position and value if it owes no more and has spent no more. Whatever can follow
-//! the other one can follow it too, so only states that nothing covers are kept.
+//! A state *covers* another one with the same position and value if its owed and its spent tasks are subsets of the
+//! other's. Whatever can follow the other one can follow it too, so only states that nothing covers are kept.
 
 use super::moves::{Config, FLAGS, STATE, USED};
 use crate::judge::arrays::{Array, Arrays};

@@ -73,6 +73,9 @@ pub(super) fn order(keys: &[Vec<Entry<'_>>], initial: &[Value], fuel: &mut Fuel)
 
 const ROUNDS: u32 = 24;
 
+/// The most concurrent operations on a key that are searched. A single move can cost the square of their number.
+const WIDEST: usize = 10_000;
+
 /// Decides one key, without looking for evidence.
 pub(super) fn decide(entries: &[Entry<'_>], initial: &[Value], fuel: &mut Fuel) -> Result<Option<Vec<u32>>, Exhausted> {
     for round in 0..ROUNDS {
@@ -124,6 +127,9 @@ impl Search {
             Search::Window => sweep::search,
         };
         let mut window = Window::new(entries, initial);
+        if window.width > WIDEST {
+            return Finding::Stuck(window.furthest_entry());
+        }
         let prepared = fuel.spend(entries.len() * 16 + window.take_work());
         match prepared.and_then(|()| fuel.lend(steps, |fuel| search(&mut window, fuel))) {
             Ok(Some(moves)) => Finding::Order(window.replay(&moves)),
@@ -149,9 +155,9 @@ fn conflict_before(last: u32, entries: &[Entry<'_>], initial: &[Value], fuel: &m
     let is_before = |at: &usize| entries[*at].required && entries[*at].deadline() <= entries[last as usize].deadline();
     let answers: Vec<u32> = sorted_by(entries.len(), |at| entries[at].deadline()).filter(is_before).map(|at| at as u32).collect();
     let mut count = 1;
-    while count / 4 < answers.len() {
+    while count / 4 < answers.len() && !fuel.is_empty() {
         let suspects = &answers[answers.len().saturating_sub(count)..];
-        if refutes(&indexes(suspects, entries), entries, initial, fuel).ok()? {
+        if let Ok(true) = fuel.share(3, |fuel| refutes(&indexes(suspects, entries), entries, initial, fuel)) {
             return Some(suspects.to_vec());
         }
         count *= 4;

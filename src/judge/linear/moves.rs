@@ -39,7 +39,7 @@ impl Window<'_> {
         self.restart();
         let mut config = vec![0; FLAGS + self.width.div_ceil(32)];
         config[STATE] = self.machine.start;
-        self.welcome(&mut config, 0);
+        self.init_flags(&mut config, 0);
         config
     }
 
@@ -52,10 +52,11 @@ impl Window<'_> {
     /// The move that is usually right. It is among [`Self::list_moves`].
     pub(super) fn obvious_move(&mut self, config: &Config) -> Option<Move> {
         let target = self.pending[0];
-        if self.flags(config, target) != OWED {
-            return Some(Move::Pass);
-        }
         let task = self.tasks[target as usize];
+        if self.flags(config, target) != OWED {
+            let approaches_a_read = self.only_grows && self.result(config, &task).is_some();
+            return Some(if approaches_a_read { Move::Place(target) } else { Move::Pass });
+        }
         let state = self.result(config, &task)?;
         (!ends_unseen(task.step, state)).then_some(Move::Place(target))
     }
@@ -118,7 +119,7 @@ impl Window<'_> {
     /// Updates a search state after the window has slid past `target`, before which `called` tasks had entered.
     pub(super) fn follow_slide(&mut self, config: &mut Config, target: u32, called: usize) {
         self.set_flags(config, target, 0);
-        self.welcome(config, called);
+        self.init_flags(config, called);
     }
 
     /// Passes while there is no choice.
@@ -147,7 +148,7 @@ impl Window<'_> {
         order
     }
 
-    fn welcome(&mut self, config: &mut Config, first: usize) {
+    fn init_flags(&mut self, config: &mut Config, first: usize) {
         for task in first as u32..self.called as u32 {
             if self.tasks[task as usize].required {
                 self.set_flags(config, task, OWED);
@@ -202,11 +203,10 @@ impl Window<'_> {
                 later < task.stays_until || self.owed(config).any(|other| other.clears_by < task.stays_until)
             }
             Step::Add(amount) if self.only_grows => {
-                self.owed(config).any(|read| matches!(read.step, Step::Is(sum) if (sum as i64) < config[STATE] as i64 + amount))
+                self.coming_reads(config).any(|sum| (sum as i64) < config[STATE] as i64 + amount)
             }
             Step::Put(element, _) if self.only_grows => {
-                let lacks = |set: State| self.machine.arrays.get(set as Array, element) == 0;
-                self.owed(config).any(|read| matches!(read.step, Step::Is(set) if lacks(set)))
+                self.coming_reads(config).any(|set| self.machine.arrays.get(set as Array, element) == 0)
             }
             _ => false,
         };
@@ -217,7 +217,7 @@ impl Window<'_> {
     fn can_help(&mut self, config: &Config, step: Step, state: State) -> bool {
         match step {
             Step::Write(_) => self.has_use_for(config, state),
-            Step::Append(_) => state != UNSEEN.into() || self.machine.has_mismatch,
+            Step::Append(_) => state != UNSEEN.into() || self.owed(config).any(|task| matches!(task.step, Step::IsNot(_))),
             Step::Add(_) => self.owed(config).any(|task| task.step.is_read()),
             Step::Put(element, _) => {
                 self.pending.iter().any(|other| match self.tasks[*other as usize].step {
@@ -234,7 +234,8 @@ impl Window<'_> {
     fn has_use_for(&mut self, config: &Config, state: State) -> bool {
         let follows = |window: &mut Self, step: Step| {
             window.machine.arrays.work += 1;
-            !matches!(step, Step::Write(_)) && window.machine.apply(state, step).is_some()
+            !matches!(step, Step::Write(_))
+                && window.machine.apply(state, step).is_some_and(|next| window.machine.has_mismatch || !ends_unseen(step, next))
         };
         let in_window = (0..self.pending.len()).any(|at| {
             let (step, flags) = (self.tasks[self.pending[at] as usize].step, self.flags(config, self.pending[at]));
@@ -262,6 +263,12 @@ impl Window<'_> {
 
     fn owed<'b>(&'b self, config: &'b Config) -> impl Iterator<Item = &'b Task> {
         self.pending.iter().filter(|task| self.flags(config, **task) == OWED).map(|task| &self.tasks[*task as usize])
+    }
+
+    /// The states that the owed reads and the next read to be called have returned.
+    fn coming_reads<'b>(&'b self, config: &'b Config) -> impl Iterator<Item = State> {
+        let next = self.slots.get(self.called).and_then(|slot| self.tasks.get(slot.next_read as usize));
+        self.owed(config).chain(next).filter_map(|task| if let Step::Is(state) = task.step { Some(state) } else { None })
     }
 
     fn flags(&self, config: &Config, task: u32) -> u64 {

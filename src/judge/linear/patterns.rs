@@ -51,7 +51,7 @@ fn queue(entries: &[Entry<'_>]) -> Option<Vec<usize>> {
     }
     let only_dequeue = |item: &Value| items.get(item).filter(|(came, _)| came.len() == 1)?.1.first().copied();
     let first_of = |item: Option<Value>| first_dequeue.get(&item).copied().unwrap_or(Operation::OPEN);
-    // Of the items acknowledged so far, the one that stays longest: until when at least, its enqueue, its dequeue.
+    // Of the items acknowledged so far, the one that stays longest: the earliest moment it can leave, its enqueue, its dequeue.
     let mut longest: Option<(u32, usize, Option<usize>)> = None;
     for (moment, at, call) in moments(entries) {
         let overtaker = match (moment, call) {

@@ -19,6 +19,8 @@ pub(super) struct Slot {
     pub(super) class: u32,
     /// The earliest [`Task::clears_by`] of this task and all that are called later.
     pub(super) later_clear_by: u32,
+    /// The first task from this one on that reads the whole state, or a number beyond all tasks.
+    pub(super) next_read: u32,
 }
 
 pub(super) struct Window<'a> {
@@ -92,10 +94,13 @@ impl<'a> Window<'a> {
             self.slots[at].bit = free.pop().unwrap_or(self.width as u32);
             self.width = self.width.max(self.slots[at].bit as usize + 1);
         }
-        let mut earliest = Operation::OPEN;
-        for (slot, task) in self.slots.iter_mut().zip(&self.tasks).rev() {
+        let (mut earliest, mut next_read) = (Operation::OPEN, u32::MAX);
+        for (at, (slot, task)) in self.slots.iter_mut().zip(&self.tasks).enumerate().rev() {
             earliest = earliest.min(task.clears_by);
-            slot.later_clear_by = earliest;
+            if matches!(task.step, Step::Is(_)) {
+                next_read = at as u32;
+            }
+            (slot.later_clear_by, slot.next_read) = (earliest, next_read);
         }
     }
 

@@ -12,10 +12,10 @@ use crate::base::{Chunked, Encoder};
 use key::Key;
 use std::sync::Arc;
 
-/// For one answer: a few milliseconds.
+/// For one search: a few milliseconds, plus the allowance for the operations that it covers.
 const BUDGET: Budget = Budget { steps: 2_000_000 };
 
-/// The number of operations up to which a history is short.
+/// The number of answers up to which a history is short.
 const SHORT: usize = 100;
 
 /// The state of one model in a growing history.
@@ -24,7 +24,7 @@ pub enum Standing {
     /// All answers so far fit.
     #[default]
     Passes,
-    /// This many operations fit. The later ones have not been judged yet.
+    /// The operations that returned first fit, this many of them. The later ones have not been judged yet.
     PassesUpTo(u32),
     /// The first violation that was found.
     Violated(Arc<Evidence>),
@@ -40,7 +40,7 @@ pub struct Monitor {
     /// Sorted by number. A key whose order is lost is `None`.
     keys: Vec<(u32, Option<Arc<Key>>)>,
     standings: [Standing; Model::ALL.len()],
-    /// The number of operations when the weaker models were last judged.
+    /// The number of answers when the weaker models were last judged.
     judged: usize,
 }
 
@@ -59,7 +59,7 @@ impl Monitor {
         });
         match &mut self.keys[at].1 {
             Some(key) if key.data_type == data_type => Arc::make_mut(key).invoke(index),
-            Some(_) => self.lose(at, Judgment::Unknown(Reason::MixedTypes(index))),
+            Some(_) => self.abandon_key(at, Judgment::Unknown(Reason::MixedTypes(index))),
             None => {}
         }
         index
@@ -77,10 +77,13 @@ impl Monitor {
             && let Some(key) = &mut self.keys[at].1
             && let Err(judgment) = Arc::make_mut(key).complete(index, &self.operations)
         {
-            self.lose(at, judgment);
+            self.abandon_key(at, judgment);
         }
         if *self.standing(Model::Linearizable) != Standing::Passes {
             self.judge_weaker_models();
+        }
+        if self.is_violated(Model::Linearizable) {
+            self.keys.clear();
         }
     }
 
@@ -124,13 +127,10 @@ impl Monitor {
         matches!(self.standing(model), Standing::Violated(_))
     }
 
-    /// Gives up the order of a key. After a violation the other keys need none either.
-    fn lose(&mut self, at: usize, judgment: Judgment) {
+    /// Gives up the order of a key.
+    fn abandon_key(&mut self, at: usize, judgment: Judgment) {
         self.keys[at].1 = None;
         self.record(Model::Linearizable, judgment);
-        if self.is_violated(Model::Linearizable) {
-            self.keys.clear();
-        }
     }
 
     fn record(&mut self, model: Model, judgment: Judgment) {
@@ -143,7 +143,7 @@ impl Monitor {
     }
 
     fn judge_weaker_models(&mut self) {
-        let count = self.operations.len();
+        let count = self.moments as usize - self.operations.len();
         if count > SHORT && count < self.judged + self.judged / 4 {
             for standing in self.standings.iter_mut().filter(|standing| **standing == Standing::Passes) {
                 *standing = Standing::PassesUpTo(self.judged as u32);
@@ -155,16 +155,18 @@ impl Monitor {
         let entries = std::cell::LazyCell::new(|| in_sessions(operations.iter()));
         let mut implied = false;
         for model in Model::ALL.into_iter().skip(1) {
-            // A search that has exhausted its budget would only do so again.
-            if matches!(
-                self.standing(model),
-                Standing::Violated(_) | Standing::Unknown(Reason::TooManyOrders { .. } | Reason::RepeatedValues)
-            ) {
+            let is_due = match self.standing(model) {
+                Standing::Violated(_) | Standing::Unknown(Reason::TooManyOrders { .. }) => false,
+                // These searches are expensive, but a later violation may need none.
+                Standing::Unknown(_) => count > SHORT || count.is_power_of_two(),
+                _ => true,
+            };
+            if !is_due {
                 continue;
             }
             let judgment = match implied {
                 true => Judgment::Passes { order: Vec::new() },
-                false => weak::judge(&entries, &[], model, &mut Fuel::new(BUDGET, count)),
+                false => weak::judge(&entries, &[], model, &mut Fuel::new(BUDGET, count / 8)),
             };
             self.record(model, judgment);
             implied |= model <= Model::Causal && *self.standing(model) == Standing::Passes;

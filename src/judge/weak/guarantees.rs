@@ -26,7 +26,8 @@ pub(super) fn fits(graph: &Graph, session: &[u32], model: Model, fuel: &mut Fuel
                 last_read.insert(node.key, source).is_some_and(|last| last != source && !is_new)
             }
             Model::MonotonicWrites | Model::WritesFollowReads if source != INITIAL => {
-                for earlier in before(graph, source).take_while(|earlier| followed.insert(*earlier)) {
+                let unvisited: Vec<u32> = before(graph, source).take_while(|earlier| followed.insert(*earlier)).collect();
+                for earlier in unvisited.into_iter().rev() {
                     fuel.spend(8)?;
                     known.add(graph, dependency(graph, earlier, model).unwrap_or(INITIAL));
                 }

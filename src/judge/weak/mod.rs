@@ -14,8 +14,8 @@ const GAVE_UP: Reason = Reason::TooManyOrders { stuck_at: None };
 
 pub(super) fn judge(entries: &[InSession<'_>], initial: &[Value], model: Model, fuel: &mut Fuel) -> Judgment {
     let keys = split(entries.iter().map(|item| item.entry), |entry| entry.operation.key);
-    if let Some(stranger) = keys.into_iter().find_map(|entries| of_another_type(&entries)) {
-        return Judgment::Unknown(Reason::MixedTypes(stranger));
+    if let Some(mismatched) = keys.into_iter().find_map(|entries| of_another_type(&entries)) {
+        return Judgment::Unknown(Reason::MixedTypes(mismatched));
     }
     let all = || entries.iter().filter(|item| item.entry.required).map(|item| item.entry.index).collect();
     // Most violations of sequential consistency violate causality too, and those are found without search.
@@ -29,7 +29,10 @@ pub(super) fn judge(entries: &[InSession<'_>], initial: &[Value], model: Model, 
         // Sequential consistency implies the other models, and is defined for all data types.
         Err(reason @ (Reason::NotReadOrWrite(_) | Reason::RepeatedValues)) => match sequential::search(entries, initial, fuel) {
             Ok(Some(order)) => Judgment::Passes { order },
-            _ => Judgment::Unknown(reason),
+            Ok(None) => Some(evidence(all(), entries, initial, Model::Sequential, fuel))
+                .filter(|evidence| also_violates(evidence, entries, model))
+                .map_or(Judgment::Unknown(reason), Judgment::Violated),
+            Err(Exhausted) => Judgment::Unknown(reason),
         },
         Err(reason) => Judgment::Unknown(reason),
     }
@@ -60,4 +63,17 @@ fn evidence(suspects: Vec<u32>, entries: &[InSession<'_>], initial: &[Value], mo
         }
     };
     shrink(suspects, &refutes, fuel)
+}
+
+/// Whether evidence against sequential consistency lies within one session, and has the form that a weaker model forbids.
+fn also_violates(evidence: &Evidence, entries: &[InSession<'_>], model: Model) -> bool {
+    let named: Vec<_> = entries.iter().filter(|item| evidence.operations.binary_search(&item.entry.index).is_ok()).collect();
+    let Some((last, earlier)) = named.split_last() else { return false };
+    let fits = |item: &&InSession<'_>| match model {
+        Model::Causal => true,
+        Model::ReadYourWrites => !item.entry.call().is_read(),
+        Model::MonotonicReads => item.entry.call().is_read(),
+        _ => false,
+    };
+    last.entry.call().is_read() && earlier.iter().all(|item| item.session == last.session && fits(item))
 }
