@@ -12,3 +12,8 @@ wasm_bindgen_test_configure!(run_in_browser);
 fn simulation(_: &mut Criterion) {
     support::CASES.iter().for_each(|case| console_log!("{}", support::median(&support::browser::PLACE, case)));
 }
+
+#[wasm_bindgen_bench]
+fn judge(_: &mut Criterion) {
+    support::judge::measure(&support::browser::PLACE, |figure| console_log!("{figure}"));
+}

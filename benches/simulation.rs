@@ -1,10 +1,14 @@
 //! Native simulation speed on one core. One line of JSON per figure: the median of several runs. With an argument, only
-//! figures whose names contain it: `cargo bench --bench simulation -- requests`.
+//! figures whose names contain it: `cargo bench --bench simulation -- requests`. The argument `judge` measures the
+//! judge instead.
 
 mod support;
 
 fn main() {
     let wanted = std::env::args().skip(1).find(|arg| !arg.starts_with('-')).unwrap_or_default();
+    if wanted == "judge" {
+        return support::judge::measure(&support::native::PLACE, |figure| println!("{figure}"));
+    }
     let wanted = support::CASES.iter().filter(|case| case.name.contains(&wanted));
     wanted.for_each(|case| println!("{}", support::median(&support::native::PLACE, case)));
 }

@@ -4,7 +4,7 @@ use super::Place;
 use js_sys::{Function, Reflect, global};
 use wasm_bindgen::JsValue;
 
-pub const PLACE: Place = Place { name: "Chromium", now_ms, memory_bytes };
+pub const PLACE: Place = Place { name: "Chromium", now_ms, memory_bytes, peak_bytes: memory_bytes };
 
 /// `performance.now()`, which has finer steps than `Date.now()`.
 fn now_ms() -> f64 {

@@ -5,7 +5,9 @@
 #[cfg(target_arch = "wasm32")]
 pub mod browser;
 pub mod clocks;
+pub mod histories;
 pub mod import;
+pub mod judge;
 pub mod locks;
 pub mod map;
 #[cfg(not(target_arch = "wasm32"))]
@@ -30,6 +32,8 @@ pub struct Place {
     pub now_ms: fn() -> f64,
     /// Total memory in use.
     pub memory_bytes: fn() -> u64,
+    /// The most memory in use so far.
+    pub peak_bytes: fn() -> u64,
 }
 
 /// One measurement.
