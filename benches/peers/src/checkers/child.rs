@@ -1,0 +1,87 @@
+//! One Rust checker on one case. Converting a history to a peer's types is not timed.
+
+use super::register::{Register, split_by_key};
+use crate::histories::cases;
+use crate::measure::timed;
+use netsplit::judge::{Budget, History, Judgment, Model, Operation, Outcome, judge};
+use stateright::semantics::{ConsistencyTester, LinearizabilityTester};
+use todc_utils::linearizability::WGLChecker;
+use todc_utils::linearizability::history::{Action, History as TodcHistory};
+
+const MAX_RUNS: usize = 9;
+/// No further run starts after this much CPU time.
+const ENOUGH_SECONDS: f64 = 0.5;
+
+/// Prints a line per run: seconds of CPU time, histories that pass, histories that are violated.
+pub fn run(checker: &str, case: &str) {
+    let histories = cases().find(|each| each.name() == case).expect("the name of a case").generate();
+    let check = match checker {
+        "netsplit" => with_netsplit,
+        "stateright" => with_stateright,
+        "todc-utils" => with_todc,
+        _ => panic!("there is no checker {checker}"),
+    };
+    let mut total = 0.0;
+    for _ in 0..MAX_RUNS {
+        let (verdicts, seconds) = check(&histories);
+        let count = |passes| verdicts.iter().filter(|&&verdict| verdict == Some(passes)).count();
+        println!("{seconds} {} {}", count(true), count(false));
+        total += seconds;
+        if total > ENOUGH_SECONDS {
+            break;
+        }
+    }
+}
+
+/// By history, whether it is linearizable, if that was decided.
+type Verdicts = Vec<Option<bool>>;
+
+fn with_netsplit(histories: &[History]) -> (Verdicts, f64) {
+    let verdict = |history| match judge(history, Model::Linearizable, Budget::default()) {
+        Judgment::Passes { .. } => Some(true),
+        Judgment::Violated(_) => Some(false),
+        Judgment::Unknown(_) => None,
+    };
+    timed(|| histories.iter().map(verdict).collect())
+}
+
+fn with_stateright(histories: &[History]) -> (Verdicts, f64) {
+    let convert = |actions: Actions| {
+        let mut tester = LinearizabilityTester::new(Register::Empty);
+        for (client, action) in actions {
+            match action {
+                Action::Call(operation) => tester.on_invoke(client, operation),
+                Action::Response(operation) if operation.outcome == Outcome::Ok => tester.on_return(client, true),
+                Action::Response(_) => continue,
+            }
+            .expect("one open operation per client");
+        }
+        tester
+    };
+    key_by_key(histories, convert, |tester| tester.is_consistent())
+}
+
+fn with_todc(histories: &[History]) -> (Verdicts, f64) {
+    key_by_key(histories, TodcHistory::from_actions, WGLChecker::<Register>::is_linearizable)
+}
+
+fn key_by_key<T>(histories: &[History], convert: impl Fn(Actions) -> T, check: impl Fn(T) -> bool) -> (Verdicts, f64) {
+    let converted: Vec<Vec<T>> =
+        histories.iter().map(|history| split_by_key(history).iter().map(|key| convert(actions(key))).collect()).collect();
+    timed(|| converted.into_iter().map(|keys| Some(keys.into_iter().all(&check))).collect())
+}
+
+/// Calls and answers in their order, each with its client.
+type Actions = Vec<(usize, Action<Operation>)>;
+
+fn actions(operations: &[Operation]) -> Actions {
+    let mut actions = Actions::new();
+    for operation in operations {
+        actions.extend([Action::Call, Action::Response].map(|action| (operation.client as usize, action(operation.clone()))));
+    }
+    actions.sort_by_key(|(_, action)| match action {
+        Action::Call(operation) => operation.invoked,
+        Action::Response(operation) => operation.returned,
+    });
+    actions
+}
