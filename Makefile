@@ -29,8 +29,8 @@ package:      ## the lab as an npm package, in target/npm/
 	@scripts/build
 	@scripts/package
 
-bench:        ## measure; write docs/performance.md and target/bench.json
-	@scripts/bench
+bench:        ## measure; write docs/performance.md and target/bench.json (PARTS="judge peers")
+	@scripts/bench $(PARTS)
 
 fmt:          ## format Rust, TypeScript and JavaScript
 	@scripts/fmt
