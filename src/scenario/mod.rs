@@ -6,7 +6,7 @@
 //! - [`compile`](mod@compile): resolves all names and produces a [`Plan`](crate::sim::plan::Plan) and a [`Lesson`];
 //! - [`verify`](mod@verify): runs a scenario and checks that it behaves as expected;
 //! - [`library`]: the scenarios that come with the laboratory;
-//! - [`foreign`]: traces that other programs wrote;
+//! - [`foreign`]: traces that other programs wrote; [`histories`]: their clients' operations, for the judge;
 //! - [`saved`]: a run as a file;
 //! - [`link`]: a whole run in a few hundred bytes; [`link_text`] (feature `cli`): its text, natively.
 //!
@@ -15,6 +15,7 @@
 pub mod compile;
 pub mod diagnostic;
 pub mod foreign;
+pub mod histories;
 pub mod lesson;
 pub mod library;
 pub mod link;

@@ -127,6 +127,13 @@ impl Decoder {
         self.decode(bytes);
     }
 
+    /// Hands over the text so far and forgets it, for a reader that streams.
+    pub(crate) fn take(&mut self) -> String {
+        self.lines.truncate(1);
+        self.lost.clear();
+        std::mem::take(&mut self.text)
+    }
+
     /// Reserves memory for a file of this size.
     pub fn reserve(&mut self, bytes: usize) {
         self.text.reserve(bytes.min(BYTES_MAX));

@@ -1,0 +1,55 @@
+//! The names of operations. Their meaning can depend on the data type: `add` belongs to counters and sets.
+
+use super::lookup;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Function {
+    Read,
+    Write,
+    Cas,
+    Append,
+    Remove,
+    Add,
+    Increment,
+    Decrement,
+    Enqueue,
+    Dequeue,
+    Drain,
+    Contains,
+    Acquire,
+    Release,
+}
+
+impl Function {
+    pub(super) fn from_name(name: &str) -> Option<Function> {
+        lookup(name, |name| {
+            Some(match name {
+                b"read" | b"get" | b"r" | b"finalread" | b"strongread" => Function::Read,
+                b"write" | b"put" | b"set" | b"w" => Function::Write,
+                b"cas" | b"compareandset" | b"compareandswap" => Function::Cas,
+                b"append" => Function::Append,
+                b"remove" | b"delete" | b"del" => Function::Remove,
+                b"add" | b"insert" => Function::Add,
+                b"increment" | b"incr" | b"inc" => Function::Increment,
+                b"decrement" | b"decr" | b"dec" => Function::Decrement,
+                b"enqueue" | b"enq" | b"push" | b"offer" => Function::Enqueue,
+                b"dequeue" | b"deq" | b"pop" | b"poll" | b"take" => Function::Dequeue,
+                b"drain" => Function::Drain,
+                b"contains" | b"member" | b"has" => Function::Contains,
+                b"acquire" | b"lock" | b"trylock" => Function::Acquire,
+                b"release" | b"unlock" => Function::Release,
+                _ => return None,
+            })
+        })
+    }
+
+    /// Whether its value is in the answer.
+    pub(super) fn fetches(self) -> bool {
+        matches!(self, Function::Read | Function::Dequeue | Function::Drain)
+    }
+
+    /// Whether its call carries a value to store.
+    pub(super) fn stores(self) -> bool {
+        matches!(self, Function::Write | Function::Append | Function::Add | Function::Enqueue)
+    }
+}

@@ -1,0 +1,70 @@
+//! The line and time of each call and answer.
+
+use super::terms::whole_number;
+use crate::judge::Operation;
+
+const SECOND_NS: u64 = 1_000_000_000;
+
+#[derive(Debug, Default)]
+pub(super) struct Moments {
+    pub(super) lines: Vec<u32>,
+    /// Empty once a moment has no usable time.
+    pub(super) times_ns: Vec<u64>,
+    /// A time had a fraction, so all times are seconds.
+    seconds: bool,
+}
+
+impl Moments {
+    /// Returns the new moment.
+    pub(super) fn push(&mut self, line: u32, time: Option<&str>) -> u32 {
+        match time.filter(|_| self.are_timed()).and_then(|time| self.nanoseconds(time)) {
+            Some(time) => self.times_ns.push(time),
+            None => self.times_ns.clear(),
+        }
+        self.lines.push(line);
+        self.lines.len() as u32 - 1
+    }
+
+    pub(super) fn are_timed(&self) -> bool {
+        self.times_ns.len() == self.lines.len()
+    }
+
+    pub(super) fn line(&self, moment: u32) -> u32 {
+        self.lines[moment as usize]
+    }
+
+    fn nanoseconds(&mut self, time: &str) -> Option<u64> {
+        if let Some(whole) = whole_number(time) {
+            return u64::try_from(whole).ok()?.checked_mul(if self.seconds { SECOND_NS } else { 1 });
+        }
+        let time = time.parse::<f64>().ok()? * SECOND_NS as f64;
+        if !std::mem::replace(&mut self.seconds, true) {
+            for earlier in &mut self.times_ns {
+                *earlier = earlier.checked_mul(SECOND_NS)?;
+            }
+        }
+        (0.0..u64::MAX as f64).contains(&time).then_some(time.round() as u64)
+    }
+
+    /// Raises each time to that of the previous moment. Returns the first line on which this was needed.
+    pub(super) fn make_monotonic(&mut self) -> Option<u32> {
+        let (mut latest, mut first) = (0, None);
+        for (time, line) in self.times_ns.iter_mut().zip(&self.lines) {
+            first = first.or((*time < latest).then_some(*line));
+            latest = latest.max(*time);
+            *time = latest;
+        }
+        first
+    }
+
+    /// Numbers the moments again in the order of their ranks. Equal ranks keep their order.
+    pub(super) fn renumber(&mut self, mut ranked: Vec<(u64, &mut u32)>) {
+        ranked.retain(|(_, moment)| **moment != Operation::OPEN);
+        ranked.sort_by_key(|(rank, _)| *rank);
+        self.lines = ranked.iter().map(|(_, moment)| self.line(**moment)).collect();
+        self.times_ns = ranked.iter().filter_map(|(_, moment)| self.times_ns.get(**moment as usize).copied()).collect();
+        for (new, (_, moment)) in ranked.into_iter().enumerate() {
+            *moment = new as u32;
+        }
+    }
+}

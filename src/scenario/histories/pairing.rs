@@ -1,0 +1,220 @@
+//! Joins each call with its answer.
+
+use super::function::Function;
+use super::moments::Moments;
+use super::record::{Field, Mistake, Phase, Record, wrong};
+use super::syntax::Form;
+use super::terms::{ENTRY_BYTES, Term, Terms};
+use super::{Finding, Limits, Notices, Options};
+use crate::judge::{Operation, Outcome, Value};
+use rustc_hash::FxHashMap;
+
+/// An operation as the file has it. Absent terms are nil.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Entry {
+    pub(super) client: u32,
+    pub(super) function: Function,
+    pub(super) key: Term,
+    pub(super) argument: Term,
+    pub(super) answer: Term,
+    pub(super) outcome: Outcome,
+    pub(super) invoked: u32,
+    pub(super) returned: u32,
+}
+
+/// Numbers clients or keys in the order of their appearance.
+#[derive(Debug, Default)]
+pub(super) struct Names {
+    numbers: FxHashMap<Value, u32>,
+    pub(super) labels: Vec<String>,
+}
+
+impl Names {
+    pub(super) fn number(&mut self, term: Term, terms: &mut Terms) -> Result<u32, Finding> {
+        let next = self.labels.len() as u32;
+        let number = *self.numbers.entry(terms.value(term)?).or_insert(next);
+        if number == next {
+            let name = terms.name(term);
+            terms.charge(name.len() + ENTRY_BYTES)?;
+            self.labels.push(name);
+        }
+        Ok(number)
+    }
+}
+
+/// A file's operations, not yet interpreted.
+#[derive(Debug, Default)]
+pub(super) struct Draft {
+    pub(super) entries: Vec<Entry>,
+    pub(super) terms: Terms,
+    pub(super) clients: Names,
+    pub(super) moments: Moments,
+    pub(super) notices: Notices,
+}
+
+#[derive(Debug)]
+pub(super) struct Pairing {
+    draft: Draft,
+    /// By client, the entry that waits for its answer.
+    open: Vec<Option<u32>>,
+    /// Each record is a whole operation with two times. The first operation decides this.
+    whole: bool,
+    by_time: bool,
+    limits: Limits,
+}
+
+impl Pairing {
+    pub(super) fn new(options: &Options) -> Pairing {
+        let draft = Draft { terms: Terms::new(options.limits.values_mb), ..Draft::default() };
+        Pairing { draft, open: Vec::new(), whole: false, by_time: options.by_time, limits: options.limits }
+    }
+
+    pub(super) fn skip(&mut self, line: u32) {
+        self.draft.notices.add("history-skipped", line);
+    }
+
+    pub(super) fn add(&mut self, record: &mut Record<'_>, line: u32) -> Result<(), Mistake> {
+        if record.is_metadata() {
+            self.skip(line);
+            return Ok(());
+        }
+        let process = record.require(Field::Process, "process")?;
+        if process.name().trim_start_matches(':').eq_ignore_ascii_case("nemesis") {
+            return Ok(());
+        }
+        let phase =
+            record.given(Field::Type).map(|form| Phase::from_name(form.name()).ok_or_else(|| wrong("history-type", form)));
+        let phase = phase.transpose()?;
+        if self.draft.entries.is_empty() && phase != Some(Phase::Invoke) && record.get(Field::Start).is_some() {
+            (self.whole, self.by_time) = (true, true);
+        }
+        let name = self.term(Some(process), Term::NIL)?;
+        let client = self.draft.clients.number(name, &mut self.draft.terms).map_err(|finding| (record.start, finding))?;
+        if self.whole {
+            return self.add_whole(record, client, phase, line);
+        }
+        self.open.resize(self.draft.clients.labels.len(), None);
+        match (phase, self.open[client as usize].take()) {
+            (None, _) => record.require(Field::Type, "type").map(drop),
+            (Some(Phase::Invoke), None) => {
+                let moment = self.moment(record, Field::Time, "time", line)?;
+                self.open[client as usize] = Some(self.invoke(record, client, moment)?);
+                Ok(())
+            }
+            (Some(Phase::Invoke), Some(index)) => Err(self.conflict("history-still-open", record, index)),
+            (Some(Phase::Complete(outcome)), Some(index)) => {
+                let moment = self.moment(record, Field::Time, "time", line)?;
+                self.complete(record, index, outcome, moment)
+            }
+            // A remark of the test, such as a nemesis with another name.
+            (Some(Phase::Complete(Outcome::Unknown)), None) if !record.is_transaction() && record.function().is_err() => {
+                self.skip(line);
+                Ok(())
+            }
+            (Some(Phase::Complete(_)), None) => Err(wrong("history-no-call", process)),
+        }
+    }
+
+    fn add_whole(&mut self, record: &mut Record<'_>, client: u32, phase: Option<Phase>, line: u32) -> Result<(), Mistake> {
+        let moment = self.moment(record, Field::Start, "call", line)?;
+        let index = self.invoke(record, client, moment)?;
+        let has_end = record.given(Field::End).is_some();
+        let has_error = record.given(Field::Error).is_some_and(|error| !matches!(error.name(), "" | "false"));
+        let outcome = match phase {
+            Some(Phase::Complete(outcome)) => outcome,
+            None if has_end && !has_error => Outcome::Ok,
+            _ => Outcome::Unknown,
+        };
+        if outcome == Outcome::Unknown && !has_end {
+            return Ok(());
+        }
+        let moment = self.moment(record, Field::End, "return", line)?;
+        self.complete(record, index, outcome, moment)
+    }
+
+    fn invoke(&mut self, record: &mut Record<'_>, client: u32, invoked: u32) -> Result<u32, Mistake> {
+        let index = self.draft.entries.len();
+        self.limits.admit(index + 1).map_err(|finding| (record.start, finding))?;
+        let function = record.function()?;
+        if function.stores() && record.get(Field::Value).is_none() {
+            record.require(Field::Value, "value")?;
+        }
+        let (key, argument) = (self.term(record.get(Field::Key), Term::NIL)?, self.term(record.get(Field::Value), Term::NIL)?);
+        let (answer, outcome, returned) = (Term::NIL, Outcome::Unknown, Operation::OPEN);
+        self.draft.entries.push(Entry { client, function, key, argument, answer, outcome, invoked, returned });
+        Ok(index as u32)
+    }
+
+    fn complete(&mut self, record: &mut Record<'_>, index: u32, outcome: Outcome, returned: u32) -> Result<(), Mistake> {
+        let mut entry = Entry { outcome, returned, ..self.draft.entries[index as usize] };
+        let names_function = record.get(Field::Function).is_some() && (outcome == Outcome::Ok || !record.is_transaction());
+        let other_function = names_function && record.function()? != entry.function;
+        let key = self.term(record.get(Field::Key), entry.key)?;
+        if entry.key == Term::NIL {
+            entry.key = key;
+        }
+        if other_function || (key != Term::NIL && key != entry.key) {
+            return Err(self.conflict("history-mismatch", record, index));
+        }
+        let times = &self.draft.moments.times_ns;
+        if self.by_time && times[returned as usize] < times[entry.invoked as usize] {
+            return Err(self.conflict("history-early-answer", record, index));
+        }
+        if outcome == Outcome::Ok {
+            // In Jepsen's records, any field besides the value is the test's own.
+            let (value, output) = (record.get(Field::Value), record.get(Field::Output));
+            let answer = if self.whole { output.or(value) } else { value.or(output) };
+            if entry.function.fetches() && answer.is_none() {
+                record.require(Field::Value, "value")?;
+            }
+            entry.answer = self.term(answer, entry.argument)?;
+        }
+        self.draft.entries[index as usize] = entry;
+        Ok(())
+    }
+
+    fn moment(&mut self, record: &Record<'_>, field: Field, name: &str, line: u32) -> Result<u32, Mistake> {
+        let moment = self.draft.moments.push(line, record.get(field).map(Form::name));
+        if self.by_time && !self.draft.moments.are_timed() {
+            return Err(wrong("history-time", record.require(field, name)?));
+        }
+        Ok(moment)
+    }
+
+    fn term(&mut self, form: Option<Form<'_>>, earlier: Term) -> Result<Term, Mistake> {
+        form.map_or(Ok(Term::NIL), |form| self.draft.terms.add_or_reuse(form, earlier).map_err(|finding| (form.start(), finding)))
+    }
+
+    /// An error in a record that does not fit an earlier call.
+    fn conflict(&self, code: &'static str, record: &Record<'_>, index: u32) -> Mistake {
+        let line = self.draft.moments.line(self.draft.entries[index as usize].invoked);
+        (record.start, Finding::error(code, &[("line", &line.to_string())]))
+    }
+
+    pub(super) fn finish(mut self) -> Result<Draft, Finding> {
+        let Draft { entries, moments, notices, .. } = &mut self.draft;
+        let first = entries.first().ok_or_else(|| Finding::error("history-empty", &[]).at(1, 1))?;
+        if self.whole && entries.iter().all(|entry| entry.returned == Operation::OPEN) {
+            return Err(Finding::error("history-missing", &[("what", "return")]).at(moments.line(first.invoked), 1));
+        }
+        if entries.iter().all(|entry| entry.outcome != Outcome::Ok) {
+            notices.add("history-no-success", 0);
+        } else if let Some(open) = entries.iter().find(|entry| entry.returned == Operation::OPEN) {
+            notices.add("history-unanswered", moments.line(open.invoked));
+        }
+        if self.by_time {
+            // Calls come first, so operations that touch in time overlap.
+            let time = |moment: u32| moments.times_ns.get(moment as usize).copied().unwrap_or_default();
+            let (mut ranked, answers): (Vec<_>, Vec<_>) = entries
+                .iter_mut()
+                .map(|entry| ((time(entry.invoked), &mut entry.invoked), (time(entry.returned), &mut entry.returned)))
+                .unzip();
+            ranked.extend(answers);
+            moments.renumber(ranked);
+            entries.sort_unstable_by_key(|entry| entry.invoked);
+        } else if let Some(line) = moments.make_monotonic() {
+            notices.add("history-time-back", line);
+        }
+        Ok(self.draft)
+    }
+}

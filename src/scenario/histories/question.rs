@@ -1,0 +1,48 @@
+//! The names of models on the command line.
+
+use super::lookup;
+use crate::judge::{DataType, Model};
+
+/// What a model's name asks. The name of a data type asks for linearizability.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Question {
+    /// The consistency model.
+    pub model: Model,
+    /// The data type, if the name gives one.
+    pub data_type: Option<DataType>,
+    /// The name says that there are keys.
+    pub keyed: bool,
+}
+
+impl Question {
+    /// The usual spelling of each name.
+    pub fn names() -> impl Iterator<Item = &'static str> + Clone {
+        ["register", "cas-register", "kv", "counter", "queue", "set", "lock"].into_iter().chain(Model::ALL.map(Model::name))
+    }
+
+    /// Ignores case and punctuation, and knows the names in Knossos and Maelstrom.
+    pub fn from_name(name: &str) -> Option<Question> {
+        let object = |data_type| Question { model: Model::Linearizable, data_type: Some(data_type), keyed: false };
+        let model = |model| Question { model, data_type: None, keyed: false };
+        lookup(name, |name| {
+            Some(match name.strip_suffix(b"consistency").unwrap_or(name) {
+                b"register" | b"rwregister" | b"casregister" | b"cas" => object(DataType::Register),
+                b"kv" | b"keyvalue" | b"map" | b"keyvaluemap" | b"kvmap" | b"kvstore" | b"linkv" | b"multiregister" => {
+                    Question { keyed: true, ..object(DataType::Register) }
+                }
+                b"counter" => object(DataType::Counter),
+                b"queue" | b"fifo" | b"fifoqueue" => object(DataType::Queue),
+                b"set" => object(DataType::Set),
+                b"lock" | b"mutex" => object(DataType::Lock),
+                b"linearizable" | b"linearizability" | b"linearisable" | b"linearisability" => model(Model::Linearizable),
+                b"sequential" => model(Model::Sequential),
+                b"causal" => model(Model::Causal),
+                b"readyourwrites" | b"readmywrites" | b"ryw" => model(Model::ReadYourWrites),
+                b"monotonicreads" | b"monotonicread" | b"mr" => model(Model::MonotonicReads),
+                b"monotonicwrites" | b"monotonicwrite" | b"mw" => model(Model::MonotonicWrites),
+                b"writesfollowreads" | b"wfr" => model(Model::WritesFollowReads),
+                _ => return None,
+            })
+        })
+    }
+}

@@ -1,0 +1,188 @@
+//! The fields of one record, from a map or a log line.
+
+use super::function::Function;
+use super::syntax::{self, Form, Kind, Node, Stop};
+use super::{Finding, lookup};
+use crate::judge::Outcome;
+
+/// An error at a byte offset of the scanned text.
+pub(super) type Mistake = (usize, Finding);
+
+/// An error that quotes a form.
+pub(super) fn wrong(code: &'static str, form: Form<'_>) -> Mistake {
+    (form.start(), Finding::error(code, &[("what", form.source())]))
+}
+
+/// The error for a text that ends or goes wrong in a record that starts on `line`.
+pub(super) fn malformed(stop: Stop, text: &str, line: u32) -> Mistake {
+    let line = line.to_string();
+    match stop {
+        Stop::Incomplete => (text.trim_end().len(), Finding::error("history-cut", &[("line", &line)])),
+        Stop::Unexpected(at) => (at, Finding::error("history-syntax", &[("line", &line)])),
+        Stop::TooDeep(at) => (at, Finding::error("history-deep", &[("n", &syntax::DEPTH_MAX.to_string())])),
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Field {
+    Process,
+    Type,
+    Function,
+    Key,
+    Value,
+    Output,
+    Time,
+    Start,
+    End,
+    Error,
+    /// The list of records in a map that wraps the history.
+    History,
+}
+
+impl Field {
+    /// The field, and the rank of this name for it. The lowest rank in a record counts.
+    pub(super) fn from_name(name: &str) -> Option<(Field, u8)> {
+        lookup(name, |name| {
+            Some(Some(match name {
+                b"process" => (Field::Process, 0),
+                b"client" | b"clientid" | b"processid" => (Field::Process, 1),
+                b"thread" => (Field::Process, 2),
+                b"type" => (Field::Type, 0),
+                b"outcome" => (Field::Type, 1),
+                b"status" => (Field::Type, 2),
+                b"ok" | b"success" => (Field::Type, 3),
+                b"f" => (Field::Function, 0),
+                b"op" | b"operation" | b"function" => (Field::Function, 1),
+                b"key" => (Field::Key, 0),
+                b"k" => (Field::Key, 1),
+                b"value" => (Field::Value, 0),
+                b"input" | b"val" | b"v" => (Field::Value, 1),
+                b"output" => (Field::Output, 0),
+                b"result" => (Field::Output, 1),
+                b"time" => (Field::Time, 0),
+                b"timestamp" => (Field::Time, 1),
+                b"call" | b"calltime" | b"invoke" | b"invoketime" => (Field::Start, 0),
+                b"start" | b"starttime" => (Field::Start, 1),
+                b"return" | b"returntime" | b"complete" | b"completetime" => (Field::End, 0),
+                b"end" | b"endtime" => (Field::End, 1),
+                b"error" => (Field::Error, 0),
+                b"history" | b"operations" | b"ops" => (Field::History, 0),
+                // Jepsen writes it on every line, so it is worth sparing the second look.
+                b"index" => return Some(None),
+                _ => return None,
+            }))
+        })?
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Phase {
+    Invoke,
+    Complete(Outcome),
+}
+
+impl Phase {
+    pub(super) fn from_name(name: &str) -> Option<Phase> {
+        lookup(name, |name| match name {
+            b"invoke" | b"call" => Some(Phase::Invoke),
+            b"ok" | b"return" | b"success" | b"true" => Some(Phase::Complete(Outcome::Ok)),
+            b"fail" | b"failed" | b"false" => Some(Phase::Complete(Outcome::Fail)),
+            b"info" | b"unknown" | b"timeout" => Some(Phase::Complete(Outcome::Unknown)),
+            _ => None,
+        })
+    }
+}
+
+const FIELDS: usize = Field::History as usize + 1;
+
+#[derive(Debug)]
+pub(super) struct Record<'a> {
+    pub(super) start: usize,
+    fields: [Option<Form<'a>>; FIELDS],
+}
+
+impl<'a> Record<'a> {
+    pub(super) fn from_map(map: Form<'a>) -> Result<Record<'a>, Mistake> {
+        if map.kind() != Kind::Map {
+            return Err(wrong("history-not-record", map));
+        }
+        let (mut fields, mut ranks, mut children) = ([None; FIELDS], [u8::MAX; FIELDS], map.children());
+        while let (Some(key), Some(value)) = (children.next(), children.next()) {
+            let Some((field, rank)) = Field::from_name(key.name()) else { continue };
+            if rank == ranks[field as usize] {
+                return Err(wrong("history-field-twice", key));
+            } else if rank < ranks[field as usize] {
+                (fields[field as usize], ranks[field as usize]) = (Some(value), rank);
+            }
+        }
+        Ok(Record { start: map.start(), fields })
+    }
+
+    /// Reads `process :type :f value` from an offset. The text ends with the line.
+    pub(super) fn from_columns(text: &'a str, start: usize, nodes: &'a mut [Vec<Node>; 4]) -> Result<Record<'a>, Stop> {
+        let (mut record, mut at) = (Record { start, fields: [None; FIELDS] }, start);
+        for (field, nodes) in [Field::Process, Field::Type, Field::Function, Field::Value].into_iter().zip(nodes) {
+            // After a failure, the last column can be any text.
+            let failed = || record.get(Field::Type).is_some_and(|form| matches!(form.name(), "fail" | "info"));
+            if field == Field::Value && (failed() || text[at..].trim_ascii().is_empty()) {
+                break;
+            }
+            let form = syntax::parse(text, at, nodes)?;
+            (record.fields[field as usize], at) = (Some(form), form.end());
+        }
+        Ok(record)
+    }
+
+    pub(super) fn get(&self, field: Field) -> Option<Form<'a>> {
+        self.fields[field as usize]
+    }
+
+    /// The field, unless it is nil.
+    pub(super) fn given(&self, field: Field) -> Option<Form<'a>> {
+        self.get(field).filter(|form| !form.is_nil())
+    }
+
+    pub(super) fn require(&self, field: Field, name: &str) -> Result<Form<'a>, Mistake> {
+        self.given(field).ok_or_else(|| (self.start, Finding::error("history-missing", &[("what", name)])))
+    }
+
+    /// Whether it has no sign of an operation.
+    pub(super) fn is_metadata(&self) -> bool {
+        [Field::Process, Field::Function, Field::Value].iter().all(|field| self.get(*field).is_none())
+            && self.get(Field::Type).and_then(|form| Phase::from_name(form.name())).is_none()
+    }
+
+    pub(super) fn is_transaction(&self) -> bool {
+        self.get(Field::Function).is_some_and(|form| form.name().eq_ignore_ascii_case("txn"))
+    }
+
+    /// The function. A transaction `[[f key value]]` first becomes its only operation.
+    pub(super) fn function(&mut self) -> Result<Function, Mistake> {
+        if self.is_transaction() {
+            let steps = self.require(Field::Value, "value")?;
+            let only = steps.children().next().filter(|step| steps.children().count() == 1 && step.children().count() == 3);
+            let parts = only.ok_or_else(|| wrong("history-transaction", steps))?.children();
+            for (field, part) in [Field::Function, Field::Key, Field::Value].into_iter().zip(parts) {
+                self.fields[field as usize] = Some(part);
+            }
+        }
+        let form = self.require(Field::Function, "f")?;
+        Function::from_name(form.name()).ok_or_else(|| wrong("history-function", form))
+    }
+}
+
+/// The offset of `process :type :f` in a log line, after any prefix. It also finds columns that are cut or misspelled, so that
+/// they cause an error.
+pub(super) fn find_columns(line: &str) -> Option<usize> {
+    let bytes = line.as_bytes();
+    let colon = bytes.windows(2).position(|pair| pair[1] == b':' && pair[0].is_ascii_whitespace())? + 1;
+    let before = line[..colon].trim_ascii_end();
+    let process = before.rsplit([' ', '\t']).next()?;
+    let mut after = line[colon..].split_ascii_whitespace();
+    let has_type = Phase::from_name(after.next()?).is_some() && after.next().is_none_or(|word| word.starts_with(':'));
+    let is_name = process.starts_with(char::is_alphanumeric) && process.ends_with(char::is_alphanumeric);
+    let start = before.len() - process.len();
+    let is_column =
+        || process.parse::<u64>().is_ok() && (bytes[colon - 1] == b'\t' || start == 0 || before[..start].ends_with("- "));
+    ((has_type && is_name) || is_column()).then_some(start)
+}

@@ -1,0 +1,105 @@
+//! What only the whole file shows: where the keys are, the data type, and how an absent value is written.
+
+use super::function::Function::{self, *};
+use super::pairing::{Draft, Entry};
+use super::terms::{Term, Terms};
+use super::{Finding, Options};
+use crate::judge::{DataType, Outcome};
+
+/// Moves the keys out of `[key value]` tuples, if the file has those. Returns whether the history has keys.
+pub(super) fn find_keys(draft: &mut Draft, options: &Options) -> Result<bool, Finding> {
+    let tuples = draft.entries.iter().all(|entry| entry.key == Term::NIL);
+    if tuples && !has_tuples(draft, options) {
+        return Ok(false);
+    }
+    for entry in &mut draft.entries {
+        let line = draft.moments.line(entry.invoked);
+        if tuples && !split(entry, &draft.terms) {
+            return Err(
+                Finding::error("history-mismatch", &[("line", &line.to_string())]).at(draft.moments.line(entry.returned), 1)
+            );
+        }
+        if entry.key == Term::NIL && (entry.function != Read || entry.outcome == Outcome::Ok) {
+            return Err(Finding::error("history-no-key", &[]).at(line, 1));
+        }
+    }
+    Ok(true)
+}
+
+fn has_tuples(draft: &mut Draft, options: &Options) -> bool {
+    let Draft { entries, terms, moments, notices, .. } = draft;
+    let proves_it = |entry: &Entry| match (entry.function, terms.pair(entry.argument)) {
+        (Cas, Some((key, rest))) => key != Term::NIL && terms.pair(key).is_none() && terms.pair(rest).is_some(),
+        (Read | Dequeue | Drain | Acquire | Release, Some((_, rest))) => rest == Term::NIL,
+        (Increment | Decrement, Some(_)) => true,
+        _ => false,
+    };
+    if entries.iter().any(proves_it) {
+        return true;
+    }
+    let stores = || entries.iter().filter(|entry| entry.function.stores());
+    let Some(first) = stores().next().filter(|_| stores().all(|entry| terms.pair(entry.argument).is_some())) else {
+        return false;
+    };
+    if options.keyed || options.data_type == Some(DataType::Counter) {
+        return true;
+    }
+    let named = entries.iter().any(|entry| entry.function == Read && entry.argument != Term::NIL);
+    notices.add(if named { "history-pairs-keys" } else { "history-pairs-values" }, moments.line(first.invoked));
+    named
+}
+
+/// Returns false if call and answer name different keys.
+fn split(entry: &mut Entry, terms: &Terms) -> bool {
+    if let Some(tuple) = terms.pair(entry.argument) {
+        (entry.key, entry.argument) = tuple;
+    } else if !entry.function.stores() {
+        entry.key = std::mem::replace(&mut entry.argument, Term::NIL);
+    }
+    let Some((key, answer)) = terms.pair(entry.answer) else { return true };
+    if entry.key == Term::NIL {
+        entry.key = key;
+    }
+    entry.answer = answer;
+    terms.equal(key, entry.key)
+}
+
+/// The type of the first operation that belongs to only one. Otherwise, additions of numbers make a counter, unless a read
+/// returns a collection.
+pub(super) fn data_type(Draft { entries, terms, .. }: &Draft) -> DataType {
+    let owner = |entry: &Entry| match entry.function {
+        Write | Cas | Append => Some(DataType::Register),
+        Increment | Decrement => Some(DataType::Counter),
+        Enqueue | Dequeue | Drain => Some(DataType::Queue),
+        Contains => Some(DataType::Set),
+        Acquire | Release => Some(DataType::Lock),
+        Read | Add | Remove => None,
+    };
+    let needs_set = |entry: &Entry| match entry.function {
+        Add => entry.argument.number().is_none(),
+        Read => terms.elements(entry.answer).is_some(),
+        _ => true,
+    };
+    match entries.iter().find_map(owner) {
+        Some(data_type) => data_type,
+        None if entries.iter().all(|entry| entry.function != Add) => DataType::Register,
+        None if entries.iter().any(needs_set) => DataType::Set,
+        None => DataType::Counter,
+    }
+}
+
+/// Reads this answer of a function as nil, unless an operation stores it.
+pub(super) fn read_as_nil(draft: &mut Draft, function: Function, answer: &str) {
+    let Some(answer) = draft.terms.find(answer) else { return };
+    let stored = |entry: &Entry| match entry.function {
+        Cas => draft.terms.pair(entry.argument).is_some_and(|(expected, new)| expected == answer || new == answer),
+        function => function.stores() && entry.argument == answer,
+    };
+    if draft.entries.iter().any(stored) {
+        return;
+    }
+    for entry in draft.entries.iter_mut().filter(|entry| entry.function == function && entry.answer == answer) {
+        entry.answer = Term::NIL;
+        draft.notices.add("history-as-nil", draft.moments.line(entry.returned));
+    }
+}

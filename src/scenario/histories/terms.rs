@@ -1,0 +1,182 @@
+//! The values of a file, kept until the data type says what a collection means.
+
+use super::Finding;
+use super::syntax::{Form, Kind};
+use crate::judge::Value;
+use rustc_hash::FxHashMap;
+use std::sync::Arc;
+
+/// A value or a collection in eight bytes. Collections use the upper half of the indices of texts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Term(Value);
+
+const FIRST_COLLECTION: u32 = 1 << 31;
+const COLLECTIONS: [(Kind, &str, &str); 3] = [(Kind::List, "[", "]"), (Kind::Set, "#{", "}"), (Kind::Map, "{", "}")];
+/// Approximate bytes for an entry in a table and its label.
+pub(super) const ENTRY_BYTES: usize = 96;
+
+impl Term {
+    pub(super) const NIL: Term = Term(Value::NIL);
+
+    pub(super) fn number(self) -> Option<i64> {
+        (self.0.0 >= Value::SMALLEST_NUMBER).then_some(self.0.0)
+    }
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Terms {
+    texts: Vec<Arc<str>>,
+    indices: FxHashMap<Arc<str>, u32>,
+    /// Each collection is a header (length times four, plus its index in `COLLECTIONS`), then its elements.
+    cells: Vec<Term>,
+    bytes: u64,
+    max_mb: u16,
+}
+
+impl Terms {
+    pub(super) fn new(max_mb: u16) -> Terms {
+        Terms { max_mb, ..Terms::default() }
+    }
+
+    /// Counts memory against the limit.
+    pub(super) fn charge(&mut self, bytes: usize) -> Result<(), Finding> {
+        self.bytes += bytes as u64;
+        if self.bytes + size_of_val(self.cells.as_slice()) as u64 > u64::from(self.max_mb) << 20 {
+            return Err(Finding::error("history-values", &[("n", &self.max_mb.to_string())]));
+        }
+        Ok(())
+    }
+
+    pub(super) fn add(&mut self, form: Form<'_>) -> Result<Term, Finding> {
+        if let Some(kind) = COLLECTIONS.iter().position(|(kind, ..)| *kind == form.kind()) {
+            let (header, length) = (self.cells.len(), form.children().count());
+            self.cells.resize(header + 1 + length, Term(Value((4 * length + kind) as i64)));
+            self.charge(0)?;
+            for (n, child) in form.children().enumerate() {
+                self.cells[header + 1 + n] = self.add(child)?;
+            }
+            return Ok(Term(Value::text(FIRST_COLLECTION | header as u32)));
+        }
+        if form.is_nil() {
+            return Ok(Term::NIL);
+        }
+        if let Some(number) = whole_number(form.source()).filter(|number| *number >= Value::SMALLEST_NUMBER) {
+            return Ok(Term(Value(number)));
+        }
+        // Different invalid bytes would compare as equal.
+        let text = if form.kind() == Kind::String { form.unescaped() } else { Some(form.name().into()) };
+        let text = text.filter(|_| !form.source().contains(char::REPLACEMENT_CHARACTER));
+        self.intern(&text.ok_or_else(|| Finding::error("history-text", &[("what", form.source())]))?)
+    }
+
+    /// Like `add`, but returns `earlier` itself for an equal value. Most answers repeat their call's.
+    pub(super) fn add_or_reuse(&mut self, form: Form<'_>, earlier: Term) -> Result<Term, Finding> {
+        let kept = self.cells.len();
+        let term = self.add(form)?;
+        if !self.equal(term, earlier) {
+            return Ok(term);
+        }
+        self.cells.truncate(kept);
+        Ok(earlier)
+    }
+
+    pub(super) fn equal(&self, a: Term, b: Term) -> bool {
+        let Some(((kind, a), (other, b))) = self.collection(a).zip(self.collection(b)) else { return a == b };
+        kind == other && a.len() == b.len() && a.iter().zip(b).all(|(a, b)| self.equal(*a, *b))
+    }
+
+    pub(super) fn intern(&mut self, text: &str) -> Result<Term, Finding> {
+        if let Some(term) = self.find(text) {
+            return Ok(term);
+        }
+        self.charge(text.len() + ENTRY_BYTES)?;
+        let (text, index) = (Arc::<str>::from(text), self.texts.len() as u32);
+        self.indices.insert(text.clone(), index);
+        self.texts.push(text);
+        Ok(Term(Value::text(index)))
+    }
+
+    pub(super) fn find(&self, text: &str) -> Option<Term> {
+        self.indices.get(text).map(|index| Term(Value::text(*index)))
+    }
+
+    pub(super) fn text(&self, term: Term) -> Option<&str> {
+        self.texts.get(term.0.as_text()? as usize).map(|text| &**text)
+    }
+
+    pub(super) fn boolean(&self, term: Term) -> Option<bool> {
+        self.text(term)?.parse().ok()
+    }
+
+    fn collection(&self, term: Term) -> Option<(usize, &[Term])> {
+        let at = term.0.as_text()?.checked_sub(FIRST_COLLECTION)? as usize;
+        let header = self.cells[at].0.0 as usize;
+        Some((header % 4, &self.cells[at + 1..][..header / 4]))
+    }
+
+    /// The elements of a list or a set.
+    pub(super) fn elements(&self, term: Term) -> Option<&[Term]> {
+        self.collection(term).filter(|(kind, _)| COLLECTIONS[*kind].0 != Kind::Map).map(|(_, elements)| elements)
+    }
+
+    pub(super) fn pair(&self, term: Term) -> Option<(Term, Term)> {
+        let (kind, &[first, second]) = self.collection(term)? else { return None };
+        (COLLECTIONS[kind].0 == Kind::List).then_some((first, second))
+    }
+
+    /// The term as one value. A collection becomes its canonical text.
+    pub(super) fn value(&mut self, term: Term) -> Result<Value, Finding> {
+        if self.collection(term).is_some() { Ok(self.intern(&self.show(term))?.0) } else { Ok(term.0) }
+    }
+
+    /// Canonical EDN, with sets and maps sorted.
+    pub(super) fn show(&self, term: Term) -> String {
+        if let Some(text) = self.text(term) {
+            return if text.chars().all(char::is_alphanumeric) { label(text) } else { quoted(text) };
+        }
+        let Some((kind, elements)) = self.collection(term) else {
+            return term.number().map_or_else(|| "nil".to_owned(), |number| number.to_string());
+        };
+        let (kind, open, close) = COLLECTIONS[kind];
+        let mut parts: Vec<String> = elements.iter().map(|element| self.show(*element)).collect();
+        if kind == Kind::Map {
+            parts = parts.chunks(2).map(|entry| entry.join(" ")).collect();
+        }
+        if kind != Kind::List {
+            parts.sort_unstable();
+        }
+        format!("{open}{}{close}", parts.join(" "))
+    }
+
+    /// The name of a client or a key.
+    pub(super) fn name(&self, term: Term) -> String {
+        self.text(term).map_or_else(|| self.show(term), printable)
+    }
+
+    pub(super) fn into_labels(self) -> Vec<String> {
+        drop((self.indices, self.cells));
+        self.texts.into_iter().map(|text| label(&text)).collect()
+    }
+}
+
+/// Also `1.0`, and Clojure's `1N`.
+pub(super) fn whole_number(word: &str) -> Option<i64> {
+    word.parse().ok().or_else(|| word.strip_suffix('N').or_else(|| word.trim_end_matches('0').strip_suffix('.'))?.parse().ok())
+}
+
+/// Quotes a text that could be mistaken for another value.
+fn label(text: &str) -> String {
+    if matches!(text, "" | "nil") || text.trim() != text || whole_number(text).is_some() { quoted(text) } else { printable(text) }
+}
+
+fn quoted(text: &str) -> String {
+    format!("\"{}\"", printable(&text.replace('\\', "\\\\").replace('"', "\\\"")))
+}
+
+fn printable(text: &str) -> String {
+    let mut shown = String::with_capacity(text.len());
+    for letter in text.chars() {
+        if letter.is_control() { shown.extend(letter.escape_default()) } else { shown.push(letter) }
+    }
+    shown
+}
