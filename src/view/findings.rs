@@ -196,6 +196,16 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("trace.history-answer-ignored.hint", "The value in the call counts."),
     ("trace.history-drain-overlaps", "This drain overlaps other operations, so the order of its elements is not checked."),
     ("trace.history-drain-overlaps.hint", "Record each dequeue to check the order."),
+    // netsplit check
+    ("trace.check-passes", "passes"),
+    ("trace.check-violated", "violated"),
+    ("trace.check-unknown", "unknown"),
+    ("trace.check-operations", "{n} {n|operation|operations}"),
+    ("trace.check-clients", "{n} {n|client|clients}"),
+    ("trace.check-keys", "{n} {n|key|keys}"),
+    ("trace.check-unlisted", "{n} earlier {n|operation is|operations are} not listed."),
+    ("trace.check-not-minimal", "Fewer operations may be enough; a larger --budget can shorten the evidence."),
+    ("trace.check-exhausted", "A --budget above {steps} may decide it."),
     // Two executions compared
     ("diff.none", "No difference: both executions have the same events and messages at every host."),
     ("diff.first", "First difference, 1 of {n}: {what}"),

@@ -1,8 +1,9 @@
 //! Arguments, exit status, and what the commands share.
 //!
-//! Results go to standard output. Errors go to standard error, with a hint. The exit status is 2 for unusable input and 1 for a
-//! failed check.
+//! Results go to standard output. Errors go to standard error, with a hint. The exit status is 2 for unusable input, 1 for a
+//! failed check and 3 for an undecided one.
 
+mod check;
 mod convert;
 mod diff;
 mod mutants;
@@ -42,6 +43,8 @@ enum Command {
     Scenarios(scenarios::Arguments),
     /// Run scenarios and check that they behave as expected
     Verify(verify::Arguments),
+    /// Judge a history of client operations against a consistency model
+    Check(check::Arguments),
     /// Check a trace from another program and convert it to another format
     Convert(convert::Arguments),
     /// Compare two recorded executions and show where they differ
@@ -83,6 +86,8 @@ enum Failure {
     Unusable(Vec<Diagnostic>),
     /// A check failed, and the failure has already been printed.
     Failed,
+    /// A check reached no verdict, and the reason has already been printed.
+    Undecided,
     /// Writing the output failed.
     Output(io::Error),
 }
@@ -123,6 +128,7 @@ pub(crate) fn main() -> ExitCode {
         Command::Pictures(arguments) => pictures::run(&arguments),
         Command::Scenarios(arguments) => scenarios::run(&arguments, &mut out),
         Command::Verify(arguments) => verify::run(&arguments, &mut out),
+        Command::Check(arguments) => check::run(&arguments, &mut out),
         Command::Convert(arguments) => convert::run(&arguments, &mut out),
         Command::Diff(arguments) => diff::run(&arguments, &mut out),
         Command::Mutants(arguments) => mutants::run(&arguments, &mut out),
@@ -138,6 +144,10 @@ pub(crate) fn main() -> ExitCode {
         Err(Failure::Failed) => {
             let _ = out.flush();
             ExitCode::from(1)
+        }
+        Err(Failure::Undecided) => {
+            let _ = out.flush();
+            ExitCode::from(3)
         }
         Err(Failure::Unusable(diagnostics)) => {
             let _ = out.flush();

@@ -1,0 +1,158 @@
+//! `netsplit check`: judges a history from a file.
+
+use super::{Done, Failure, Language, json_line};
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::svg::to_svg;
+use netsplit::judge::{Budget, DataType, Judgment, judge};
+use netsplit::scenario::diagnostic::did_you_mean;
+use netsplit::scenario::foreign::Finding;
+use netsplit::scenario::histories::{Loaded, Options, Question, Reader};
+use netsplit::scenario::{Diagnostic, Place};
+use netsplit::view::findings;
+use netsplit::view::history::{Judged, Report};
+use std::fs;
+use std::io::{self, Read, Write};
+
+const PICTURE_WIDTH: f64 = 960.0;
+
+#[derive(clap::Args)]
+#[command(after_help = "Exit status: 0 passes, 1 violated, 2 unusable input, 3 unknown.")]
+pub(super) struct Arguments {
+    /// Linearizability of a register, cas-register, kv, counter, queue, set or lock; or, with the data type inferred:
+    /// linearizable, sequential, causal, read-your-writes, monotonic-reads, monotonic-writes, writes-follow-reads
+    #[arg(long, short, value_name = "NAME", default_value = "linearizable", value_parser = question)]
+    model: Question,
+    /// Content of every key at the start, such as 0, '[1 2]' or held (default: nil, zero, empty or free)
+    #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
+    initial: Option<String>,
+    /// Order calls and answers by their times instead of their lines
+    #[arg(long)]
+    by_time: bool,
+    /// Steps of search after which the verdict is unknown; accepts k, M and G, as in 20G
+    #[arg(long, value_name = "STEPS", default_value_t = Budget::default().steps, value_parser = steps)]
+    budget: u64,
+    /// Print the verdict as one JSON object
+    #[arg(long)]
+    json: bool,
+    /// Draw the history into this file; with - or no name, print the picture instead of the verdict
+    #[arg(long, value_name = "PICTURE", num_args = 0..=1, default_missing_value = "-")]
+    svg: Option<String>,
+    #[command(flatten)]
+    lang: Language,
+    /// History as Jepsen's EDN, Jepsen's log or JSON Lines, or - for standard input
+    file: String,
+}
+
+#[derive(serde::Serialize)]
+struct Summary {
+    #[serde(flatten)]
+    report: Report,
+    data_type: &'static str,
+    clients: usize,
+    keys: usize,
+    notices: Vec<Diagnostic>,
+}
+
+pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
+    arguments.check_outputs()?;
+    let Loaded { history, labels, data_type, notices } = arguments.read()?;
+    let notices: Vec<Diagnostic> = notices.iter().map(|notice| arguments.diagnostic(notice)).collect();
+    notices.iter().for_each(|notice| eprintln!("netsplit: notice: {notice}"));
+    let (model, lang) = (arguments.model.model, arguments.lang.lang);
+    let judgment = judge(&history, model, Budget { steps: arguments.budget });
+    let status = match judgment {
+        Judgment::Passes { .. } => Ok(()),
+        Judgment::Violated(_) => Err(Failure::Failed),
+        Judgment::Unknown(_) => Err(Failure::Undecided),
+    };
+    let (clients, keys) = (labels.clients.len(), labels.keys.len().max(1));
+    let judged = Judged::new(history, labels, model, judgment);
+    let summary = Summary { report: judged.report(lang), data_type: type_name(data_type), clients, keys, notices };
+    let picture = || to_svg(&judged.picture(PICTURE_WIDTH, lang), Theme::Light.palette());
+    if let Some(file) = arguments.svg.as_deref().filter(|file| *file != "-") {
+        fs::write(file, picture())
+            .map_err(|error| Diagnostic::at(file, error.to_string(), "check that the folder is writable"))?;
+    }
+    let printed = match arguments.svg.as_deref() {
+        Some("-") => out.write_all(picture().as_bytes()),
+        _ if arguments.json => json_line(out, &summary),
+        _ => arguments.print(&summary, out),
+    };
+    match printed {
+        // A closed pipe must not turn a violation into a success.
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
+        _ => status,
+    }
+}
+
+impl Arguments {
+    fn check_outputs(&self) -> Result<(), Diagnostic> {
+        let is_input =
+            |file| fs::canonicalize(file).is_ok_and(|path| fs::canonicalize(&self.file).is_ok_and(|input| input == path));
+        let message = match self.svg.as_deref() {
+            Some("-") if self.json => "the picture and --json cannot share standard output",
+            Some(file) if is_input(file) => "the picture would overwrite the history",
+            _ => return Ok(()),
+        };
+        Err(Diagnostic::at("--svg", message, "give it a file of its own: --svg history.svg"))
+    }
+
+    fn read(&self) -> Result<Loaded, Diagnostic> {
+        let unreadable =
+            |error: io::Error| Diagnostic::at(&self.file, error.to_string(), "check that the file exists and is readable");
+        let mut input: Box<dyn Read> = match self.file.as_str() {
+            "-" => Box::new(io::stdin().lock()),
+            file => Box::new(fs::File::open(file).map_err(unreadable)?),
+        };
+        let Question { data_type, keyed, .. } = self.model;
+        let options = Options { data_type, keyed, initial: self.initial.clone(), by_time: self.by_time, ..Options::default() };
+        let (mut reader, mut piece) = (Reader::new(options), vec![0; 1 << 16]);
+        loop {
+            match input.read(&mut piece).map_err(unreadable)? {
+                0 => return reader.finish().map_err(|finding| self.diagnostic(&finding)),
+                length => reader.push(&piece[..length]).map_err(|finding| self.diagnostic(&finding))?,
+            }
+        }
+    }
+
+    fn diagnostic(&self, finding: &Finding) -> Diagnostic {
+        let (message, hint) = findings::finding(self.lang.lang, finding);
+        let place = Place { file: self.file.clone(), line: finding.line, column: finding.column, ..Place::default() };
+        Diagnostic { place, message, hint }
+    }
+
+    fn print(&self, summary: &Summary, out: &mut impl Write) -> io::Result<()> {
+        let Summary { report, data_type, clients, keys, .. } = summary;
+        let text = |key: &str, args: &[(&str, &str)]| findings::of_trace(self.lang.lang, &format!("trace.check-{key}"), args);
+        let count = |key, n: usize| text(key, &[("n", &n.to_string())]);
+        let size = [count("operations", report.operations as usize), count("clients", *clients), count("keys", *keys)];
+        let mut lines = vec![format!("{}: {} ({data_type}, {})", text(report.status, &[]), report.verdict, size.join(", "))];
+        lines.push(report.sentence.clone());
+        lines.extend(report.sources.iter().chain(&report.evidence).map(|row| format!("  {}", row.text)));
+        lines.extend((report.unlisted > 0).then(|| count("unlisted", report.unlisted)));
+        lines.extend((!report.minimal).then(|| text("not-minimal", &[])));
+        lines.extend(report.exhausted.then(|| text("exhausted", &[("steps", &self.budget.to_string())])));
+        lines.iter().try_for_each(|line| writeln!(out, "{}", line.replace(char::is_control, " ")))
+    }
+}
+
+fn type_name(data_type: DataType) -> &'static str {
+    match data_type {
+        DataType::Register => "register",
+        DataType::Counter => "counter",
+        DataType::Queue => "queue",
+        DataType::Set => "set",
+        DataType::Lock => "lock",
+    }
+}
+
+fn question(name: &str) -> Result<Question, String> {
+    Question::from_name(name).ok_or_else(|| format!("unknown model; {}", did_you_mean(name, Question::names())))
+}
+
+fn steps(text: &str) -> Result<u64, &'static str> {
+    let text = text.to_ascii_lowercase();
+    let units = [("k", 1_000), ("m", 1_000_000), ("g", 1_000_000_000), ("", 1)];
+    let steps = units.iter().find_map(|(unit, factor)| text.strip_suffix(unit)?.parse::<u64>().ok()?.checked_mul(*factor));
+    steps.ok_or("use a whole number, such as 5000, 800M or 20G")
+}
