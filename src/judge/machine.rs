@@ -80,7 +80,7 @@ impl<'a> Machine<'a> {
             Step::IsNot(other) => (state != other).then_some(state),
             Step::Has(element, has) => (self.arrays.get(state as Array, element) == u32::from(has)).then_some(state),
             Step::Write(new) => Some(new.into()),
-            Step::Swap(old, new) => (state == old.into()).then_some(new.into()),
+            Step::Swap(old, new) => (state == u64::from(old)).then_some(new.into()),
             Step::Append(suffix) => Some(self.extend(state as u32, self.suffixes[suffix as usize]).into()),
             Step::Add(amount) => Some(state.wrapping_add_signed(amount)),
             Step::Enqueue(item) => Some(self.enqueue(state, item)),

@@ -217,7 +217,7 @@ impl Window<'_> {
     fn can_help(&mut self, config: &Config, step: Step, state: State) -> bool {
         match step {
             Step::Write(_) => self.has_use_for(config, state),
-            Step::Append(_) => state != UNSEEN.into() || self.owed(config).any(|task| matches!(task.step, Step::IsNot(_))),
+            Step::Append(_) => state != u64::from(UNSEEN) || self.owed(config).any(|task| matches!(task.step, Step::IsNot(_))),
             Step::Add(_) => self.owed(config).any(|task| task.step.is_read()),
             Step::Put(element, _) => {
                 self.pending.iter().any(|other| match self.tasks[*other as usize].step {
@@ -284,5 +284,5 @@ impl Window<'_> {
 
 /// Whether a step makes a list or queue end in something that no answer mentions. Other moves are tried first.
 fn ends_unseen(step: Step, state: State) -> bool {
-    step == Step::Enqueue(UNSEEN) || (matches!(step, Step::Append(_)) && state == UNSEEN.into())
+    step == Step::Enqueue(UNSEEN) || (matches!(step, Step::Append(_)) && state == u64::from(UNSEEN))
 }
