@@ -82,9 +82,7 @@ impl Pairing {
         if process.name().trim_start_matches(':').eq_ignore_ascii_case("nemesis") {
             return Ok(());
         }
-        let phase =
-            record.given(Field::Type).map(|form| Phase::from_name(form.name()).ok_or_else(|| wrong("history-type", form)));
-        let phase = phase.transpose()?;
+        let phase = record.phase()?;
         if self.draft.entries.is_empty() && phase != Some(Phase::Invoke) && record.get(Field::Start).is_some() {
             (self.whole, self.by_time) = (true, true);
         }
@@ -161,9 +159,7 @@ impl Pairing {
             return Err(self.conflict("history-early-answer", record, index));
         }
         if outcome == Outcome::Ok {
-            // In Jepsen's records, any field besides the value is the test's own.
-            let (value, output) = (record.get(Field::Value), record.get(Field::Output));
-            let answer = if self.whole { output.or(value) } else { value.or(output) };
+            let answer = record.answer(self.whole);
             if entry.function.fetches() && answer.is_none() {
                 record.require(Field::Value, "value")?;
             }

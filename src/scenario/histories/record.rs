@@ -27,6 +27,7 @@ pub(super) fn malformed(stop: Stop, text: &str, line: u32) -> Mistake {
 pub(super) enum Field {
     Process,
     Type,
+    Status,
     Function,
     Key,
     Value,
@@ -48,9 +49,9 @@ impl Field {
                 b"client" | b"clientid" | b"processid" => (Field::Process, 1),
                 b"thread" => (Field::Process, 2),
                 b"type" => (Field::Type, 0),
-                b"outcome" => (Field::Type, 1),
-                b"status" => (Field::Type, 2),
-                b"ok" | b"success" => (Field::Type, 3),
+                b"outcome" => (Field::Status, 0),
+                b"status" => (Field::Status, 1),
+                b"ok" | b"success" => (Field::Status, 2),
                 b"f" => (Field::Function, 0),
                 b"op" | b"operation" | b"function" => (Field::Function, 1),
                 b"key" => (Field::Key, 0),
@@ -150,6 +151,30 @@ impl<'a> Record<'a> {
     pub(super) fn is_metadata(&self) -> bool {
         [Field::Process, Field::Function, Field::Value].iter().all(|field| self.get(*field).is_none())
             && self.get(Field::Type).and_then(|form| Phase::from_name(form.name())).is_none()
+    }
+
+    /// The type. A status takes the place of a missing type, and can turn a `return` into a failure.
+    pub(super) fn phase(&self) -> Result<Option<Phase>, Mistake> {
+        let status = self.given(Field::Status).or_else(|| self.output_as_status());
+        let Some(form) = self.given(Field::Type).or(status) else { return Ok(None) };
+        let phase = Phase::from_name(form.name()).ok_or_else(|| wrong("history-type", form))?;
+        let status = status.filter(|_| phase == Phase::Complete(Outcome::Ok)).and_then(|form| Phase::from_name(form.name()));
+        Ok(status.or(Some(phase)))
+    }
+
+    /// Beside a value, a result such as `ok` or `timeout` is the outcome.
+    fn output_as_status(&self) -> Option<Form<'a>> {
+        let is_status = |name: &str| !matches!(name, "true" | "false") && Phase::from_name(name).is_some();
+        self.get(Field::Output).filter(|form| self.get(Field::Value).is_some() && is_status(form.name()))
+    }
+
+    /// What the operation returned. `whole` says that the record also holds the call.
+    pub(super) fn answer(&self, whole: bool) -> Option<Form<'a>> {
+        let (value, output) = (self.get(Field::Value), self.get(Field::Output).filter(|_| self.output_as_status().is_none()));
+        // A Jepsen test may keep its client's raw result beside the value.
+        let adds_to_value =
+            |form: &Form<'_>| form.name() == "false" || (value.is_some_and(Form::is_nil) && form.kind() != Kind::Map);
+        output.filter(|form| whole || adds_to_value(form)).or(value).or(output)
     }
 
     pub(super) fn is_transaction(&self) -> bool {

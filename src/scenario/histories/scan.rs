@@ -178,7 +178,7 @@ fn is_blank(letter: char) -> bool {
 /// A tag with a namespace, such as `#jepsen.history.Op`, is no comment.
 fn is_comment(line: &str) -> bool {
     let is_tag = |text: &str| text.starts_with('_') || text.split(' ').next().is_some_and(|word| word.contains(['.', '/']));
-    line.starts_with(';') || line.starts_with("//") || line.strip_prefix('#').is_some_and(|text| !is_tag(text))
+    [";", "//", "```"].iter().any(|mark| line.starts_with(mark)) || line.strip_prefix('#').is_some_and(|text| !is_tag(text))
 }
 
 fn is_jepsen_log(line: &str) -> bool {
