@@ -1,4 +1,4 @@
-//! The causal order of reads and writes: each operation follows the one before it in its session, and a read follows its write.
+//! The causal order of reads and writes: each operation follows its session's previous one, and a read follows its write.
 
 use super::GAVE_UP;
 use crate::judge::entry::{InSession, predecessors, split};
