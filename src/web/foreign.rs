@@ -90,13 +90,9 @@ impl TraceFile {
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn push(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] bytes: JsValue) -> JsValue {
         answer(self.with(|state, read| {
-            let wrong = |why: &str| read.problem("bad-data", "bytes", &[("why", why)]);
-            let list = bytes.dyn_ref::<Uint8Array>().ok_or_else(|| wrong("not a Uint8Array"))?;
-            if list.length() > PIECE_MAX {
-                return Err(wrong("too long"));
-            }
+            let bytes = chunk(read, &bytes)?;
             if let FileState::Importing(importer) = state {
-                importer.push(&list.to_vec());
+                importer.push(&bytes);
             }
             Ok(JsValue::NULL)
         }))
@@ -208,6 +204,16 @@ impl TraceFile {
             *state = None;
         }
     }
+}
+
+/// The argument `bytes`: a part of a file.
+pub(super) fn chunk(read: Arguments, bytes: &JsValue) -> Fallible<Vec<u8>> {
+    let wrong = |why: &str| read.problem("bad-data", "bytes", &[("why", why)]);
+    let list = bytes.dyn_ref::<Uint8Array>().ok_or_else(|| wrong("not a Uint8Array"))?;
+    if list.length() > PIECE_MAX {
+        return Err(wrong("too long"));
+    }
+    Ok(list.to_vec())
 }
 
 /// Traces as text.

@@ -4,6 +4,7 @@ use super::answers::{Fallible, answer, targets};
 use super::arguments::{Arguments, is_absent};
 use super::canvas;
 use super::lab::{Lab, OpenLab};
+use super::lab_history::HistoryLook;
 use crate::base::NodeId;
 use crate::drawing::layout::{Camera, LayoutKind, LogPart, Naming, ViewOptions};
 use crate::drawing::palette::Theme;
@@ -11,6 +12,7 @@ use crate::drawing::scene::Scene;
 use crate::drawing::svg::to_svg;
 use crate::systems;
 use crate::systems::Axis;
+use crate::view::playback::Playback;
 use serde::Deserialize;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -162,54 +164,57 @@ impl OpenLab {
         let timed = |own: &systems::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
         let entry = systems::entry(self.playback.session().run().info().id);
         let span = if entry.is_some_and(|entry| entry.views.iter().any(timed)) { span_of(read, options)? } else { None };
-        let (options, theme, dpr) = self.view_options(read, options, naming)?;
+        let history = (view == "history").then(|| HistoryLook::read(read, options)).transpose()?;
+        let (options, theme, dpr) = view_options(read, options, naming)?;
         let options = ViewOptions { span, ..options };
-        let scene = if there {
-            self.playback.on_other(|lab| lab.scene(view, &options)).flatten()
-        } else {
-            self.playback.scene(view, &options)
+        let draw = |lab: &mut Playback| match history {
+            Some(look) if look.lanes_only => Some(lab.history(look.model).lanes(look.position, &options)),
+            Some(look) => Some(lab.history_scene(look.model, look.position, &options)),
+            None => lab.scene(view, &options),
         };
+        let scene = if there { self.playback.on_other(draw).flatten() } else { draw(&mut self.playback) };
         let scene = scene.ok_or_else(|| read.problem("bad-choice", "view", &[("choices", &views.join(", "))]))?;
         Ok(Picture { scene, theme, dpr })
     }
+}
 
-    /// Options as the page gives them: how the viewer wants it, the theme, and bitmap pixels for each logical pixel.
-    pub(super) fn view_options(&self, read: Arguments, options: &JsValue, naming: Naming) -> Fallible<(ViewOptions, Theme, f64)> {
-        let options: PaintOptions = read.data(options, "options")?;
-        let dpr = options.dpr.unwrap_or(1.0);
-        let size = |side: f64| (1.0..=SIDE_MAX).contains(&side) && (0.0..=SIDE_MAX).contains(&(side * dpr));
-        if !size(options.width) || !size(options.height) || dpr <= 0.0 {
-            return Err(read.problem("bad-size", "options", &[("max", "16384")]));
-        }
-        let theme = match options.theme.as_deref() {
-            None => Theme::default(),
-            Some(name) => Theme::from_name(name)
-                .ok_or_else(|| read.problem("bad-choice", "options.theme", &[("choices", "light, dark")]))?,
-        };
-        let layout = match options.layout.as_deref() {
-            None => LayoutKind::default(),
-            Some(name) => LayoutKind::from_name(name)
-                .ok_or_else(|| read.problem("bad-choice", "options.layout", &[("choices", "ring, row, two-sites")]))?,
-        };
-        let options = ViewOptions {
-            width: options.width,
-            height: options.height,
-            selected: options.selected,
-            hover: options.hover,
-            focus: options.focus,
-            draft: options.islands,
-            layout,
-            moved: options.moved,
-            chosen: options.chosen,
-            hueless: theme == Theme::Forced,
-            camera: options.camera.map_or_else(Camera::default, |(zoom, x, y)| Camera::new(zoom, x, y)),
-            log: LogPart { first: options.log_first, row: options.log_row as usize },
-            span: None,
-            naming,
-            reduced_motion: options.reduced_motion,
-            verdicts_elsewhere: options.verdicts_elsewhere,
-            lang: read.lang,
-        };
-        Ok((options, theme, dpr))
+/// Options as the page gives them: how the viewer wants it, the theme, and bitmap pixels for each logical pixel.
+pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -> Fallible<(ViewOptions, Theme, f64)> {
+    let options: PaintOptions = read.data(options, "options")?;
+    let dpr = options.dpr.unwrap_or(1.0);
+    let size = |side: f64| (1.0..=SIDE_MAX).contains(&side) && (0.0..=SIDE_MAX).contains(&(side * dpr));
+    if !size(options.width) || !size(options.height) || dpr <= 0.0 {
+        return Err(read.problem("bad-size", "options", &[("max", "16384")]));
     }
+    let theme = match options.theme.as_deref() {
+        None => Theme::default(),
+        Some(name) => {
+            Theme::from_name(name).ok_or_else(|| read.problem("bad-choice", "options.theme", &[("choices", "light, dark")]))?
+        }
+    };
+    let layout = match options.layout.as_deref() {
+        None => LayoutKind::default(),
+        Some(name) => LayoutKind::from_name(name)
+            .ok_or_else(|| read.problem("bad-choice", "options.layout", &[("choices", "ring, row, two-sites")]))?,
+    };
+    let options = ViewOptions {
+        width: options.width,
+        height: options.height,
+        selected: options.selected,
+        hover: options.hover,
+        focus: options.focus,
+        draft: options.islands,
+        layout,
+        moved: options.moved,
+        chosen: options.chosen,
+        hueless: theme == Theme::Forced,
+        camera: options.camera.map_or_else(Camera::default, |(zoom, x, y)| Camera::new(zoom, x, y)),
+        log: LogPart { first: options.log_first, row: options.log_row as usize },
+        span: None,
+        naming,
+        reduced_motion: options.reduced_motion,
+        verdicts_elsewhere: options.verdicts_elsewhere,
+        lang: read.lang,
+    };
+    Ok((options, theme, dpr))
 }

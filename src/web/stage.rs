@@ -3,6 +3,7 @@
 
 use super::answers::{answer, row, targets};
 use super::lab::Lab;
+use super::lab_drawing::view_options;
 use crate::base::NodeId;
 use crate::drawing::layout::Naming;
 use crate::sim::plan::Action;
@@ -51,7 +52,7 @@ impl Lab {
     pub fn log_part(&self, #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue) -> JsValue {
         let part = self.with(|opened, read| {
             let there = read.flag_or_not(&read.property(&options, "there", "options")?, "options.there")?;
-            let (options, ..) = opened.view_options(read, &options, Naming::None)?;
+            let (options, ..) = view_options(read, &options, Naming::None)?;
             let part = if there {
                 opened.playback.on_other(|lab| lab.log_part(&options))
             } else {

@@ -8,7 +8,7 @@ export type Id = string;
 export type Level = "story" | "protocol" | "everything";
 export type StepKind = "event" | "story";
 /** Every system has `cluster` and `space-time`; others are what `SystemText.views` lists. */
-export type ViewName = "cluster" | "log" | "leases" | "requests" | "plot" | "space-time" | string;
+export type ViewName = "cluster" | "log" | "leases" | "requests" | "plot" | "space-time" | "history" | string;
 
 /** The result of every call that can fail. After an error, nothing has changed. */
 export type Result<T> = { ok: true; value: T } | { ok: false; error: LabError };
@@ -450,6 +450,7 @@ export interface PaintOptions {
   log_first?: number | null;
   /** How many rows of the log grid are scrolled off the top. */
   log_row?: number;
+  history?: HistoryLook;
   /** The visible range in views with a time axis (leases, plot). If null or empty, each view chooses its own. */
   span?: [Microseconds, Microseconds] | null;
   reduced_motion?: boolean;
@@ -459,6 +460,83 @@ export interface PaintOptions {
   there?: boolean;
 }
 export interface Target { id: string; label: string; x: number; y: number; width: number; height: number }
+
+export type ConsistencyModel =
+  | "linearizable" | "sequential" | "causal" | "read-your-writes" | "monotonic-reads" | "monotonic-writes" | "writes-follow-reads";
+/** A key-value map is a register per key. */
+export type DataType = "register" | "counter" | "queue" | "set" | "lock";
+/** What the History view shows. Without `from` and `up_to`: the evidence, or else the start of a file or the end of a run. */
+export interface HistoryLook {
+  /** For a run; `linearizable` by default. A file shows its last judgment. */
+  model?: ConsistencyModel | null;
+  /** The index of the first operation. */
+  from?: number;
+  /** The index of the last operation; may lie beyond the end. */
+  up_to?: number;
+  /** Leaves out the verdict and the caption. */
+  lanes_only?: boolean;
+}
+export interface StandingRow {
+  model: ConsistencyModel;
+  status: "passes" | "violated" | "unknown";
+  /** Whether the system promises this model or one that implies it. Otherwise it is only measured. */
+  promised: boolean;
+  /** `not linearizable`. */
+  verdict: string;
+  /** The reason for the verdict. */
+  sentence: string;
+}
+export interface HistoryOperation {
+  /** Its place in the order of calls, from 0. */
+  index: number;
+  client: string;
+  /** `write x = 1`. */
+  label: string;
+  outcome: "ok" | "fail" | "unknown";
+  /** The line of the call in the file. */
+  line: number | null;
+  /** Client, label, times, lines and part in the verdict. */
+  text: string;
+}
+export interface HistoryPage {
+  /** The length of the history. */
+  operations: number;
+  caption: string;
+  shown: HistoryOperation[];
+  /** Left, top, width and height of each shown operation. */
+  boxes: [number, number, number, number][];
+}
+export interface HistoryOptions {
+  /** Detected by default. */
+  data_type?: DataType | null;
+  /** The content of every key at the start, written as in the file. */
+  initial?: string | null;
+  lang?: Lang;
+}
+export interface HistoryContents {
+  /** Null if the file is unusable. */
+  data_type: DataType | null;
+  /** The error that makes the file unusable, or else notices about what was assumed. */
+  findings: FindingRow[];
+}
+export interface HistoryReport {
+  model: ConsistencyModel;
+  status: "passes" | "violated" | "unknown";
+  verdict: string;
+  sentence: string;
+  /** The length of the history. */
+  operations: number;
+  /** The operations that contradict each other; at most the last 50. */
+  evidence: HistoryOperation[];
+  /** The operations that wrote what those returned; at most the last 50. */
+  sources: HistoryOperation[];
+  /** How many operations the two lists leave out. */
+  unlisted: number;
+  /** False if the evidence may contain operations that it does not need. */
+  minimal: boolean;
+  /** The search reached its limit, so more `steps` may decide. */
+  exhausted: boolean;
+}
 
 /** How many nodes are running, paused, down (crashed or halted) or not started, and whether there is a partition. */
 export interface Census { running: number; paused: number; down: number; not_started: number; cut: boolean }

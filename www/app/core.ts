@@ -6,7 +6,7 @@
  * rejected, and callers unwind with {@link Stopped}. Importing the glue under a new URL creates a fresh instance.
  */
 
-import type { Lab, PanicReport, Result, TraceFile, TraceOptions } from "../netsplit.js";
+import type { HistoryFile, HistoryOptions, Lab, PanicReport, Result, TraceFile, TraceOptions } from "../netsplit.js";
 import { labTexts, language } from "../ui/language.ts";
 
 type Glue = typeof import("../netsplit.js");
@@ -79,6 +79,17 @@ export class Core {
   /** Starts importing a trace file. */
   beginTrace(options: TraceOptions): Result<TraceFile> {
     const begun = this.#guard(() => this.#glue.TraceFile.begin(options));
+    return begun.ok ? { ok: true, value: this.#guarded(begun.value) } : begun;
+  }
+
+  /** Whether a file that starts with these bytes is a history. */
+  isHistory(start: Uint8Array) {
+    return this.#guard(() => this.#glue.HistoryFile.recognizes(start));
+  }
+
+  /** Starts reading a history file. */
+  beginHistory(options: HistoryOptions): Result<HistoryFile> {
+    const begun = this.#guard(() => this.#glue.HistoryFile.begin({ ...options, lang: language() }));
     return begun.ok ? { ok: true, value: this.#guarded(begun.value) } : begun;
   }
 

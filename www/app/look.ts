@@ -148,12 +148,20 @@ export class Look {
     const [first] = witness.nodes;
     if (first !== undefined) this.selected = `node:${first}`;
     this.sight.chosen = new Set(witness.nodes[1] === undefined ? [] : witness.nodes);
+    const standing = this.run
+      .need()
+      .standings()
+      .find(({ model }) => model === verdict.property);
+    if (standing) {
+      this.view = "history";
+      this.sight.history = { model: standing.model };
+    }
     this.frames.changed("look");
     if (witness.event_n !== null) await this.time.lookUp(witness.event_n + 1);
     else await this.time.seekTime(witness.at_us);
     this.caption.show({ text: verdict.text, event: null, verdict });
     // That tab lists the events. It takes the focus only if it replaces a tab that may have had it.
-    if (this.tab !== "properties") this.openPanel("properties", this.tab !== null);
+    if (!standing && this.tab !== "properties") this.openPanel("properties", this.tab !== null);
   }
 
   /** The lab's description of a view. */

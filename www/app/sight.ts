@@ -3,6 +3,8 @@
  * not carry it.
  */
 
+import type { HistoryLook } from "../netsplit.js";
+
 /** `x` and `y` are the viewport's center, as fractions of the whole picture. */
 type Camera = { zoom: number; x: number; y: number };
 
@@ -17,6 +19,7 @@ const WHOLE: Camera = { zoom: 1, x: 0.5, y: 0.5 };
 export class Sight {
   camera: Camera = WHOLE;
   log: LogAt = { first: null, row: 0 };
+  history: HistoryLook = {};
   /** The visible time range from `time/window.ts`. Null lets each view choose. */
   span: [number, number] | null = null;
   /** Nodes selected together. */
@@ -30,6 +33,7 @@ export class Sight {
   reset() {
     this.camera = WHOLE;
     this.log = { first: null, row: 0 };
+    this.history = {};
     this.chosen = new Set();
     this.choosing = false;
     this.#moved = {};
@@ -51,6 +55,7 @@ export class Sight {
       span: this.span,
       log_first: this.log.first,
       log_row: this.log.row,
+      history: this.history,
     };
   }
 }

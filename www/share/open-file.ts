@@ -1,6 +1,7 @@
-/** Opens saved runs and imported traces. Errors include line and column. */
+/** Opens saved runs, imported traces and histories. Errors include line and column. */
 
 import type { App } from "../app/app.ts";
+import { isHistory, openExampleHistory, openHistory } from "../history/file.ts";
 import { openPatterns, openTrace } from "../traces/open.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
@@ -14,14 +15,18 @@ export function openFile(app: App, close: () => void) {
   const said = h("p", { role: "status" });
   const input = h("input", {
     type: "file",
-    accept: ".json,.jsonl,.log,.txt,application/json,text/plain",
+    accept: ".json,.jsonl,.edn,.log,.txt,application/json,text/plain",
     class: "hidden",
     tabindex: -1,
-    "aria-label": t("A saved run (JSON) or a trace from another program"),
+    "aria-label": t("A saved run (JSON), or a trace or history from another program"),
     onchange: async () => {
       const file = input.files?.[0];
       input.value = "";
       if (!file) return;
+      if (await isHistory(app, file)) {
+        close();
+        return openHistory(file, file.name);
+      }
       if (!(await isRun(file))) {
         close();
         return void openTrace(app, file, file.name);
@@ -35,11 +40,16 @@ export function openFile(app: App, close: () => void) {
     close();
     openPatterns(app, null);
   };
+  const example = () => {
+    close();
+    openExampleHistory();
+  };
   return h(
     "div",
     { class: "open-file" },
     h("button", { type: "button", onclick: () => input.click() }, t("Open a file…")),
     h("button", { type: "button", class: "quiet", onclick: paste }, t("Paste a trace…")),
+    h("button", { type: "button", class: "quiet", onclick: example }, t("Check an example history")),
     input,
     said,
   );
@@ -48,6 +58,7 @@ export function openFile(app: App, close: () => void) {
 /** Opens a file that was dropped on the page. */
 export async function openDropped(app: App, file: File) {
   for (const dialog of document.querySelectorAll("dialog")) dialog.close();
+  if (await isHistory(app, file)) return openHistory(file, file.name);
   if (!(await isRun(file))) return void openTrace(app, file, file.name);
   const wrong = await openRun(app, file);
   if (wrong !== null) openDialog(t("This file cannot be opened"), () => [h("p", null, ...wrong)]);

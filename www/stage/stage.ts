@@ -15,6 +15,7 @@ import { Part } from "../ui/part.ts";
 import { Gestures } from "./gestures.ts";
 import { openActions } from "./node-actions.ts";
 import "../diagram/diagram.ts";
+import "../history/run.ts";
 import "./rule-sign.ts";
 
 /** Maximum items in the twin. A large cluster lists those around the selection. */
@@ -88,7 +89,7 @@ export class Stage extends Part {
   // ---- a view that draws itself
 
   get #diagrammed() {
-    return this.app.lab !== null && this.view === "space-time";
+    return this.app.lab !== null && (this.view === "space-time" || this.view === "history");
   }
 
   #drawDiagram() {
@@ -97,14 +98,21 @@ export class Stage extends Part {
       this.setAttribute("role", "tabpanel");
       this.setAttribute("aria-labelledby", `view-${this.view}`);
     }
-    const there = this.querySelector(":scope > netsplit-space-time");
-    this.toggleAttribute("data-diagram", this.#diagrammed);
-    if (this.#there) return;
-    if (!this.#diagrammed) return there?.remove();
-    if (there) return;
+    const own = this.#diagrammed ? this.view : null;
+    this.toggleAttribute("data-diagram", own === "space-time");
+    this.toggleAttribute("data-history", own === "history");
+    // One space-time diagram shows both compared branches.
+    this.#toggleElement("netsplit-space-time", own === "space-time" && !this.#there);
+    this.#toggleElement("netsplit-history", own === "history");
+  }
+
+  #toggleElement(name: string, wanted: boolean) {
+    const element = this.querySelector(`:scope > ${name}`);
+    if (!wanted) return element?.remove();
+    if (element) return;
     this.#dropOpening();
     this.removeAttribute("data-loading");
-    this.append(document.createElement("netsplit-space-time"));
+    this.append(document.createElement(name));
   }
 
   // ---- painting

@@ -10,6 +10,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("legend.history.shade", "A refused operation, which had no effect"),
     ("legend.history.violated-bar", "Operations that contradict each other"),
     ("legend.history.dotted-line", "Operations that are left out, with their number"),
+    ("error.history-step", "The history file is not ready for this call."),
+    ("error.history-step.hint", "Call push, finish and judge in this order, then draw. An unusable file cannot be judged."),
     // Models
     ("judge.linearizable", "linearizability"),
     ("judge.linearizable.passes", "linearizable"),
@@ -60,9 +62,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("judge.selection.part", "{n} of the evidence's {all} operations"),
     // No contradiction
     ("judge.empty", "There are no operations to check."),
+    ("judge.unjudged", "With these settings, the history is not checked."),
     ("judge.one-order", "One order of the operations explains all answers."),
     ("judge.fits", "No answer contradicts this model."),
-    ("judge.fits-so-far", "The first {n} operations fit this model. Later ones are not checked yet."),
+    ("judge.fits-so-far", "The first {n} operations fit this model. Later ones are not checked."),
     ("judge.too-many", "The search reached its limit because too many orders are possible."),
     ("judge.too-many.at", "The search reached its limit at {operation} because too many orders are possible."),
     ("judge.repeated", "Values are written more than once, so there are too many ways to match reads with writes."),

@@ -250,7 +250,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: &[],
         verbs: VERBS,
-        views: &["cluster", "leases", "space-time"],
+        views: &["cluster", "leases", "space-time", "history"],
         promises: Promises {
             survives_damaged_disks: false,
             premises: &[

@@ -241,7 +241,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: &[],
         verbs: VERBS,
-        views: &["cluster", "log", "space-time"],
+        views: &["cluster", "log", "space-time", "history"],
         promises: Promises {
             survives_damaged_disks: true,
             premises: &[],

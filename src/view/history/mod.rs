@@ -7,11 +7,13 @@ mod draw;
 mod explain;
 mod file;
 mod layout;
+mod live;
 mod report;
 mod wording;
 
 pub use file::Judged;
 pub use layout::Position;
+pub use live::standings;
 pub use report::{OperationRow, Page, Report, StandingRow};
 
 use crate::drawing::words::Lang;
@@ -40,8 +42,12 @@ trait Source {
 #[derive(Clone, Copy)]
 enum Finding<'a> {
     Passes,
+    /// Only this many operations were judged.
+    PassesUpTo(u32),
     Violated(&'a Evidence),
     Unknown(Reason),
+    /// No model describes the system with its current settings.
+    Unjudged,
 }
 
 /// Why an operation is highlighted.

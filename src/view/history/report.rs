@@ -90,7 +90,7 @@ impl HistoryView<'_> {
         let status = match self.finding {
             Finding::Passes => "passes",
             Finding::Violated(_) => "violated",
-            Finding::Unknown(_) => "unknown",
+            Finding::PassesUpTo(_) | Finding::Unknown(_) | Finding::Unjudged => "unknown",
         };
         let own = words::text(self.lang, &format!("judge.{model}.{status}"));
         let mut verdict = own.map_or_else(|| self.say(status, &[("model", &self.say(model, &[]))]), str::to_owned);
@@ -106,6 +106,8 @@ impl HistoryView<'_> {
             Finding::Passes if self.source.count() == 0 => "empty",
             Finding::Passes if self.model <= Model::Sequential => "one-order",
             Finding::Passes => "fits",
+            Finding::PassesUpTo(count) => return self.say("fits-so-far", &[("n", &count.to_string())]),
+            Finding::Unjudged => "unjudged",
             Finding::Unknown(Reason::TooManyOrders { stuck_at: None }) => "too-many",
             Finding::Unknown(Reason::TooManyOrders { .. }) => "too-many.at",
             Finding::Unknown(Reason::RepeatedValues) => "repeated",

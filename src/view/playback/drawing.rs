@@ -7,8 +7,10 @@ use crate::drawing::geometry::Point;
 use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
 use crate::drawing::scene::Scene;
 use crate::drawing::words;
+use crate::judge::Model;
 use crate::systems::{Look, entry};
 use crate::view::cluster::{Chip, ClusterInput, draw_chips, run_scene};
+use crate::view::history::{HistoryView, Position};
 use crate::view::islands::islands_of;
 use crate::view::report::Speech;
 use crate::view::space_time;
@@ -23,12 +25,25 @@ impl Playback {
     pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         match view {
             "cluster" => Some(self.cluster(options)),
+            "history" if self.session.run().info().views.contains(&view) => {
+                Some(self.history_scene(Model::Linearizable, Position::Evidence, options))
+            }
             "space-time" => Some(self.space_time_scene(&space_time::Look::plain(options))),
             _ => {
                 let own = entry(self.speech.names.system)?.views.iter().find(|own| own.id == view)?;
                 Some(self.beneath_chips(options, |options| (own.draw)(&self.look(options))))
             }
         }
+    }
+
+    /// The history up to the cursor, judged by one model.
+    pub fn history(&self, model: Model) -> HistoryView<'_> {
+        HistoryView::of_run(self.session.run(), model, self.playing, self.speech.lang)
+    }
+
+    /// The History view for any model and position.
+    pub fn history_scene(&self, model: Model, position: Position, options: &ViewOptions) -> Scene {
+        self.beneath_chips(options, |options| self.history(model).scene(position, options))
     }
 
     fn look<'a>(&'a self, options: &'a ViewOptions) -> Look<'a> {

@@ -1,0 +1,88 @@
+//! The history of a run up to its cursor.
+
+use super::file::Ranks;
+use super::{Finding, HistoryView, Judged, Position, Source, StandingRow};
+use crate::contract::consistency::Consistency;
+use crate::contract::keys;
+use crate::contract::run::Run;
+use crate::drawing::words::{self, Lang};
+use crate::judge::{History, Judgment, Labels, Model, Operation, Standing};
+use crate::sim::naming::NodeNames;
+use std::cell::OnceCell;
+use std::sync::LazyLock;
+
+/// Finding the order takes a pass over the whole history, so a longer run is numbered only while it is paused.
+const NUMBERED_WHILE_PLAYING: usize = 2_000;
+
+static EMPTY: LazyLock<Judged> = LazyLock::new(|| {
+    Judged::new(History::default(), Labels::default(), Model::Linearizable, Judgment::Passes { order: Vec::new() })
+});
+
+struct Live<'a> {
+    consistency: &'a Consistency,
+    names: NodeNames,
+    /// `None` if operations are not numbered.
+    ranks: Option<OnceCell<Ranks>>,
+}
+
+/// How a run stands with each model, strongest first. Empty if the system has no History view.
+pub fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
+    let models = Model::ALL.into_iter().filter(|_| run.info().views.contains(&"history"));
+    models.map(|model| HistoryView::of_run(run, model, false, lang).standing()).collect()
+}
+
+impl<'a> HistoryView<'a> {
+    /// The view of a run.
+    pub fn of_run(run: &'a dyn Run, model: Model, playing: bool, lang: Lang) -> HistoryView<'a> {
+        let Some(consistency) = run.consistency() else {
+            return HistoryView { model, finding: Finding::Unjudged, ..EMPTY.view(lang) };
+        };
+        let (monitor, system) = (consistency.monitor(), run.info().id);
+        let count = monitor.operations().len();
+        let finding = match monitor.standing(model) {
+            Standing::Passes if consistency.is_complete() => Finding::Passes,
+            Standing::Passes => Finding::PassesUpTo(count as u32),
+            Standing::PassesUpTo(count) => Finding::PassesUpTo(*count),
+            Standing::Violated(evidence) => Finding::Violated(evidence),
+            Standing::Unknown(reason) => Finding::Unknown(*reason),
+        };
+        let ordered = matches!(monitor.standing(Model::Linearizable), Standing::Passes);
+        let ranks = (ordered && (!playing || count <= NUMBERED_WHILE_PLAYING)).then(OnceCell::new);
+        let implies = |promise: &Model| *promise == model || (*promise <= Model::Causal && *promise < model);
+        let promised = consistency.promised().iter().any(implies);
+        HistoryView {
+            source: Box::new(Live { consistency, names: run.naming(), ranks }),
+            model,
+            finding,
+            unpromised_by: (!promised).then(|| words::name(lang, &format!("system.{system}"), system)),
+            home: Position::UpTo(u32::MAX),
+            lang,
+        }
+    }
+}
+
+impl Source for Live<'_> {
+    fn count(&self) -> u32 {
+        self.consistency.monitor().operations().len() as u32
+    }
+
+    fn operation(&self, index: u32) -> &Operation {
+        &self.consistency.monitor().operations()[index as usize]
+    }
+
+    fn client(&self, lang: Lang, client: u32) -> String {
+        words::node_name(lang, self.consistency.client(client), self.names)
+    }
+
+    fn key(&self, key: u32) -> Option<String> {
+        Some(keys::name(key.into()))
+    }
+
+    fn time_us(&self, moment: u32) -> Option<u64> {
+        self.consistency.moments().get(moment as usize).map(|moment| moment.at_us)
+    }
+
+    fn rank(&self, index: u32) -> Option<u32> {
+        self.ranks.as_ref()?.get_or_init(|| Ranks::new(&self.consistency.monitor().order())).get(index)
+    }
+}

@@ -1,0 +1,217 @@
+//! Reads a history file in chunks, judges it and draws it.
+
+use super::answers::{Fallible, answer, row};
+use super::arguments::{Arguments, WHOLE_MAX, is_absent};
+use super::foreign::chunk;
+use super::lab_drawing::{Picture, view_options};
+use super::lab_history::{HistoryLook, model_of};
+use super::panic;
+use crate::drawing::layout::Naming;
+use crate::drawing::svg::to_svg;
+use crate::drawing::words::Lang;
+use crate::judge::{Budget, DataType, History, Labels, judge};
+use crate::scenario::foreign::Finding;
+use crate::scenario::histories::{Limits, Options, Reader, looks_like_history};
+use crate::view::history::{HistoryView, Judged};
+use crate::view::problem::Problem;
+use crate::view::trace_report::FindingRow;
+use serde::Serialize;
+use std::cell::RefCell;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+const DATA_TYPES: [(&str, DataType); 5] = [
+    ("register", DataType::Register),
+    ("counter", DataType::Counter),
+    ("queue", DataType::Queue),
+    ("set", DataType::Set),
+    ("lock", DataType::Lock),
+];
+
+/// A history that another system recorded. `begin`, `push` its bytes, `finish`, `judge`; then it can be drawn.
+#[wasm_bindgen]
+pub struct HistoryFile {
+    state: RefCell<State>,
+    lang: Lang,
+}
+
+#[derive(Default)]
+enum State {
+    Reading(Box<Reader>),
+    Unusable(Finding),
+    Read(History, Labels),
+    Judged(Judged),
+    #[default]
+    Freed,
+}
+
+#[derive(Serialize)]
+struct Contents {
+    data_type: Option<&'static str>,
+    findings: Vec<FindingRow>,
+}
+
+/// The error for a call at the wrong step.
+fn out_of_turn(read: Arguments) -> Problem {
+    read.problem("history-step", "", &[])
+}
+
+#[wasm_bindgen]
+impl HistoryFile {
+    /// Whether a file that starts with these bytes is a history.
+    pub fn recognizes(#[wasm_bindgen(unchecked_param_type = "Uint8Array")] start: JsValue) -> bool {
+        chunk(Arguments { lang: Lang::En }, &start).is_ok_and(|start| looks_like_history(&start))
+    }
+
+    /// Begins to read a file.
+    #[wasm_bindgen(unchecked_return_type = "Result<HistoryFile>")]
+    pub fn begin(#[wasm_bindgen(unchecked_optional_param_type = "HistoryOptions")] options: JsValue) -> JsValue {
+        answer(HistoryFile::open(&options).map(JsValue::from))
+    }
+
+    /// Takes the next bytes, 4 MB at most. The value is false once the file is unusable; `finish` then says why.
+    #[wasm_bindgen(unchecked_return_type = "Result<boolean>")]
+    pub fn push(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] bytes: JsValue) -> JsValue {
+        answer(self.with(|state, read| {
+            match state {
+                State::Reading(reader) => {
+                    if let Err(finding) = reader.push(&chunk(read, &bytes)?) {
+                        *state = State::Unusable(finding);
+                    }
+                }
+                State::Unusable(_) => {}
+                _ => return Err(out_of_turn(read)),
+            }
+            Ok(matches!(state, State::Reading(_)).into())
+        }))
+    }
+
+    /// The file ends here.
+    #[wasm_bindgen(unchecked_return_type = "Result<HistoryContents>")]
+    pub fn finish(&self) -> JsValue {
+        answer(self.with(|state, read| {
+            let loaded = match std::mem::take(state) {
+                State::Reading(reader) => reader.finish(),
+                State::Unusable(finding) => Err(finding),
+                other => {
+                    *state = other;
+                    return Err(out_of_turn(read));
+                }
+            };
+            let (data_type, findings) = match loaded {
+                Ok(loaded) => {
+                    *state = State::Read(loaded.history, loaded.labels);
+                    (DATA_TYPES.iter().find(|(_, each)| *each == loaded.data_type).map(|(name, _)| *name), loaded.notices)
+                }
+                Err(finding) => {
+                    *state = State::Unusable(finding.clone());
+                    (None, vec![finding])
+                }
+            };
+            Ok(row(&Contents { data_type, findings: findings.iter().map(|each| FindingRow::new(read.lang, each)).collect() }))
+        }))
+    }
+
+    /// Judges the history, and can be called again. It blocks: the default budget of 400 million steps can take a few seconds.
+    #[wasm_bindgen(unchecked_return_type = "Result<HistoryReport>")]
+    pub fn judge(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "{ model?: ConsistencyModel, steps?: number }")] options: JsValue,
+    ) -> JsValue {
+        answer(self.with(|state, read| {
+            let model = model_of(read, &options, "options")?;
+            let steps = read.property(&options, "steps", "options")?;
+            let steps = read.whole_or(&steps, "options.steps", WHOLE_MAX, Budget::default().steps)?;
+            let (history, labels) = match std::mem::take(state) {
+                State::Read(history, labels) => (history, labels),
+                State::Judged(judged) => judged.into_parts(),
+                other => {
+                    *state = other;
+                    return Err(out_of_turn(read));
+                }
+            };
+            let judgment = judge(&history, model, Budget { steps });
+            let judged = Judged::new(history, labels, model, judgment);
+            let report = row(&judged.report(read.lang));
+            *state = State::Judged(judged);
+            Ok(report)
+        }))
+    }
+
+    /// Paints the last judgment onto a canvas, whose bitmap is made to fit.
+    #[wasm_bindgen(unchecked_return_type = "Result<null>")]
+    pub fn paint(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "HTMLCanvasElement")] canvas: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
+    ) -> JsValue {
+        let painted =
+            self.picture(&options, Naming::None).and_then(|picture| picture.paint(Arguments { lang: self.lang }, &canvas));
+        answer(painted.map(|()| JsValue::NULL))
+    }
+
+    /// The last judgment as SVG.
+    #[wasm_bindgen(unchecked_return_type = "Result<string>")]
+    pub fn svg(&self, #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue) -> JsValue {
+        answer(self.picture(&options, Naming::Full).map(|picture| to_svg(&picture.scene, picture.theme.palette()).into()))
+    }
+
+    /// The operations that are drawn with these options and `lanes_only`.
+    #[wasm_bindgen(unchecked_return_type = "Result<HistoryPage>")]
+    pub fn page(&self, #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue) -> JsValue {
+        answer(self.view(|view, read| {
+            let (size, ..) = view_options(read, &options, Naming::None)?;
+            Ok(row(&view.page(HistoryLook::read(read, &options)?.position, &size)))
+        }))
+    }
+
+    /// Frees the history's memory.
+    pub fn free(&self) {
+        if let Ok(mut state) = self.state.try_borrow_mut() {
+            *state = State::Freed;
+        }
+    }
+}
+
+impl HistoryFile {
+    fn open(options: &JsValue) -> Fallible<HistoryFile> {
+        let read = Arguments { lang: Lang::En };
+        if panic::stopped() {
+            return Err(read.problem("stopped", "", &[]));
+        }
+        let option = |key: &str| read.property(options, key, "options");
+        let lang = read.lang(&option("lang")?, "options.lang")?;
+        let name = option("data_type")?;
+        let data_type = if is_absent(&name) { None } else { Some(read.choice(&name, "options.data_type", &DATA_TYPES)?) };
+        let initial = read.text_or_none(&option("initial")?, "options.initial")?;
+        let reader = Reader::new(Options { data_type, initial, limits: Limits::PAGE, ..Options::default() });
+        Ok(HistoryFile { state: RefCell::new(State::Reading(Box::new(reader))), lang })
+    }
+
+    fn with<T>(&self, work: impl FnOnce(&mut State, Arguments) -> Fallible<T>) -> Fallible<T> {
+        let read = Arguments { lang: self.lang };
+        if panic::stopped() {
+            return Err(read.problem("stopped", "", &[]));
+        }
+        match self.state.try_borrow_mut().as_deref_mut() {
+            Err(_) => Err(read.problem("busy", "", &[])),
+            Ok(State::Freed) => Err(read.problem("freed", "", &[])),
+            Ok(state) => work(state, read),
+        }
+    }
+
+    fn view<T>(&self, work: impl FnOnce(HistoryView<'_>, Arguments) -> Fallible<T>) -> Fallible<T> {
+        self.with(|state, read| match state {
+            State::Judged(judged) => work(judged.view(read.lang), read),
+            _ => Err(out_of_turn(read)),
+        })
+    }
+
+    fn picture(&self, options: &JsValue, naming: Naming) -> Fallible<Picture> {
+        self.view(|view, read| {
+            let (look, (options, theme, dpr)) = (HistoryLook::read(read, options)?, view_options(read, options, naming)?);
+            let scene = if look.lanes_only { view.lanes(look.position, &options) } else { view.scene(look.position, &options) };
+            Ok(Picture { scene, theme, dpr })
+        })
+    }
+}

@@ -1,0 +1,172 @@
+/** `<netsplit-history-file>`: reads a history file in chunks, judges it, and shows the result in a dialog. */
+
+import type { App } from "../app/app.ts";
+import type { ConsistencyModel, DataType, HistoryContents, HistoryFile, Result } from "../netsplit.js";
+import { findings } from "../traces/open.ts";
+import { manualLink, openDialog } from "../ui/dialog.ts";
+import { h } from "../ui/dom.ts";
+import { field, select } from "../ui/fields.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { count, refusal } from "../ui/words.ts";
+import { Lanes } from "./lanes.ts";
+import { drawVerdict, modelNames } from "./verdict.ts";
+
+/** Chunk size in bytes. */
+const CHUNK = 1 << 19;
+/** Search budgets. The page does not respond during a search, so the first one is short. */
+const STEPS = { first: 10_000_000, longer: 400_000_000 };
+
+/** A stale read: sequentially consistent, but not linearizable. */
+const EXAMPLE = `{:process 1, :type :invoke, :f :write, :value 1}
+{:process 2, :type :invoke, :f :read, :value nil}
+{:process 1, :type :ok, :f :write, :value 1}
+{:process 2, :type :ok, :f :read, :value 1}
+{:process 3, :type :invoke, :f :write, :value 3}
+{:process 1, :type :invoke, :f :write, :value 2}
+{:process 3, :type :fail, :f :write, :value 3}
+{:process 1, :type :ok, :f :write, :value 2}
+{:process 3, :type :invoke, :f :write, :value 4}
+{:process 2, :type :invoke, :f :read, :value nil}
+{:process 2, :type :ok, :f :read, :value 1}
+{:process 3, :type :info, :f :write, :value 4}
+`;
+
+const chunkAt = async (file: Blob, at: number) => new Uint8Array(await file.slice(at, at + CHUNK).arrayBuffer());
+
+/** Resolves after the browser has shown pending changes. */
+const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+
+/** Files can be chosen while the wasm is still loading. */
+async function coreOf(app: App) {
+  while (!app.wasm.core && !app.run.failure) await painted();
+  return app.wasm.core;
+}
+
+function unwrap<T>(result: Result<T>) {
+  if (result.ok) return result.value;
+  throw new Error(refusal(result.error));
+}
+
+export const isHistory = async (app: App, file: Blob) => (await coreOf(app))?.isHistory(await chunkAt(file, 0)) ?? false;
+
+export function openHistory(file: Blob, name: string) {
+  openDialog(t("History: {file}", { file: name }), () => [new FileHistory(file)]);
+}
+
+export const openExampleHistory = () => openHistory(new Blob([EXAMPLE]), t("a stale read"));
+
+class FileHistory extends Part {
+  #model = select("model", Object.entries(modelNames()));
+  #type = select("type", [
+    ["", t("Detect")],
+    ["register", t("Register or map")],
+    ["counter", t("Counter")],
+    ["queue", t("Queue")],
+    ["set", t("Set of elements")],
+    ["lock", t("Lock")],
+  ]);
+  #initial = h("input", { spellcheck: "false", autocapitalize: "off", autocomplete: "off", onchange: () => void this.#load() });
+  #verdict = h("p", { class: "history-verdict", role: "status", tabindex: -1 });
+  #progress = h("progress", { "aria-label": t("Reading the file…") });
+  #longer = h("button", { type: "button", hidden: true, onclick: () => this.#searchLonger() }, t("Search longer"));
+  #lanes = new Lanes();
+  #evidence = h("ul", { class: "history-evidence" });
+  #findings = h("div");
+  /** The history that is being read or shown. */
+  #history: HistoryFile | null = null;
+  #usable = false;
+
+  constructor(private readonly file: Blob) {
+    super();
+  }
+
+  setUp() {
+    this.#model.onchange = () => void this.#judge(STEPS.first);
+    this.#type.onchange = () => void this.#load();
+    const fields = [
+      field(t("Consistency model"), this.#model),
+      field(t("Data type"), this.#type),
+      field(t("Initial value"), this.#initial),
+    ];
+    this.append(h("div", { class: "history-fields" }, fields), this.#verdict, this.#progress, this.#longer, this.#lanes);
+    this.append(
+      this.#evidence,
+      this.#findings,
+      h("p", { class: "manual" }, manualLink("histories", t("History formats and models"))),
+    );
+    // The element cannot reach the App once it is removed.
+    const { app } = this;
+    this.closest("dialog")?.addEventListener("close", () => this.#release(app));
+    void this.#load();
+  }
+
+  #release(app: App) {
+    // If the lab has crashed, the memory is already gone.
+    if (!app.run.failure) this.#history?.free();
+    this.#history = null;
+    this.#usable = false;
+  }
+
+  async #load() {
+    this.#lanes.show(null);
+    this.#longer.hidden = true;
+    for (const list of [this.#evidence, this.#findings]) list.replaceChildren();
+    drawVerdict(this.#verdict, t("Reading the file…"));
+    Object.assign(this.#progress, { hidden: false, max: this.file.size || 1, value: 0 });
+    const contents = await this.#read().catch((error: Error) => error.message);
+    if (contents === null) return;
+    this.#progress.hidden = true;
+    if (typeof contents === "string") return drawVerdict(this.#verdict, contents);
+    if (contents.findings.length > 0) this.#findings.append(findings(contents.findings));
+    if (!contents.data_type) return drawVerdict(this.#verdict, t("This history cannot be checked."));
+    this.#type.value = contents.data_type;
+    this.#usable = true;
+    await this.#judge(STEPS.first);
+  }
+
+  /** Null if the dialog was closed or another reading began. */
+  async #read(): Promise<HistoryContents | null> {
+    const core = await coreOf(this.app);
+    if (!core || !this.isConnected) return null;
+    this.#release(this.app);
+    const data_type = (this.#type.value || null) as DataType | null;
+    const history = unwrap(core.beginHistory({ data_type, initial: this.#initial.value.trim() || null }));
+    this.#history = history;
+    for (let at = 0; at < this.file.size; at += CHUNK) {
+      const chunk = await chunkAt(this.file, at);
+      if (history !== this.#history) return null;
+      if (!unwrap(history.push(chunk))) break;
+      this.#progress.value = at;
+    }
+    return unwrap(history.finish());
+  }
+
+  #searchLonger() {
+    this.#verdict.focus();
+    void this.#judge(STEPS.longer);
+  }
+
+  async #judge(steps: number) {
+    const history = this.#history;
+    if (!history || !this.#usable) return;
+    this.#longer.hidden = true;
+    drawVerdict(this.#verdict, t("Checking…"));
+    await painted();
+    if (history !== this.#history) return;
+    const report = unwrap(history.judge({ model: this.#model.value as ConsistencyModel, steps }));
+    drawVerdict(this.#verdict, report);
+    this.#longer.hidden = steps === STEPS.longer || (!report.exhausted && report.minimal);
+    const lines = [...report.sources, ...report.evidence].map(({ text }) => text);
+    if (report.unlisted > 0) lines.push(t("{n} more are not listed.", { n: count(report.unlisted) }));
+    if (!report.minimal) lines.push(t("Fewer operations may be enough to show the contradiction."));
+    this.#evidence.replaceChildren(...lines.map((line) => h("li", null, line)));
+    this.#lanes.show({
+      view: { history: {} },
+      paint: (canvas, options) => history.paint(canvas, options),
+      page: (options) => history.page(options),
+      hasEvidence: () => report.status === "violated",
+    });
+  }
+}
+customElements.define("netsplit-history-file", FileHistory);

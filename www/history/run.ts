@@ -1,0 +1,92 @@
+/** `<netsplit-history>`: the History view of the open run, with its standing under each consistency model. */
+
+import type { ConsistencyModel, StandingRow } from "../netsplit.js";
+import { h, redraw } from "../ui/dom.ts";
+import { verdictIcon } from "../ui/icons.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { Lanes } from "./lanes.ts";
+import { capital, drawVerdict, modelNames } from "./verdict.ts";
+
+class RunHistory extends Part {
+  #models = h("div", { class: "history-models", role: "group", "aria-label": t("Consistency model") });
+  #verdict = h("p", { class: "history-verdict" });
+  #chips = h("div", { class: "history-chips" });
+  #lanes = new Lanes();
+  #standing: StandingRow | undefined;
+
+  /** Whether it shows the compared branch. */
+  get #there() {
+    return this.closest("[data-there]") !== null;
+  }
+
+  setUp() {
+    this.append(this.#chips, this.#models, this.#verdict, this.#lanes);
+    const there = this.#there;
+    this.#lanes.show({
+      view: this.app.look.sight,
+      paint: (canvas, options) => this.app.lab?.paint(canvas, "history", { ...options, there }),
+      page: (options) => this.app.lab?.historyPage({ ...options, there }),
+      hasEvidence: () => this.#standing?.status === "violated",
+    });
+    this.on(["moment"], () => this.#lanes.paint());
+    this.on(["open", "moment", "look"], () => this.#draw(), { slow: true });
+    this.#draw();
+  }
+
+  #draw() {
+    const standings = this.app.lab?.standings({ there: this.#there }) ?? [];
+    this.#standing = standings.find(({ model }) => model === this.app.look.sight.history.model) ?? standings[0];
+    this.#drawChips();
+    this.#drawModels(standings);
+    drawVerdict(this.#verdict, this.#standing ?? "");
+    this.#lanes.draw();
+  }
+
+  /** What the other views draw as chips. */
+  #drawChips() {
+    const differs = this.app.run.provenance?.matches === false;
+    const rules = this.#there ? "" : (this.app.run.system?.broken ?? []).map(({ name }) => name).join(", ");
+    const onclick = () => this.app.look.openPanel("rules");
+    redraw(this.#chips, [differs, rules], () => [
+      differs && h("strong", { "data-broken": true }, t("This run differs from the shared run.")),
+      rules !== "" && h("button", { type: "button", onclick }, t("Broken rule: {rule}.", { rule: rules })),
+    ]);
+  }
+
+  /** Buttons for a wide stage and a list for a narrow one. */
+  #drawModels(standings: StandingRow[]) {
+    const chosen = this.#standing?.model;
+    const choose = (model: ConsistencyModel) => {
+      this.app.look.sight.history = { model };
+      this.app.changed("look");
+    };
+    redraw(this.#models, [chosen, standings.map(({ verdict }) => verdict)], () => [
+      standings.map(({ model, status, promised, verdict }) =>
+        h(
+          "button",
+          {
+            type: "button",
+            key: model,
+            title: capital(verdict),
+            "aria-pressed": String(model === chosen),
+            "data-measured": !promised,
+            onclick: () => choose(model),
+          },
+          verdictIcon(status === "passes" ? "holds" : status),
+          modelNames()[model],
+        ),
+      ),
+      h(
+        "select",
+        {
+          key: "list",
+          "aria-label": t("Consistency model"),
+          onchange: ({ target }: Event) => choose((target as HTMLSelectElement).value as ConsistencyModel),
+        },
+        standings.map(({ model, verdict }) => h("option", { value: model, selected: model === chosen }, capital(verdict))),
+      ),
+    ]);
+  }
+}
+customElements.define("netsplit-history", RunHistory);
