@@ -14,7 +14,7 @@ use netsplit::view::playback::{Goals, Playback};
 const PARTITION: &str = "raft/minority-partition";
 
 /// A scenario at a time, with extra faults at 600 ms.
-fn run(id: &str, at_ms: u64, faults: &[Action]) -> Playback {
+pub(super) fn run(id: &str, at_ms: u64, faults: &[Action]) -> Playback {
     let scenario = library::find(id).expect("the scenario exists");
     let mut plan =
         compile(scenario, netsplit::systems::info(&scenario.system).expect("its system exists")).expect("it compiles").plan;

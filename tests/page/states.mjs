@@ -106,6 +106,26 @@ export const states = [
     },
     leave: (page) => closeDialog(page, "Send a request"),
   },
+  {
+    name: "dialog history",
+    enter: async (page) => {
+      await page.getByRole("button", { name: "Scenarios", exact: true }).click();
+      await page.getByRole("button", { name: "Check an example history" }).click();
+      await page.locator("netsplit-lanes li").first().waitFor();
+    },
+    leave: (page) => closeDialog(page, "History: a stale read"),
+  },
+  {
+    name: "history",
+    enter: async (page) => {
+      await page.getByRole("tab", { name: "History" }).click();
+      await page.locator("netsplit-lanes li").first().waitFor();
+    },
+    leave: async (page) => {
+      await page.getByRole("tab", { name: "Cluster" }).click();
+      await page.locator("netsplit-history").waitFor({ state: "detached" });
+    },
+  },
   { name: "crashed", enter: nextStep },
   {
     name: "dialog why",
