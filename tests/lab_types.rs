@@ -4,6 +4,7 @@
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::words::Lang;
+use netsplit::judge::Model;
 use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, Generator, MessageAct, Plan, Selector};
 use netsplit::systems::open;
 use netsplit::timeline::{self, Session, Stop};
@@ -253,6 +254,10 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
             seen.all("LinkRow", &lab.links());
             seen.all("CutRow", &lab.cuts());
             seen.all("VerdictRow", &lab.verdicts());
+            let history = lab.history(Model::Linearizable);
+            seen.check("StandingRow", &history.standing());
+            seen.check("HistoryReport", &history.report());
+            seen.check("HistoryPage", &history.page(Default::default(), &ViewOptions::sized(400.0, 200.0)));
             seen.all("EnabledRow", &lab.enabled());
         }
         if let (Action::ResetChannels, Some(message)) = (&action, lab.messages().first()) {

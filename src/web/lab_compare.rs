@@ -3,6 +3,7 @@
 use super::answers::{answer, row};
 use super::arguments::{WHOLE_MAX, is_absent};
 use super::lab::{Lab, packed, with};
+use super::lab_drawing::{Picture, view_options};
 use super::promises::promise;
 use crate::base::Level;
 use crate::drawing::layout::Naming;
@@ -114,7 +115,7 @@ impl Lab {
             let seen = opened.playback.glance(branch, |lab| (lab.scene("cluster", &view), lab.recent(Level::Story, 1).pop()));
             let (scene, latest) = seen.map_err(|error| opened.problem(&error))?;
             if let Some(scene) = scene {
-                super::lab_drawing::Picture { scene, theme, dpr }.paint(read, &canvas)?;
+                Picture { scene, theme, dpr }.paint(read, &canvas)?;
             }
             Ok(row(&GlanceRow { latest }))
         }))
