@@ -184,7 +184,9 @@ impl HistoryFile {
         let name = option("data_type")?;
         let data_type = if is_absent(&name) { None } else { Some(read.choice(&name, "options.data_type", &DATA_TYPES)?) };
         let initial = read.text_or_none(&option("initial")?, "options.initial")?;
-        let reader = Reader::new(Options { data_type, initial, limits: Limits::PAGE, ..Options::default() });
+        let keyed = read.flag_or_not(&option("keyed")?, "options.keyed")?;
+        let by_time = read.flag_or_not(&option("by_time")?, "options.by_time")?;
+        let reader = Reader::new(Options { data_type, keyed, initial, by_time, limits: Limits::PAGE });
         Ok(HistoryFile { state: RefCell::new(State::Reading(Box::new(reader))), lang })
     }
 

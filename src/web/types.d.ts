@@ -511,6 +511,10 @@ export interface HistoryOptions {
   data_type?: DataType | null;
   /** The content of every key at the start, written as in the file. */
   initial?: string | null;
+  /** Written pairs are `[key value]`, even if no read names its key in the call. */
+  keyed?: boolean;
+  /** Orders calls and answers by their times instead of their lines. */
+  by_time?: boolean;
   lang?: Lang;
 }
 export interface HistoryContents {

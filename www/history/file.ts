@@ -60,7 +60,8 @@ class FileHistory extends Part {
   #model = select("model", Object.entries(modelNames()));
   #type = select("type", [
     ["", t("Detect")],
-    ["register", t("Register or map")],
+    ["register", t("Register")],
+    ["keyed", t("Key-value map")],
     ["counter", t("Counter")],
     ["queue", t("Queue")],
     ["set", t("Set of elements")],
@@ -120,7 +121,7 @@ class FileHistory extends Part {
     if (typeof contents === "string") return drawVerdict(this.#verdict, contents);
     if (contents.findings.length > 0) this.#findings.append(findings(contents.findings));
     if (!contents.data_type) return drawVerdict(this.#verdict, t("This history cannot be checked."));
-    this.#type.value = contents.data_type;
+    this.#type.value ||= contents.data_type;
     this.#usable = true;
     await this.#judge(STEPS.first);
   }
@@ -130,8 +131,9 @@ class FileHistory extends Part {
     const core = await coreOf(this.app);
     if (!core || !this.isConnected) return null;
     this.#release(this.app);
-    const data_type = (this.#type.value || null) as DataType | null;
-    const history = unwrap(core.beginHistory({ data_type, initial: this.#initial.value.trim() || null }));
+    const keyed = this.#type.value === "keyed";
+    const data_type = (keyed ? "register" : this.#type.value || null) as DataType | null;
+    const history = unwrap(core.beginHistory({ data_type, keyed, initial: this.#initial.value.trim() || null }));
     this.#history = history;
     for (let at = 0; at < this.file.size; at += CHUNK) {
       const chunk = await chunkAt(this.file, at);

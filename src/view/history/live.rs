@@ -75,7 +75,7 @@ impl Source for Live<'_> {
     }
 
     fn key(&self, key: u32) -> Option<String> {
-        Some(keys::name(key.into()))
+        Some(keys::name(key))
     }
 
     fn time_us(&self, moment: u32) -> Option<u64> {
