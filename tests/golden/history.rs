@@ -67,7 +67,7 @@ linearizable: 2 read 7, 1 write 7
 linearizable: 1 write 1, 1 write 2, 2 cas 1
     Client 2's “cas 1 → 9” contradicts client 1's “write 2”, which finished earlier.
 linearizable: 3 acquire, 3 release, 1 acquire, 2 acquire
-    Client 2 acquired the lock while client 1 still held it.
+    Client 2 acquired the lock, although client 1 had acquired it earlier and not released it.
 linearizable: 1 release
     Client 1 released a lock that no client held.
 linearizable: 1 enqueue 1, 2 dequeue 1, 3 dequeue 1

@@ -80,8 +80,8 @@ test("a file that is cut off is refused with line and column", async (t) => {
 test("a hard history is unknown at first, and a longer search decides it", async (t) => {
   const { page } = await lab.visit(t, calm);
   // No subset of even additions gives an odd sum.
-  const additions = (type) => many(18, (n) => line(n, type, "add", 2 << n));
-  await drop(page, additions("invoke") + done(99, "read", (2 << 18) - 3) + additions("ok"));
+  const additions = (type) => many(14, (n) => line(n, type, "add", 2 << n));
+  await drop(page, additions("invoke") + done(99, "read", (2 << 14) - 3) + additions("ok"));
   await verdict(page, "Linearizability: unknown.");
   await page.getByRole("button", { name: "Search longer" }).click();
   await verdict(page, "Not linearizable.");

@@ -80,10 +80,17 @@ export class Lanes extends Part {
     return this.#page.shown.at(-1)?.index ?? 0;
   }
 
+  /** Whether operations between the visible ones are left out, as they can be around evidence. */
+  get #hasGaps() {
+    return this.#page.shown.length <= this.#last - this.#first;
+  }
+
   #render() {
     const { operations, caption, shown, boxes } = this.#page;
     const selected = shown.find(({ index }) => index === this.#selected);
-    const atEnd = this.#last >= operations - 1;
+    // From evidence with gaps, both buttons lead to the neighbors of its last operation.
+    const [earlier, later] = this.#hasGaps ? [this.#last, this.#last] : [this.#first - 1, this.#last + 1];
+    const atEnd = later >= operations;
     const options = shown.map(
       ({ index, text }) => html`
         <li role="option" id="${this.#id}-${index}" aria-selected=${index === this.#selected} aria-posinset=${index + 1}
@@ -98,13 +105,13 @@ export class Lanes extends Part {
             aria-activedescendant=${selected ? `${this.#id}-${selected.index}` : nothing}>${options}</ul>
         </div>
         <p class="muted">${selected?.text ?? caption}</p>
-        <div class="lanes-controls" ?data-idle=${shown.length === operations}>
-          <button type="button" aria-label=${t("Earlier operations")} aria-disabled=${this.#first === 0}
-            @click=${() => this.#move({ up_to: Math.max(0, this.#first - 1) })}>‹</button>
+        <div class="lanes-controls" ?hidden=${shown.length === operations}>
+          <button type="button" aria-label=${t("Earlier operations")} aria-disabled=${earlier < 0}
+            @click=${() => this.#move({ up_to: Math.max(0, earlier) })}>‹</button>
           <input type="range" max=${Math.max(0, operations - 1)} .value=${live(String(atEnd ? this.#last : this.#first))}
             aria-label=${t("Position in the history")} aria-valuetext=${caption} @input=${this.#slide} @keydown=${this.#slideKey} />
           <button type="button" aria-label=${t("Later operations")} aria-disabled=${atEnd}
-            @click=${() => this.#moveTo(this.#last + 1)}>›</button>
+            @click=${() => this.#moveTo(later)}>›</button>
           <button type="button" ?hidden=${!this.#subject?.hasEvidence()} @click=${() => this.#move({})}>${t("Evidence")}</button>
         </div>`,
       this,
@@ -180,6 +187,7 @@ export class Lanes extends Part {
     }[event.key];
     if (to === undefined) return;
     event.preventDefault();
+    if (event.key === "Home" || event.key === "End") this.#moveTo(to);
     this.#select(Math.max(0, Math.min(operations - 1, to)));
   }
 }

@@ -85,7 +85,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("judge.flip", "Reads returned {what}, then {value}, then {what} again, which no order of the writes explains."),
     ("judge.write-order", "{client} read {seen} and then {what}, although {other} wrote {value} before {seen}."),
     ("judge.read-order", "{client} read {seen} and then {what}, although {other} had read {value} before writing {seen}."),
-    ("judge.acquired-twice", "{client} acquired the lock while {other} still held it."),
+    ("judge.acquired-twice", "{client} acquired the lock, although {other} had acquired it {when} and not released it."),
     ("judge.acquired", "The lock was acquired {n} times, by {clients}, with too few releases in between."),
     ("judge.not-held", "{client} released a lock that no client held."),
     ("judge.dequeued-twice", "The value {what} was dequeued twice, by {clients}, but the queue held it only once."),
