@@ -57,6 +57,17 @@ fn the_same_run_has_the_same_fingerprint_and_another_seed_another() {
 }
 
 #[test]
+fn a_run_reports_promised_and_measured_consistency() {
+    let mut told = lines(&["run", "raft/local-leader-read", "--json"]);
+    let models = told.pop().expect("a summary")["consistency"].take();
+    assert_eq!([&models[0]["status"], &models[1]["model"], &models[1]["status"]], ["violated", "sequential", "passes"]);
+    let violated: Vec<_> = told.iter().filter(|line| line["status"] == "violated").map(|line| &line["property"]).collect();
+    assert_eq!(violated, ["linearizable"]);
+    let text = String::from_utf8(netsplit(&["run", "lock/half-quorum"]).stdout).expect("UTF-8");
+    assert!(text.contains("measured  not linearizable; ") && !text.contains("Linearizability is violated"), "{text}");
+}
+
+#[test]
 fn a_run_is_told_in_german_too() {
     let output = netsplit(&["run", "raft/first-election", "--lang", "de"]);
     let text = String::from_utf8_lossy(&output.stdout);

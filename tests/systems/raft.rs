@@ -486,7 +486,8 @@ fn what_was_not_checked_is_unknown() {
     step(&mut run, 16 * SECOND);
     for verdict in run.verdicts() {
         assert_eq!(verdict.status, Status::Unknown);
-        assert_eq!(verdict.note.kind.key, format!("raft.{}.unknown", verdict.property));
+        let own = format!("raft.{}.unknown", verdict.property);
+        assert_eq!(verdict.note.kind.key, if verdict.property == "linearizable" { "verdict.unchecked" } else { &own });
         assert!(verdict.note.args[0] > 0, "the number of events that went by");
     }
 }

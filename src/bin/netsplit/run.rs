@@ -6,11 +6,13 @@ use netsplit::base::{EventId, Level, Note};
 use netsplit::contract::inspect::NodeBefore;
 use netsplit::contract::run::Run;
 use netsplit::drawing::words::{Lang, Names};
+use netsplit::judge::Model;
 use netsplit::scenario::foreign::Trace;
 use netsplit::scenario::{Compiled, Diagnostic, Link};
 use netsplit::sim::plan::Plan;
 use netsplit::sim::trace::{Event, Sink};
 use netsplit::timeline::Session;
+use netsplit::view::history::{HistoryView, StandingRow};
 use netsplit::view::playback::{Goals, Playback};
 use netsplit::view::report::{About, EventRow, Speech, VerdictRow, is_action};
 use netsplit::view::trace_report::Recorder;
@@ -77,6 +79,7 @@ struct Summary<'a> {
     events: u64,
     end_us: u64,
     fingerprint: String,
+    consistency: Vec<StandingRow>,
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
@@ -104,10 +107,11 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         let row = teller.speech.verdict(&verdict, &index);
         if arguments.json { json_line(out, &row)? } else { write_verdict(&row, out)? }
     }
-    let summary = summary(&scenario, &*run, end_us);
+    let summary = summary(&scenario, &*run, end_us, arguments.lang.lang);
     if arguments.json {
         json_line(out, &summary)?;
     } else {
+        write_measured(&*run, arguments.lang.lang, out)?;
         writeln!(out, "{} events in {}, seed {}", summary.events, seconds(end_us), summary.seed)?;
         writeln!(out, "fingerprint {}", run.run_fingerprint())?;
     }
@@ -178,9 +182,11 @@ fn follow(link: &Link, arguments: &Arguments, out: &mut impl Write) -> Done {
             events: cursor.event,
             end_us: cursor.at_us,
             fingerprint,
+            consistency: standings(playback.session().run(), arguments.lang.lang),
         };
         json_line(out, &summary)?;
     } else {
+        write_measured(playback.session().run(), arguments.lang.lang, out)?;
         writeln!(out, "{} events in {}, seed {}", cursor.event, seconds(cursor.at_us), link.plan.seed)?;
         writeln!(out, "fingerprint {fingerprint}")?;
     }
@@ -206,7 +212,23 @@ fn write_verdict(row: &VerdictRow, out: &mut impl Write) -> std::io::Result<()> 
     writeln!(out, "{:>9}  {}", row.status, row.text)
 }
 
-fn summary<'a>(scenario: &'a Compiled, run: &dyn Run, end_us: u64) -> Summary<'a> {
+/// Every consistency model; none if no operation was judged.
+fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
+    let judged = run.consistency().is_some_and(|consistency| !consistency.monitor().operations().is_empty());
+    Model::ALL.into_iter().filter(|_| judged).map(|model| HistoryView::of_run(run, model, false, lang).standing()).collect()
+}
+
+/// The models that have no verdict of their own.
+fn write_measured(run: &dyn Run, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
+    let verdicts = run.verdicts();
+    for row in standings(run, lang).iter().filter(|row| verdicts.iter().all(|verdict| verdict.property != row.model)) {
+        let reason = if row.status == "passes" { String::new() } else { format!(". {}", row.sentence) };
+        writeln!(out, "{:>9}  {}{reason}", "measured", row.verdict)?;
+    }
+    Ok(())
+}
+
+fn summary<'a>(scenario: &'a Compiled, run: &dyn Run, end_us: u64, lang: Lang) -> Summary<'a> {
     Summary {
         scenario: &scenario.lesson.id,
         system: &scenario.plan.system,
@@ -215,6 +237,7 @@ fn summary<'a>(scenario: &'a Compiled, run: &dyn Run, end_us: u64) -> Summary<'a
         events: run.executed(),
         end_us,
         fingerprint: run.run_fingerprint().to_string(),
+        consistency: standings(run, lang),
     }
 }
 

@@ -166,9 +166,10 @@ impl Consistency {
         self.violations.iter().find(|verdict| verdict.property == model.name())
     }
 
-    /// The calls and answers of the evidence. The first node is the client that was answered last.
+    /// The calls and answers of the evidence and its sources. The first node is the client that was answered last.
     fn witness(&self, evidence: &Evidence, event: &Event) -> Witness {
-        let operations = evidence.operations.iter().map(|index| &self.monitor.operations()[*index as usize]);
+        let operations =
+            evidence.sources.iter().chain(&evidence.operations).map(|index| &self.monitor.operations()[*index as usize]);
         let mut moments: Vec<u32> = operations.clone().flat_map(|operation| [operation.invoked, operation.returned]).collect();
         moments.sort_unstable();
         let moments = moments.into_iter().filter_map(|moment| self.moments.get(moment as usize));
