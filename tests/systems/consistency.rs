@@ -86,7 +86,8 @@ fn every_model_is_violated_by_a_broken_rule_and_passes_without_it() {
         ("register", stale(&[(2, "put x 2", S2), (1, "get x", S1)]), one.clone()),
         ("CAS register", retried(&["put x 1", "cas x 1 2"]), two.clone()),
         ("key-value map", stale(&[(2, "append y 2", S2), (3, "get x", S1), (3, "get y", S1)]), one.clone()),
-        ("counter", retried(&["add x 1", "add x 5", "sum x"]), two.clone()),
+        // No choice of these additions gives 11, so not even the weakest model explains the sum.
+        ("counter", retried(&["add x 1", "add x 5", "sum x"]), Model::ALL.to_vec()),
         ("queue", retried(&["enqueue x 1", "dequeue x"]), two.clone()),
         ("set", stale(&[(2, "insert y 2", S2), (1, "members y", S1)]), one),
         ("lock", scenario("lock/half-quorum"), two.clone()),
