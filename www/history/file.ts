@@ -32,6 +32,15 @@ const EXAMPLE = `{:process 1, :type :invoke, :f :write, :value 1}
 {:process 3, :type :info, :f :write, :value 4}
 `;
 
+const typeNames = (): Record<DataType | "keyed", string> => ({
+  register: t("Register"),
+  keyed: t("Key-value map"),
+  counter: t("Counter"),
+  queue: t("Queue"),
+  set: t("Set of elements"),
+  lock: t("Lock"),
+});
+
 const chunkAt = async (file: Blob, at: number) => new Uint8Array(await file.slice(at, at + CHUNK).arrayBuffer());
 
 /** Resolves after the browser has shown pending changes. */
@@ -58,15 +67,7 @@ export const openExampleHistory = () => openHistory(new Blob([EXAMPLE]), t("a st
 
 class FileHistory extends Part {
   #model = select("model", Object.entries(modelNames()));
-  #type = select("type", [
-    ["", t("Detect")],
-    ["register", t("Register")],
-    ["keyed", t("Key-value map")],
-    ["counter", t("Counter")],
-    ["queue", t("Queue")],
-    ["set", t("Set of elements")],
-    ["lock", t("Lock")],
-  ]);
+  #type = select("type", [["", t("Detect")], ...Object.entries(typeNames())]);
   #initial = h("input", { spellcheck: "false", autocapitalize: "off", autocomplete: "off", onchange: () => void this.#load() });
   #verdict = h("p", { class: "history-verdict", role: "status", tabindex: -1 });
   #progress = h("progress", { "aria-label": t("Reading the file…") });
