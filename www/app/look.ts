@@ -20,6 +20,8 @@ export type CutMode = {
 
 export class Look {
   view: ViewName = "cluster";
+  /** Set in an embed without tabs, where the reader could not return from another view. */
+  viewFixed = false;
   /** The selected item's id: `node:0`, `message:...`. */
   selected: string | null = null;
   hovered: string | null = null;
@@ -148,10 +150,12 @@ export class Look {
     const [first] = witness.nodes;
     if (first !== undefined) this.selected = `node:${first}`;
     this.sight.chosen = new Set(witness.nodes[1] === undefined ? [] : witness.nodes);
-    const standing = this.run
-      .need()
-      .standings()
-      .find(({ model }) => model === verdict.property);
+    const standing =
+      !this.viewFixed &&
+      this.run
+        .need()
+        .standings()
+        .find(({ model }) => model === verdict.property);
     if (standing) {
       this.view = "history";
       this.sight.history = { model: standing.model };

@@ -33,6 +33,7 @@ export async function openLab(options: EmbedOptions): Promise<App> {
   app.address.readElsewhere = NAMES;
   root.append(...regions(options));
   document.body.append(root);
+  app.look.viewFixed = !options.views;
   listenToKeys(app);
   prepareLongRuns(app);
   preparePrint(app);
