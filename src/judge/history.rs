@@ -103,6 +103,22 @@ pub enum DataType {
     Lock,
 }
 
+impl DataType {
+    /// Every data type.
+    pub const ALL: [DataType; 5] = [DataType::Register, DataType::Counter, DataType::Queue, DataType::Set, DataType::Lock];
+
+    /// Its name in options and reports.
+    pub fn name(self) -> &'static str {
+        match self {
+            DataType::Register => "register",
+            DataType::Counter => "counter",
+            DataType::Queue => "queue",
+            DataType::Set => "set",
+            DataType::Lock => "lock",
+        }
+    }
+}
+
 impl Call {
     /// The kind of object that has this call.
     pub fn data_type(&self) -> DataType {

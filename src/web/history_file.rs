@@ -20,14 +20,6 @@ use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-const DATA_TYPES: [(&str, DataType); 5] = [
-    ("register", DataType::Register),
-    ("counter", DataType::Counter),
-    ("queue", DataType::Queue),
-    ("set", DataType::Set),
-    ("lock", DataType::Lock),
-];
-
 /// A history that another system recorded. `begin`, `push` its bytes, `finish`, `judge`; then it can be drawn.
 #[wasm_bindgen]
 pub struct HistoryFile {
@@ -101,7 +93,7 @@ impl HistoryFile {
             let (data_type, findings) = match loaded {
                 Ok(loaded) => {
                     *state = State::Read(loaded.history, loaded.labels);
-                    (DATA_TYPES.iter().find(|(_, each)| *each == loaded.data_type).map(|(name, _)| *name), loaded.notices)
+                    (Some(loaded.data_type.name()), loaded.notices)
                 }
                 Err(finding) => {
                     *state = State::Unusable(finding.clone());
@@ -182,7 +174,8 @@ impl HistoryFile {
         let option = |key: &str| read.property(options, key, "options");
         let lang = read.lang(&option("lang")?, "options.lang")?;
         let name = option("data_type")?;
-        let data_type = if is_absent(&name) { None } else { Some(read.choice(&name, "options.data_type", &DATA_TYPES)?) };
+        let types = DataType::ALL.map(|each| (each.name(), each));
+        let data_type = if is_absent(&name) { None } else { Some(read.choice(&name, "options.data_type", &types)?) };
         let initial = read.text_or_none(&option("initial")?, "options.initial")?;
         let keyed = read.flag_or_not(&option("keyed")?, "options.keyed")?;
         let by_time = read.flag_or_not(&option("by_time")?, "options.by_time")?;

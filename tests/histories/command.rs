@@ -42,3 +42,47 @@ fn json_names_the_lines_of_the_evidence() {
     assert_eq!([&report["status"], &report["data_type"]], ["violated", "queue"]);
     assert_eq!(report["evidence"].as_array().unwrap().last().unwrap()["line"], 4);
 }
+
+#[test]
+fn sentences_and_hints_fit_the_history() {
+    let backward = log("write 1 | write 2") + &log("read nil > 2 | read nil > 1").replace("0 :", "1 :");
+    let drained = log("enq 1 | enq 2 | enq 3") + "1 :invoke :drain\n1 :info :drain\n";
+    for (arguments, input, status, says) in [
+        ("--svg stale-read.edn", String::new(), 1, "</svg>"),
+        ("-", log("write :x 1 | read :x nil > :x 2"), 1, "read x = 2"),
+        ("-", log("read nil > nil :absent"), 0, "column after the value"),
+        ("-", log("write 1").trim().into(), 0, "no line break"),
+        ("-", log("acquire a | acquire b"), 1, "one lock"),
+        ("-m kv -", log("write {:x 1}"), 2, "but no key"),
+        ("-m kv --initial {:x,1} -", log("write [x 1]"), 2, "map of keys"),
+        ("-m sequential --keyed -", log("write [x 1] | write [y 2] | read nil > [x 1]"), 0, "2 keys"),
+        ("--initial [1,2] -", log("deq nil > 2"), 1, "started with 1"),
+        ("--initial 5 -", log("add 1 | add 1 | add 1 | read nil > 7"), 1, "started at 5"),
+        ("--initial held -", log("acquire"), 1, "held at the start"),
+        ("-", log("read nil > 0"), 1, "--initial 0"),
+        ("-m mr -", backward.clone(), 1, "violated: monotonic reads ("),
+        ("-m mr -", backward, 1, "read 2 and then the older 1"),
+        ("-", format!("1 :invoke :acquire\n{}", log("release | release")), 1, "released the lock again"),
+        ("-", "{:client 0 :op :get :value 1 :call 10 :return 15}".into(), 1, "10 ns to 15 ns"),
+        ("-", drained.clone() + &log("deq"), 0, "drain has no answer"),
+        ("-", drained + &log("deq nil > 3 | deq nil > 2"), 1, "violated"),
+        ("--by-time -", log("write 1"), 2, "Add the field time"),
+        ("-", "{:client 0 :op :put :value 1 :start 1 :stop 2}".into(), 2, "Add the field return"),
+    ] {
+        let (code, out, errors) = check(arguments, &input);
+        assert!(code == status && (out.contains(says) || errors.contains(says)), "{says}: {code} {out} {errors}");
+    }
+}
+
+#[test]
+fn a_picture_replaces_only_a_picture() {
+    let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/history-picture");
+    for (content, status) in [("{:process 0}", 2), ("<svg/>", 1)] {
+        std::fs::write(file, content).unwrap();
+        let output = Command::new(env!("CARGO_BIN_EXE_netsplit"))
+            .args(["check", "--svg", file, "examples/histories/stale-read.edn"])
+            .output()
+            .unwrap();
+        assert_eq!((output.status.code(), std::fs::read_to_string(file).unwrap() == content), (Some(status), status == 2));
+    }
+}

@@ -88,7 +88,7 @@ fn a_guess_has_a_notice_and_an_option() {
 
 #[test]
 fn a_drain_may_interleave_with_other_operations() {
-    let text = format!("1 :invoke :drain\n{}1 :ok :drain [1 3]", log("enq 1 | enq 2 | deq nil > 2 | enq 3"));
+    let text = format!("1 :invoke :drain\n{}1 :ok :drain [1 3]\n", log("enq 1 | enq 2 | deq nil > 2 | enq 3"));
     assert!(passes(Options::default(), &text));
     assert_eq!(notices(&text), [("history-drain-overlaps", 10)]);
 }
@@ -98,4 +98,34 @@ fn names_of_models_forgive_spelling() {
     assert!(Question::names().all(|name| Question::from_name(&name.to_uppercase().replace('-', "_")).is_some()));
     assert_eq!(Model::ALL.map(|model| Question::from_name(model.name()).unwrap().model), Model::ALL);
     assert_eq!(Question::from_name("unordered-queue"), None);
+}
+
+#[test]
+fn whole_records_are_read_in_their_common_shapes() {
+    for (first, second, right, wrong) in [
+        (":op :put :value 1 :return 5", ":op :get :value ?", "1", "nil"),
+        (":type :put :value 1 :return 2", ":type :get :value ?", "1", "nil"),
+        (":op :put :value 1 :return -1", ":op :get :value ?", "1", "2"),
+        (":op :put :value 1 :return 2 :type :return :status ?", ":op :get :value nil", ":error", ":ok"),
+        (":op :put :value 1 :return 2 :ok false :error ?", ":op :get :value 1", ":timeout", ":denied"),
+        (":input {:op :put :key :x :value 1} :output {} :return 2", ":op :get :input {:key :x} :output {:value ?}", "1", "nil"),
+        (":op :put :value 1 :return 2", ":op :cas :from 1 :to 2 :output {:ok ?}", "true", "false"),
+    ] {
+        let text = format!("{{:client 0 :call 0 {first}}} {{:client 0 :call 5 :return 6 {second}}}");
+        assert_eq!([right, wrong].map(|value| passes(Options::default(), &text.replace('?', value))), [true, false], "{text}");
+    }
+}
+
+#[test]
+fn equal_times_never_order_different_clients() {
+    let text = "{:client 0 :op :put :key :x :value 1 :call 0 :return 1} {:client 0 :op :get :key :x :value 1 :call 1 :return 2}
+        {:client 1 :op :put :key :y :value 1 :call 0 :return 1} {:client 1 :op :get :key :x :value nil :call 1 :return 2}";
+    assert!(passes(Options::default(), text));
+    assert_eq!(notices(text), [("history-same-time", 2)]);
+}
+
+#[test]
+fn dates_are_times() {
+    let text = r#"{:client 0 :op :put :value 1 :call "2024-01-01T00:00:00Z" :return "2024-03-01T01:00:00.5+01:00"}"#;
+    assert_eq!(read(text).unwrap().labels.times_ns, [1_704_067_200_000_000_000, 1_709_251_200_500_000_000]);
 }

@@ -3,7 +3,7 @@
 use super::{Done, Failure, Language, json_line};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
-use netsplit::judge::{Budget, DataType, Judgment, judge};
+use netsplit::judge::{Budget, Call, History, Judgment, Value, judge};
 use netsplit::scenario::diagnostic::did_you_mean;
 use netsplit::scenario::foreign::Finding;
 use netsplit::scenario::histories::{Loaded, Options, Question, Reader};
@@ -25,6 +25,9 @@ pub(super) struct Arguments {
     /// Content of every key at the start, such as 0, '[1 2]' or held (default: nil, zero, empty or free)
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
     initial: Option<String>,
+    /// Read written pairs as a key and a value, with any model
+    #[arg(long)]
+    keyed: bool,
     /// Order calls and answers by their times instead of their lines
     #[arg(long)]
     by_time: bool,
@@ -40,7 +43,8 @@ pub(super) struct Arguments {
     #[command(flatten)]
     lang: Language,
     /// History as Jepsen's EDN, Jepsen's log or JSON Lines, or - for standard input
-    file: String,
+    #[arg(required_unless_present = "svg")]
+    file: Option<String>,
 }
 
 #[derive(serde::Serialize)]
@@ -55,11 +59,14 @@ struct Summary {
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     arguments.check_outputs()?;
-    let Loaded { history, labels, data_type, notices } = arguments.read()?;
-    let notices: Vec<Diagnostic> = notices.iter().map(|notice| arguments.diagnostic(notice)).collect();
-    notices.iter().for_each(|notice| eprintln!("netsplit: notice: {notice}"));
+    let Loaded { history, labels, data_type, mut notices } = arguments.read()?;
     let (model, lang) = (arguments.model.model, arguments.lang.lang);
     let judgment = judge(&history, model, Budget { steps: arguments.budget });
+    if arguments.initial.is_none() && reads_unwritten_zero(&history, &judgment) {
+        notices.push(Finding::notice("history-starts-empty", &[]));
+    }
+    let notices: Vec<Diagnostic> = notices.iter().map(|notice| arguments.diagnostic(notice)).collect();
+    notices.iter().for_each(|notice| eprintln!("netsplit: notice: {notice}"));
     let status = match judgment {
         Judgment::Passes { .. } => Ok(()),
         Judgment::Violated(_) => Err(Failure::Failed),
@@ -67,13 +74,13 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     };
     let (clients, keys) = (labels.clients.len(), labels.keys.len().max(1));
     let judged = Judged::new(history, labels, model, judgment);
-    let summary = Summary { report: judged.report(lang), data_type: type_name(data_type), clients, keys, notices };
+    let summary = Summary { report: judged.report(lang), data_type: data_type.name(), clients, keys, notices };
     let picture = || to_svg(&judged.picture(PICTURE_WIDTH, lang), Theme::Light.palette());
-    if let Some(file) = arguments.svg.as_deref().filter(|file| *file != "-") {
+    if let Some(file) = arguments.picture().filter(|file| *file != "-") {
         fs::write(file, picture())
             .map_err(|error| Diagnostic::at(file, error.to_string(), "check that the folder is writable"))?;
     }
-    let printed = match arguments.svg.as_deref() {
+    let printed = match arguments.picture() {
         Some("-") => out.write_all(picture().as_bytes()),
         _ if arguments.json => json_line(out, &summary),
         _ => arguments.print(&summary, out),
@@ -86,12 +93,22 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 }
 
 impl Arguments {
+    /// In `--svg FILE` alone, the file is the history.
+    fn file(&self) -> &str {
+        self.file.as_deref().or(self.svg.as_deref()).unwrap_or("-")
+    }
+
+    fn picture(&self) -> Option<&str> {
+        self.svg.as_deref().map(|name| if self.file.is_some() { name } else { "-" })
+    }
+
     fn check_outputs(&self) -> Result<(), Diagnostic> {
         let is_input =
-            |file| fs::canonicalize(file).is_ok_and(|path| fs::canonicalize(&self.file).is_ok_and(|input| input == path));
-        let message = match self.svg.as_deref() {
+            |file| fs::canonicalize(file).is_ok_and(|path| fs::canonicalize(self.file()).is_ok_and(|input| input == path));
+        let message = match self.picture() {
             Some("-") if self.json => "the picture and --json cannot share standard output",
             Some(file) if is_input(file) => "the picture would overwrite the history",
+            Some(file) if file != "-" && holds_other_data(file) => "the picture would overwrite a file that is not SVG",
             _ => return Ok(()),
         };
         Err(Diagnostic::at("--svg", message, "give it a file of its own: --svg history.svg"))
@@ -99,12 +116,13 @@ impl Arguments {
 
     fn read(&self) -> Result<Loaded, Diagnostic> {
         let unreadable =
-            |error: io::Error| Diagnostic::at(&self.file, error.to_string(), "check that the file exists and is readable");
-        let mut input: Box<dyn Read> = match self.file.as_str() {
+            |error: io::Error| Diagnostic::at(self.file(), error.to_string(), "check that the file exists and is readable");
+        let mut input: Box<dyn Read> = match self.file() {
             "-" => Box::new(io::stdin().lock()),
             file => Box::new(fs::File::open(file).map_err(unreadable)?),
         };
         let Question { data_type, keyed, .. } = self.model;
+        let keyed = keyed || self.keyed;
         let options = Options { data_type, keyed, initial: self.initial.clone(), by_time: self.by_time, ..Options::default() };
         let (mut reader, mut piece) = (Reader::new(options), vec![0; 1 << 16]);
         loop {
@@ -117,7 +135,7 @@ impl Arguments {
 
     fn diagnostic(&self, finding: &Finding) -> Diagnostic {
         let (message, hint) = findings::finding(self.lang.lang, finding);
-        let place = Place { file: self.file.clone(), line: finding.line, column: finding.column, ..Place::default() };
+        let place = Place { file: self.file().to_owned(), line: finding.line, column: finding.column, ..Place::default() };
         Diagnostic { place, message, hint }
     }
 
@@ -126,7 +144,9 @@ impl Arguments {
         let text = |key: &str, args: &[(&str, &str)]| findings::of_trace(self.lang.lang, &format!("trace.check-{key}"), args);
         let count = |key, n: usize| text(key, &[("n", &n.to_string())]);
         let size = [count("operations", report.operations as usize), count("clients", *clients), count("keys", *keys)];
-        let mut lines = vec![format!("{}: {} ({data_type}, {})", text(report.status, &[]), report.verdict, size.join(", "))];
+        // A verdict such as `monotonic reads: fails` would repeat the status.
+        let verdict = report.verdict.split_once(": ").map_or(report.verdict.as_str(), |(model, _)| model);
+        let mut lines = vec![format!("{}: {verdict} ({data_type}, {})", text(report.status, &[]), size.join(", "))];
         lines.push(report.sentence.clone());
         lines.extend(report.sources.iter().chain(&report.evidence).map(|row| format!("  {}", row.text)));
         lines.extend((report.unlisted > 0).then(|| count("unlisted", report.unlisted)));
@@ -136,14 +156,21 @@ impl Arguments {
     }
 }
 
-fn type_name(data_type: DataType) -> &'static str {
-    match data_type {
-        DataType::Register => "register",
-        DataType::Counter => "counter",
-        DataType::Queue => "queue",
-        DataType::Set => "set",
-        DataType::Lock => "lock",
+/// Whether a picture would replace something other than a picture.
+fn holds_other_data(file: &str) -> bool {
+    if !fs::metadata(file).is_ok_and(|found| found.is_file() && found.len() > 0) {
+        return false;
     }
+    let mut start = Vec::new();
+    let read = fs::File::open(file).and_then(|file| file.take(1024).read_to_end(&mut start));
+    !(read.is_ok() && start.trim_ascii_start().starts_with(b"<") && start.windows(4).any(|tag| tag == b"<svg"))
+}
+
+/// Whether the only evidence is a read of a 0 that has no source.
+fn reads_unwritten_zero(history: &History, judgment: &Judgment) -> bool {
+    let Judgment::Violated(evidence) = judgment else { return false };
+    evidence.sources.is_empty()
+        && matches!(evidence.operations[..], [only] if history.operations[only as usize].call == Call::Read(Value(0)))
 }
 
 fn question(name: &str) -> Result<Question, String> {

@@ -98,6 +98,16 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("judge.vanished", "{client} did not find {element} in the set, although {other} had seen it there {when}."),
     ("judge.no-sum", "{client} read {what}, but no combination of the additions so far gives that count."),
     ("judge.sum", "{client} read {what}, although {n} additions that total {sum} had already been acknowledged."),
+    ("judge.held-at-start", "{client} acquired the lock, although it was held at the start and not released."),
+    ("judge.behind-at-start", "{client} dequeued {what} too early for a queue that started with {value} at its front."),
+    (
+        "judge.sum.from",
+        "{client} read {what}, although the counter started at {start} and {n} additions that total {sum} were acknowledged.",
+    ),
+    (
+        "judge.released-twice",
+        "{client} released the lock again after {other} had released it, with too few acquisitions for both.",
+    ),
     ("judge.alone", "No possible order of the other operations explains {operation}."),
     ("judge.pair", "{operation} contradicts {first}, which finished {when}."),
     ("judge.together", "No order that this model allows explains {operations} together."),

@@ -35,6 +35,7 @@ impl Content {
 
 pub(super) fn translate(mut draft: Draft, options: &Options) -> Result<Loaded, Finding> {
     let keyed = shape::find_keys(&mut draft, options)?;
+    shape::refuse_maps(&draft, options, keyed)?;
     let data_type = options.data_type.unwrap_or_else(|| shape::data_type(&draft));
     let content = Content::of(&draft);
     match (data_type, content, &options.initial) {
@@ -46,13 +47,14 @@ pub(super) fn translate(mut draft: Draft, options: &Options) -> Result<Loaded, F
     let (count, mut keys) = (entries.len(), Names::default());
     let mut translator = Translator { data_type, content, terms, moments, notices, operations: Vec::with_capacity(count) };
     let initial = options.initial.as_deref().map(|text| translator.initial(text)).transpose()?.unwrap_or_default();
+    let capacity = initial.len() + entries.iter().filter(|entry| matches!(entry.function, Enqueue | Add)).count();
     // The entries give their memory back while the operations grow.
     entries.reverse();
     while let Some(entry) = entries.pop() {
         let answered = entry.function.fetches() && entry.outcome == Outcome::Ok;
         let line = translator.moments.line(if answered { entry.returned } else { entry.invoked });
         let key = if keyed { keys.number(entry.key, &mut translator.terms) } else { Ok(0) };
-        key.and_then(|key| translator.add(entry, key))
+        key.and_then(|key| translator.add(entry, key, capacity))
             .and_then(|()| options.limits.admit(translator.operations.len()))
             .map_err(|finding| finding.at(line, 1))?;
         if entries.len().is_multiple_of(1 << 19) {
@@ -77,14 +79,21 @@ struct Translator {
 }
 
 impl Translator {
-    fn add(&mut self, mut entry: Entry, key: u32) -> Result<(), Finding> {
+    /// No queue ever holds more than `capacity` elements.
+    fn add(&mut self, mut entry: Entry, key: u32, capacity: usize) -> Result<(), Finding> {
         let Entry { client, function, invoked, returned, .. } = entry;
         if !function.fetches() && function != Contains {
             self.apply_answer(&mut entry);
         }
         let operation = |call| Operation { client, key, call, outcome: entry.outcome, invoked, returned };
         let call = self.call(entry)?;
-        if function == Drain {
+        if function == Acquire && entry.key == Term::NIL && entry.argument != Term::NIL {
+            self.notices.add("history-lock-value", self.moments.line(invoked));
+        }
+        if function == Drain && entry.outcome == Outcome::Unknown {
+            self.notices.add("history-drain-unknown", self.moments.line(invoked));
+            self.operations.extend((1..capacity).map(|_| operation(call.clone())));
+        } else if function == Drain {
             let taken = self.elements(entry.answer)?;
             if !taken.is_empty() && returned != invoked + 1 {
                 self.notices.add("history-drain-overlaps", self.moments.line(returned));
@@ -130,7 +139,6 @@ impl Translator {
             (Counter, Decrement) => Call::Add(-self.number(argument, 1)?),
             (Queue, Enqueue | Add) => Call::Enqueue(self.element(argument)?),
             (Queue, Dequeue) => Call::Dequeue(self.terms.value(answer)?),
-            (Queue, Drain) if outcome == Outcome::Unknown => return Err(Finding::error("history-drain-unknown", &[])),
             // A drain ends when it finds the queue empty.
             (Queue, Drain) => Call::Dequeue(Value::NIL),
             (Set, Read) => Call::ReadSet(self.elements(answer)?),
@@ -145,8 +153,8 @@ impl Translator {
             (Lock, Acquire) => Call::Acquire,
             (Lock, Release) => Call::Release,
             (data_type, _) => {
-                let [what, model] = [format!("{function:?}"), format!("{data_type:?}")].map(|name| name.to_ascii_lowercase());
-                return Err(Finding::error("history-other-type", &[("what", &what), ("model", &model)]));
+                let what = format!("{function:?}").to_ascii_lowercase();
+                return Err(Finding::error("history-other-type", &[("what", &what), ("model", data_type.name())]));
             }
         })
     }

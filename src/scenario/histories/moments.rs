@@ -37,7 +37,8 @@ impl Moments {
         if let Some(whole) = whole_number(time) {
             return u64::try_from(whole).ok()?.checked_mul(if self.seconds { SECOND_NS } else { 1 });
         }
-        let time = time.parse::<f64>().ok()? * SECOND_NS as f64;
+        let Ok(seconds) = time.parse::<f64>() else { return date_ns(time) };
+        let time = seconds * SECOND_NS as f64;
         if !std::mem::replace(&mut self.seconds, true) {
             for earlier in &mut self.times_ns {
                 *earlier = earlier.checked_mul(SECOND_NS)?;
@@ -58,7 +59,7 @@ impl Moments {
     }
 
     /// Numbers the moments again in the order of their ranks. Equal ranks keep their order.
-    pub(super) fn renumber(&mut self, mut ranked: Vec<(u64, &mut u32)>) {
+    pub(super) fn renumber<Rank: Ord + Copy>(&mut self, mut ranked: Vec<(Rank, &mut u32)>) {
         ranked.retain(|(_, moment)| **moment != Operation::OPEN);
         ranked.sort_by_key(|(rank, _)| *rank);
         self.lines = ranked.iter().map(|(_, moment)| self.line(**moment)).collect();
@@ -67,4 +68,26 @@ impl Moments {
             *moment = new as u32;
         }
     }
+}
+
+/// Nanoseconds since 1970 for `2024-01-31T12:00:00.5+01:00`. Without a zone, the time is UTC.
+fn date_ns(text: &str) -> Option<u64> {
+    let numbers =
+        |text: &str, mark: char| text.split(mark).map(|part| part.parse::<u16>().ok().map(i64::from)).collect::<Option<Vec<_>>>();
+    let (date, clock) = text.split_once(['T', ' '])?;
+    let (clock, zone) = clock.split_at(clock.find(['Z', '+', '-']).unwrap_or(clock.len()));
+    let (clock, fraction) = clock.split_once('.').unwrap_or((clock, ""));
+    let [year, month @ 1..=12, day @ 1..=31] = numbers(date, '-')?[..] else { return None };
+    let [hour @ 0..=23, minute @ 0..=59, second @ 0..=60] = numbers(clock, ':')?[..] else { return None };
+    let ahead = if matches!(zone, "" | "Z") {
+        0
+    } else {
+        let [hours, minutes] = numbers(zone.strip_prefix(['+', '-'])?, ':')?[..] else { return None };
+        (hours * 60 + minutes) * if zone.starts_with('-') { -1 } else { 1 }
+    };
+    // Years start in March here, so a leap day comes last.
+    let (year, month) = (year - i64::from(month < 3), (month + 9) % 12);
+    let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469;
+    let seconds = u64::try_from(((days * 24 + hour) * 60 + minute - ahead) * 60 + second).ok()?;
+    seconds.checked_mul(SECOND_NS)?.checked_add(format!("{fraction:0<9.9}").parse().ok()?)
 }

@@ -70,7 +70,11 @@ impl Pairing {
     }
 
     pub(super) fn skip(&mut self, line: u32) {
-        self.draft.notices.add("history-skipped", line);
+        self.notice("history-skipped", line);
+    }
+
+    pub(super) fn notice(&mut self, code: &'static str, line: u32) {
+        self.draft.notices.add(code, line);
     }
 
     pub(super) fn add(&mut self, record: &mut Record<'_>, line: u32) -> Result<(), Mistake> {
@@ -95,12 +99,22 @@ impl Pairing {
         match (phase, self.open[client as usize].take()) {
             (None, _) => record.require(Field::Type, "type").map(drop),
             (Some(Phase::Invoke), None) => {
+                if record.shift_key() {
+                    self.notice("history-key-column", line);
+                }
                 let moment = self.moment(record, Field::Time, "time", line)?;
                 self.open[client as usize] = Some(self.invoke(record, client, moment)?);
                 Ok(())
             }
             (Some(Phase::Invoke), Some(index)) => Err(self.conflict("history-still-open", record, index)),
             (Some(Phase::Complete(outcome)), Some(index)) => {
+                let Entry { key, function, argument, .. } = self.draft.entries[index as usize];
+                if key != Term::NIL || (function.fetches() && argument != Term::NIL && self.draft.terms.pair(argument).is_none())
+                {
+                    record.shift_key();
+                } else if record.get(Field::Extra).is_some() {
+                    self.notice("history-extra-column", line);
+                }
                 let moment = self.moment(record, Field::Time, "time", line)?;
                 self.complete(record, index, outcome, moment)
             }
@@ -116,11 +130,10 @@ impl Pairing {
     fn add_whole(&mut self, record: &mut Record<'_>, client: u32, phase: Option<Phase>, line: u32) -> Result<(), Mistake> {
         let moment = self.moment(record, Field::Start, "call", line)?;
         let index = self.invoke(record, client, moment)?;
-        let has_end = record.given(Field::End).is_some();
-        let has_error = record.given(Field::Error).is_some_and(|error| !matches!(error.name(), "" | "false"));
+        let has_end = record.given(Field::End).is_some_and(|end| end.name() != "-1");
         let outcome = match phase {
             Some(Phase::Complete(outcome)) => outcome,
-            None if has_end && !has_error => Outcome::Ok,
+            None if has_end && !record.has_error() => Outcome::Ok,
             _ => Outcome::Unknown,
         };
         if outcome == Outcome::Unknown && !has_end {
@@ -137,7 +150,14 @@ impl Pairing {
         if function.stores() && record.get(Field::Value).is_none() {
             record.require(Field::Value, "value")?;
         }
-        let (key, argument) = (self.term(record.get(Field::Key), Term::NIL)?, self.term(record.get(Field::Value), Term::NIL)?);
+        let (key, mut argument) =
+            (self.term(record.get(Field::Key), Term::NIL)?, self.term(record.get(Field::Value), Term::NIL)?);
+        if let (Function::Cas, Some(from), Some(to), None) =
+            (function, record.get(Field::From), record.get(Field::To), self.draft.terms.pair(argument))
+        {
+            let (from, to) = (self.term(Some(from), Term::NIL)?, self.term(Some(to), Term::NIL)?);
+            argument = self.draft.terms.add_pair(from, to).map_err(|finding| (record.start, finding))?;
+        }
         let (answer, outcome, returned) = (Term::NIL, Outcome::Unknown, Operation::OPEN);
         self.draft.entries.push(Entry { client, function, key, argument, answer, outcome, invoked, returned });
         Ok(index as u32)
@@ -199,18 +219,40 @@ impl Pairing {
             notices.add("history-unanswered", moments.line(open.invoked));
         }
         if self.by_time {
-            // Calls come first, so operations that touch in time overlap.
-            let time = |moment: u32| moments.times_ns.get(moment as usize).copied().unwrap_or_default();
-            let (mut ranked, answers): (Vec<_>, Vec<_>) = entries
-                .iter_mut()
-                .map(|entry| ((time(entry.invoked), &mut entry.invoked), (time(entry.returned), &mut entry.returned)))
-                .unzip();
-            ranked.extend(answers);
-            moments.renumber(ranked);
-            entries.sort_unstable_by_key(|entry| entry.invoked);
+            order_by_time(entries, moments, notices);
         } else if let Some(line) = moments.make_monotonic() {
             notices.add("history-time-back", line);
         }
         Ok(self.draft)
     }
+}
+
+/// Operations that touch in time overlap, unless one client called both. At any one time, only one client can keep its order:
+/// a second would put operations of different clients in order too, which could invent a violation.
+fn order_by_time(entries: &mut [Entry], moments: &mut Moments, notices: &mut Notices) {
+    let time = |moment: u32| moments.times_ns.get(moment as usize).copied().unwrap_or(u64::MAX);
+    entries.sort_unstable_by_key(|entry| (time(entry.invoked), time(entry.returned), entry.invoked));
+    // At equal times: calls (0), then one client's answers and calls in turn (1), then answers (2).
+    let mut ties = vec![[0u8, 2]; entries.len()];
+    let (mut latest, mut kept) = (FxHashMap::default(), None);
+    for (index, entry) in entries.iter().enumerate() {
+        let now = time(entry.invoked);
+        let Some(before) = latest.insert(entry.client, index).filter(|before| time(entries[*before].returned) == now) else {
+            continue;
+        };
+        if kept.is_some_and(|(at, client)| at == now && client != entry.client) {
+            notices.add("history-same-time", moments.line(entry.invoked));
+        } else {
+            (ties[before][1], ties[index][0], kept) = (1, 1, Some((now, entry.client)));
+        }
+    }
+    let ranked = entries
+        .iter_mut()
+        .zip(ties)
+        .flat_map(|(entry, [call, answer])| {
+            [((time(entry.invoked), call), &mut entry.invoked), ((time(entry.returned), answer), &mut entry.returned)]
+        })
+        .collect();
+    moments.renumber(ranked);
+    entries.sort_unstable_by_key(|entry| entry.invoked);
 }

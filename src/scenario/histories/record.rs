@@ -36,9 +36,18 @@ pub(super) enum Field {
     Start,
     End,
     Error,
+    /// The two values of a `cas`.
+    From,
+    To,
+    /// The fifth column of a log line.
+    Extra,
     /// The list of records in a map that wraps the history.
     History,
 }
+
+/// The names whose value can be a struct of further fields.
+const INPUT: (Field, u8) = (Field::Value, 1);
+const OUTPUT: (Field, u8) = (Field::Output, 0);
 
 impl Field {
     /// The field, and the rank of this name for it. The lowest rank in a record counts.
@@ -57,8 +66,9 @@ impl Field {
                 b"key" => (Field::Key, 0),
                 b"k" => (Field::Key, 1),
                 b"value" => (Field::Value, 0),
-                b"input" | b"val" | b"v" => (Field::Value, 1),
-                b"output" => (Field::Output, 0),
+                b"input" => INPUT,
+                b"val" | b"v" => (Field::Value, 2),
+                b"output" => OUTPUT,
                 b"result" => (Field::Output, 1),
                 b"time" => (Field::Time, 0),
                 b"timestamp" => (Field::Time, 1),
@@ -67,6 +77,8 @@ impl Field {
                 b"return" | b"returntime" | b"complete" | b"completetime" => (Field::End, 0),
                 b"end" | b"endtime" => (Field::End, 1),
                 b"error" => (Field::Error, 0),
+                b"from" => (Field::From, 0),
+                b"to" => (Field::To, 0),
                 b"history" | b"operations" | b"ops" => (Field::History, 0),
                 // Jepsen writes it on every line, so it is worth sparing the second look.
                 b"index" => return Some(None),
@@ -116,21 +128,94 @@ impl<'a> Record<'a> {
                 (fields[field as usize], ranks[field as usize]) = (Some(value), rank);
             }
         }
-        Ok(Record { start: map.start(), fields })
+        let mut record = Record { start: map.start(), fields };
+        let named = |(field, rank): (Field, u8)| ranks[field as usize] == rank;
+        if named(INPUT) {
+            record.unpack_input();
+        }
+        if record.get(Field::Function).is_none() {
+            record.fields[Field::Function as usize] =
+                record.fields[Field::Type as usize].take_if(|form| Function::from_name(form.name()).is_some());
+        }
+        if named(OUTPUT) {
+            record.unpack_output();
+        }
+        Ok(record)
+    }
+
+    /// Takes a field out if it is a map with no other fields than these.
+    fn take_struct(&mut self, field: Field, members: &[Field]) -> Option<Record<'a>> {
+        let is_member = |key: Form<'_>| Field::from_name(key.name()).is_some_and(|(field, _)| members.contains(&field));
+        let map = self.get(field).filter(|map| map.kind() == Kind::Map && map.children().step_by(2).all(is_member))?;
+        // An empty map is a value, except as the answer to an update.
+        if map.children().next().is_none() && (field == Field::Value) != self.named_function().is_some_and(Function::fetches) {
+            return None;
+        }
+        let inner = Record::from_map(map).ok()?;
+        self.fields[field as usize] = None;
+        Some(inner)
+    }
+
+    fn fill(&mut self, field: Field, form: Option<Form<'a>>) {
+        self.fields[field as usize] = self.given(field).or(form).or(self.get(field));
+    }
+
+    fn named_function(&self) -> Option<Function> {
+        Function::from_name(self.get(Field::Function)?.name())
+    }
+
+    fn unpack_input(&mut self) {
+        let members = [Field::Function, Field::Key, Field::Value, Field::From, Field::To];
+        let Some(input) = self.take_struct(Field::Value, &members) else { return };
+        for field in members {
+            self.fill(field, input.get(field));
+        }
+    }
+
+    fn unpack_output(&mut self) {
+        let Some(output) = self.take_struct(Field::Output, &[Field::Key, Field::Value, Field::Status, Field::Error]) else {
+            return;
+        };
+        self.fill(Field::Error, output.get(Field::Error));
+        let (function, status, value) = (self.named_function(), output.get(Field::Status), output.get(Field::Value));
+        if function == Some(Function::Cas) && !self.has_error() && status.is_some_and(|form| form.name() == "false") {
+            return self.fill(Field::Output, status);
+        }
+        self.fill(Field::Status, status);
+        let field = if function.is_some_and(Function::fetches) { Field::Value } else { Field::Output };
+        self.fields[field as usize] = value.or(self.get(field));
+    }
+
+    pub(super) fn has_error(&self) -> bool {
+        self.given(Field::Error).is_some_and(|error| !matches!(error.name(), "" | "false"))
+    }
+
+    fn timed_out(&self) -> bool {
+        let error = self.given(Field::Error).map(|error| error.source().to_ascii_lowercase().replace([' ', '-', '_'], ""));
+        error.is_some_and(|error| ["timeout", "timedout", "deadline"].iter().any(|word| error.contains(word)))
+    }
+
+    /// Reads the last two of five columns as key and value. Returns whether there are five.
+    pub(super) fn shift_key(&mut self) -> bool {
+        let Some(value) = self.fields[Field::Extra as usize].take() else { return false };
+        self.fields[Field::Key as usize] = self.fields[Field::Value as usize].replace(value);
+        true
     }
 
     /// Reads `process :type :f value` from an offset. The text ends with the line.
-    pub(super) fn from_columns(text: &'a str, start: usize, nodes: &'a mut [Vec<Node>; 4]) -> Result<Record<'a>, Stop> {
+    pub(super) fn from_columns(text: &'a str, start: usize, nodes: &'a mut [Vec<Node>; 5]) -> Result<Record<'a>, Stop> {
         let (mut record, mut at) = (Record { start, fields: [None; FIELDS] }, start);
+        let [nodes @ .., extra] = nodes;
         for (field, nodes) in [Field::Process, Field::Type, Field::Function, Field::Value].into_iter().zip(nodes) {
             // After a failure, the last column can be any text.
             let failed = || record.get(Field::Type).is_some_and(|form| matches!(form.name(), "fail" | "info"));
             if field == Field::Value && (failed() || text[at..].trim_ascii().is_empty()) {
-                break;
+                return Ok(record);
             }
             let form = syntax::parse(text, at, nodes)?;
             (record.fields[field as usize], at) = (Some(form), form.end());
         }
+        record.fields[Field::Extra as usize] = syntax::parse(text, at, extra).ok();
         Ok(record)
     }
 
@@ -157,9 +242,14 @@ impl<'a> Record<'a> {
     pub(super) fn phase(&self) -> Result<Option<Phase>, Mistake> {
         let status = self.given(Field::Status).or_else(|| self.output_as_status());
         let Some(form) = self.given(Field::Type).or(status) else { return Ok(None) };
-        let phase = Phase::from_name(form.name()).ok_or_else(|| wrong("history-type", form))?;
-        let status = status.filter(|_| phase == Phase::Complete(Outcome::Ok)).and_then(|form| Phase::from_name(form.name()));
-        Ok(status.or(Some(phase)))
+        let of_status = |form: Form<'_>| match Phase::from_name(form.name()) {
+            None if form.name().eq_ignore_ascii_case("error") => Some(Phase::Complete(Outcome::Unknown)),
+            Some(Phase::Complete(Outcome::Fail)) if self.timed_out() => Some(Phase::Complete(Outcome::Unknown)),
+            phase => phase,
+        };
+        let phase = if self.given(Field::Type).is_some() { Phase::from_name(form.name()) } else { of_status(form) };
+        let phase = phase.ok_or_else(|| wrong("history-type", form))?;
+        Ok(status.filter(|_| phase == Phase::Complete(Outcome::Ok)).and_then(of_status).or(Some(phase)))
     }
 
     /// Beside a value, a result such as `ok` or `timeout` is the outcome.

@@ -45,7 +45,7 @@ pub(super) struct Scanner {
     list: Option<(u8, u32)>,
     /// Line and column after the last record or bracket.
     last_end: Cursor,
-    nodes: [Vec<Node>; 4],
+    nodes: [Vec<Node>; 5],
     lines_max: u32,
 }
 
@@ -147,6 +147,7 @@ impl Scanner {
     fn line(&mut self, text: &str, last: bool, pairing: &mut Pairing) -> Result<Option<usize>, Mistake> {
         let Cursor { at, line: number, .. } = self.cursor;
         let Some(end) = text[at..].find('\n').map(|length| at + length).or(last.then_some(text.len())) else { return Ok(None) };
+        let unfinished = end == text.len();
         let (text, line) = (&text[..end], &text[at..end]);
         if is_comment(line) {
             return Ok(Some(end));
@@ -158,6 +159,9 @@ impl Scanner {
                 self.format = Format::Log;
                 let record = Record::from_columns(text, at + start, &mut self.nodes);
                 pairing.add(&mut record.map_err(|stop| malformed(stop, text, number))?, number)?;
+                if unfinished {
+                    pairing.notice("history-last-line", number);
+                }
             }
             (Format::Log, None) => {}
             // Such a log also prints maps that are not part of the history: the test's options and its analysis.

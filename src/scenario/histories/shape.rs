@@ -26,6 +26,18 @@ pub(super) fn find_keys(draft: &mut Draft, options: &Options) -> Result<bool, Fi
     Ok(true)
 }
 
+/// Refuses maps from keys to values, which would be judged as one value.
+pub(super) fn refuse_maps(draft: &Draft, options: &Options, keyed: bool) -> Result<(), Finding> {
+    let starts_as_map = options.initial.as_deref().is_some_and(|text| text.trim_start().starts_with('{'));
+    match draft.entries.iter().find(|entry| draft.terms.is_map(entry.argument) || draft.terms.is_map(entry.answer)) {
+        Some(entry) if options.keyed && !keyed => {
+            Err(Finding::error("history-map", &[]).at(draft.moments.line(entry.invoked), 1))
+        }
+        None if starts_as_map && (keyed || options.keyed) => Err(Finding::error("history-initial-map", &[])),
+        _ => Ok(()),
+    }
+}
+
 fn has_tuples(draft: &mut Draft, options: &Options) -> bool {
     let Draft { entries, terms, moments, notices, .. } = draft;
     let proves_it = |entry: &Entry| match (entry.function, terms.pair(entry.argument)) {

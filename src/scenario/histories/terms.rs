@@ -69,6 +69,18 @@ impl Terms {
         self.intern(&text.ok_or_else(|| Finding::error("history-text", &[("what", form.source())]))?)
     }
 
+    /// The list `[first second]`.
+    pub(super) fn add_pair(&mut self, first: Term, second: Term) -> Result<Term, Finding> {
+        let header = self.cells.len();
+        self.cells.extend([Term(Value(4 * 2)), first, second]);
+        self.charge(0)?;
+        Ok(Term(Value::text(FIRST_COLLECTION | header as u32)))
+    }
+
+    pub(super) fn is_map(&self, term: Term) -> bool {
+        self.collection(term).is_some_and(|(kind, _)| COLLECTIONS[kind].0 == Kind::Map)
+    }
+
     /// Like `add`, but returns `earlier` itself for an equal value. Most answers repeat their call's.
     pub(super) fn add_or_reuse(&mut self, form: Form<'_>, earlier: Term) -> Result<Term, Finding> {
         let kept = self.cells.len();

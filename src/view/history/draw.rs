@@ -6,7 +6,7 @@ use super::{Finding, HistoryView, Mark, Position};
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::words::{self, render::capital};
+use crate::drawing::words::render::capital;
 use crate::judge::Outcome;
 
 const HEADING: f64 = 14.0;
@@ -97,7 +97,7 @@ impl HistoryView<'_> {
         }
         for bar in &layout.bars {
             let (moment, x) = (self.source.operation(bar.index).invoked, layout.area(bar).left);
-            let time = self.source.time_us(moment).map(|us| words::time(self.lang, us));
+            let time = self.source.time(self.lang, moment);
             let place = time.or_else(|| Some(self.say("line", &[("from", &self.source.line(moment)?.to_string())])));
             if let Some(label) = place.map(|place| text(x + 4.0, y, place).filled(Role::Muted)).filter(&mut claim) {
                 shapes.extend([Shape::line(Point::new(x, bottom), Point::new(x, y + 5.0)).outlined(Role::Line, 1.0), label]);

@@ -115,7 +115,13 @@ impl Case<'_> {
     fn alone(&self) -> String {
         let refused = |source: &Operation| source.outcome == Outcome::Fail;
         let impossible = self.sources.iter().all(|source| refused(source) || precedes(self.last, source));
+        let initial = self.view.source.initial();
         let key = match (&self.last.call, self.sources.first()) {
+            (Call::Acquire, _) if !initial.is_empty() => "held-at-start",
+            (Call::Dequeue(value), _) if initial.iter().skip(1).any(|each| each == value) && initial[0] != *value => {
+                return self.about("behind-at-start", self.last, &[("value", &self.view.value(initial[0]))]);
+            }
+            (Call::ReadCounter(_), _) if !initial.is_empty() => "alone",
             (Call::ReadCounter(_), _) => "no-sum",
             (Call::Release, _) => "not-held",
             (Call::Cas { swapped: false, .. } | Call::Contains(_, false) | Call::Dequeue(Value::NIL) | Call::Acquire, _) => {
@@ -196,7 +202,13 @@ impl Case<'_> {
             _ => None,
         };
         let sum: i128 = self.others.iter().map(amount).sum::<Option<_>>().filter(|_| self.others.len() > 1)?;
-        Some(self.about("sum", self.last, &[("n", &self.others.len().to_string()), ("sum", &sum.to_string())]))
+        let start = self.view.source.initial().first().map_or(0, |value| value.0);
+        let key = if start == 0 { "sum" } else { "sum.from" };
+        Some(self.about(
+            key,
+            self.last,
+            &[("start", &start.to_string()), ("n", &self.others.len().to_string()), ("sum", &sum.to_string())],
+        ))
     }
 
     /// Three reads in a row, of which the last returns to the value of the first.
@@ -213,6 +225,11 @@ impl Case<'_> {
         let first = match (self.others, &last.call) {
             ([first], _) => first,
             ([old, new], Call::Read(_)) if content(old) == content(last) && self.ordered(old, new) => new,
+            ([_, _, _], Call::Read(_)) => {
+                let (reads, writes): (Vec<&&Operation>, Vec<_>) = self.others.iter().partition(|each| each.call.is_read());
+                let (&[seen], &[old, new]) = (&reads[..], &writes[..]) else { return None };
+                (content(old) == content(last) && content(new) == content(seen) && self.ordered(old, new)).then_some(seen)?
+            }
             _ => return None,
         };
         if !self.ordered(first, last) {
@@ -226,6 +243,7 @@ impl Case<'_> {
         let key = match (&first.call, &last.call) {
             (Call::Read(_), Call::Read(_)) if own => "backward.own",
             (Call::Read(_), Call::Read(_)) => "backward",
+            (Call::Release, Call::Release) => "released-twice",
             (Call::Cas { swapped: false, .. }, _) | (_, Call::Contains(..)) => "pair",
             (first, last) if first.is_read() || !last.is_read() => "pair",
             _ if own => "stale.own",

@@ -4,7 +4,7 @@ use super::{Finding, HistoryView, Position, Report, Source};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::drawing::words::{self, Lang};
-use crate::judge::{History, Judgment, Labels, Model, Operation};
+use crate::judge::{History, Judgment, Labels, Model, Operation, Value};
 
 /// The greatest height of a picture that chooses its own.
 const HEIGHT_MAX: f64 = 1_600.0;
@@ -92,6 +92,24 @@ impl Source for &Judged {
 
     fn time_us(&self, moment: u32) -> Option<u64> {
         self.labels.times_ns.get(moment as usize).map(|ns| ns / 1_000)
+    }
+
+    /// The unit fits the mean distance between moments.
+    fn time(&self, lang: Lang, moment: u32) -> Option<String> {
+        /// Later times are dates, and are shown from the first call on.
+        const YEAR_2001_NS: u64 = 1_000_000_000_000_000_000;
+        let times = &self.labels.times_ns;
+        let first = *times.first()?;
+        let ns = times.get(moment as usize)?.saturating_sub(if first < YEAR_2001_NS { 0 } else { first });
+        Some(match times.last()?.saturating_sub(first) / (times.len() as u64 - 1).max(1) {
+            0..1_000 => format!("{ns} ns"),
+            1_000..1_000_000 => format!("{} µs", ns / 1_000),
+            _ => words::time(lang, ns / 1_000),
+        })
+    }
+
+    fn initial(&self) -> &[Value] {
+        &self.history.initial
     }
 
     fn rank(&self, index: u32) -> Option<u32> {

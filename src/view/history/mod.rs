@@ -16,8 +16,8 @@ pub use layout::Position;
 pub use live::standings;
 pub use report::{OperationRow, Page, Report, StandingRow};
 
-use crate::drawing::words::Lang;
-use crate::judge::{Evidence, Model, Operation, Reason};
+use crate::drawing::words::{self, Lang};
+use crate::judge::{Evidence, Model, Operation, Reason, Value};
 
 /// The operations of a file or a live run, with their names, times and places.
 trait Source {
@@ -28,6 +28,15 @@ trait Source {
     fn time_us(&self, moment: u32) -> Option<u64>;
     /// The operation's place, from 1, in the order that explains all answers.
     fn rank(&self, index: u32) -> Option<u32>;
+
+    fn time(&self, lang: Lang, moment: u32) -> Option<String> {
+        Some(words::time(lang, self.time_us(moment)?))
+    }
+
+    /// The content of every key at the start.
+    fn initial(&self) -> &[Value] {
+        &[]
+    }
 
     fn text(&self, _index: u32) -> Option<&str> {
         None

@@ -130,7 +130,7 @@ impl HistoryView<'_> {
         let parts = [
             Some(format!("{}: {}", self.client(operation.client), self.label(operation))),
             (operation.outcome == Outcome::Unknown).then(|| self.say("no-answer", &[])),
-            span("time", "times", moments.map(|moment| Some(words::time(self.lang, self.source.time_us(moment)?)))),
+            span("time", "times", moments.map(|moment| self.source.time(self.lang, moment))),
             span("line", "lines", moments.map(|moment| Some(self.source.line(moment)?.to_string()))),
             self.source.rank(index).map(|rank| self.say("rank", &[("n", &rank.to_string())])),
             mark.map(|key| self.say(key, &[])),
