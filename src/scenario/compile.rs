@@ -675,8 +675,8 @@ impl<'a> Compiler<'a> {
             self.wrong("view", format!("{} has no view `{}`", self.info.id, scenario.view), hint);
         }
         self.within("start_at", scenario.start_at, scenario.plan.end);
-        if !(1..=3).contains(&scenario.steps.len()) {
-            self.wrong("steps", format!("the scenario has {} steps", scenario.steps.len()), "one to three");
+        if !(1..=7).contains(&scenario.steps.len()) {
+            self.wrong("steps", format!("the scenario has {} steps", scenario.steps.len()), "one to seven");
         }
         let steps = scenario.steps.iter().enumerate().filter_map(|(i, step)| self.step(i, step)).collect();
         let goal = self.predicate("goal", &scenario.goal);

@@ -39,7 +39,7 @@ pub struct Lesson {
     pub start_us: u64,
     /// How long it runs without a viewer, microseconds.
     pub end_us: u64,
-    /// One to three things to do.
+    /// One to seven things to do.
     pub steps: Vec<LessonStep>,
     /// When the question is answered.
     pub goal: Predicate,

@@ -44,7 +44,7 @@ pub struct Scenario {
     /// Where the page opens.
     #[serde(default)]
     pub start_at: Time,
-    /// One to three things to do.
+    /// One to seven things to do.
     pub steps: Vec<Step>,
     /// The predicate that says when the question is answered.
     pub goal: String,
