@@ -16,6 +16,8 @@ pub fn measure(place: &Place, mut say: impl FnMut(String)) {
             other => panic!("{name}: {other:?}"),
         };
         let fingerprint = operations.iter().fold(0_u128, |sum, &index| sum.wrapping_mul(1_000_003) ^ u128::from(index));
+        // Chromium optimizes a function only after it has run for a while, and these runs take milliseconds.
+        (0..50).for_each(|_| drop(run()));
         let mut times_ms = [(); RUNS].map(|()| place.timed(|| assert_eq!(run(), judgment)));
         times_ms.sort_by(f64::total_cmp);
         say(place.figure(&Figure { name: &name, value: times_ms[RUNS / 2], unit: "ms", fingerprint }));
