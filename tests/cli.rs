@@ -49,6 +49,29 @@ fn a_run_is_told_event_by_event_and_ends_with_its_fingerprint() {
 }
 
 #[test]
+fn a_second_run_is_reported_beside_the_first() {
+    let run = [
+        "run",
+        "raft/leader-crash",
+        "--until",
+        "1s",
+        "--set",
+        "second.client_deadline_us=900",
+        "--set",
+        "second.client_retry_us=900",
+    ];
+    let both = lines(&[&run[..], &["--json"]].concat());
+    for which in ["first", "second"] {
+        let alone = lines(&[&run[..], &["--json", "--only", which]].concat()).pop().unwrap();
+        let results = both.iter().rfind(|line| line["run"] == which).unwrap();
+        assert_eq!(results["fingerprint"], alone["fingerprint"]);
+    }
+    let text = String::from_utf8(netsplit(&run).stdout).unwrap();
+    assert!(text.contains("Served") && text.contains(both.last().unwrap()["difference"]["text"].as_str().unwrap()), "{text}");
+    unusable(&["run", "raft/leader-crash", "--only", "second"], "no second run", "remove --only");
+}
+
+#[test]
 fn the_same_run_has_the_same_fingerprint_and_another_seed_another() {
     let fingerprint =
         |seed: &str| lines(&["run", "raft/first-election", "--seed", seed, "--json"]).pop().unwrap()["fingerprint"].clone();

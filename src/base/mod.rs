@@ -11,6 +11,7 @@ pub mod note;
 pub mod plain;
 pub mod sorted;
 pub mod time;
+mod which;
 
 pub use chunked::Chunked;
 pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest};
@@ -18,3 +19,4 @@ pub use ids::{EventId, NoSuchId, NodeId, OpId, Place, WriteId};
 pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind, note_kinds};
 pub use sorted::Sorted;
 pub use time::LocalTime;
+pub use which::Which;

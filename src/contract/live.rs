@@ -8,8 +8,9 @@ use super::inspect::{
 use super::open::OpenError;
 use super::run::Run;
 use super::stored::Stored;
+use super::tally::{Anomalies, Tally};
 use crate::base::ids::PlaceKind;
-use crate::base::{Encoder, EventId, Fingerprint, NodeId, sorted};
+use crate::base::{Encoder, EventId, Fingerprint, NodeId, Note, sorted};
 use crate::contract::checker::Checker;
 use crate::contract::core::{Class, Core, Outcome, TimerName};
 use crate::judge::Model;
@@ -48,6 +49,16 @@ pub trait System: Deployment + 'static {
     /// What a request is to the judge. Asked at the call and again at the return, then with the response if there is one.
     fn meaning(_: &<Self::Node as Core>::Request, _: Option<&<Self::Node as Core>::Response>) -> Meaning {
         Meaning::Unsupported
+    }
+
+    /// A short name for these settings, the same in every language, and a line about them. They head a run in a pair.
+    fn label(&self) -> Option<(&'static str, Note)> {
+        None
+    }
+
+    /// Stale reads and conflicts so far, if the system counts them. Asked in every frame.
+    fn anomalies(_: &World<Self>, _: &Self::Checks) -> Option<Anomalies> {
+        None
     }
 
     /// How a node is shown.
@@ -528,6 +539,25 @@ impl<S: System> Run for Live<S> {
 
     fn operation_count(&self) -> usize {
         self.world.history().operations().len()
+    }
+
+    fn returned(&self, n: usize) -> Option<OperationView> {
+        let history = self.world.history();
+        history.operations().get(*history.returns().get(n)? as usize).map(Self::operation_view)
+    }
+
+    fn counterpart(&self, other: &OperationView) -> Option<OperationView> {
+        let found =
+            self.world.history().invoked_at(other.invoked_us).find(|own| (own.op.client, own.op.n) == (other.client, other.n));
+        found.map(Self::operation_view).filter(|own| own.request == other.request)
+    }
+
+    fn tally(&self) -> Tally {
+        Tally::of(self.world.history(), S::anomalies(&self.world, &self.checks))
+    }
+
+    fn label(&self) -> Option<(&'static str, Note)> {
+        self.world.deployment().label()
     }
 
     fn understands(&self, operation: &Operation) -> bool {

@@ -4,8 +4,10 @@ use super::consistency::Consistency;
 use super::inspect::{
     Enabled, EntryView, LinkView, MessageView, NodeBefore, NodeStatus, NodeView, OperationView, SystemInfo, Verdict,
 };
+use super::pair::Pair;
 use super::stored::Stored;
-use crate::base::{Fingerprint, NodeId};
+use super::tally::Tally;
+use crate::base::{Fingerprint, NodeId, Note};
 use crate::sim::fired::Fired;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Refusal};
@@ -18,6 +20,14 @@ pub trait Run {
     fn boxed_clone(&self) -> Box<dyn Run>;
     /// The run with its types, for views that only its system has: see [`Live::of`](super::live::Live::of).
     fn as_any(&self) -> Option<&dyn Any> {
+        None
+    }
+    /// Both runs, if the plan has a second one.
+    fn pair(&self) -> Option<&Pair> {
+        None
+    }
+    /// See [`System::label`](super::live::System::label).
+    fn label(&self) -> Option<(&'static str, Note)> {
         None
     }
     /// The static description of the system.
@@ -112,6 +122,18 @@ pub trait Run {
     fn operations_with(&self, outcome: &str) -> usize;
     /// How many operations were invoked.
     fn operation_count(&self) -> usize;
+    /// The operation that was the `n`-th to return, from 0.
+    fn returned(&self, _n: usize) -> Option<OperationView> {
+        None
+    }
+    /// The operation with the same client, number, time of invocation and request as one of another run.
+    fn counterpart(&self, _other: &OperationView) -> Option<OperationView> {
+        None
+    }
+    /// The results of the requests so far.
+    fn tally(&self) -> Tally {
+        Tally::default()
+    }
     /// Whether its clients support this operation.
     fn understands(&self, operation: &Operation) -> bool;
     /// Every property, in the system's order.

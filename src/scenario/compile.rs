@@ -14,6 +14,7 @@ use crate::sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, DiskAct, DiskSettings, Generator, MessageAct,
     Network, NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
 };
+use crate::sim::second::SecondRun;
 use crate::systems;
 use crate::systems::corrections::corrections;
 use crate::timeline::predicate::Predicate;
@@ -43,9 +44,11 @@ impl Compiled {
     /// playback. A rule that was corrected after the run was made does not count as a modification.
     pub fn lesson_of(self, plan: &Plan) -> Lesson {
         let all_in = |these: &[String], others: &[String]| these.iter().all(|mutant| others.contains(mutant));
-        let as_broken = all_in(&self.plan.mutants, &plan.mutants);
+        let runs: Vec<_> =
+            plan.runs().iter().map(|which| (self.plan.alone(*which).mutants, plan.alone(*which).mutants)).collect();
+        let as_broken = runs.iter().all(|(planned, on)| all_in(planned, on));
         let kept = |mutant: &String| corrections(&plan.system).iter().any(|known| known.mutant == Some(mutant));
-        if as_broken && plan.mutants.iter().all(|mutant| self.plan.mutants.contains(mutant) || kept(mutant)) {
+        if as_broken && runs.iter().all(|(planned, on)| on.iter().all(|mutant| planned.contains(mutant) || kept(mutant))) {
             return self.lesson;
         }
         let end = Predicate::Time { at_us: self.lesson.end_us };
@@ -112,12 +115,13 @@ struct Compiler<'a> {
     cluster: NodeNames,
     info: &'a SystemInfo,
     roles: &'a [(&'a str, NodeId)],
+    has_second: bool,
     wrong: Vec<Diagnostic>,
 }
 
 impl<'a> Compiler<'a> {
     fn new(cluster: NodeNames, info: &'a SystemInfo) -> Compiler<'a> {
-        Compiler { cluster, info, roles: &[], wrong: Vec::new() }
+        Compiler { cluster, info, roles: &[], has_second: false, wrong: Vec::new() }
     }
 
     fn wrong(&mut self, path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) {
@@ -176,8 +180,19 @@ impl<'a> Compiler<'a> {
             disk: disk(&plan.disk),
             workload,
             faults,
+            second: plan.second.as_ref().map(|second| self.second(second, &named.settings)),
             ..named
         }
+    }
+
+    fn second(&mut self, second: &text::Second, first: &[Setting]) -> SecondRun {
+        self.has_second = true;
+        let own = self.settings("plan.second", Scope::All, &second.settings, &second.choices);
+        for (i, id) in second.mutants.iter().enumerate() {
+            self.mutant(&format!("plan.second.mutants[{i}]"), id);
+        }
+        let inherited = first.iter().filter(|setting| own.iter().all(|own| own.name != setting.name));
+        SecondRun { settings: inherited.chain(&own).cloned().collect(), mutants: second.mutants.clone() }
     }
 
     /// A plan with the settings, and with the names that its nodes have from here on.
@@ -764,7 +779,7 @@ impl<'a> Compiler<'a> {
         if let Some(action) = &step.action {
             // Roles are filled when the button is pressed; here any node may stand for them.
             let roles: Vec<(&str, NodeId)> = self.info.roles.iter().map(|role| (role.name(), NodeId(0))).collect();
-            let mut inner = Compiler { cluster: self.cluster, info: self.info, roles: &roles, wrong: Vec::new() };
+            let mut inner = Compiler { roles: &roles, ..Compiler::new(self.cluster, self.info) };
             inner.action(&format!("{path}.do"), action);
             self.wrong.append(&mut inner.wrong);
         }
@@ -806,19 +821,23 @@ impl<'a> Compiler<'a> {
     }
 
     fn twin(&mut self, twin: &text::Twin, plan: &Plan, end: text::Time) -> Twin {
-        for (i, id) in twin.without.iter().enumerate().filter(|(_, id)| !plan.mutants.contains(id)) {
-            let hint = did_you_mean(id, plan.mutants.iter().map(String::as_str));
+        let mutants = plan.all_mutants();
+        for (i, id) in twin.without.iter().enumerate().filter(|(_, id)| !mutants.contains(id)) {
+            let hint = did_you_mean(id, mutants.iter().map(String::as_str));
             self.wrong(format!("twin.without[{i}]"), format!("`{id}` is not listed in plan.mutants"), hint);
         }
-        if plan.mutants.is_empty() {
+        if mutants.is_empty() {
             self.wrong("twin", "a twin needs a broken rule to switch off", "name one in plan.mutants");
         }
-        let without = if twin.without.is_empty() { plan.mutants.clone() } else { twin.without.clone() };
+        let without = if twin.without.is_empty() { mutants } else { twin.without.clone() };
         Twin { without, expect: self.expectations("twin.expect", &twin.expect, end) }
     }
 
     fn predicate(&mut self, path: &str, text: &str) -> Option<Predicate> {
         let parsed = predicate::parse_for(text, self.cluster, self.info);
+        if !self.has_second && parsed.as_ref().is_ok_and(Predicate::needs_second) {
+            self.wrong(path, "this scenario has no second run", "add `[plan.second]`, or remove `second`");
+        }
         let in_place = |mut wrong: Diagnostic| {
             wrong.place.path = path.to_owned();
             self.wrong.push(wrong);

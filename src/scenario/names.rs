@@ -17,6 +17,9 @@ pub fn check(predicate: &Predicate, nodes: impl Into<NodeNames>, info: &SystemIn
 }
 
 fn check_in(predicate: &Predicate, cluster: &NodeNames, info: &SystemInfo) -> Known {
+    if let Some(plain) = predicate.of_second() {
+        return check_in(&plain, cluster, info);
+    }
     let exists = |node: &crate::base::NodeId| {
         let message = format!("no node has the number {}", node.0);
         if node.index() < cluster.nodes() { Ok(()) } else { Err(Diagnostic::at("", message, names_of(cluster))) }

@@ -11,6 +11,7 @@
 //! verdict causal = holds                   any consistency model, promised or not
 //! 2 operations ok                          at least two; ok, fail, unknown, pending
 //! time >= 3 s
+//! second 1 operation ok                    in the second run of a pair; binds like `not`
 //! not ..., ... and ..., ... or ..., ( ... )
 //! ```
 //!
@@ -23,7 +24,7 @@ use super::diagnostic::{Diagnostic, did_you_mean};
 use super::names;
 pub use super::names::check;
 use super::schema::Time;
-use crate::base::NodeId;
+use crate::base::{NodeId, Which};
 use crate::contract::inspect::SystemInfo;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Cluster;
@@ -167,6 +168,8 @@ impl Parser<'_> {
         self.depth += 1;
         let one = if self.take("not") {
             self.one().map(|inner| Predicate::Not(Box::new(inner)))
+        } else if self.take("second") {
+            self.one().map(|inner| inner.in_run(Which::Second))
         } else if self.take("(") {
             let inner = self.any_of();
             inner.and_then(|inner| self.expect(")", "a closing parenthesis").map(|()| inner))
@@ -198,7 +201,7 @@ impl Parser<'_> {
         let column = self.column();
         let Some(count) = self.count()? else {
             let word = self.peek().map_or("", Token::text).to_owned();
-            let known = ["all", "any", "no", "at", "exactly", "event", "time", "verdict", "not"];
+            let known = ["all", "any", "no", "at", "exactly", "event", "time", "verdict", "not", "second"];
             let hint = match did_you_mean(&word, known) {
                 hint if hint.starts_with("did") => hint,
                 _ => "begin with a node (`S1.role = ...`), a count, `all`, `event`, `verdict`, `time` or `not`".to_owned(),
@@ -518,6 +521,9 @@ struct Text<'a> {
 impl fmt::Display for Text<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let cluster = self.cluster;
+        if let Some(plain) = self.predicate.of_second() {
+            return write!(f, "second {}", Text { predicate: &plain, cluster });
+        }
         let joined = |f: &mut fmt::Formatter<'_>, parts: &[Predicate], word: &str| {
             for (i, inner) in parts.iter().enumerate() {
                 f.write_str(if i == 0 { "" } else { word })?;

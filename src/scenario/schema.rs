@@ -174,6 +174,21 @@ pub struct Plan {
     /// What goes wrong, and when.
     #[serde(default)]
     pub faults: Vec<Fault>,
+    /// A second run beside this one.
+    #[serde(default)]
+    pub second: Option<Second>,
+}
+
+/// How a second run differs from the first.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Second {
+    /// Settings that replace those of the first run.
+    pub settings: BTreeMap<String, i64>,
+    /// The same for settings whose values have names.
+    pub choices: BTreeMap<String, String>,
+    /// Its broken rules. Those of the first run do not carry over.
+    pub mutants: Vec<String>,
 }
 
 /// The numbers of servers and clients.

@@ -2,7 +2,7 @@
 //!
 //! The reader performs each step's action, at the opening moment or as soon as the previous step is done, and nothing else. All
 //! steps, and then the goal, must be reached before the end. Every expectation must be true when it is due. Each mutant must
-//! violate its property, and without mutants no property may be violated.
+//! violate its property, and without mutants only those in `plays_on` may be violated.
 //!
 //! Some mutants break liveness, which no checker covers, or a consistency model, which is violated only if a client sees the harm.
 //! In their scenarios the goal describes the harm itself, and it must not be reached without the mutant.
@@ -14,6 +14,7 @@ use crate::base::{Fingerprint, Note};
 use crate::contract::consistency;
 use crate::contract::inspect::{Status, Verdict};
 use crate::contract::open::OpenError;
+use crate::contract::pair::part;
 use crate::contract::run::Run;
 use crate::sim::plan::Plan;
 use crate::sim::trace::{Event, Sink};
@@ -26,7 +27,7 @@ use crate::timeline::{Predicate, Watch};
 pub struct Report {
     /// All checks, in the scenario's order.
     pub checks: Vec<Check>,
-    /// Every property at the end.
+    /// Every property at the end; in a pair, the first run's and then the second's.
     pub verdicts: Vec<Verdict>,
     /// Number of events executed.
     pub events: u64,
@@ -61,7 +62,9 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     reader.read();
     let mut checks = reader.reached();
     checks.extend(reader.expected());
-    checks.extend(fallen(&reader.run.verdicts(), &reader.run.info().falls_with(&scenario.plan.mutants)));
+    // Settings alone can violate a property, as when the last write wins. The scenario must then announce it.
+    let announced = if scenario.plan.all_mutants().is_empty() { &lesson.plays_on[..] } else { &[] };
+    checks.extend(properties(&*reader.run, &scenario.plan, announced));
     let plays_on = lesson.plays_on.iter().map(String::as_str).collect::<Vec<_>>();
     checks.extend(falls_of(&reader.run.verdicts(), &plays_on));
     Ok(reader.report(checks))
@@ -71,16 +74,29 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
 pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     let Some(twin) = &scenario.lesson.twin else { return Ok(None) };
     let mut plan = scenario.plan.clone();
-    plan.mutants.retain(|id| !twin.without.contains(id));
+    plan.fix(&twin.without);
     let mut reader = Reader::new(scenario, &plan, &twin.expect)?;
     reader.read();
     let mut checks = reader.expected();
     let info = reader.run.info();
-    checks.extend(fallen(&reader.run.verdicts(), &info.falls_with(&plan.mutants)));
+    checks.extend(properties(&*reader.run, &plan, &[]));
     if info.falls_with(&twin.without).iter().all(|property| consistency::model(property).is_some()) {
         checks.push(reader.spared());
     }
     Ok(Some(reader.report(checks)))
+}
+
+/// Checks the properties of each run against its own broken rules.
+fn properties(run: &dyn Run, plan: &Plan, except: &[String]) -> Vec<Check> {
+    let mut checks = Vec::new();
+    for &which in plan.runs() {
+        let place = if plan.second.is_some() { [" in the first run", " in the second run"][which.index()] } else { "" };
+        let mut verdicts = part(run, which).verdicts();
+        verdicts.retain(|verdict| except.iter().all(|id| id != verdict.property));
+        let found = fallen(&verdicts, &run.info().falls_with(&plan.alone(which).mutants));
+        checks.extend(found.into_iter().map(|check| Check { what: check.what + place, ..check }));
+    }
+    checks
 }
 
 /// Checks that these properties end up violated or, if the list is empty, that none does. A consistency model may pass.
@@ -97,11 +113,12 @@ fn fallen(verdicts: &[Verdict], falls: &[&str]) -> Vec<Check> {
 
 /// Checks that these properties end up violated.
 fn falls_of(verdicts: &[Verdict], falls: &[&str]) -> Vec<Check> {
-    let status = |property: &str| verdicts.iter().find(|verdict| verdict.property == property).map(|verdict| verdict.status);
+    // A pair has two verdicts on a property, and a violation in either counts.
+    let worst = |property: &str| verdicts.iter().filter(|v| v.property == property).min_by_key(|v| v.status != Status::Violated);
     let check = |property: &&str| Check {
         what: format!("{property} is violated"),
-        at_us: verdicts.iter().find(|v| v.property == *property).and_then(|v| v.witness.as_ref()).map(|witness| witness.at_us),
-        failure: match status(property) {
+        at_us: worst(property).and_then(|v| v.witness.as_ref()).map(|witness| witness.at_us),
+        failure: match worst(property).map(|verdict| verdict.status) {
             Some(Status::Violated) => None,
             Some(status) => Some(format!("the check {}", if status == Status::Holds { "passes" } else { "is inconclusive" })),
             None => Some("no check covers this property".to_owned()),

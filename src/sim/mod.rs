@@ -15,6 +15,7 @@ pub mod nemesis;
 pub mod plan;
 pub mod resize;
 pub mod search;
+pub mod second;
 pub mod trace;
 pub mod world;
 

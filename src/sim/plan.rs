@@ -3,14 +3,16 @@
 //! Cluster, settings, network, clocks, disks, workload, scheduled faults, seed, and the user's interventions. A scenario is its
 //! text form, a link its packed form, a shrunk counterexample a smaller one. Same plan, same run, bit for bit.
 
+use super::second::SecondRun;
 use crate::base::draw::Sequence;
 use crate::base::{EventId, NodeId};
 use crate::contract::core::Class;
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeStruct;
+use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
 
 /// The whole input of a run.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Plan {
     /// The system's name in the catalog, e.g. `raft`.
     pub system: String,
@@ -41,6 +43,54 @@ pub struct Plan {
     /// Pairs of nodes that have settings of their own.
     #[serde(default)]
     pub pairs: Vec<PairPlan>,
+    /// A second run beside this one, under the same faults, requests and user actions.
+    #[serde(default)]
+    pub second: Option<SecondRun>,
+}
+
+/// JSON omits an absent `second`, so that labs without that field still open such links. Packed formats cannot omit a field.
+impl Serialize for Plan {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        #[serde(transparent)]
+        struct Seed(#[serde(with = "seed_text")] u64);
+
+        let Plan {
+            system,
+            seed,
+            cluster,
+            settings,
+            mutants,
+            network,
+            clocks,
+            disk,
+            workload,
+            faults,
+            interventions,
+            nodes,
+            pairs,
+            second,
+        } = self;
+        let with_second = second.is_some() || !to.is_human_readable();
+        let mut to = to.serialize_struct("Plan", 13 + usize::from(with_second))?;
+        to.serialize_field("system", system)?;
+        to.serialize_field("seed", &Seed(*seed))?;
+        to.serialize_field("cluster", cluster)?;
+        to.serialize_field("settings", settings)?;
+        to.serialize_field("mutants", mutants)?;
+        to.serialize_field("network", network)?;
+        to.serialize_field("clocks", clocks)?;
+        to.serialize_field("disk", disk)?;
+        to.serialize_field("workload", workload)?;
+        to.serialize_field("faults", faults)?;
+        to.serialize_field("interventions", interventions)?;
+        to.serialize_field("nodes", nodes)?;
+        to.serialize_field("pairs", pairs)?;
+        if with_second {
+            to.serialize_field("second", second)?;
+        }
+        to.end()
+    }
 }
 
 impl Plan {
@@ -60,6 +110,7 @@ impl Plan {
             interventions: Vec::new(),
             nodes: Vec::new(),
             pairs: Vec::new(),
+            second: None,
         }
     }
 

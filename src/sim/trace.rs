@@ -5,7 +5,7 @@
 
 use super::plan::Action;
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note};
+use crate::base::{EventId, Level, NodeId, Note, Which};
 
 /// The kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -140,7 +140,9 @@ impl Event {
             },
             EventKind::Missed => ("world.missed", Level::Protocol),
         };
-        EventClass { key, level }
+        // The story of a pair tells an action that reaches both runs once.
+        let repeated = level == Level::Story && self.id.which() == Which::Second && key != "world.message";
+        EventClass { key, level: if repeated { Level::Protocol } else { level } }
     }
 
     /// The node at which it happened; `None` for links, the plan and interventions.

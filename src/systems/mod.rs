@@ -9,12 +9,13 @@ pub mod replicated;
 pub mod router;
 pub mod rpc;
 
-use crate::base::NoteKind;
+use crate::base::{NoteKind, Which};
 use crate::contract::corrections::Correction;
 use crate::contract::excerpts::{self, Excerpts};
 use crate::contract::inspect::SystemInfo;
 use crate::contract::live::{Live, System};
 use crate::contract::open::{self, OpenError};
+use crate::contract::pair::Pair;
 use crate::contract::run::Run;
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
@@ -181,6 +182,9 @@ pub fn excerpts(name: &str) -> Option<Excerpts> {
 
 /// Builds the run of a plan, before its first event; the timeline replays the plan's interventions.
 pub fn open(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
+    if plan.second.is_some() {
+        return open_pair(plan);
+    }
     let Some(entry) = entry(&plan.system) else {
         let known: Vec<&str> = SYSTEMS.iter().map(|entry| entry.id).collect();
         let message = format!("no system is called \"{}\"", plan.system);
@@ -188,4 +192,15 @@ pub fn open(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     };
     open::check(plan, (entry.info)())?;
     (entry.open)(plan)
+}
+
+fn open_pair(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
+    let first = open(&plan.alone(Which::First))?;
+    let second =
+        open(&plan.alone(Which::Second)).map_err(|error| OpenError { place: format!("second.{}", error.place), ..error })?;
+    if first.naming() != second.naming() {
+        let hint = "use settings that give both runs the same nodes";
+        return Err(OpenError::new("second.settings", "bad-value", "the nodes of the two runs have different names", hint));
+    }
+    Ok(Box::new(Pair::new([first, second])))
 }

@@ -5,8 +5,9 @@ use super::predicate::Predicate;
 use super::spans::Spans;
 use super::trace::{Body, Collector, Kinds, Mark, MarkShape, Reading, Recorder, Trace};
 use super::watch::Watch;
-use crate::base::{EventId, Level, NodeId, Note};
+use crate::base::{EventId, Level, NodeId, Note, Which};
 use crate::contract::inspect::Status;
+use crate::contract::pair::{Difference, Pair, part};
 use crate::sim::plan::{Action, Intervention, Refusal};
 use crate::sim::trace::{Event, NoTrace, Sink};
 use std::ops::Range;
@@ -118,13 +119,17 @@ pub(super) struct Branch {
     pub(super) done: Vec<u64>,
     pub(super) missed: Vec<Missed>,
     pub(super) trace: Trace,
-    pub(super) spans: Spans,
+    /// By run.
+    pub(super) spans: [Spans; 2],
     checkpoints: Vec<Checkpoint>,
     pub(super) end_us: u64,
     /// For each goal, where it was first reached.
     pub(super) goals: Vec<Option<u64>>,
     /// Violated properties, each with the index of the violating event.
     pub(super) violations: Vec<(&'static str, u64)>,
+    /// The run of each violation.
+    pub(super) violated_in: Vec<Which>,
+    pub(super) difference: Option<Difference>,
 }
 
 struct Checkpoint {
@@ -188,11 +193,13 @@ impl Tree {
             done: Vec::new(),
             missed: Vec::new(),
             trace: Trace::new(base),
-            spans: Spans::default(),
+            spans: Default::default(),
             checkpoints: Vec::new(),
             end_us: start.moment().at_us,
             goals: Vec::new(),
             violations: Vec::new(),
+            violated_in: Vec::new(),
+            difference: None,
         });
         tree.keep(BranchId(0), start);
         tree
@@ -217,6 +224,7 @@ impl Tree {
         let owner = self.owner(parent, from);
         let old = self.branch(parent);
         let carried = player.next_intervention().min(script.len()).min(old.done.len());
+        let violations = old.violations.partition_point(|(_, index)| *index < from);
         let branch = Branch {
             name,
             parent: Some(owner),
@@ -226,11 +234,13 @@ impl Tree {
             missed: old.missed.iter().filter(|missed| script.iter().take(carried).any(|i| i.n == missed.n)).cloned().collect(),
             script,
             trace: Trace::new(from),
-            spans: old.spans.before(from),
+            spans: old.spans.each_ref().map(|spans| spans.before(from)),
             checkpoints: Vec::new(),
             end_us: player.moment().at_us,
             goals: old.goals.iter().map(|goal| goal.filter(|position| *position <= from)).collect(),
-            violations: old.violations.iter().filter(|(_, index)| *index < from).copied().collect(),
+            violations: old.violations[..violations].to_vec(),
+            violated_in: old.violated_in[..violations].to_vec(),
+            difference: old.difference.clone().filter(|difference| difference.position < from),
         };
         self.branches.push(branch);
         BranchId(self.branches.len() as u32 - 1)
@@ -347,7 +357,14 @@ impl Tree {
         }
         if let Stepped::Acted(event) | Stepped::Event(event) = stepped {
             let branch = self.branch_mut(id);
-            branch.spans.record(player.run(), event, position - 1, branch.trace.noted_role);
+            let which = event.id.which();
+            branch.spans[which.index()].record(part(player.run(), which), event, position - 1, branch.trace.noted_role);
+            if branch.difference.is_none()
+                && let Some(difference) = player.run().pair().and_then(Pair::difference)
+            {
+                branch.difference = Some(difference.clone());
+                branch.trace.promote();
+            }
             self.record_violations(id, player, event);
         }
         news.goal = self.check_goals(id, player);
@@ -361,11 +378,18 @@ impl Tree {
             return;
         }
         let position = player.position() - 1;
-        for verdict in player.run().verdicts().iter().filter(|verdict| verdict.status == Status::Violated) {
-            if branch.violations.iter().any(|(property, _)| *property == verdict.property) {
+        let which = event.id.which();
+        for verdict in part(player.run(), which).verdicts().iter().filter(|verdict| verdict.status == Status::Violated) {
+            if branch
+                .violations
+                .iter()
+                .zip(&branch.violated_in)
+                .any(|((property, _), run)| (*property, *run) == (verdict.property, which))
+            {
                 continue;
             }
             branch.violations.push((verdict.property, position));
+            branch.violated_in.push(which);
             let (shape, note) = (MarkShape::Violation, Some(verdict.note));
             branch.trace.mark(Mark { position, at_us: event.at_us, shape, event: *event, note });
         }

@@ -2,10 +2,11 @@
 //!
 //! Data only: `scenario` parses them from text, [`crate::timeline`] evaluates them.
 
-use crate::base::NodeId;
+use crate::base::{NodeId, Which};
 use serde::{Deserialize, Serialize};
 
 /// Something that is true or false at a moment of a run.
+/// In a pair it is about the first run, unless its names start with `second:`; see [`Predicate::in_run`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Predicate {
     /// True if all operands are true.
@@ -51,6 +52,35 @@ pub enum Predicate {
         /// Microseconds of virtual time.
         at_us: u64,
     },
+}
+
+impl Predicate {
+    /// The same condition on one run of a pair.
+    pub fn in_run(&self, which: Which) -> Predicate {
+        let rename = |name: &mut String| *name = format!("{}{}", which.prefix(), Which::split(name).1);
+        let mut moved = self.clone();
+        match &mut moved {
+            Predicate::And(parts) | Predicate::Or(parts) => parts.iter_mut().for_each(|part| *part = part.in_run(which)),
+            Predicate::Not(part) => **part = part.in_run(which),
+            Predicate::Nodes { tests, .. } => tests.iter_mut().for_each(|test| rename(&mut test.field)),
+            Predicate::Event { key: name, .. }
+            | Predicate::Verdict { property: name, .. }
+            | Predicate::Operations { outcome: name, .. } => rename(name),
+            Predicate::Time { .. } => {}
+        }
+        moved
+    }
+
+    /// Whether any part is about the second run.
+    pub fn needs_second(&self) -> bool {
+        *self != self.in_run(Which::First)
+    }
+
+    /// If this is a single condition on the second run: the same condition with plain names.
+    pub(crate) fn of_second(&self) -> Option<Predicate> {
+        let single = !matches!(self, Predicate::And(_) | Predicate::Or(_) | Predicate::Not(_));
+        (single && self.needs_second()).then(|| self.in_run(Which::First))
+    }
 }
 
 /// A number to compare with.

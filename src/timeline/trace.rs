@@ -1,7 +1,7 @@
 //! The trace as the session keeps it: events and notes in segments, marks, summaries.
 
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Fill, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place};
+use crate::base::{EventId, Fill, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place, Which};
 use crate::sim::trace::{Event, EventKind, Sink};
 use std::ops::Range;
 
@@ -87,6 +87,7 @@ pub(super) struct Reading {
 /// How often something happened at a node, in a dropped segment.
 #[derive(Clone, Copy, Debug)]
 struct Tally {
+    which: Which,
     key: &'static str,
     node: Option<NodeId>,
     times: u32,
@@ -135,10 +136,10 @@ impl Body {
         self.events.capacity() * size_of::<Event>() + self.starts.capacity() * 4 + self.bytes.capacity()
     }
 
-    fn count(&self, key: &str, node: Option<NodeId>, below: usize, kinds: &Kinds) -> u32 {
+    fn count(&self, which: Which, key: &str, node: Option<NodeId>, below: usize, kinds: &Kinds) -> u32 {
         let mut times = 0;
         for (index, event) in self.events.iter().enumerate().take(below) {
-            if node.is_some() && event.node() != node {
+            if event.id.which() != which || node.is_some() && event.node() != node {
                 continue;
             }
             times += (event.class().key == key) as u32;
@@ -149,16 +150,16 @@ impl Body {
 
     fn tally(&self, kinds: &Kinds) -> Vec<Tally> {
         let mut tally: Vec<Tally> = Vec::new();
-        let mut count = |key: &'static str, node: Option<NodeId>| match tally
-            .binary_search_by(|tally| (tally.key, tally.node).cmp(&(key, node)))
+        let mut count = |which: Which, key: &'static str, node: Option<NodeId>| match tally
+            .binary_search_by(|tally| (tally.which, tally.key, tally.node).cmp(&(which, key, node)))
         {
             Ok(at) => tally[at].times += 1,
-            Err(at) => tally.insert(at, Tally { key, node, times: 1 }),
+            Err(at) => tally.insert(at, Tally { which, key, node, times: 1 }),
         };
         for (index, event) in self.events.iter().enumerate() {
-            let node = event.node();
-            count(event.class().key, node);
-            self.notes(index, kinds).for_each(|note| count(note.kind.key, node));
+            let (which, node) = (event.id.which(), event.node());
+            count(which, event.class().key, node);
+            self.notes(index, kinds).for_each(|note| count(which, note.kind.key, node));
         }
         tally
     }
@@ -322,6 +323,13 @@ impl Trace {
         }
     }
 
+    /// Makes the last event a part of the story.
+    pub(super) fn promote(&mut self) {
+        if let Some(level) = self.segments.last_mut().and_then(|segment| segment.levels.last_mut()) {
+            *level = Level::Story as u8;
+        }
+    }
+
     /// To be called after each event with its notes; true if a segment has just become full.
     pub(super) fn settle(&mut self, stamp: u64, fingerprint: impl FnOnce() -> Fingerprint) -> bool {
         let Some(last) = self.segments.last_mut() else { return false };
@@ -420,13 +428,14 @@ impl Trace {
 
     /// How often something with this key happened below `below`.
     pub(super) fn count(&self, key: &str, node: Option<NodeId>, below: u64, kinds: &Kinds) -> u32 {
+        let (which, key) = Which::split(key);
         let mut times = 0;
         for segment in self.segments.iter().take_while(|segment| segment.first < below) {
             times += match &segment.body {
-                Some(body) => body.count(key, node, (below - segment.first) as usize, kinds),
+                Some(body) => body.count(which, key, node, (below - segment.first) as usize, kinds),
                 None => {
                     let here = segment.tally.iter().filter(|tally| tally.key == key && (node.is_none() || tally.node == node));
-                    here.map(|tally| tally.times).sum()
+                    here.filter(|tally| tally.which == which).map(|tally| tally.times).sum()
                 }
             };
         }
@@ -480,7 +489,8 @@ impl Trace {
 /// The mark that an event produces by itself. The session marks user actions.
 fn mark_of(event: &Event) -> Option<MarkShape> {
     let by_plan = event.id.place().kind() == PlaceKind::Plan || event.item.place().kind() == PlaceKind::Plan;
-    (by_plan && event.kind != EventKind::Missed && event.item != EventId::NONE).then_some(MarkShape::Fault)
+    (by_plan && event.id.which() == Which::First && event.kind != EventKind::Missed && event.item != EventId::NONE)
+        .then_some(MarkShape::Fault)
 }
 
 /// Writes a branch's new events into its trace.

@@ -1,9 +1,10 @@
 //! Evaluation of predicates, event by event.
 
 use super::predicate::{Compare, Count, Operand, Predicate, Test};
-use crate::base::{NodeId, Note};
+use crate::base::{NodeId, Note, Which};
 use crate::contract::consistency;
 use crate::contract::inspect::{FieldValue, NodeView, Status};
+use crate::contract::pair;
 use crate::contract::run::Run;
 use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
@@ -16,6 +17,8 @@ pub struct Watch {
     state: State,
     /// The node of the event that is being reported.
     at: Option<NodeId>,
+    /// The run of that event.
+    which: Which,
     /// Nodes to be looked at again.
     look: Look,
 }
@@ -32,6 +35,7 @@ enum State {
     And(Vec<State>),
     Or(Vec<State>),
     Not(Box<State>),
+    Second(Box<State>),
     Nodes { of: Vec<NodeId>, count: Count, tests: Vec<Test>, pass: Vec<bool> },
     Event { key: String, node: Option<NodeId>, times: Count, seen: u32 },
     Verdict { property: String, status: String },
@@ -43,7 +47,7 @@ enum State {
 impl Watch {
     /// Starts to watch from the beginning of a run.
     pub fn new(predicate: Predicate) -> Watch {
-        Watch { state: State::new(&predicate), predicate, at: None, look: Look::All }
+        Watch { state: State::new(&predicate), predicate, at: None, which: Which::First, look: Look::All }
     }
 
     /// The condition being watched.
@@ -54,18 +58,19 @@ impl Watch {
     /// Takes an event and its own catalog key.
     pub fn event(&mut self, event: &Event, key: &str) {
         self.at = event.node();
+        self.which = event.id.which();
         match (&mut self.look, self.at) {
             (Look::At(nodes), Some(node)) if !nodes.contains(&node) => nodes.push(node),
             // An action may have changed clocks, disks or queues anywhere.
             (look, None) if event.kind == EventKind::Acted => *look = Look::All,
             _ => {}
         }
-        self.state.count(key, self.at, 1);
+        self.state.count(key, self.at, self.which);
     }
 
     /// Takes a note of the event just taken.
     pub fn note(&mut self, note: &Note) {
-        self.state.count(note.kind.key, self.at, 1);
+        self.state.count(note.kind.key, self.at, self.which);
     }
 
     /// True if the predicate holds now, at a time in microseconds, on this run.
@@ -94,6 +99,9 @@ impl Watch {
 
 impl State {
     fn new(predicate: &Predicate) -> State {
+        if let Some(plain) = predicate.of_second() {
+            return State::Second(Box::new(State::new(&plain)));
+        }
         match predicate {
             Predicate::And(parts) => State::And(parts.iter().map(State::new).collect()),
             Predicate::Or(parts) => State::Or(parts.iter().map(State::new).collect()),
@@ -119,17 +127,23 @@ impl State {
         }
     }
 
-    fn count(&mut self, happened: &str, at: Option<NodeId>, times: u32) {
+    fn count(&mut self, happened: &str, at: Option<NodeId>, which: Which) {
+        if let State::Second(part) = self {
+            return part.count(happened, at, which.other());
+        }
         if let State::Event { key, node, seen, .. } = self {
-            if key == happened && (node.is_none() || *node == at) {
-                *seen = seen.saturating_add(times);
+            if which == Which::First && key == happened && (node.is_none() || *node == at) {
+                *seen = seen.saturating_add(1);
             }
             return;
         }
-        self.parts().iter_mut().for_each(|part| part.count(happened, at, times));
+        self.parts().iter_mut().for_each(|part| part.count(happened, at, which));
     }
 
-    fn recount(&mut self, count: &mut impl FnMut(&str, Option<NodeId>) -> u32) {
+    fn recount(&mut self, count: &mut dyn FnMut(&str, Option<NodeId>) -> u32) {
+        if let State::Second(part) = self {
+            return part.recount(&mut |key, node| count(&format!("{}{key}", Which::Second.prefix()), node));
+        }
         if let State::Event { key, node, seen, .. } = self {
             *seen = count(key, *node);
             return;
@@ -151,6 +165,7 @@ impl State {
                     }
                 }
             }
+            State::Second(part) => part.look(pair::part(run, Which::Second), look),
             _ => self.parts().iter_mut().for_each(|part| part.look(run, look)),
         }
     }
@@ -160,9 +175,11 @@ impl State {
             State::And(parts) => parts.iter().all(|part| part.holds(run, now_us)),
             State::Or(parts) => parts.iter().any(|part| part.holds(run, now_us)),
             State::Not(part) => !part.holds(run, now_us),
+            State::Second(part) => run.pair().is_some() && part.holds(pair::part(run, Which::Second), now_us),
             State::Nodes { of, count, pass, .. } => count.holds(pass.iter().filter(|pass| **pass).count(), of.len()),
             State::Event { times, seen, .. } => times.holds(*seen as usize, *seen as usize),
             State::Verdict { property, status } => {
+                let run = pair::part(run, Which::First);
                 // Fast path: the predicate usually waits for a violation, and there is none yet.
                 (run.fallen() > 0 || status != Status::Violated.name())
                     && run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status.name() == status)

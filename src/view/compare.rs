@@ -253,7 +253,8 @@ impl Playback {
         let branches = self.session.branches();
         let script = branches.iter().find(|info| info.id == branch).map(|info| &info.interventions[..]);
         let action = self.action_among(script.unwrap_or_default(), &event);
-        Some(self.speech.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() }))
+        let row = self.speech.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() });
+        Some(EventRow { text: self.attributed(&event, row.key, row.text), ..row })
     }
 
     pub(super) fn name_of(&self, branch: BranchId) -> String {

@@ -899,7 +899,7 @@ impl Speech {
         }
     }
 
-    fn setting(&self, info: &SystemInfo, setting: &SettingInfo) -> SettingRow {
+    pub(super) fn setting(&self, info: &SystemInfo, setting: &SettingInfo) -> SettingRow {
         let SettingInfo { name, default, min, max } = *setting;
         let text = |part: &str| words::text(self.lang, &format!("{}.setting.{name}{part}", info.id));
         SettingRow {

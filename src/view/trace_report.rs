@@ -187,7 +187,7 @@ impl Recorder {
                 Stage::Reading { draft, texts, names, from, to } => {
                     let rows = playback.events(*from..(*from + SLICE).min(*to));
                     *from += rows.len() as u64;
-                    for row in &rows {
+                    for row in rows.iter().filter(|row| row.id.which() == playback.focus()) {
                         let Some(host) = row.node.and_then(|node| names.get(node.index())) else { continue };
                         let message = texts.make(&row.text);
                         if let Some((other, n)) = playback.session().event(row.n).and_then(|event| at_node(event.cause)) {

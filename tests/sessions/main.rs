@@ -3,6 +3,7 @@
 mod compare;
 mod failures;
 mod fork;
+mod pair;
 mod playback;
 mod search;
 mod time_bar;

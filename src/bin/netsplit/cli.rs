@@ -7,6 +7,7 @@ mod check;
 mod convert;
 mod diff;
 mod mutants;
+mod pair;
 mod pictures;
 mod run;
 mod runs;

@@ -1,8 +1,8 @@
 //! `netsplit run`: what happened, the verdicts, the fingerprint.
 
 use super::convert::To;
-use super::{Done, Failure, Language, Source, duration, json_line, runs, seconds};
-use netsplit::base::{EventId, Level, Note};
+use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds};
+use netsplit::base::{EventId, Level, Note, Which};
 use netsplit::contract::inspect::NodeBefore;
 use netsplit::contract::run::Run;
 use netsplit::drawing::words::{Lang, Names};
@@ -13,7 +13,7 @@ use netsplit::sim::plan::Plan;
 use netsplit::sim::trace::{Event, Sink};
 use netsplit::timeline::Session;
 use netsplit::view::history::{HistoryView, StandingRow};
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::view::playback::{DifferenceRow, Goals, Playback};
 use netsplit::view::report::{About, EventRow, Speech, VerdictRow, is_action};
 use netsplit::view::trace_report::Recorder;
 use serde::Serialize;
@@ -39,12 +39,15 @@ pub(super) struct Arguments {
     /// Number of clients (default: the scenario's)
     #[arg(long, value_name = "N", conflicts_with = "link")]
     clients: Option<u16>,
-    /// Override a setting, such as `backoff=4`; can be repeated
+    /// Override a setting, such as `backoff=4`; can be repeated. `second.backoff=4` sets it in a second run beside the first
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting, conflicts_with = "link")]
     set: Vec<(String, i64)>,
     /// Run the scenario's twin: the same run with the broken rule fixed
     #[arg(long, conflicts_with = "link")]
     twin: bool,
+    /// Of two runs, play only this one: first or second
+    #[arg(long, value_name = "RUN", value_parser = which, conflicts_with = "link")]
+    only: Option<Which>,
     /// Run N times with consecutive seeds and print the mean results
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with_all = ["link", "json", "to", "level"])]
     runs: Option<u32>,
@@ -53,17 +56,33 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
+    fn open(&self, plan: Plan) -> Result<Playback, Failure> {
+        let session = Session::open(plan, Default::default(), netsplit::systems::open)?;
+        Ok(Playback::new(session, self.lang.lang, Goals::default(), 1.0))
+    }
+
     /// Loads the scenario and applies the command-line overrides.
     fn load(&self) -> Result<Compiled, Failure> {
         let mut scenario = self.source.load_changed(|text| {
             text.plan.cluster.clients = self.clients.unwrap_or(text.plan.cluster.clients);
-            text.plan.settings.extend(self.set.iter().cloned());
+            for (name, value) in &self.set {
+                match name.strip_prefix("second.") {
+                    Some(name) => text.plan.second.get_or_insert_default().settings.insert(name.to_owned(), *value),
+                    None => text.plan.settings.insert(name.clone(), *value),
+                };
+            }
         })?;
         if self.twin {
             let hint = "remove --twin: it needs a scenario with a broken rule";
             let twin = scenario.lesson.twin.as_ref();
             let twin = twin.ok_or_else(|| Diagnostic::at("twin", "this scenario has no twin", hint))?;
-            scenario.plan.mutants.retain(|id| !twin.without.contains(id));
+            scenario.plan.fix(&twin.without);
+        }
+        if let Some(which) = self.only {
+            if !scenario.plan.runs().contains(&which) {
+                return Err(Diagnostic::at("only", "this scenario has no second run", "remove --only").into());
+            }
+            scenario.plan = scenario.plan.alone(which);
         }
         Ok(scenario)
     }
@@ -80,6 +99,8 @@ struct Summary<'a> {
     end_us: u64,
     fingerprint: String,
     consistency: Vec<StandingRow>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    difference: Option<DifferenceRow>,
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
@@ -92,7 +113,18 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let scenario = arguments.load()?;
     let end_us = arguments.until.unwrap_or(scenario.lesson.end_us);
     if let Some(runs) = arguments.runs {
-        return runs::run(scenario.plan, runs, end_us, arguments.lang.lang, out);
+        for &which in scenario.plan.runs() {
+            if scenario.plan.second.is_some() {
+                writeln!(out, "{}", ["first:", "second:"][which.index()])?;
+            }
+            runs::run(scenario.plan.alone(which), runs, end_us, arguments.lang.lang, out)?;
+        }
+        return Ok(());
+    }
+    if scenario.plan.second.is_some() {
+        let mut playback = arguments.open(scenario.plan)?;
+        playback.seek_time(end_us);
+        return report(&mut playback, &scenario.lesson.id, arguments, out);
     }
     let level = arguments.level.unwrap_or(if arguments.json { Level::Everything } else { Level::Story });
     let mut run = netsplit::systems::open(&scenario.plan)?;
@@ -120,13 +152,9 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 
 /// Plays a run up to its end, its moment or `--until`, and writes its events as a trace.
 fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
-    let open = |plan: Plan| -> Result<Playback, Failure> {
-        let session = Session::open(plan, Default::default(), netsplit::systems::open).map_err(Failure::from)?;
-        Ok(Playback::new(session, arguments.lang.lang, Goals::default(), 1.0))
-    };
     let mut playback = match arguments.source.link()? {
         Some(link) => {
-            let mut playback = open(link.plan.clone())?;
+            let mut playback = arguments.open(link.plan.clone())?;
             match arguments.until {
                 None => playback.follow(&link),
                 Some(until_us) => playback.seek_time(until_us),
@@ -135,7 +163,7 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
         }
         None => {
             let scenario = arguments.load()?;
-            let mut playback = open(scenario.plan)?;
+            let mut playback = arguments.open(scenario.plan)?;
             playback.seek_time(arguments.until.unwrap_or(scenario.lesson.end_us));
             playback
         }
@@ -149,47 +177,12 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
 
 /// Plays a link's run up to its moment (or `--until`) and checks that it matches the sender's run.
 fn follow(link: &Link, arguments: &Arguments, out: &mut impl Write) -> Done {
-    let session = Session::open(link.plan.clone(), Default::default(), netsplit::systems::open).map_err(Failure::from)?;
-    let mut playback = Playback::new(session, arguments.lang.lang, Goals::default(), 1.0);
+    let mut playback = arguments.open(link.plan.clone())?;
     match arguments.until {
         None => playback.follow(link),
         Some(until_us) => playback.seek_time(until_us),
     };
-    playback.work(&mut |_| false);
-    let level = arguments.level.unwrap_or(if arguments.json { Level::Everything } else { Level::Story });
-    let cursor = playback.cursor();
-    let mut from = 0;
-    while from < cursor.event {
-        let rows = playback.events(from..cursor.event);
-        if rows.is_empty() {
-            break;
-        }
-        from += rows.len() as u64;
-        for row in rows.iter().filter(|row| row.level <= level) {
-            if arguments.json { json_line(out, row)? } else { write_event(row, out)? }
-        }
-    }
-    for row in playback.verdicts() {
-        if arguments.json { json_line(out, &row)? } else { write_verdict(&row, out)? }
-    }
-    let fingerprint = playback.session().fingerprint().to_string();
-    if arguments.json {
-        let summary = Summary {
-            scenario: link.scenario.as_deref().unwrap_or_default(),
-            system: &link.plan.system,
-            behaviour: playback.session().run().info().behaviour,
-            seed: link.plan.seed,
-            events: cursor.event,
-            end_us: cursor.at_us,
-            fingerprint,
-            consistency: standings(playback.session().run(), arguments.lang.lang),
-        };
-        json_line(out, &summary)?;
-    } else {
-        write_measured(playback.session().run(), arguments.lang.lang, out)?;
-        writeln!(out, "{} events in {}, seed {}", cursor.event, seconds(cursor.at_us), link.plan.seed)?;
-        writeln!(out, "fingerprint {fingerprint}")?;
-    }
+    report(&mut playback, link.scenario.as_deref().unwrap_or_default(), arguments, out)?;
     let provenance = playback.provenance();
     if let Some(keeps) = provenance.as_ref().and_then(|found| found.keeps.as_ref()) {
         eprintln!("netsplit: {keeps}");
@@ -204,22 +197,69 @@ fn follow(link: &Link, arguments: &Arguments, out: &mut impl Write) -> Done {
     }
 }
 
+/// Finishes the seek that is under way, and prints the run up to the cursor.
+fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &mut impl Write) -> Done {
+    playback.work(&mut |_| false);
+    let level = arguments.level.unwrap_or(if arguments.json { Level::Everything } else { Level::Story });
+    let cursor = playback.cursor();
+    let mut from = 0;
+    while from < cursor.event {
+        let rows = playback.events(from..cursor.event);
+        if rows.is_empty() {
+            break;
+        }
+        from += rows.len() as u64;
+        for row in rows.iter().filter(|row| row.level <= level) {
+            if arguments.json { json_line(out, row)? } else { write_event(row, out)? }
+        }
+    }
+    let (plan, both) = (playback.session().plan(), playback.pair());
+    match &both {
+        Some(both) if arguments.json => pair::write_json(playback, both, out)?,
+        Some(both) => pair::write_text(playback, both, out)?,
+        None if arguments.json => playback.verdicts().iter().try_for_each(|row| json_line(out, row))?,
+        None => {
+            playback.verdicts().iter().try_for_each(|row| write_verdict(row, out))?;
+            write_measured(playback.session().run(), arguments.lang.lang, out)?;
+        }
+    }
+    let fingerprint = playback.session().fingerprint().to_string();
+    if arguments.json {
+        let summary = Summary {
+            scenario,
+            system: &plan.system,
+            behaviour: playback.session().run().info().behaviour,
+            seed: plan.seed,
+            events: cursor.event,
+            end_us: cursor.at_us,
+            fingerprint,
+            consistency: standings(playback.session().run(), arguments.lang.lang),
+            difference: both.and_then(|both| both.difference),
+        };
+        json_line(out, &summary)?;
+    } else {
+        writeln!(out, "{} events in {}, seed {}", cursor.event, seconds(cursor.at_us), plan.seed)?;
+        writeln!(out, "fingerprint {fingerprint}")?;
+    }
+    Ok(())
+}
+
 fn write_event(row: &EventRow, out: &mut impl Write) -> std::io::Result<()> {
     writeln!(out, "{:>9}  {}", seconds(row.at_us), row.text)
 }
 
-fn write_verdict(row: &VerdictRow, out: &mut impl Write) -> std::io::Result<()> {
+pub(super) fn write_verdict(row: &VerdictRow, out: &mut impl Write) -> std::io::Result<()> {
     writeln!(out, "{:>9}  {}", row.status, row.text)
 }
 
 /// Every consistency model; none if no operation was judged.
-fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
+pub(super) fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
     let judged = run.consistency().is_some_and(|consistency| !consistency.monitor().operations().is_empty());
     Model::ALL.into_iter().filter(|_| judged).map(|model| HistoryView::of_run(run, model, false, lang).standing()).collect()
 }
 
 /// The models that have no verdict of their own.
-fn write_measured(run: &dyn Run, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
+pub(super) fn write_measured(run: &dyn Run, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
     let verdicts = run.verdicts();
     for row in standings(run, lang).iter().filter(|row| verdicts.iter().all(|verdict| verdict.property != row.model)) {
         let reason = if row.status == "passes" { String::new() } else { format!(". {}", row.sentence) };
@@ -238,6 +278,7 @@ fn summary<'a>(scenario: &'a Compiled, run: &dyn Run, end_us: u64, lang: Lang) -
         end_us,
         fingerprint: run.run_fingerprint().to_string(),
         consistency: standings(run, lang),
+        difference: None,
     }
 }
 
@@ -245,6 +286,14 @@ fn setting(text: &str) -> Result<(String, i64), String> {
     let (name, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is not a setting: write NAME=VALUE"))?;
     let value = value.trim().parse().map_err(|_| format!("`{value}` is not a whole number"))?;
     Ok((name.trim().to_owned(), value))
+}
+
+fn which(text: &str) -> Result<Which, String> {
+    match text {
+        "first" => Ok(Which::First),
+        "second" => Ok(Which::Second),
+        other => Err(format!("unknown run `{other}`: use first or second")),
+    }
 }
 
 fn level(text: &str) -> Result<Level, String> {

@@ -38,7 +38,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let mut passed = true;
     for name in names {
         let scenario = load(&name)?;
-        if arguments.mutants && scenario.plan.mutants.is_empty() {
+        if arguments.mutants && scenario.plan.all_mutants().is_empty() {
             continue;
         }
         let id = scenario.lesson.id.as_str();
@@ -84,7 +84,8 @@ fn tell(
     }
     let state = if row.passed { "ok    " } else { "FAILED" };
     let without = scenario.lesson.twin.as_ref().filter(|_| twin).map(|twin| format!(" without {}", twin.without.join(", ")));
-    writeln!(out, "{state} {id}{}: {} checks, {} events", without.unwrap_or_default(), row.checks, row.events)?;
+    let both = if scenario.plan.second.is_some() { " in two runs" } else { "" };
+    writeln!(out, "{state} {id}{}: {} checks, {} events{both}", without.unwrap_or_default(), row.checks, row.events)?;
     for failure in &row.failures {
         writeln!(out, "       {failure}")?;
     }

@@ -7,7 +7,7 @@
 use super::render::{Arg, capital, duration, fill, listed, node, nodes, per_cent, signed_duration};
 use super::{Context, Lang, Names, everyday, text};
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId};
+use crate::base::{EventId, NodeId, Which};
 use crate::contract::core::Class;
 use crate::contract::inspect::{Fill, NodeBefore, NodeView, RequestWay};
 use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation};
@@ -106,7 +106,8 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
         Action::Hold(links) => ("world.held", vec![("links", paths(links))]),
         Action::Release(links) => ("world.released", vec![("links", paths(links))]),
         Action::Message { message, act } => {
-            let mut args = vec![("from", name(&message.place().node())), ("to", name(&message.place().to()))];
+            let mut args =
+                vec![("from", name(&message.place().node())), ("to", name(&message.in_run(Which::First).place().to()))];
             let key = match act {
                 MessageAct::Deliver => "world.message.deliver",
                 MessageAct::Drop => "world.message.drop",
@@ -134,7 +135,7 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
         Action::Request { client, operation } => {
             ("world.invoked", vec![("node", name(client)), ("operation", operation_words(operation).into())])
         }
-        Action::Choose(item) => choose_words(lang, *item, names),
+        Action::Choose(item) => choose_words(lang, item.in_run(Which::First), names),
         Action::Redraw(number) => ("world.redrawn", vec![("n", Arg::Number(u64::from(*number)))]),
     }
 }

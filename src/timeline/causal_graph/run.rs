@@ -2,7 +2,7 @@
 
 use super::{CausalGraph, Fate, Kind, LaneKind, LaneState, NO_LANE, NONE, NewEvent};
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note};
+use crate::base::{EventId, Level, NodeId, Note, Which};
 use crate::contract::inspect::{Fill, NodeStatus};
 use crate::sim::trace::{Event, EventKind};
 use crate::timeline::{BranchId, Session};
@@ -16,12 +16,14 @@ pub struct RunGraph {
     graph: CausalGraph,
     branch: BranchId,
     role: RoleNote,
+    /// In a pair, the events of the other run keep their numbers but have no lane.
+    which: Which,
 }
 
 impl RunGraph {
     /// Nothing is read yet: see [`follow`](RunGraph::follow).
     pub fn new(lanes: impl IntoIterator<Item = (String, LaneKind)>, role: RoleNote) -> RunGraph {
-        RunGraph { graph: CausalGraph::new(lanes), branch: BranchId(0), role }
+        RunGraph { graph: CausalGraph::new(lanes), branch: BranchId(0), role, which: Which::First }
     }
 
     /// The graph as far as it was read.
@@ -32,6 +34,11 @@ impl RunGraph {
     /// The branch that it was read from.
     pub fn branch(&self) -> BranchId {
         self.branch
+    }
+
+    /// The run of a pair that it was read from.
+    pub fn which(&self) -> Which {
+        self.which
     }
 
     /// Reads what is new on a branch, at most `budget` events; after a change of branch, only what the two do not share. True
@@ -57,6 +64,10 @@ impl RunGraph {
 
     /// Takes away what another branch, or another run, does not share. Returns the first event to read.
     fn begin(&mut self, session: &Session, branch: BranchId) -> u64 {
+        if session.focus() != self.which {
+            self.graph.truncate(0);
+            self.which = session.focus();
+        }
         if branch != self.branch {
             self.graph.truncate(session.shared(self.branch, branch).min(u64::from(u32::MAX)) as u32);
             self.branch = branch;
@@ -67,6 +78,19 @@ impl RunGraph {
 
     /// Adds the next event of the run with its notes. `level` is the highest of both.
     pub fn push(&mut self, event: &Event, level: Level, notes: &[Note]) {
+        if event.id.which() != self.which {
+            self.graph.push(NewEvent {
+                lane: NO_LANE,
+                at_us: event.at_us,
+                kind: Kind::Timer,
+                label: 0,
+                level: Level::Everything,
+            });
+            return;
+        }
+        // The second run is drawn as it would be alone, with its actions in the story.
+        let event = &Event { id: event.id.in_run(Which::First), ..*event };
+        let level = if self.which == Which::Second { level.min(event.class().level) } else { level };
         let lane = event.node().map_or(NO_LANE, |node| node.0);
         let (kind, label) = (kind_of(event.kind), u16::from(event.sub));
         self.graph.push(NewEvent { lane, at_us: event.at_us, kind, label, level });

@@ -10,10 +10,12 @@ use super::player::{Opened, Player, Stepped};
 use super::predicate::Predicate;
 use super::trace::Reading;
 use super::watch::Watch;
-use crate::base::{Fingerprint, Level, Note};
+use crate::base::{Fingerprint, Level, Note, Which};
+use crate::contract::pair::{Pair, part};
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Intervention, Moment, Plan, Refusal};
 use crate::sim::trace::{Event, NoTrace};
+use std::cell::Cell;
 use std::fmt;
 use std::ops::Range;
 
@@ -146,6 +148,8 @@ pub struct Session {
     pause_on_violation: bool,
     /// Properties whose violation does not pause playback.
     plays_on: Vec<String>,
+    /// A cell, because one picture reads both runs of a pair.
+    focus: Cell<Which>,
 }
 
 /// A cursor: a moment of a branch.
@@ -224,6 +228,7 @@ impl Session {
             there: None,
             pause_on_violation: true,
             plays_on: Vec::new(),
+            focus: Cell::default(),
         })
     }
 
@@ -243,9 +248,33 @@ impl Session {
         }
     }
 
-    /// The world at the cursor.
+    /// The world at the cursor; in a pair, the one with the focus.
     pub fn run(&self) -> &dyn Run {
-        self.here.player.run()
+        self.part(self.focus())
+    }
+
+    /// One run of a pair at the cursor, or the only run.
+    pub fn part(&self, which: Which) -> &dyn Run {
+        part(self.here.player.run(), which)
+    }
+
+    /// Both runs at the cursor, if the plan has a second one.
+    pub fn pair(&self) -> Option<&Pair> {
+        self.here.player.run().pair()
+    }
+
+    /// The run that is being read. The focus has no effect on what is executed.
+    pub fn focus(&self) -> Which {
+        self.focus.get()
+    }
+
+    /// Moves the focus; false if there is no such run.
+    pub fn set_focus(&self, which: Which) -> bool {
+        let exists = self.plan.runs().contains(&which);
+        if exists {
+            self.focus.set(which);
+        }
+        exists
     }
 
     /// Fingerprint of everything executed up to the cursor.

@@ -1,14 +1,15 @@
 //! Reading the past: the trace of the current branch, and of others.
 
 use super::Session;
-use crate::base::{EventId, Level, Note};
+use crate::base::{EventId, Level, Note, Which};
+use crate::contract::pair::{Difference, part};
 use crate::contract::run::Run;
 use crate::sim::plan::Intervention;
 use crate::sim::trace::{Event, NoTrace};
 use crate::timeline::branch::BranchId;
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::spans::Span;
-use crate::timeline::trace::Mark;
+use crate::timeline::trace::{Mark, MarkShape};
 use std::ops::Range;
 
 /// A replay to the state just before an event.
@@ -16,6 +17,7 @@ pub struct Before {
     player: Player,
     script: Vec<Intervention>,
     index: u64,
+    which: Which,
 }
 
 impl Before {
@@ -23,7 +25,7 @@ impl Before {
     pub fn slice(&mut self, budget: u64) -> Option<&dyn Run> {
         for _ in 0..budget.max(1) {
             if self.player.position() >= self.index || self.player.step(&self.script, &mut NoTrace) == Stepped::Quiet {
-                return Some(self.player.run());
+                return Some(part(self.player.run(), self.which));
             }
         }
         None
@@ -40,7 +42,8 @@ impl Session {
         let near = self.here.recent.iter().filter(|player| player.position() <= index);
         let far = self.tree.checkpoint(self.here.branch, |player| player.position() <= index);
         let player = near.chain(far).max_by_key(|player| player.position())?.clone();
-        Some(Before { player, script: self.tree.branch(self.here.branch).script.clone(), index })
+        let which = self.event(index).map_or(self.focus(), |event| event.id.which());
+        Some(Before { player, script: self.tree.branch(self.here.branch).script.clone(), index, which })
     }
 
     /// Number of events executed on a branch.
@@ -131,12 +134,14 @@ impl Session {
 
     /// The index of the first event that executed an item (delivered or lost a message, fired a timer) at or after `from`.
     pub fn find_item(&self, item: EventId, from: u64) -> Option<u64> {
-        (from..self.event_count()).find(|index| self.tree.event(self.here.branch, *index).is_some_and(|event| event.item == item))
+        let executes = |event: &Event| event.item == item && event.id.which() == self.focus();
+        (from..self.event_count()).find(|index| self.tree.event(self.here.branch, *index).is_some_and(executes))
     }
 
     /// The index of the cause of the event with this index.
     pub fn cause(&self, position: u64) -> Option<u64> {
-        self.find(self.event(position)?.cause.some()?)
+        let event = self.event(position)?;
+        self.find(event.cause.some()?.in_run(event.id.which()))
     }
 
     /// Number of events up to and including a time in microseconds; approximate inside dropped parts of the trace.
@@ -144,14 +149,25 @@ impl Session {
         self.tree.position_at(self.here.branch, at_us)
     }
 
-    /// Marks of the current branch, in order.
+    /// Marks of the current branch, in order. Epochs and commits are those of the focused run.
     pub fn marks(&self) -> Vec<Mark> {
-        self.tree.marks(self.here.branch)
+        let mut marks = self.tree.marks(self.here.branch);
+        marks.retain(|mark| mark.event.id.which() == self.focus() || !matches!(mark.shape, MarkShape::Epoch | MarkShape::Commit));
+        marks
+    }
+
+    /// The first difference between the runs of a pair on the current branch, even if it lies after the cursor.
+    pub fn difference(&self) -> Option<&Difference> {
+        self.tree.branch(self.here.branch).difference.as_ref()
     }
 
     /// Spans of the current branch, in the order of their starts.
     pub fn spans(&self) -> &[Span] {
-        self.tree.branch(self.here.branch).spans.all()
+        self.spans_of(self.focus())
+    }
+
+    pub(crate) fn spans_of(&self, which: Which) -> &[Span] {
+        self.tree.branch(self.here.branch).spans[which.index()].all()
     }
 
     /// The properties violated on the current branch, each with the index of the violating event.

@@ -88,7 +88,7 @@ impl Playback {
             let properties: Vec<&str> = fallen.map(|verdict| verdict.property).collect();
             chips.push(Chip { text: words::violated_properties(lang, &properties), violated: true });
         }
-        match &self.mutants[..] {
+        match self.mutants() {
             few if few.len() <= 2 => {
                 chips.extend(
                     few.iter().map(|mutant| Chip { text: words::broken_rule(lang, names.system, mutant), violated: false }),
@@ -140,7 +140,7 @@ impl Playback {
         let pulse = |n: u64| {
             let event = self.session.event(n)?;
             let part = moment.at_us.checked_sub(event.at_us)? as f64 / whole;
-            let node = event.node().filter(|_| part < 1.0)?;
+            let node = event.node().filter(|_| part < 1.0 && event.id.which() == self.focus())?;
             self.session.notes(n).iter().any(|note| note.kind.role.is_some()).then_some((node, part))
         };
         self.session.recent(Level::Story, MOST).into_iter().rev().filter_map(pulse).collect()

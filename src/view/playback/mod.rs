@@ -6,23 +6,25 @@
 mod controls;
 mod drawing;
 mod links;
+mod pair;
 mod reading;
 mod rows;
 mod time_bar;
 
 pub use controls::BoardRow;
+pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
 pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
 
 use super::groups::Groups;
 use super::report::{EventRow, Speech};
 use super::space_time::live::LiveDiagram;
-use crate::base::{EventId, Level, NodeId};
+use crate::base::{EventId, Level, NodeId, Which};
 use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use crate::drawing::words;
 use crate::drawing::words::Names;
 use crate::scenario::lesson::Lesson;
-use crate::sim::plan::{Action, Intervention, Moment};
+use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -93,8 +95,8 @@ pub struct Playback {
     begun: Option<JobId>,
     ended: Option<(JobId, Stop)>,
     jobs: u64,
-    /// The broken rules that are on.
-    mutants: Vec<String>,
+    /// The plan of each run as it was opened, for its settings and broken rules.
+    plans: Vec<Plan>,
     /// The user's actions on the current branch, needed for their sentences.
     pub(super) interventions: Vec<Intervention>,
     /// The same for the compared branch.
@@ -155,7 +157,7 @@ impl Playback {
         session.play_on(goals.plays_on.clone());
         let plan = session.plan();
         let mut playback = Playback {
-            mutants: plan.mutants,
+            plans: plan.runs().iter().map(|which| plan.alone(*which)).collect(),
             interventions: plan.interventions,
             session,
             space_time: None,
@@ -298,7 +300,10 @@ impl Playback {
                     self.session.play_begin(until_us);
                     continue;
                 }
-                Some(Stop::Violation) => row.paused_by = Some(PausedBy::Violation),
+                Some(Stop::Violation) => {
+                    row.paused_by = Some(PausedBy::Violation);
+                    self.focus_on_latest();
+                }
                 Some(Stop::Quiet) => row.paused_by = Some(PausedBy::Quiet),
                 Some(Stop::Reached) => self.session.set_fraction((advance_us.fract() * 1e6) as u32),
                 Some(Stop::Limit | Stop::Dropped) => {}
@@ -447,7 +452,14 @@ impl Playback {
     /// Acts on the world at the cursor, on the current branch alone.
     pub fn act(&mut self, action: Action) -> Result<Acted, crate::timeline::Error> {
         self.halt();
-        let mut before = target(&action).and_then(|node| self.session.run().node_before(node));
+        let action = if action.reaches(Which::First) { action.in_run(self.focus()) } else { action };
+        if !action.reaches(Which::First) {
+            // The second run's events must be reported in the order in which it executed them.
+            for _ in 0..self.session.pair().map_or(0, |pair| pair.echoes()) {
+                self.session.step();
+            }
+        }
+        let mut before = target(&action).and_then(|node| self.session.part(Which::First).node_before(node));
         let client = if let Action::Request { client, .. } = &action { Some(*client) } else { None };
         let sent_before = client.map(|client| self.sent_by(client));
         let parent = self.session.cursor().branch;
@@ -460,7 +472,7 @@ impl Playback {
         if let (Some(before), Some(client), Some(known)) = (&mut before, client, sent_before) {
             before.request = self.way_of_request(client, &known, acted.position);
         }
-        if let Some(before) = before {
+        if let Some(before) = before.filter(|_| acted.event.id.which() == Which::First) {
             self.before.retain(|(id, _)| *id != acted.event.id);
             if self.before.len() == BEFORE_MAX {
                 self.before.remove(0);
@@ -473,13 +485,13 @@ impl Playback {
 
     /// The messages of a node that are under way, with their receivers.
     fn sent_by(&self, node: NodeId) -> Vec<(EventId, NodeId)> {
-        let messages = self.session.run().message_sketches().into_iter().filter(|message| message.from == node);
+        let messages = self.session.part(Which::First).message_sketches().into_iter().filter(|message| message.from == node);
         messages.map(|message| (message.id, message.to)).collect()
     }
 
     /// Where a request went that a client was given just now, in the event at `position`; `known`: what the client had sent before.
     fn way_of_request(&self, client: NodeId, known: &[(EventId, NodeId)], position: u64) -> Option<RequestWay> {
-        let run = self.session.run();
+        let run = self.session.part(Which::First);
         let mut to: Vec<NodeId> =
             self.sent_by(client).into_iter().filter(|sent| !known.contains(sent)).map(|(_, to)| to).collect();
         to.sort();

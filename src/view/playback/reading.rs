@@ -31,7 +31,17 @@ impl Playback {
         let action = self.action_of(&event);
         let before = self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node);
         let about = About { notes: &notes, action: action.as_ref(), before, cause_n: self.session.cause(n) };
-        Some(self.speech.event(n, &event, about))
+        let row = self.speech.event(n, &event, about);
+        Some(match self.session.difference().filter(|difference| difference.position == n) {
+            Some(difference) => EventRow {
+                text: self.difference_row(difference).text,
+                key: "pair.differs",
+                level: Level::Story,
+                weighty: true,
+                ..row
+            },
+            None => EventRow { text: self.attributed(&event, row.key, row.text), ..row },
+        })
     }
 
     /// The sentence of the event with this index.
@@ -83,7 +93,12 @@ impl Playback {
 
     /// The marks of the current branch, in order.
     pub fn marks(&self) -> Vec<MarkRow> {
-        self.session.marks().iter().map(|mark| self.mark(mark)).collect()
+        let mut marks: Vec<MarkRow> = self.session.marks().iter().map(|mark| self.mark(mark)).collect();
+        if let Some(row) = self.session.difference().map(|difference| self.difference_row(difference)) {
+            let place = marks.partition_point(|mark| mark.event <= row.event);
+            marks.insert(place, MarkRow { at_us: row.at_us, event: row.event, shape: "difference", label: row.text });
+        }
+        marks
     }
 
     fn mark(&self, mark: &Mark) -> MarkRow {
@@ -97,7 +112,7 @@ impl Playback {
             MarkShape::Violation => "violation",
             MarkShape::Intervention => "intervention",
         };
-        MarkRow { at_us: mark.at_us, event: mark.position, shape, label: row.text }
+        MarkRow { at_us: mark.at_us, event: mark.position, shape, label: self.attributed(&mark.event, row.key, row.text) }
     }
 
     /// All nodes, by number.
@@ -183,7 +198,7 @@ impl Playback {
 
     /// The verdict for every property.
     pub fn verdicts(&self) -> Vec<VerdictRow> {
-        let index = |id: EventId| self.session.find(id);
+        let index = |id: EventId| self.session.find(id.in_run(self.focus()));
         self.session.run().verdicts().iter().map(|verdict| self.speech.verdict(verdict, &index)).collect()
     }
 
@@ -195,7 +210,7 @@ impl Playback {
 
     /// The system's description.
     pub fn system(&self) -> SystemText {
-        self.speech.system(self.session.run().info(), &self.mutants)
+        self.speech.system(self.session.run().info(), self.mutants())
     }
 
     /// The legends of the system's views, and its glossary.
@@ -246,7 +261,7 @@ impl Playback {
 
     /// The system's broken rules, settings and properties.
     pub fn rules(&self) -> RulesText {
-        self.speech.rules(self.session.run().info(), &self.mutants)
+        self.speech.rules(self.session.run().info(), self.mutants())
     }
 
     /// For each step of the scenario: it and all before it are done, at or before the cursor. What comes true before its turn

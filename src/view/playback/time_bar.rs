@@ -1,6 +1,7 @@
 //! The contents of the time bar. The page lays them out.
 
 use super::Playback;
+use crate::base::Which;
 use crate::drawing::words;
 use crate::sim::plan::Action;
 use crate::timeline::spans::{Condition, Span};
@@ -39,7 +40,7 @@ pub struct RoleSpanRow {
 pub struct ShortMarkRow {
     /// Virtual time of the event.
     pub at_us: u64,
-    /// `fault`, `violation` or `intervention`.
+    /// `fault`, `violation`, `intervention` or `difference`.
     pub shape: &'static str,
     /// Such as `Crash S2`.
     pub label: String,
@@ -49,7 +50,7 @@ impl Playback {
     /// The contents of the time bar.
     pub fn time_bar(&self) -> TimeBarRow {
         let (spans, marks) = (self.session.spans(), self.session.marks());
-        let partitions = || spans.iter().filter(|span| span.condition == Condition::Partition);
+        let partitions = || self.session.spans_of(Which::First).iter().filter(|span| span.condition == Condition::Partition);
         let edges: Vec<u64> =
             partitions().flat_map(|span| [Some(span.from), span.to]).flatten().map(|edge| edge.position).collect();
         let others =
@@ -57,6 +58,11 @@ impl Playback {
         let mut labeled: Vec<ShortMarkRow> = others.filter_map(|mark| self.short_mark(mark)).collect();
         // Violations in the same event share a mark.
         labeled.dedup();
+        if let Some(at_us) = self.session.difference().map(|difference| difference.at_us) {
+            let label = words::word(self.speech.lang, "pair.first-difference").to_owned();
+            labeled
+                .insert(labeled.partition_point(|mark| mark.at_us <= at_us), ShortMarkRow { at_us, shape: "difference", label });
+        }
         TimeBarRow {
             roles: spans.iter().filter_map(|span| self.role_span(span)).collect(),
             partitions: partitions().map(|span| (span.from.at_us, span.to.map(|to| to.at_us))).collect(),
@@ -91,7 +97,7 @@ impl Playback {
             MarkShape::Violation => {
                 let here = self.session.violated().iter().filter(|(_, position)| *position == mark.position);
                 let properties: Vec<&str> = here.map(|(property, _)| *property).collect();
-                ("violation", words::violated_properties(*lang, &properties))
+                ("violation", self.attributed(&mark.event, "", words::violated_properties(*lang, &properties)))
             }
         };
         Some(ShortMarkRow { at_us: mark.at_us, shape, label })

@@ -1,11 +1,12 @@
 //! The diagram of a run that is being watched.
 
 use super::{Compared, Diagram, Look, Now, Texts, role_of};
-use crate::base::NodeId;
+use crate::base::{EventId, NodeId};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::drawing::words;
 use crate::sim::plan::Cluster;
+use crate::sim::trace::Event;
 use crate::timeline::causal_graph::diff::{Content, Differences, Side};
 use crate::timeline::causal_graph::{CausalGraph, LaneKind, RunGraph};
 use crate::timeline::{BranchId, Replay, Session};
@@ -74,6 +75,13 @@ impl LiveDiagram {
             self.diagram.forget();
             self.replays = None;
         }
+        if session.focus() != self.run.which() {
+            self.diagram.sought.truncate(0);
+            self.diagram.forget();
+            let other = self.replays.as_ref().zip(self.diagram.compared.as_ref());
+            let other = other.map(|(replays, compared)| (replays[1].branch(), compared.name.clone()));
+            self.compare(session, other);
+        }
         self.run.follow(session, branch, budget);
         let compared = self.follow_other(session, budget);
         Read { read: u64::from(self.run.graph().len()), all: session.event_count(), compared }
@@ -97,7 +105,11 @@ impl LiveDiagram {
         };
         let (mut ends, mut read, mut all) = (true, 0, 0);
         for (side, replay) in Side::BOTH.into_iter().zip(replays) {
-            ends &= session.replay(replay, budget, |event, carried| differences.push(side, Content::of(event, carried)));
+            ends &= session.replay(replay, budget, |event, carried| {
+                // In a pair, the events of the other run have no lane.
+                let id = if event.id.which() == session.focus() { event.id } else { EventId::NONE };
+                differences.push(side, Content::of(&Event { id, ..*event }, carried));
+            });
             read += replay.position();
             all += session.event_count_on(replay.branch());
         }

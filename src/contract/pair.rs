@@ -1,0 +1,276 @@
+//! Two runs behind one [`Run`], so that seeking, undo, branches and checkpoints treat them as one.
+//!
+//! Their events form one stream in the order of time, and an event's id says [which](crate::base::EventId::which) run it belongs
+//! to. Neither world knows of the other. Verdicts and fingerprints cover both runs; all other queries are about the first, and
+//! [`part`] gives either.
+
+use super::consistency::Consistency;
+use super::inspect::{Enabled, EntryView, LinkView, MessageView, NodeView, OperationView, SystemInfo, Verdict};
+use super::run::Run;
+use super::stored::Stored;
+use super::tally::Tally;
+use crate::base::{Encoder, Fingerprint, NodeId, Note, Which};
+use crate::sim::fired::Fired;
+use crate::sim::naming::NodeNames;
+use crate::sim::plan::{Action, Cluster, Cut, Operation, Refusal};
+use crate::sim::trace::{Event, Sink};
+use std::any::Any;
+use std::collections::VecDeque;
+
+/// One run of a pair, or `run` itself if it is not a pair.
+pub fn part(run: &dyn Run, which: Which) -> &dyn Run {
+    run.pair().map_or(run, |pair| &*pair.runs[which.index()])
+}
+
+/// Two runs that are always at the same time.
+#[derive(Clone)]
+pub struct Pair {
+    runs: [Box<dyn Run>; 2],
+    /// An action changes both worlds at once, but a step reports one event. The second run's events wait here.
+    echoes: VecDeque<(Event, Echo)>,
+    /// For each run, the number of its events before the current microsecond.
+    earlier: [u64; 2],
+    /// For each run, the number of its returns that were compared.
+    compared: [usize; 2],
+    difference: Option<Difference>,
+}
+
+/// The first request that has returned in both runs, with different outcomes or answers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Difference {
+    /// Index of the event in which the later of the two returned.
+    pub position: u64,
+    /// Time of that event, microseconds.
+    pub at_us: u64,
+    /// The request in each run.
+    pub operations: [OperationView; 2],
+}
+
+impl Pair {
+    /// Joins two runs of the same cluster before their first events.
+    pub(crate) fn new(runs: [Box<dyn Run>; 2]) -> Pair {
+        Pair { runs, echoes: VecDeque::new(), earlier: [0; 2], compared: [0; 2], difference: None }
+    }
+
+    /// The first difference that a client has noticed so far.
+    pub fn difference(&self) -> Option<&Difference> {
+        self.difference.as_ref()
+    }
+
+    /// How many of the next steps only report events that the second run has already executed.
+    pub(crate) fn echoes(&self) -> usize {
+        self.echoes.len()
+    }
+
+    /// The run with the earliest due item; the first one in a tie.
+    fn next(&self) -> Option<(u64, Which)> {
+        Which::BOTH.into_iter().filter_map(|which| Some((self.runs[which.index()].next_due_us()?, which))).min()
+    }
+
+    /// Repeats an action in the second run after up to `simultaneous` events of this microsecond, as that run alone would.
+    /// Otherwise an action could follow a planned fault in the first run and precede it in the second.
+    fn repeat(&mut self, n: u32, action: &Action, simultaneous: u64) {
+        let (run, mut echo) = (&mut self.runs[1], Echo::default());
+        while run.executed() - self.earlier[1] < simultaneous
+            && run.next_due_us().is_some_and(|due_us| due_us <= run.now_us())
+            && let Some(event) = run.step(&mut echo)
+        {
+            self.echoes.push_back((event, std::mem::take(&mut echo)));
+        }
+        if let Ok(event) = run.act(n, action, &mut echo) {
+            self.echoes.push_back((event, echo));
+        }
+    }
+
+    /// Follows every reported event.
+    fn finish(&mut self, which: Which, event: Event) -> Event {
+        let (here, there) = (which.index(), which.other().index());
+        while self.difference.is_none()
+            && let Some(ours) = self.runs[here].returned(self.compared[here])
+        {
+            self.compared[here] += 1;
+            if let Some(theirs) = self.runs[there].counterpart(&ours)
+                && theirs.returned_us.is_some()
+                && (ours.outcome, &ours.response) != (theirs.outcome, &theirs.response)
+            {
+                let operations = if which == Which::First { [ours, theirs] } else { [theirs, ours] };
+                self.difference = Some(Difference { position: self.executed() - 1, at_us: event.at_us, operations });
+            }
+        }
+        tagged(&event, which)
+    }
+
+    fn joint(&self, fingerprint: impl Fn(&dyn Run) -> Fingerprint) -> Fingerprint {
+        let mut to = Encoder::new();
+        self.runs.iter().for_each(|run| to.put(&fingerprint(&**run).0));
+        to.fingerprint()
+    }
+}
+
+/// Passes queries on to the first run.
+macro_rules! of_first {
+    ($($name:ident($($argument:ident: $kind:ty),*) -> $result:ty;)*) => {$(
+        fn $name(&self, $($argument: $kind),*) -> $result {
+            self.runs[0].$name($($argument),*)
+        }
+    )*};
+}
+
+impl Run for Pair {
+    fn boxed_clone(&self) -> Box<dyn Run> {
+        Box::new(self.clone())
+    }
+
+    fn pair(&self) -> Option<&Pair> {
+        Some(self)
+    }
+
+    fn executed(&self) -> u64 {
+        self.runs.iter().map(|run| run.executed()).sum::<u64>() - self.echoes.len() as u64
+    }
+
+    fn next_due_us(&self) -> Option<u64> {
+        if self.echoes.is_empty() { self.next().map(|(due_us, _)| due_us) } else { Some(self.now_us()) }
+    }
+
+    fn step(&mut self, sink: &mut dyn Sink) -> Option<Event> {
+        if let Some((event, echo)) = self.echoes.pop_front() {
+            sink.carried(&echo.carried);
+            sink.event(&tagged(&event, Which::Second));
+            echo.notes.iter().for_each(|note| sink.note(note));
+            return Some(self.finish(Which::Second, event));
+        }
+        let (due_us, which) = self.next()?;
+        self.advance_to(due_us);
+        let event = self.runs[which.index()].step(&mut Tagging { sink, which })?;
+        Some(self.finish(which, event))
+    }
+
+    /// An action is refused only if every run that it reaches refuses it.
+    fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal> {
+        let simultaneous = self.executed().saturating_sub(self.earlier.iter().sum());
+        let [first, second] = &mut self.runs;
+        let in_second = action.reaches(Which::Second);
+        match action.reaches(Which::First).then(|| first.act(n, action, sink)) {
+            Some(Ok(event)) => {
+                if in_second {
+                    self.repeat(n, action, simultaneous);
+                }
+                Ok(self.finish(Which::First, event))
+            }
+            Some(Err(refusal)) if !in_second => Err(refusal),
+            _ => {
+                let event = second.act(n, &action.in_run(Which::First), &mut Tagging { sink, which: Which::Second })?;
+                Ok(self.finish(Which::Second, event))
+            }
+        }
+    }
+
+    fn advance_to(&mut self, at_us: u64) {
+        let at_us = self.next_due_us().map_or(at_us, |due_us| due_us.min(at_us));
+        if at_us > self.now_us() {
+            self.earlier = self.runs.each_ref().map(|run| run.executed());
+            self.runs.iter_mut().for_each(|run| run.advance_to(at_us));
+        }
+    }
+
+    fn run_fingerprint(&self) -> Fingerprint {
+        self.joint(|run| run.run_fingerprint())
+    }
+
+    fn state_fingerprint(&self) -> Fingerprint {
+        self.joint(|run| run.state_fingerprint())
+    }
+
+    fn set_checking(&mut self, on: bool) {
+        self.runs.iter_mut().for_each(|run| run.set_checking(on));
+    }
+
+    fn verdicts(&self) -> Vec<Verdict> {
+        self.runs.iter().flat_map(|run| run.verdicts()).collect()
+    }
+
+    fn fallen(&self) -> u32 {
+        self.runs.iter().map(|run| run.fallen()).sum()
+    }
+
+    fn memory_bytes(&self) -> usize {
+        self.runs.iter().map(|run| run.memory_bytes()).sum()
+    }
+
+    of_first! {
+        as_any() -> Option<&dyn Any>;
+        info() -> &'static SystemInfo;
+        label() -> Option<(&'static str, Note)>;
+        cluster() -> Cluster;
+        naming() -> NodeNames;
+        now_us() -> u64;
+        enabled() -> Vec<Enabled>;
+        nodes() -> Vec<NodeView>;
+        node(id: NodeId) -> Option<NodeView>;
+        log(id: NodeId, first: u64, last: u64) -> Vec<EntryView>;
+        last_write(id: NodeId) -> Option<Vec<NodeId>>;
+        stored(id: NodeId) -> Stored;
+        is_voter(id: NodeId) -> bool;
+        is_chain() -> bool;
+        messages() -> Vec<MessageView>;
+        links() -> Vec<LinkView>;
+        links_beside_cuts() -> Vec<LinkView>;
+        cuts() -> Vec<Cut>;
+        latest_operations(client: NodeId) -> Vec<OperationView>;
+        operations(most: usize) -> Vec<OperationView>;
+        operations_with(outcome: &str) -> usize;
+        operation_count() -> usize;
+        returned(n: usize) -> Option<OperationView>;
+        counterpart(other: &OperationView) -> Option<OperationView>;
+        tally() -> Tally;
+        understands(operation: &Operation) -> bool;
+        consistency() -> Option<&Consistency>;
+        fired() -> Fired;
+        planned_action(n: u32) -> Option<Action>;
+    }
+}
+
+/// The event's cause and item keep the ids that they have in its own run.
+fn tagged(event: &Event, which: Which) -> Event {
+    Event { id: event.id.in_run(which), ..*event }
+}
+
+struct Tagging<'a> {
+    sink: &'a mut dyn Sink,
+    which: Which,
+}
+
+impl Sink for Tagging<'_> {
+    fn carried(&mut self, bytes: &[u8]) {
+        self.sink.carried(bytes);
+    }
+
+    fn event(&mut self, event: &Event) {
+        self.sink.event(&tagged(event, self.which));
+    }
+
+    fn note(&mut self, note: &Note) {
+        self.sink.note(note);
+    }
+}
+
+/// The payload and notes of an event that is reported later.
+#[derive(Clone, Default)]
+struct Echo {
+    carried: Vec<u8>,
+    notes: Vec<Note>,
+}
+
+impl Sink for Echo {
+    fn carried(&mut self, bytes: &[u8]) {
+        self.carried = bytes.to_vec();
+    }
+
+    fn event(&mut self, _: &Event) {}
+
+    fn note(&mut self, note: &Note) {
+        self.notes.push(*note);
+    }
+}

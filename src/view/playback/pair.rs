@@ -1,0 +1,200 @@
+//! Two runs with one cursor: the focus, their names, their tallies and their first difference.
+
+use super::Playback;
+use crate::base::{Note, Which};
+use crate::contract::inspect::SettingInfo;
+use crate::contract::pair::Difference;
+use crate::drawing::words;
+use crate::sim::trace::Event;
+use crate::view::report::is_action;
+use serde::Serialize;
+
+/// Both runs at the cursor.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct PairRow {
+    /// The run that queries and pictures are about.
+    pub focus: Which,
+    /// The first run and the second.
+    pub runs: [RunRow; 2],
+    /// `None` until a client has noticed one.
+    pub difference: Option<DifferenceRow>,
+}
+
+/// One run of a pair.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct RunRow {
+    /// Such as `CP` or `Run 1`.
+    pub name: String,
+    /// One line that sets it apart from the other run.
+    pub about: String,
+    /// The number of violated properties.
+    pub violated: u32,
+    /// The results of its requests.
+    pub tally: Vec<FigureRow>,
+}
+
+/// One figure of a [`Tally`](crate::contract::tally::Tally).
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct FigureRow {
+    /// `served`, `refused`, `unknown`, `stale-reads`, `conflicts` or `median`.
+    pub id: &'static str,
+    /// The heading of its column.
+    pub label: String,
+    /// A count, or microseconds. There is no median without a served request.
+    pub value: Option<u64>,
+    /// The value with its unit, or a dash.
+    pub text: String,
+}
+
+/// The first request with different results in the two runs.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct DifferenceRow {
+    /// When the later result came, microseconds.
+    pub at_us: u64,
+    /// Index of that event.
+    pub event: u64,
+    /// One sentence with both results.
+    pub text: String,
+}
+
+impl Playback {
+    /// Whether the plan has a second run.
+    pub fn is_pair(&self) -> bool {
+        self.session.pair().is_some()
+    }
+
+    /// The run that queries, pictures, and actions on single messages and timers are about.
+    pub fn focus(&self) -> Which {
+        self.session.focus()
+    }
+
+    /// Moves the focus; false if there is no such run.
+    pub fn set_focus(&mut self, which: Which) -> bool {
+        self.session.set_focus(which)
+    }
+
+    /// Reads or draws one run, then restores the focus.
+    pub fn with_focus<T>(&self, which: Which, read: impl FnOnce(&Playback) -> T) -> T {
+        let focus = self.focus();
+        self.session.set_focus(which);
+        let result = read(self);
+        self.session.set_focus(focus);
+        result
+    }
+
+    /// The run of the event with this index, if that event is in memory; otherwise the focused run.
+    pub fn run_of(&self, n: u64) -> Which {
+        self.session.event(n).map_or(self.focus(), |event| event.id.which())
+    }
+
+    /// Moves the focus to the run of the event just before the cursor.
+    pub(super) fn focus_on_latest(&mut self) {
+        self.set_focus(self.run_of(self.session.cursor().position.saturating_sub(1)));
+    }
+
+    /// The system's name for a run if that tells the two apart, otherwise its number.
+    pub fn run_name(&self, which: Which) -> String {
+        match self.distinct_label(which) {
+            Some((name, _)) => name.to_owned(),
+            None => words::filled(self.speech.lang, "pair.run", &[("n", &(which.index() + 1).to_string())]),
+        }
+    }
+
+    /// Both runs at the cursor; `None` if there is only one.
+    pub fn pair(&self) -> Option<PairRow> {
+        let difference = self.session.pair()?.difference().map(|difference| self.difference_row(difference));
+        Some(PairRow { focus: self.focus(), runs: Which::BOTH.map(|which| self.run_row(which)), difference })
+    }
+
+    /// One run of a pair, or the only run.
+    pub(crate) fn run_row(&self, which: Which) -> RunRow {
+        RunRow {
+            name: self.run_name(which),
+            about: self.run_about(which),
+            violated: self.session.part(which).fallen(),
+            tally: self.with_focus(which, Playback::tally),
+        }
+    }
+
+    /// The results of the focused run's requests.
+    pub fn tally(&self) -> Vec<FigureRow> {
+        let (lang, tally) = (self.speech.lang, self.session.run().tally());
+        let row = |key: &'static str, value, text| FigureRow {
+            id: key.trim_start_matches("tally."),
+            label: words::word(lang, key).to_owned(),
+            value,
+            text,
+        };
+        let mut counts = vec![("tally.served", tally.served), ("tally.refused", tally.refused), ("tally.unknown", tally.unknown)];
+        if let Some(anomalies) = tally.anomalies {
+            counts.extend([("tally.stale-reads", anomalies.stale_reads), ("tally.conflicts", anomalies.conflicts)]);
+        }
+        let median = row("tally.median", tally.median_us, tally.median_us.map_or("–".to_owned(), |us| words::duration(lang, us)));
+        counts.into_iter().map(|(key, count)| row(key, Some(count), count.to_string())).chain([median]).collect()
+    }
+
+    /// The broken rules of the focused run.
+    pub(super) fn mutants(&self) -> &[String] {
+        &self.plans[self.focus().index()].mutants
+    }
+
+    fn distinct_label(&self, which: Which) -> Option<(&'static str, Note)> {
+        let other = self.session.part(which.other()).label().filter(|_| self.is_pair());
+        self.session.part(which).label().filter(|(name, _)| other.is_none_or(|(other, _)| other != *name))
+    }
+
+    /// The system's description, or else the settings and broken rules that the other run does not share.
+    fn run_about(&self, which: Which) -> String {
+        let (lang, info) = (self.speech.lang, self.session.run().info());
+        if let Some((_, note)) = self.distinct_label(which) {
+            return words::sentence(lang, &note, None, &self.speech.names);
+        }
+        let [Some(ours), Some(theirs)] = [which, which.other()].map(|run| self.plans.get(run.index())) else {
+            return String::new();
+        };
+        let settings = info.settings.iter().filter_map(|setting| {
+            let [value, other] = [ours, theirs].map(|plan| plan.setting(setting.name).unwrap_or(setting.default));
+            (value != other).then(|| self.setting_text(setting, value))
+        });
+        let broken = ours.mutants.iter().filter(|id| !theirs.mutants.contains(id));
+        settings.chain(broken.map(|id| words::broken_rule(lang, info.id, id))).collect::<Vec<_>>().join(", ")
+    }
+
+    fn setting_text(&self, setting: &SettingInfo, value: i64) -> String {
+        let row = self.speech.setting(self.session.run().info(), setting);
+        let text = match row.choices.get(value as usize) {
+            Some(choice) => (*choice).to_owned(),
+            None if row.name.split('_').any(|part| part == "us") && value >= 0 => words::duration(self.speech.lang, value as u64),
+            None => value.to_string(),
+        };
+        format!("{}: {text}", row.label)
+    }
+
+    pub(super) fn difference_row(&self, difference: &Difference) -> DifferenceRow {
+        let lang = self.speech.lang;
+        let [first, second] = Which::BOTH.map(|which| {
+            let operation = &difference.operations[which.index()];
+            let key = match operation.outcome {
+                "ok" => "pair.answers",
+                "fail" => "pair.refuses",
+                _ => "pair.unknown",
+            };
+            words::filled(
+                lang,
+                key,
+                &[("run", &self.run_name(which)), ("answer", operation.response.as_deref().unwrap_or_default())],
+            )
+        });
+        let operation = &difference.operations[0];
+        let client = words::node_name(lang, operation.client, self.speech.names.nodes);
+        let args = [("client", &*client), ("request", &*operation.request), ("first", &*first), ("second", &*second)];
+        DifferenceRow { at_us: difference.at_us, event: difference.position, text: words::told(lang, "pair.differs", &args) }
+    }
+
+    /// Starts a text about an event with the name of its run, unless the event is an action that reached both.
+    pub(in crate::view) fn attributed(&self, event: &Event, key: &str, text: String) -> String {
+        let which = event.id.which();
+        let shared = || which == Which::First && is_action(event) && key == event.class().key && key != "world.message";
+        if !self.is_pair() || shared() { text } else { format!("{}: {text}", self.run_name(which)) }
+    }
+}

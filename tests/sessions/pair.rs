@@ -1,0 +1,181 @@
+//! Two runs with one cursor.
+
+use netsplit::base::{Level, NodeId, Which};
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::words::Lang;
+use netsplit::scenario::predicate::{Shown, parse_for};
+use netsplit::scenario::{Link, SavedRun, compile, library, schema, verify, verify_twin};
+use netsplit::sim::plan::{Action, Cut, MessageAct, Operation, Plan, PlannedAction, Setting};
+use netsplit::sim::second::SecondRun;
+use netsplit::systems;
+use netsplit::timeline::{Config, Session};
+use netsplit::view::playback::{Goals, PausedBy, Playback};
+
+const SECOND: u64 = 1_000_000;
+
+/// Raft twice. The second run has other heartbeats, and its client gives up before any answer can arrive.
+fn plan() -> Plan {
+    let settings = [("heartbeat_us", 31_000), ("client_deadline_us", 900), ("client_retry_us", 900)]
+        .map(|(name, value)| Setting { name: name.into(), value });
+    let mut plan = Plan { second: Some(SecondRun { settings: settings.into(), mutants: Vec::new() }), ..Plan::new("raft", 3, 7) };
+    plan.cluster.clients = 1;
+    plan
+}
+
+fn open(plan: Plan) -> Playback {
+    let session = Session::open(plan, Config { checkpoint_gap: 16, ..Config::default() }, systems::open).unwrap();
+    Playback::new(session, Lang::default(), Goals::default(), 1_000.0)
+}
+
+fn seek(lab: &mut Playback, at_us: u64) {
+    lab.seek_time(at_us);
+    lab.work(&mut |_| false);
+}
+
+fn put() -> Action {
+    Action::Request {
+        client: NodeId(3),
+        operation: Operation { verb: "put".into(), key: "x".into(), args: vec![2], target: None },
+    }
+}
+
+/// A write in both runs, whose message is dropped in the second, and later a crash.
+fn played() -> Playback {
+    let mut lab = open(plan());
+    seek(&mut lab, SECOND);
+    lab.act(put()).unwrap();
+    lab.set_focus(Which::Second);
+    let message = lab.session().run().messages().iter().find(|message| message.from == NodeId(3)).unwrap().id;
+    lab.act(Action::Message { message, act: MessageAct::Drop }).unwrap();
+    seek(&mut lab, 2 * SECOND);
+    lab.act(Action::Crash(NodeId(0))).unwrap();
+    seek(&mut lab, 3 * SECOND);
+    lab
+}
+
+fn assert_each_equals_its_plan_alone(lab: &mut Playback) {
+    for which in Which::BOTH {
+        let mut alone = open(lab.session().plan().alone(which));
+        seek(&mut alone, lab.cursor().at_us);
+        lab.set_focus(which);
+        assert_eq!(lab.session().run().run_fingerprint(), alone.session().fingerprint(), "{which:?}");
+        assert_eq!((lab.nodes(), lab.tally(), lab.time_bar().roles), (alone.nodes(), alone.tally(), alone.time_bar().roles));
+        let events = |lab: &mut Playback, which| -> Vec<_> {
+            let rows = lab.events(0..lab.cursor().event);
+            let own = rows.iter().filter(|row| row.id.which() == which);
+            let id = |n: u64| rows[n as usize].id.in_run(Which::First);
+            own.map(|row| (id(row.n), row.at_us, row.notes.clone(), row.cause_n.map(|n| rows[n as usize].at_us))).collect()
+        };
+        assert_eq!(events(lab, which), events(&mut alone, Which::First));
+        let shapes = |lab: &Playback| lab.scene("space-time", &ViewOptions::default()).unwrap().shapes.len();
+        assert_eq!(shapes(lab), shapes(&alone), "{which:?}");
+    }
+}
+
+#[test]
+fn each_run_equals_its_plan_alone_after_seeks_and_undo() {
+    let mut lab = played();
+    assert_eq!(Which::BOTH.map(|which| lab.session().plan().alone(which).interventions.len()), [2, 3]);
+    seek(&mut lab, SECOND / 2);
+    seek(&mut lab, 3 * SECOND);
+    assert_each_equals_its_plan_alone(&mut lab);
+    lab.undo().unwrap();
+    lab.settle();
+    seek(&mut lab, 3 * SECOND);
+    assert_eq!(Which::BOTH.map(|which| lab.with_focus(which, Playback::census).down), [0, 0]);
+    assert_each_equals_its_plan_alone(&mut lab);
+}
+
+#[test]
+fn an_action_follows_a_simultaneous_fault_in_both_runs() {
+    let mut lab =
+        open(Plan { faults: vec![PlannedAction { at_us: SECOND, action: Action::Cut(Cut::Isolate(NodeId(0))) }], ..plan() });
+    seek(&mut lab, SECOND - 1);
+    assert_eq!(lab.step().unwrap().key, "world.cut");
+    lab.act(Action::Heal(Vec::new())).unwrap();
+    seek(&mut lab, 2 * SECOND);
+    assert!(lab.session().part(Which::Second).cuts().is_empty());
+    assert_each_equals_its_plan_alone(&mut lab);
+}
+
+#[test]
+fn the_first_difference_is_told_and_marked() {
+    let mut lab = played();
+    let pair = lab.pair().unwrap();
+    let difference = pair.difference.unwrap();
+    assert_eq!(difference.text, r#"Client 1 sent "put x 2": Run 1 answers "done", but in Run 2 the outcome is unknown."#);
+    assert!(lab.recent(Level::Story, 100).iter().any(|row| row.text == difference.text));
+    assert_eq!(pair.runs.map(|run| [0, 1, 2].map(|n| run.tally[n].value.unwrap())), [[1, 0, 0], [0, 0, 1]]);
+    assert_eq!(lab.session().part(Which::First).tally().median_us, Some(difference.at_us - SECOND));
+    let marked = |lab: &Playback| lab.time_bar().marks.iter().find(|mark| mark.shape == "difference").map(|mark| mark.at_us);
+    seek(&mut lab, SECOND / 2);
+    assert_eq!((lab.pair().unwrap().difference, marked(&lab)), (None, Some(difference.at_us)));
+    lab.fork(None);
+    assert_eq!(marked(&lab), None);
+
+    // With equal settings the same actions give equal answers.
+    let mut plan = lab.session().plan();
+    plan.set_rules(Which::Second, &plan.alone(Which::First));
+    let mut lab = open(plan);
+    seek(&mut lab, 3 * SECOND);
+    assert_eq!((lab.session().part(Which::Second).tally().served, marked(&lab)), (1, None));
+}
+
+#[test]
+fn predicates_address_either_run() {
+    let lab = played();
+    let run = lab.session().run();
+    for (text, holds) in [
+        ("1 operation ok and second 1 operation unknown", true),
+        ("second 1 operation ok", false),
+        ("event world.message", false),
+        ("second (event world.message and exactly 1 x event world.crashed and not S1.status = running)", true),
+    ] {
+        let predicate = parse_for(text, run.naming(), run.info()).unwrap();
+        assert_eq!(lab.session().holds(&predicate), holds, "{text}");
+        let shown = Shown { predicate: &predicate, cluster: &run.cluster() }.to_string();
+        assert_eq!(parse_for(&shown, run.naming(), run.info()).unwrap(), predicate);
+    }
+}
+
+#[test]
+fn links_and_saved_runs_keep_both_runs() {
+    let link = played().link(None);
+    assert_eq!(Link::unpack(&link.pack().unwrap()).unwrap(), link);
+    let mut lab = open(link.plan.clone());
+    lab.follow(&link);
+    lab.work(&mut |_| false);
+    assert_eq!(lab.provenance().unwrap().matches, Some(true));
+    let saved = |plan: Plan| serde_json::to_string(&SavedRun::new(plan)).unwrap();
+    assert_eq!(serde_json::from_str::<Plan>(&saved(link.plan.clone())).unwrap(), link.plan);
+    assert!(!saved(link.plan.alone(Which::Second)).contains("second"));
+}
+
+#[test]
+fn a_violation_in_the_second_run_counts() {
+    let info = systems::info("raft").unwrap();
+    let mut text = library::find("raft/no-persist-vote").unwrap().clone();
+    let untils = text.steps.iter_mut().map(|step| &mut step.until);
+    untils.chain([&mut text.goal]).for_each(|until| *until = format!("second ({until})"));
+    let that = "verdict election-safety = holds and second verdict election-safety = violated".into();
+    text.expect = vec![schema::Expect { when: "end".into(), that, why: "only the second run is broken".into() }];
+    assert_eq!(compile(&text, info).unwrap_err()[0].message, "this scenario has no second run");
+    text.plan.second = Some(schema::Second { mutants: std::mem::take(&mut text.plan.mutants), ..Default::default() });
+    let scenario = compile(&text, info).unwrap();
+    for report in [verify(&scenario).unwrap(), verify_twin(&scenario).unwrap().unwrap()] {
+        assert!(report.passed(), "{:?}", report.checks);
+    }
+    let mut lab = open(scenario.plan);
+    lab.set_playing(true);
+    assert_eq!((0..100).find_map(|_| lab.tick(100.0, &mut |_| false).paused_by), Some(PausedBy::Violation));
+    assert_eq!(lab.focus(), Which::Second);
+    let evidence = lab.verdicts().into_iter().find_map(|verdict| verdict.witness).unwrap();
+    assert_eq!(evidence.event_n, Some(lab.cursor().event - 1));
+}
+
+#[test]
+fn an_error_names_the_second_run() {
+    let mut plan = plan();
+    plan.second.as_mut().unwrap().settings[0].value = 0;
+    assert_eq!(systems::open(&plan).err().unwrap().place, "second.settings.heartbeat_us");
+}
