@@ -13,11 +13,13 @@ pub struct Controls {
     pub boards: &'static [Board],
     /// Whether a per-node setting has any effect on this node.
     pub uses_setting: fn(&dyn Run, NodeId, &str) -> bool,
+    /// The settings with named values that the page offers beside the name of a run with this plan.
+    pub featured: fn(&Plan) -> &'static [&'static str],
 }
 
 impl Controls {
     /// No switches, and every per-node setting applies to every node.
-    pub const NONE: Controls = Controls { boards: &[], uses_setting: |_, _, _| true };
+    pub const NONE: Controls = Controls { boards: &[], uses_setting: |_, _, _| true, featured: |_| &[] };
 }
 
 /// A list of switches behind one toolbar button.

@@ -161,16 +161,21 @@ impl OpenLab {
         let choices: Vec<(&str, &str)> = views.iter().map(|view| (*view, *view)).collect();
         let view = read.choice(view, "view", &choices)?;
         let there = read.flag_or_not(&read.property(options, "there", "options")?, "options.there")?;
+        let both = read.flag_or_not(&read.property(options, "both", "options")?, "options.both")?;
+ let run = self.run_in(read, options)?;
         let timed = |own: &systems::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
         let entry = systems::entry(self.playback.session().run().info().id);
         let span = if entry.is_some_and(|entry| entry.views.iter().any(timed)) { span_of(read, options)? } else { None };
         let history = (view == "history").then(|| HistoryLook::read(read, options)).transpose()?;
         let (options, theme, dpr) = view_options(read, options, naming)?;
         let options = ViewOptions { span, ..options };
-        let draw = |lab: &mut Playback| match history {
-            Some(look) if look.lanes_only => Some(lab.history(look.model).lanes(look.position, &options)),
-            Some(look) => Some(lab.history_scene(look.model, look.position, &options)),
-            None => lab.scene(view, &options),
+        let draw = |lab: &Playback, options: &ViewOptions| match &history {
+            Some(look) if look.lanes_only => Some(lab.history(look.model).lanes(look.position, options)),
+            Some(look) => Some(lab.history_scene(look.model, look.position, options)),
+            None => lab.scene(view, options),
+        };
+        let draw = |lab: &mut Playback| {
+            if both { lab.side_by_side(view, &options, &draw) } else { lab.with_focus(run, |lab| draw(lab, &options)) }
         };
         let scene = if there { self.playback.on_other(draw).flatten() } else { draw(&mut self.playback) };
         let scene = scene.ok_or_else(|| read.problem("bad-choice", "view", &[("choices", &views.join(", "))]))?;

@@ -24,6 +24,7 @@ mod lab_branches;
 mod lab_compare;
 mod lab_drawing;
 mod lab_history;
+mod lab_pair;
 mod lab_reading;
 mod lab_search;
 mod lab_space_time;

@@ -51,14 +51,8 @@ impl Lab {
     #[wasm_bindgen(js_name = logPart, unchecked_return_type = "LogPart | null")]
     pub fn log_part(&self, #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue) -> JsValue {
         let part = self.with(|opened, read| {
-            let there = read.flag_or_not(&read.property(&options, "there", "options")?, "options.there")?;
-            let (options, ..) = view_options(read, &options, Naming::None)?;
-            let part = if there {
-                opened.playback.on_other(|lab| lab.log_part(&options))
-            } else {
-                Some(opened.playback.log_part(&options))
-            };
-            Ok(row(&part))
+let (size, ..) = view_options(read, &options, Naming::None)?;
+opened.on_branch(read, &options, |lab| row(&lab.log_part(&size)))
         });
         part.unwrap_or(JsValue::NULL)
     }

@@ -324,6 +324,25 @@ export interface Acted {
   there: { branched: boolean; refused: string | null } | null;
 }
 
+/** One run of a plan that has two. */
+export type Which = "first" | "second";
+export interface RunSummary {
+  run: Which;
+  name: string;
+  /** One line on how it works; may be empty. */
+  about: string;
+  /** The number of violated properties. */
+  violated: number;
+  broken: MutantRow[];
+  tally: { id: string; label: string; value: number | null; text: string }[];
+  /** Whether its history is linearizable; null if the system has no History view. */
+  standing: StandingRow | null;
+  featured: FeaturedSetting[];
+}
+/** A setting that the system offers beside the run's name. `value` is a position in `choices`. */
+export interface FeaturedSetting { name: string; label: string; value: number; choices: string[] }
+export interface Difference { at_us: Microseconds; event: number; text: string }
+
 export interface Field { key: string; label: string; value: string }
 export interface NodeRow {
   id: NodeId;
@@ -391,7 +410,7 @@ export interface EntryRow {
 export interface Mark {
   at_us: Microseconds;
   event: number;
-  shape: "epoch" | "commit" | "fault" | "violation" | "intervention";
+  shape: "epoch" | "commit" | "fault" | "violation" | "intervention" | "difference";
   label: string;
 }
 /** The contents of the time bar. An end is null if the period still lasts at the end of the branch. */
@@ -400,7 +419,7 @@ export interface TimeBar {
   roles: { from_us: Microseconds; to_us: Microseconds | null; hue: number; labels: string[] }[];
   partitions: [Microseconds, Microseconds | null][];
   commits_us: Microseconds[];
-  marks: { at_us: Microseconds; shape: "fault" | "violation" | "intervention"; label: string }[];
+  marks: { at_us: Microseconds; shape: "fault" | "violation" | "intervention" | "difference"; label: string }[];
 }
 export interface OperationRow {
   client: NodeId;
@@ -458,6 +477,10 @@ export interface PaintOptions {
   verdicts_elsewhere?: boolean;
   /** Draws the compared branch. */
   there?: boolean;
+  /** The run of a pair to draw; by default the one with the focus. */
+  run?: Which;
+  /** Draws both runs of a pair side by side, with their names and results. */
+  both?: boolean;
 }
 export interface Target { id: string; label: string; x: number; y: number; width: number; height: number }
 

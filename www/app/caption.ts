@@ -100,12 +100,11 @@ export class Captions {
 
   /** Shows the latest violation. */
   tellViolation() {
-    const violated = this.run
-      .need()
-      .verdicts()
+    const violated = this.run.verdicts()
       .filter((verdict) => verdict.status === "violated");
     this.#violations = violated.length;
     const last = violated.reduce((a, b) => ((b.witness?.at_us ?? 0) > (a?.witness?.at_us ?? -1) ? b : a), violated[0]);
+    if (last?.run) this.run.setFocus(last.run);
     if (last) this.show({ text: last.text, event: null, verdict: last });
   }
 
@@ -120,9 +119,7 @@ export class Captions {
   }
 
   get violatedCount() {
-    return this.run
-      .need()
-      .verdicts()
+    return this.run.verdicts()
       .filter((verdict) => verdict.status === "violated").length;
   }
 

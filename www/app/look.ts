@@ -1,10 +1,10 @@
 /** View state: view, selection, panel, and the partition being edited. */
 
-import type { Level, Result, VerdictRow, ViewName } from "../netsplit.js";
+import type { Level, Result, ViewName, Which } from "../netsplit.js";
 import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
 import type { Settings } from "./preferences.ts";
-import type { OpenRun } from "./run.ts";
+import type { OpenRun, Verdict } from "./run.ts";
 import { Sight } from "./sight.ts";
 import type { Time } from "./time.ts";
 
@@ -22,6 +22,8 @@ export class Look {
   view: ViewName = "cluster";
   /** Set in an embed without tabs, where the reader could not return from another view. */
   viewFixed = false;
+  /** Whether each run of a pair has its own stage. */
+  showsBoth = false;
   /** The selected item's id: `node:0`, `message:...`. */
   selected: string | null = null;
   hovered: string | null = null;
@@ -92,6 +94,12 @@ export class Look {
     this.frames.changed("look");
   }
 
+  /** Turns to one run of a pair. Both have the same nodes, but each has its own messages. */
+  focusOn(run: Which) {
+    if (run !== this.run.focus && this.selectedMessage) this.select(null);
+    this.run.setFocus(run);
+  }
+
   /** Clears the multiple selection. */
   chooseNone() {
     this.sight.chosen = new Set();
@@ -144,9 +152,10 @@ export class Look {
     this.frames.changed("mode", "look");
   }
 
-  async showEvidence(verdict: VerdictRow) {
+  async showEvidence(verdict: Verdict) {
     const { witness } = verdict;
     if (!witness) return;
+    if (verdict.run) this.focusOn(verdict.run);
     const [first] = witness.nodes;
     if (first !== undefined) this.selected = `node:${first}`;
     this.sight.chosen = new Set(witness.nodes[1] === undefined ? [] : witness.nodes);

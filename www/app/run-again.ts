@@ -1,6 +1,7 @@
 /** Restarts the scenario with other settings or rules, and saves the previous run. */
 
 import type { MutantRow } from "../netsplit.js";
+import { variantOf, withVariant } from "../pair/plan.ts";
 import { t } from "../ui/language.ts";
 import type { App } from "./app.ts";
 
@@ -22,19 +23,37 @@ function restart(app: App, plan: object, said: string): boolean {
   return opened;
 }
 
+/**
+ * Replays a changed plan up to the cursor, so that the scenario's steps stay done.
+ * @returns false after reporting an error
+ */
+export async function replayWith(app: App, plan: object, change: string) {
+  const { at_us, playing } = app.run.need().cursor();
+  const said = t("{change}. Your actions were replayed with this setting.", { change });
+  if (!restart(app, plan, said)) return false;
+  const { lab } = app;
+  await app.time.seekTime(at_us);
+  if (app.lab === lab) {
+    app.caption.say(said);
+    if (playing) app.time.play();
+  }
+  return true;
+}
+
 /** Restarts the run with these broken rules and the same user actions. */
 function setRules(app: App, mutants: string[], said: string) {
-  runAgain(app, { ...app.run.need().plan(), mutants }, said);
+  runAgain(app, withVariant(app.run.need().plan(), app.run.focus, { mutants }), said);
 }
 
 /** Turns a broken rule on or off. */
 export function toggleRule(app: App, { id, name: rule, on }: MutantRow) {
-  const others = (app.run.need().plan() as { mutants: string[] }).mutants.filter((each) => each !== id);
+  const others = variantOf(app.run.need().plan(), app.run.focus).mutants.filter((each) => each !== id);
   if (on) setRules(app, others, t('The run restarts without the broken rule "{rule}".', { rule }));
   else setRules(app, [...others, id], t('The run restarts with the broken rule "{rule}".', { rule }));
 }
 
 /** Plays the same faults and user actions from the start, with no rule broken. */
 export function runWithCorrectRules(app: App) {
-  if (restart(app, { ...app.run.need().plan(), mutants: [] }, t("The run restarts with correct rules."))) app.time.play();
+  const plan = withVariant({ ...app.run.need().plan(), mutants: [] }, "second", { mutants: [] });
+  if (restart(app, plan, t("The run restarts with correct rules."))) app.time.play();
 }

@@ -1,7 +1,7 @@
 /** The open run: its Lab, its texts, and a backup outside the wasm that survives a trap. */
 
 import type { Comparison } from "../compare/compare.ts";
-import type { Lab, Provenance, ScenarioText, SystemText } from "../netsplit.js";
+import type { Lab, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
 import { currentBranchOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
 import type { Frames } from "./frames.ts";
@@ -33,6 +33,9 @@ export type Failure = {
   traces?: number;
 };
 
+/** `run` is set in a pair. */
+export type Verdict = VerdictRow & { run?: Which };
+
 /** Interval between crash backups during playback. */
 const KEEP_MS = 2000;
 
@@ -54,6 +57,10 @@ export class OpenRun {
   hasNoAddress = false;
   /** Whether the replay matches the shared run. Null unless opened from a link. */
   provenance: Provenance | null = null;
+  /** Whether the plan has a second run. */
+  isPair = false;
+  /** The run of a pair that the Lab's rows describe. */
+  focus: Which = "first";
 
   constructor(private readonly frames: Frames) {}
 
@@ -75,7 +82,29 @@ export class OpenRun {
   /** The run or the cursor moved. */
   moved() {
     if (this.kept) this.kept.event = this.need().cursor().event;
+    this.#followFocus();
     this.frames.changed("moment");
+  }
+
+  setFocus(run: Which) {
+    if (run !== this.focus && this.lab?.setFocus(run).ok) this.moved();
+  }
+
+  /** The Lab moves the focus itself when it pauses at a violation. */
+  #followFocus() {
+    const focus = this.need().focus();
+    this.isPair = focus !== null;
+    if (this.focus === (focus ?? "first")) return;
+    this.focus = focus ?? "first";
+    this.system = this.need().system();
+    this.frames.changed("look", "panel");
+  }
+
+  /** The verdicts, of both runs in a pair. */
+  verdicts(): Verdict[] {
+    const lab = this.need();
+    if (lab.focus() === null) return lab.verdicts();
+    return (["first", "second"] as const).flatMap((run) => lab.verdictsOf(run).map((verdict) => ({ ...verdict, run })));
   }
 
   /** Backs up the user's actions as a plan and, if they fit, as a link. */

@@ -139,6 +139,7 @@ export class Runs {
     const { playing, speed, by_event } = this.run.need().cursor();
     const opened = this.caption.accept((this.wasm.core as Core).open(source));
     if (!opened || !scenario) return false;
+    if (this.run.isPair) opened.value.setFocus(this.run.focus);
     this.#leave(true);
     // The scenario's texts depend on the rules.
     this.#adopt(opened.value, opened.value.scenario() ?? (scenario.id ? toldOf(opened.value) : scenario));

@@ -11,6 +11,7 @@ import "./events.ts";
 import "./properties.ts";
 import "./faults.ts";
 import "./rules.ts";
+import "../pair/switch.ts";
 import "../traces/trace.ts";
 import "../settings/settings.ts";
 
@@ -26,7 +27,7 @@ const tabs: () => [Tab, string][] = () => [
 class Panel extends Part {
   #tabs = h("div", { role: "tablist", "aria-label": t("Details"), onkeydown: (event: KeyboardEvent) => this.#key(event) });
   #body = h("div", { class: "panel-body", role: "tabpanel", id: "panel-body", tabindex: 0 });
-  /** Name of the element that the body holds. */
+  /** The element that the body holds, and its run. */
   #shown: string | null = null;
   /** The element that had the focus before the panel opened. */
   #back: Element | null = null;
@@ -42,6 +43,7 @@ class Panel extends Part {
           <button type="button" class="quiet" aria-label=${t("Close the details")}
             @click=${() => this.app.look.openPanel(null)}>${icon("close")}</button>
         </div>
+        <netsplit-run-switch></netsplit-run-switch>
         ${this.#body}`,
       this,
     );
@@ -83,8 +85,9 @@ class Panel extends Part {
     const foreign =
       this.app.runs.trace && (tab === "inspect" || tab === "events" ? `netsplit-foreign-${tab}` : "netsplit-foreign-none");
     const element = foreign ?? `netsplit-${tab}`;
-    if (this.#shown === element) return;
-    this.#shown = element;
+    const shown = `${element} ${this.app.run.focus}`;
+    if (this.#shown === shown) return;
+    this.#shown = shown;
     this.#body.scrollTop = 0;
     this.#body.replaceChildren(document.createElement(element));
   }

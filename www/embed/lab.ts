@@ -15,7 +15,9 @@ import { type EmbedOptions, NAMES } from "./options.ts";
 import "../story/story.ts";
 import "../stage/action-bar.ts";
 import "../stage/views.ts";
+import "../pair/titles.ts";
 import "../stage/stage.ts";
+import "../pair/results.ts";
 import "../stage/cut-bar.ts";
 import "../story/caption.ts";
 import "../time/bar.ts";
@@ -67,7 +69,7 @@ function regions({ story, actions, views }: EmbedOptions) {
       { "aria-label": t("Stage") },
       h("h1", { class: "hidden" }, "Netsplit"),
       h("div", { class: `embed-bar${views ? " with-views" : ""}` }, part("netsplit-views"), part("netsplit-full")),
-      part("netsplit-stage"),
+      part("netsplit-titles"),part("netsplit-stage"),part("netsplit-results"),
       actions && region("netsplit-actions", "toolbar", t("Actions")),
       region("netsplit-cut-bar", "group", t("Partition the network")),
       part("netsplit-caption"),

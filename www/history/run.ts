@@ -1,6 +1,7 @@
 /** `<netsplit-history>`: the History view of the open run, with its standing under each consistency model. */
 
 import type { ConsistencyModel, StandingRow } from "../netsplit.js";
+import type { Stage } from "../stage/stage.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -20,13 +21,17 @@ class RunHistory extends Part {
     return this.closest("[data-there]") !== null;
   }
 
+  get #run() {
+    return (this.parentElement as Stage).run;
+  }
+
   setUp() {
     this.append(this.#chips, this.#models, this.#verdict, this.#lanes);
     const there = this.#there;
     this.#lanes.show({
       view: this.app.look.sight,
-      paint: (canvas, options) => this.app.lab?.paint(canvas, "history", { ...options, there }),
-      page: (options) => this.app.lab?.historyPage({ ...options, there }),
+      paint: (canvas, options) => this.app.lab?.paint(canvas, "history", { ...options, there, run: this.#run }),
+      page: (options) => this.app.lab?.historyPage({ ...options, there, run: this.#run }),
       hasEvidence: () => this.#standing?.status === "violated",
     });
     this.on(["moment"], () => this.#lanes.paint());
@@ -35,7 +40,7 @@ class RunHistory extends Part {
   }
 
   #draw() {
-    const standings = this.app.lab?.standings({ there: this.#there }) ?? [];
+    const standings = this.app.lab?.standings({ there: this.#there, run: this.#run }) ?? [];
     this.#standing = standings.find(({ model }) => model === this.app.look.sight.history.model) ?? standings[0];
     this.#drawChips();
     this.#drawModels(standings);
@@ -46,7 +51,8 @@ class RunHistory extends Part {
   /** What the other views draw as chips. */
   #drawChips() {
     const differs = this.app.run.provenance?.matches === false;
-    const rules = this.#there ? "" : (this.app.run.system?.broken ?? []).map(({ name }) => name).join(", ");
+    const own = this.app.lab?.summaries().find(({ run }) => run === this.#run);
+    const rules = this.#there ? "" : ((own ?? this.app.run.system)?.broken ?? []).map(({ name }) => name).join(", ");
     const onclick = () => this.app.look.openPanel("rules");
     redraw(this.#chips, [differs, rules], () => [
       differs && h("strong", { "data-broken": true }, t("This run differs from the shared run.")),

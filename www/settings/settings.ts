@@ -1,7 +1,8 @@
 /** `<netsplit-settings>`: cluster size, load and the system's own settings. A change restarts the run. */
 
-import { runAgain } from "../app/run-again.ts";
-import type { Lab, RulesText, SystemText } from "../netsplit.js";
+import { replayWith, runAgain } from "../app/run-again.ts";
+import type { Lab, RulesText, SystemText, Which } from "../netsplit.js";
+import { type Setting, variantOf, withSetting } from "../pair/plan.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { numbers, t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
@@ -11,7 +12,7 @@ import { span, type Unit, unitOf } from "./unit.ts";
 /** The part of a plan that is set here. */
 interface Plan {
   cluster: { servers: number; clients: number };
-  settings: { name: string; value: number }[];
+  settings: Setting[];
   nodes: { node: number; name: string | null; settings: Plan["settings"] }[];
   workload: { generator: { every_us_min: number; every_us_max: number } | null };
 }
@@ -59,10 +60,10 @@ class Settings extends TabPart {
       return [
         h("p", null, t("Changing a setting restarts the scenario with the same seed and replays your actions.")),
         nodes.length > 0 && this.#scope(nodes, plan),
-        !node && this.#group(t("Cluster"), clusterFields(plan, lab)),
+        !node && this.#group(this.app.run.isPair ? t("Cluster of both runs") : t("Cluster"), clusterFields(plan, lab)),
         this.#group(
           node?.name ?? t("Settings"),
-          settings.map((setting) => settingField(plan, setting, node?.id)),
+          settings.map((setting) => settingField(plan, this.app.run.focus, setting, node?.id)),
         ),
       ];
     });
@@ -151,7 +152,8 @@ class Settings extends TabPart {
     const tried = this.app.wasm.core?.open({ plan });
     if (tried?.ok) {
       tried.value.free();
-      runAgain(this.app, plan, t("The scenario restarts. {setting}: {value}.", { setting: label, value }));
+      if (this.app.run.isPair) void replayWith(this.app, plan, `${label}: ${value}`);
+      else runAgain(this.app, plan, t("The scenario restarts. {setting}: {value}.", { setting: label, value }));
       this.#show(null);
     } else if (tried) this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
   }
@@ -216,17 +218,16 @@ function ownSettings(plan: Plan, node?: number) {
 }
 
 /** The field for a system setting: a choice for booleans and enums, an input for numbers. */
-function settingField(plan: Plan, setting: RulesText["settings"][number], node?: number): Field | Choice {
+function settingField(plan: Plan, run: Which, setting: RulesText["settings"][number], node?: number): Field | Choice {
   const { name, label, about, min, max } = setting;
   const own = ownSettings(plan, node);
-  const value = [...plan.settings, ...own].findLast((each) => each.name === name)?.value ?? setting.default;
+  const value = [...variantOf(plan, run).settings, ...own].findLast((each) => each.name === name)?.value ?? setting.default;
   const set = (value: number): Plan => {
-    const changed = (settings: Plan["settings"]) => [...settings.filter((each) => each.name !== name), { name, value }];
-    if (node === undefined) return { ...plan, settings: changed(plan.settings) };
+    if (node === undefined) return withSetting(plan, run, { name, value });
     const entry = {
       node,
       name: plan.nodes.findLast((each) => each.node === node && each.name)?.name ?? null,
-      settings: changed(own),
+      settings: [...own.filter((each) => each.name !== name), { name, value }],
     };
     return { ...plan, nodes: [...plan.nodes.filter((each) => each.node !== node), entry] };
   };

@@ -303,11 +303,11 @@ export class Gestures {
     else this.#inspect();
   }
 
-  /** Opens Inspect without moving the focus. Embeds and comparisons have no room for it. */
+  /** Opens Inspect without moving the focus. Embeds, comparisons and pairs have no room for it. */
   #inspect() {
-    const { tab } = this.#app.look;
+    const { tab, showsBoth } = this.#app.look;
     const { comparing } = this.#app.run;
-    if (tab === null && (comparing || document.documentElement.hasAttribute("data-embed"))) return;
+    if (tab === null && (comparing || showsBoth || document.documentElement.hasAttribute("data-embed"))) return;
     if (tab !== "inspect") this.#app.look.openPanel("inspect", false);
   }
 

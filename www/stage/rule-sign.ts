@@ -6,6 +6,7 @@
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import type { Stage } from "./stage.ts";
 
 class RuleSign extends Part {
   #button = h("button", { type: "button", hidden: true, onclick: () => this.#open() });
@@ -24,8 +25,8 @@ class RuleSign extends Part {
 
   #place() {
     const broken = this.app.run.system?.broken ?? [];
-    const stage = this.parentElement;
-    this.#button.hidden = broken.length === 0;
+    const stage = this.parentElement as Stage | null;
+    this.#button.hidden = broken.length === 0 || stage?.run !== this.app.run.focus;
     if (!stage || this.#button.hidden) return;
     const { zoom } = this.app.settings;
     const origin = stage.getBoundingClientRect();

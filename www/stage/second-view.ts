@@ -1,6 +1,6 @@
 /**
  * `<netsplit-second-view>`: adds a second view to the right of the stage in wide windows. Both share the cursor and selection.
- * The URL stores it as `beside`. It is hidden during a branch comparison.
+ * The URL stores it as `beside`. It is hidden during a branch comparison and for a pair of runs.
  */
 
 import { formatLook } from "../app/address.ts";
@@ -39,11 +39,11 @@ class SecondView extends Part {
   }
 
   #draw() {
-    const { system, comparing } = this.app.run;
+    const { system, comparing, isPair } = this.app.run;
     const { view } = this.app.look;
     const { trace } = this.app.runs;
     const views = system?.views ?? [];
-    this.hidden = !WIDE.matches || comparing !== null || trace !== null || views.length < 2;
+    this.hidden = !WIDE.matches || isPair || comparing !== null || trace !== null || views.length < 2;
     // Choosing the right-hand view for the main stage swaps the two.
     if (asked() === view && this.#first && this.#first !== view) this.#enter(this.#first);
     this.#first = view;

@@ -1,6 +1,6 @@
 /**
- * Splits the stage by nesting a second one in it. The second shows the compared branch (`compare/compare.ts`) or another view of
- * the same run (`second-view.ts`).
+ * Splits the stage by nesting a second one in it. The second shows the compared branch (`compare/compare.ts`), another view of
+ * the same run (`second-view.ts`) or the second run of a pair (`pair/titles.ts`).
  */
 
 import type { Stage } from "./stage.ts";
@@ -9,7 +9,7 @@ import type { Stage } from "./stage.ts";
  * @param stage the main stage
  * @param shows the second stage's view, if different
  */
-export function addStage(stage: Element, kind: "there" | "beside", label: string, shows = "") {
+export function addStage(stage: Element, kind: "there" | "beside" | "second", label: string, shows = "") {
   const second = document.createElement("netsplit-stage") as Stage;
   second.id = `stage-${kind}`;
   second.dataset[kind] = shows;

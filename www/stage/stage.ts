@@ -8,7 +8,7 @@
  */
 
 import { HOME, parseAddress } from "../app/address.ts";
-import type { Target, ViewName } from "../netsplit.js";
+import type { Target, ViewName, Which } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
@@ -39,12 +39,13 @@ const HANDS = [
 
 export class Stage extends Part {
   #canvas = h("canvas", { "aria-hidden": "true" });
+  #label = t("Cluster: nodes, then messages. Up and Down move through them. Enter opens the action menu.");
   #twin = h("ul", {
     role: "listbox",
     tabindex: 0,
     class: "twin",
     "aria-multiselectable": "true",
-    "aria-label": t("Cluster: nodes, then messages. Up and Down move through them. Enter opens the action menu."),
+    "aria-label": this.#label,
     onkeydown: (event: KeyboardEvent) => this.#key(event),
     onfocus: () => this.#focused(),
   });
@@ -56,6 +57,12 @@ export class Stage extends Part {
   /** Whether this stage shows the compared branch. */
   get #there() {
     return "there" in this.dataset;
+  }
+
+  /** The run that this stage shows. */
+  get run(): Which {
+    if (!this.app.look.showsBoth) return this.app.run.focus;
+    return "second" in this.dataset ? "second" : "first";
   }
 
   get view(): ViewName {
@@ -83,6 +90,7 @@ export class Stage extends Part {
     this.on(["open", "moment", "look", "mode", "settings"], () => this.#paint());
     this.on(["open", "moment", "look", "settings"], () => this.#drawTwin(), { slow: true });
     this.append(document.createElement("netsplit-rule-sign"));
+    for (const type of ["pointerdown", "keydown"]) this.addEventListener(type, (event) => this.#turnHere(event), { capture: true });
     for (const type of HANDS) this.addEventListener(type, (event) => this.#hand(event), { passive: false });
   }
 
@@ -126,7 +134,9 @@ export class Stage extends Part {
 
   /** Options for the painter. */
   options() {
-    return { ...this.app.look.paintOptions(this.#size), ...(this.#there ? { there: true } : {}) };
+    const { look, run } = this.app;
+    const options = { ...look.paintOptions(this.#size), run: this.run, there: this.#there };
+    return look.selectedMessage && this.run !== run.focus ? { ...options, selected: null } : options;
   }
 
   #paint() {
@@ -167,6 +177,8 @@ export class Stage extends Part {
     if (this.#crowd && playing && now - this.#twinAt < CROWD_MS && !this.contains(document.activeElement)) return;
     this.#twinAt = now;
     const targets = this.targets();
+    const name = this.app.run.isPair && this.app.lab?.summaries().find(({ run }) => run === this.run)?.name;
+    this.#twin.ariaLabel = name ? `${name}. ${this.#label}` : this.#label;
     const marked = (id: string) => id === selected || (id.startsWith("node:") && sight.chosen.has(Number(id.slice(5))));
     redraw(this.#twin, [targets.map(({ id, label }) => [id, label]), selected, [...sight.chosen]], () =>
       targets.map(({ id, label }) =>
@@ -243,6 +255,12 @@ export class Stage extends Part {
   /** Whether the event comes from the nested stage. */
   #isOthers({ target }: Event) {
     return target instanceof Element && target.closest("netsplit-stage") !== this;
+  }
+
+  /** Using a stage gives its run the focus. Tabbing past it does not. */
+  #turnHere(event: Event) {
+    const passing = event instanceof KeyboardEvent && (/^(Tab|Shift)$/.test(event.key));
+    if (!passing && !this.#isOthers(event)) this.app.look.focusOn(this.run);
   }
 
   #hand(event: Event) {

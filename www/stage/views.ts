@@ -17,7 +17,7 @@ function summary(failed: number, passed: number, unknown: number) {
 
 class Views extends Part {
   #tabs = h("div", { role: "tablist", "aria-label": t("View"), onkeydown: (event: KeyboardEvent) => this.#key(event) });
-  #chip = h("button", { type: "button", class: "chip", onclick: () => this.app.look.openPanel("properties") });
+  #chip = h("button", { type: "button", class: "chip", onclick: () => this.#openChecks() });
   /** Announces the broken rules, which are otherwise only on the canvas. */
   #broken = h("p", { role: "status", class: "hidden" });
   #details = h(
@@ -31,6 +31,12 @@ class Views extends Part {
     this.on(["open", "look"], () => this.#drawTabs());
     this.on(["open", "moment"], () => this.#drawChips(), { slow: true });
     this.on(["panel"], () => this.#details.setAttribute("aria-expanded", String(this.app.look.tab !== null)));
+  }
+
+  #openChecks() {
+    const failed = this.app.lab && this.app.run.verdicts().find(({ status }) => status === "violated");
+    if (failed?.run) this.app.look.focusOn(failed.run);
+    this.app.look.openPanel("properties");
   }
 
   #drawTabs() {
@@ -74,7 +80,7 @@ class Views extends Part {
     const { lab } = this.app;
     const { system } = this.app.run;
     if (!lab || !system) return;
-    const verdicts = lab.verdicts();
+    const verdicts = this.app.run.verdicts();
     const many = (status: string) => verdicts.filter((verdict) => verdict.status === status).length;
     const [violated, unknown, holds] = [many("violated"), many("unknown"), many("holds")];
     const text = summary(violated, holds, unknown);

@@ -197,7 +197,7 @@ class Story extends Part {
 
   /** The check results, for a run that the scenario's explanation does not cover. */
   #checks() {
-    const verdicts = this.app.run.need().verdicts();
+    const verdicts = this.app.run.verdicts();
     const failed = verdicts.filter(({ status }) => status === "violated");
     const all = verdicts.length;
     const found = failed.length

@@ -22,7 +22,7 @@ export function preparePrint(app: App) {
       return;
     }
     if (!lab || !scenario) return;
-    const options = { ...app.look.paintOptions(SIZE), theme: "light" as const, verdicts_elsewhere: false };
+    const options = { ...app.look.paintOptions(SIZE), theme: "light" as const, verdicts_elsewhere: false, both: true };
     const svg = app.look.diagram?.(SIZE) ?? lab.svg(app.look.view, options);
     const picture = svg.ok && drawn(svg.value);
     sheet = h(

@@ -55,7 +55,7 @@ fn draw(name: &str, scenario: &Compiled, playback: &mut Playback, options: &View
         // Its chips are rows of the lab.
         playback.set_lang(lang);
         let unknown = || Diagnostic::at(&scenario.lesson.id, format!("unknown view `{view}`"), "use one of the system's views");
-        let scene = playback.scene(view, &options).ok_or_else(unknown)?;
+        let scene = playback.whole_scene(view, &options).ok_or_else(unknown)?;
         for (kind, theme) in [("light", Theme::Light), ("dark", Theme::Dark)] {
             let ending = if lang == Lang::En { kind.to_owned() } else { format!("{}.{kind}", lang.code()) };
             fs::write(format!("{name}.{ending}.svg"), to_svg(&scene, theme.palette()))?;
@@ -70,7 +70,7 @@ fn words(scenario: &Compiled, playback: &Playback, options: &ViewOptions) -> Str
     for lang in Lang::ALL {
         let ScenarioText { title, question, view, .. } = ScenarioText::new(lang, &scenario.lesson);
         let options = ViewOptions { lang, ..options.clone() };
-        let picture = playback.scene(&view, &options).map_or_else(String::new, |scene| scene.label);
+        let picture = playback.whole_scene(&view, &options).map_or_else(String::new, |scene| scene.label);
         by_lang.insert(lang.code().to_owned(), json!({ "title": title, "question": question, "picture": picture }));
     }
     serde_json::Value::Object(by_lang).to_string()

@@ -56,7 +56,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let playback = Playback::new(session, lang, Goals::default(), pace as f64);
     let options = ViewOptions { lang, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
     let scene = playback
-        .scene(&view, &options)
+        .whole_scene(&view, &options)
         .ok_or_else(|| Diagnostic::at("--view", format!("unknown view `{view}`"), did_you_mean(&view, views.iter().copied())))?;
     out.write_all(to_svg(&scene, arguments.theme.palette()).as_bytes())?;
     Ok(())

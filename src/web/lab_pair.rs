@@ -1,0 +1,58 @@
+//! Lab calls for a plan with a second run.
+
+use super::answers::{Fallible, answer, row};
+use super::arguments::{Arguments, is_absent};
+use super::lab::{Lab, OpenLab, empty_list};
+use crate::base::Which;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen]
+impl Lab {
+    /// The run that rows and pictures describe; null if the plan has no second run.
+    #[wasm_bindgen(unchecked_return_type = "Which | null")]
+    pub fn focus(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.is_pair().then(|| opened.playback.focus()))
+    }
+
+    /// Chooses the run that rows and pictures describe. Actions on nodes and links still reach both.
+    #[wasm_bindgen(js_name = setFocus, unchecked_return_type = "Result<null>")]
+    pub fn set_focus(&self, #[wasm_bindgen(unchecked_param_type = "Which")] run: JsValue) -> JsValue {
+        answer(self.with(|opened, read| {
+            let run = opened.which(read, &run, "run")?;
+            opened.playback.set_focus(run);
+            Ok(JsValue::NULL)
+        }))
+    }
+
+    /// Each run's name and results at the cursor. Empty for a single run of a system that counts no stale reads.
+    #[wasm_bindgen(unchecked_return_type = "RunSummary[]")]
+    pub fn summaries(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.summaries())
+    }
+
+    /// The first difference between the two runs that a client noticed; null if there is none up to the cursor.
+    #[wasm_bindgen(js_name = firstDifference, unchecked_return_type = "Difference | null")]
+    pub fn first_difference(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.pair()?.difference)
+    }
+
+    /// Like `verdicts()`, for either run.
+    #[wasm_bindgen(js_name = verdictsOf, unchecked_return_type = "VerdictRow[]")]
+    pub fn verdicts_of(&self, #[wasm_bindgen(unchecked_param_type = "Which")] run: JsValue) -> JsValue {
+        self.list(|opened, read| Ok(opened.playback.with_focus(opened.which(read, &run, "run")?, |lab| row(&lab.verdicts()))))
+    }
+}
+
+impl OpenLab {
+    fn which(&self, read: Arguments, name: &JsValue, place: &str) -> Fallible<Which> {
+        let choices = [("first", Which::First), ("second", Which::Second)];
+        read.choice(name, place, &choices[..=usize::from(self.playback.is_pair())])
+    }
+
+    /// The option `run`, or else the run with the focus.
+    pub(super) fn run_in(&self, read: Arguments, options: &JsValue) -> Fallible<Which> {
+        let name = read.property(options, "run", "options")?;
+        if is_absent(&name) { Ok(self.playback.focus()) } else { self.which(read, &name, "options.run") }
+    }
+}

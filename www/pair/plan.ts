@@ -1,0 +1,24 @@
+/** Reads and changes the part of a plan that each run of a pair has for itself. */
+
+import type { Which } from "../netsplit.js";
+
+export type Setting = { name: string; value: number };
+type Variant = { settings: Setting[]; mutants: string[] };
+type Plan = Variant & { second?: Variant };
+
+export function variantOf(plan: object, run: Which): Variant {
+  const { second, ...first } = plan as Plan;
+  const { settings = [], mutants = [] } = (run === "second" && second) || first;
+  return { settings, mutants };
+}
+
+export function withVariant<P extends object>(plan: P, run: Which, changes: Partial<Variant>): P {
+  const { second } = plan as Plan;
+  if (run === "first") return { ...plan, ...changes };
+  return second ? { ...plan, second: { ...second, ...changes } } : plan;
+}
+
+export function withSetting<P extends object>(plan: P, run: Which, setting: Setting): P {
+  const others = variantOf(plan, run).settings.filter(({ name }) => name !== setting.name);
+  return withVariant(plan, run, { settings: [...others, setting] });
+}

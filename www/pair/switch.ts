@@ -1,0 +1,34 @@
+/** Chooses the run of a pair that Details and a single stage show. */
+
+import type { App } from "../app/app.ts";
+import type { RunSummary } from "../netsplit.js";
+import { h, redraw } from "../ui/dom.ts";
+import { verdictIcon } from "../ui/icons.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+
+export const runButton = (app: App, { run, name, violated }: RunSummary) =>
+  h(
+    "button",
+    { type: "button", key: run, "aria-pressed": String(run === app.run.focus), onclick: () => app.look.focusOn(run) },
+    h("span", { class: "run-name" }, name),
+    violated > 0 && verdictIcon("violated"),
+  );
+
+class RunSwitch extends Part {
+  setUp() {
+    this.role = "group";
+    this.ariaLabel = t("Run shown in Details");
+    this.on(["open", "moment", "panel"], () => this.#draw(), { slow: true });
+    this.#draw();
+  }
+
+  #draw() {
+    const { run, runs, look, lab } = this.app;
+    // Faults reach both runs.
+    this.hidden = !run.isPair || runs.trace !== null || look.tab === null || look.tab === "faults";
+    const rows = (!this.hidden && lab?.summaries()) || [];
+    redraw(this, [run.focus, rows.map(({ name, violated }) => [name, violated])], () => rows.map((row) => runButton(this.app, row)));
+  }
+}
+customElements.define("netsplit-run-switch", RunSwitch);

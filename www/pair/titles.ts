@@ -1,0 +1,73 @@
+/**
+ * `<netsplit-titles>`: each run's name, description and featured settings, above its stage. It adds the second stage where both
+ * fit. Elsewhere the names switch between the runs.
+ */
+
+import { replayWith } from "../app/run-again.ts";
+import type { FeaturedSetting, RunSummary } from "../netsplit.js";
+import { addStage } from "../stage/split.ts";
+import { h, redraw } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { Part } from "../ui/part.ts";
+import { withSetting } from "./plan.ts";
+import { runButton } from "./switch.ts";
+
+/** The least width for two stages, in logical pixels. */
+const BOTH_MIN = 700;
+
+class Titles extends Part {
+  setUp() {
+    this.hidden = true;
+    this.role = "group";
+    this.ariaLabel = t("Runs");
+    this.on(["open", "look"], () => this.#split());
+    this.on(["open", "moment"], () => this.#draw(), { slow: true });
+  }
+
+  #split() {
+    const { run, look, settings } = this.app;
+    const stage = document.getElementById("stage");
+    if (!stage) return;
+    // A comparison needs the second stage for the other branch, and the diagram needs the whole width.
+    const free = run.isPair && !run.comparing && look.view !== "space-time";
+    const both = free && (this.parentElement?.clientWidth ?? 0) >= BOTH_MIN * settings.zoom;
+    const second = stage.querySelector(":scope > [data-second]");
+    this.parentElement?.toggleAttribute("data-both", both);
+    look.showsBoth = both;
+    if (both === (second !== null)) return;
+    if (second) second.remove();
+    else addStage(stage, "second", t("Second run"));
+    this.app.changed("look");
+  }
+
+  #draw() {
+    const { focus, isPair, n } = this.app.run;
+    const rows = this.app.lab?.summaries() ?? [];
+    this.hidden = rows.length === 0;
+    redraw(this, [n, focus, rows.map(({ name, about, violated }) => [name, about, violated])], () =>
+      rows.map((row) =>
+        h(
+          "div",
+          { "data-focus": row.run === focus },
+          isPair ? runButton(this.app, row) : h("strong", null, row.name),
+          h("p", { class: "muted" }, row.about),
+          row.featured.map((setting) => this.#choice(row, setting)),
+        ),
+      ),
+    );
+  }
+
+  #choice({ run, name: title }: RunSummary, { name, label, value, choices }: FeaturedSetting) {
+    const onchange = async () => {
+      const plan = withSetting(this.app.run.need().plan(), run, { name, value: select.selectedIndex });
+      if (!(await replayWith(this.app, plan, `${label}: ${select.value}`))) select.selectedIndex = value;
+    };
+    const select = h(
+      "select",
+      { key: `${run}:${name}`, "aria-label": `${title}: ${label}`, onchange },
+      choices.map((choice, n) => h("option", { selected: n === value }, choice)),
+    );
+    return h("label", null, h("span", { class: "muted" }, label), select);
+  }
+}
+customElements.define("netsplit-titles", Titles);
