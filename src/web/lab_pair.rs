@@ -25,7 +25,7 @@ impl Lab {
         }))
     }
 
-    /// Each run's name and results at the cursor. Empty for a single run of a system that counts no stale reads.
+    /// Each run's name and results at the cursor. Empty for a single run that its system gives no name.
     #[wasm_bindgen(unchecked_return_type = "RunSummary[]")]
     pub fn summaries(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.summaries())

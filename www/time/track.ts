@@ -20,13 +20,14 @@ const HEIGHT = 14;
 const GAP = 4;
 const MARK_RADIUS = 6;
 /** If space is short, earlier shapes win. */
-const PRIORITY = ["violation", "intervention", "fault"];
+const PRIORITY = ["violation", "difference", "intervention", "fault"];
 
 const PATHS = {
   epoch: "M-7 4H7v8H-7Z",
   commit: "M0 5V11",
   fault: "M-4 4 4 12M4 4-4 12",
   violation: "M-2.5 2h5l3.5 3.5v5l-3.5 3.5h-5l-3.5-3.5v-5Z",
+  difference: "M0 3l5 5-5 5-5-5Z",
   intervention: "M-1 14V2h7l-2 3 2 3h-6V14Z",
 };
 
@@ -39,6 +40,7 @@ export const timeMarks = (): [Mark["shape"], string][] => [
   ["commit", t("commit")],
   ["fault", t("fault")],
   ["violation", t("violation")],
+  ["difference", t("first difference")],
   ["intervention", t("your action")],
 ];
 

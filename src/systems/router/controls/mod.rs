@@ -20,6 +20,7 @@ pub(super) const CONTROLS: Controls = Controls {
         Board { id: "router.board.serving", view: "map", groups: serving::places },
     ],
     uses_setting,
+    ..Controls::NONE
 };
 
 fn uses_setting(run: &dyn Run, node: NodeId, name: &str) -> bool {
