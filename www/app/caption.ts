@@ -100,8 +100,7 @@ export class Captions {
 
   /** Shows the latest violation. */
   tellViolation() {
-    const violated = this.run.verdicts()
-      .filter((verdict) => verdict.status === "violated");
+    const violated = this.run.verdicts().filter((verdict) => verdict.status === "violated");
     this.#violations = violated.length;
     const last = violated.reduce((a, b) => ((b.witness?.at_us ?? 0) > (a?.witness?.at_us ?? -1) ? b : a), violated[0]);
     if (last?.run) this.run.setFocus(last.run);
@@ -119,8 +118,7 @@ export class Captions {
   }
 
   get violatedCount() {
-    return this.run.verdicts()
-      .filter((verdict) => verdict.status === "violated").length;
+    return this.run.verdicts().filter((verdict) => verdict.status === "violated").length;
   }
 
   show(caption: Caption) {

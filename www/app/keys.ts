@@ -95,7 +95,7 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
 
 /** Shows the evidence of a violation, wherever the focus is. */
 function toEvidence(app: App) {
-  const verdict = app.caption.current.verdict ?? app.lab?.verdicts().find((each) => each.status === "violated");
+  const verdict = app.caption.current.verdict ?? app.run.verdicts().find((each) => each.status === "violated");
   if (verdict) void app.look.showEvidence(verdict);
   else app.caption.say(t("No property is violated at this moment."));
 }

@@ -102,8 +102,8 @@ export class OpenRun {
 
   /** The verdicts, of both runs in a pair. */
   verdicts(): Verdict[] {
-    const lab = this.need();
-    if (lab.focus() === null) return lab.verdicts();
+    const { lab } = this;
+    if (!lab?.focus()) return lab?.verdicts() ?? [];
     return (["first", "second"] as const).flatMap((run) => lab.verdictsOf(run).map((verdict) => ({ ...verdict, run })));
   }
 

@@ -73,7 +73,7 @@ async function lead(app: App, failure: Failure, said?: string) {
   if (failure.branch !== lab?.cursor().branch) app.actions.switchBranch(failure.branch);
   await app.time.seekEvent(failure.event);
   if (!lab || lab !== app.lab) return;
-  const verdict = lab.verdicts().find(({ property, status }) => property === failure.property && status === "violated");
+  const verdict = app.run.verdicts().find(({ property, status }) => property === failure.property && status === "violated");
   app.caption.countViolations();
   if (verdict) tell(app, verdict, said);
 }

@@ -149,7 +149,7 @@ function stateOf(app: App | null) {
   const lab = app?.lab;
   if (!app || !lab) return { loaded: false, playing: false };
   const { at_us, event, events, end_us, playing } = lab.cursor();
-  const verdicts = lab.verdicts();
+  const verdicts = app.run.verdicts();
   const many = (status: string) => verdicts.filter((verdict) => verdict.status === status).length;
   return {
     loaded: true,
@@ -193,10 +193,18 @@ function notice(app: App, tell: (type: string, content: object) => void) {
     for (const { n, at_us, kind, key, node, text } of rows) tell("event", { event: { n, at_us, kind, key, node, text } });
     const before = statuses;
     statuses = statusesOf(app);
-    for (const { property, name, status, text, witness } of at.run === app.run.n ? lab.verdicts() : []) {
-      if (before.get(property) === status) continue;
+    for (const { property, name, status, text, witness, run } of at.run === app.run.n ? app.run.verdicts() : []) {
+      if (before.get(`${run} ${property}`) === status) continue;
       tell("verdict", {
-        verdict: { property, name, status, text, at_us: witness?.at_us ?? null, event: witness?.event_n ?? null },
+        verdict: {
+          property,
+          name,
+          status,
+          text,
+          at_us: witness?.at_us ?? null,
+          event: witness?.event_n ?? null,
+          ...(run && { run }),
+        },
       });
     }
     if (lab.goal() && completed !== app.run.n) {
@@ -211,5 +219,5 @@ function notice(app: App, tell: (type: string, content: object) => void) {
 }
 
 /** The status of each property. */
-const statusesOf = ({ lab }: App): Map<string, string> =>
-  new Map(lab?.verdicts().map(({ property, status }) => [property, status]));
+const statusesOf = (app: App): Map<string, string> =>
+  new Map(app.run.verdicts().map(({ run, property, status }) => [`${run} ${property}`, status]));

@@ -19,7 +19,10 @@ class Results extends Part {
     const rows = (look.view !== "space-time" && !run.comparing && lab?.summaries()) || [];
     const shown = rows.filter((row) => look.showsBoth || row.run === run.focus);
     this.hidden = shown.length === 0;
-    render(shown.map((row) => this.#result(row)), this);
+    render(
+      shown.map((row) => this.#result(row)),
+      this,
+    );
     for (const canvas of this.querySelectorAll("canvas")) this.#paint(canvas);
   }
 

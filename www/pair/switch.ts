@@ -28,7 +28,9 @@ class RunSwitch extends Part {
     // Faults reach both runs.
     this.hidden = !run.isPair || runs.trace !== null || look.tab === null || look.tab === "faults";
     const rows = (!this.hidden && lab?.summaries()) || [];
-    redraw(this, [run.focus, rows.map(({ name, violated }) => [name, violated])], () => rows.map((row) => runButton(this.app, row)));
+    redraw(this, [run.focus, rows.map(({ name, violated }) => [name, violated])], () =>
+      rows.map((row) => runButton(this.app, row)),
+    );
   }
 }
 customElements.define("netsplit-run-switch", RunSwitch);

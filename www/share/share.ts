@@ -101,7 +101,8 @@ function picture(app: App, name: string) {
   const draw = (hand: (svg: string) => void) => {
     const lab = app.runs.trace ? null : app.lab;
     const svg =
-      app.look.diagram?.(PICTURE) ?? lab?.svg(app.look.view, { ...app.look.paintOptions(PICTURE), verdicts_elsewhere: false, both: true });
+      app.look.diagram?.(PICTURE) ??
+      lab?.svg(app.look.view, { ...app.look.paintOptions(PICTURE), verdicts_elsewhere: false, both: true });
     if (svg?.ok) hand(svg.value);
     else said.textContent = t("This view cannot be saved as a picture.");
   };

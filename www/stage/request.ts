@@ -55,8 +55,10 @@ export function openRequest(app: App, client?: number) {
     keyField.hidden = key.disabled = names_server;
     serverField.hidden = !names_server;
     to.hidden = !target;
-const choices = app.run.need().choicesFor(verb.value);
-numbers.replaceChildren(...asked.map(({ name, usual }, n) => field(name, numberControl(String(numberFor(usual)), choices[n]))));
+    const choices = app.run.need().choicesFor(verb.value);
+    numbers.replaceChildren(
+      ...asked.map(({ name, usual }, n) => field(name, numberControl(String(numberFor(usual)), choices[n]))),
+    );
   };
   verb.addEventListener("change", draw);
   draw();
@@ -68,7 +70,9 @@ numbers.replaceChildren(...asked.map(({ name, usual }, n) => field(name, numberC
         method: "dialog",
         onsubmit: (event: SubmitEvent) => {
           event.preventDefault();
-          const args = [...numbers.querySelectorAll<HTMLInputElement | HTMLSelectElement>("[name=number]")].map((input) => Number(input.value));
+          const args = [...numbers.querySelectorAll<HTMLInputElement | HTMLSelectElement>("[name=number]")].map((input) =>
+            Number(input.value),
+          );
           nextValue = Math.max(nextValue, ...args) + 1;
           close();
           app.actions.request(Number(from.value), {

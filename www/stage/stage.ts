@@ -90,7 +90,8 @@ export class Stage extends Part {
     this.on(["open", "moment", "look", "mode", "settings"], () => this.#paint());
     this.on(["open", "moment", "look", "settings"], () => this.#drawTwin(), { slow: true });
     this.append(document.createElement("netsplit-rule-sign"));
-    for (const type of ["pointerdown", "keydown"]) this.addEventListener(type, (event) => this.#turnHere(event), { capture: true });
+    for (const type of ["pointerdown", "keydown"])
+      this.addEventListener(type, (event) => this.#turnHere(event), { capture: true });
     for (const type of HANDS) this.addEventListener(type, (event) => this.#hand(event), { passive: false });
   }
 
@@ -259,7 +260,7 @@ export class Stage extends Part {
 
   /** Using a stage gives its run the focus. Tabbing past it does not. */
   #turnHere(event: Event) {
-    const passing = event instanceof KeyboardEvent && (/^(Tab|Shift)$/.test(event.key));
+    const passing = event instanceof KeyboardEvent && /^(Tab|Shift)$/.test(event.key);
     if (!passing && !this.#isOthers(event)) this.app.look.focusOn(this.run);
   }
 

@@ -34,7 +34,7 @@ class Views extends Part {
   }
 
   #openChecks() {
-    const failed = this.app.lab && this.app.run.verdicts().find(({ status }) => status === "violated");
+    const failed = this.app.run.verdicts().find(({ status }) => status === "violated");
     if (failed?.run) this.app.look.focusOn(failed.run);
     this.app.look.openPanel("properties");
   }
