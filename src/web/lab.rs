@@ -294,12 +294,6 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.servers_for(&verb.as_string().unwrap_or_default()))
     }
 
-    /// For each number of an operation, the names of its values from 0; empty where it is a plain number.
-    #[wasm_bindgen(js_name = choicesFor, unchecked_return_type = "string[][]")]
-    pub fn choices_for(&self, #[wasm_bindgen(unchecked_param_type = "string")] verb: JsValue) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.choices_for(&verb.as_string().unwrap_or_default()))
-    }
-
     /// The system's lists of switches.
     #[wasm_bindgen(unchecked_return_type = "Board[]")]
     pub fn boards(&self) -> JsValue {

@@ -121,18 +121,22 @@ impl Lab {
             let id = read.text(&id, "id")?;
             let on = read.flag(&on, "on")?;
             let mut plan = opened.playback.session().plan();
-            plan.mutants.retain(|mutant| *mutant != id);
+            let focus = opened.playback.focus();
+            let mut own = plan.alone(focus);
+            own.mutants.retain(|mutant| *mutant != id);
             let known = opened.playback.session().run().info().mutants.iter().any(|mutant| mutant.id == id);
             if !known {
                 return Err(read.problem("no-such-mutant", "id", &[("mutant", &id)]));
             }
             if on {
-                plan.mutants.push(id);
+                own.mutants.push(id);
             }
+            plan.set_rules(focus, &own);
             let (cursor, pauses) = (opened.playback.cursor(), opened.playback.pause_on());
             let told = opened.lesson.as_ref().map(|lesson| built_in(read, &lesson.id)).transpose()?;
             let lesson = told.map(|compiled| compiled.lesson_of(&plan));
             let mut fresh = OpenLab::open(read.lang, plan, lesson)?;
+            fresh.playback.set_focus(focus);
             fresh.playback.set_playing(cursor.playing);
             fresh.playback.set_speed(cursor.speed);
             fresh.playback.set_pause_on(pauses);

@@ -162,7 +162,7 @@ impl OpenLab {
         let view = read.choice(view, "view", &choices)?;
         let there = read.flag_or_not(&read.property(options, "there", "options")?, "options.there")?;
         let both = read.flag_or_not(&read.property(options, "both", "options")?, "options.both")?;
- let run = self.run_in(read, options)?;
+        let run = self.run_in(read, options)?;
         let timed = |own: &systems::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
         let entry = systems::entry(self.playback.session().run().info().id);
         let span = if entry.is_some_and(|entry| entry.views.iter().any(timed)) { span_of(read, options)? } else { None };

@@ -51,7 +51,10 @@ impl HistoryLook {
 impl Lab {
     /// How the run stands with each consistency model at the cursor, strongest first. Empty if the system has no History view.
     #[wasm_bindgen(unchecked_return_type = "StandingRow[]")]
-    pub fn standings(&self, #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue) -> JsValue {
+    pub fn standings(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue,
+    ) -> JsValue {
         self.list(|opened, read| opened.on_branch(read, &options, |lab| row(&standings(lab.session().run(), read.lang))))
     }
 
@@ -68,10 +71,12 @@ impl Lab {
 impl OpenLab {
     /// Reads `options.run` on the current branch, or on the compared one if `options.there` is set.
     pub(super) fn on_branch<T>(&mut self, read: Arguments, options: &JsValue, work: impl FnOnce(&Playback) -> T) -> Fallible<T> {
- let run = self.run_in(read, options)?;
+        let run = self.run_in(read, options)?;
         if !read.flag_or_not(&read.property(options, "there", "options")?, "options.there")? {
             return Ok(self.playback.with_focus(run, work));
         }
-        self.playback.on_other(|lab| lab.with_focus(run, work)).ok_or_else(|| read.problem("bad-choice", "options.there", &[("choices", "false")]))
+        self.playback
+            .on_other(|lab| lab.with_focus(run, work))
+            .ok_or_else(|| read.problem("bad-choice", "options.there", &[("choices", "false")]))
     }
 }

@@ -51,8 +51,8 @@ impl Lab {
     #[wasm_bindgen(js_name = logPart, unchecked_return_type = "LogPart | null")]
     pub fn log_part(&self, #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue) -> JsValue {
         let part = self.with(|opened, read| {
-let (size, ..) = view_options(read, &options, Naming::None)?;
-opened.on_branch(read, &options, |lab| row(&lab.log_part(&size)))
+            let (size, ..) = view_options(read, &options, Naming::None)?;
+            opened.on_branch(read, &options, |lab| row(&lab.log_part(&size)))
         });
         part.unwrap_or(JsValue::NULL)
     }

@@ -261,6 +261,14 @@ export const states = [
       await page.locator("netsplit-notice").waitFor({ state: "detached" });
     },
   },
+  {
+    name: "two runs",
+    enter: async (page) => {
+      await page.evaluate(() => void (location.hash = "#store/one-partition"));
+      await page.getByRole("button", { name: "AP", exact: true }).click();
+      await page.locator("netsplit-titles [data-focus] select").waitFor();
+    },
+  },
 ];
 
 /** Plays another scenario up to its violation. */

@@ -162,6 +162,8 @@ export class Time {
     const { branch, event, at_us } = this.run.need().cursor();
     if (!this.lookedUpFrom && n < event) this.#stood = { branch, event, at_us };
     await this.seekEvent(n);
+    const row = this.run.isPair && this.run.lab?.events(n - 1, n)[0];
+    if (row) this.run.setFocus(row.id.startsWith("second:") ? "second" : "first");
   }
 
   /** The position before a look-up, while the cursor is still earlier. */

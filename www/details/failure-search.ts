@@ -75,6 +75,7 @@ async function lead(app: App, failure: Failure, said?: string) {
   if (!lab || lab !== app.lab) return;
   const verdict = app.run.verdicts().find(({ property, status }) => property === failure.property && status === "violated");
   app.caption.countViolations();
+  if (verdict?.run) app.look.focusOn(verdict.run);
   if (verdict) tell(app, verdict, said);
 }
 

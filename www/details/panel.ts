@@ -85,7 +85,8 @@ class Panel extends Part {
     const foreign =
       this.app.runs.trace && (tab === "inspect" || tab === "events" ? `netsplit-foreign-${tab}` : "netsplit-foreign-none");
     const element = foreign ?? `netsplit-${tab}`;
-    const shown = `${element} ${this.app.run.focus}`;
+    // The list of events has both runs of a pair.
+    const shown = tab === "events" ? element : `${element} ${this.app.run.focus}`;
     if (this.#shown === shown) return;
     this.#shown = shown;
     this.#body.scrollTop = 0;

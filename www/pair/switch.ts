@@ -25,8 +25,8 @@ class RunSwitch extends Part {
 
   #draw() {
     const { run, runs, look, lab } = this.app;
-    // Faults reach both runs.
-    this.hidden = !run.isPair || runs.trace !== null || look.tab === null || look.tab === "faults";
+    // Events and faults cover both runs.
+    this.hidden = !run.isPair || runs.trace !== null || [null, "events", "faults"].includes(look.tab);
     const rows = (!this.hidden && lab?.summaries()) || [];
     redraw(this, [run.focus, rows.map(({ name, violated }) => [name, violated])], () =>
       rows.map((row) => runButton(this.app, row)),

@@ -12,12 +12,6 @@ let nextValue = 1001;
 
 const numberFor = (usual: AskedNumber["usual"]) => (usual === "new" ? nextValue : usual === "last" ? nextValue - 1 : usual);
 
-function numberControl(value: string, choices: string[] = []) {
-  const options = choices.map((name, n): [string, string] => [String(n), name]);
-  if (options.length > 0) return select("number", options, value);
-  return h("input", { type: "number", name: "number", min: 0, step: 1, required: true, value });
-}
-
 export function openRequest(app: App, client?: number) {
   const { system } = app.run;
   if (!system) return;
@@ -55,9 +49,13 @@ export function openRequest(app: App, client?: number) {
     keyField.hidden = key.disabled = names_server;
     serverField.hidden = !names_server;
     to.hidden = !target;
-    const choices = app.run.need().choicesFor(verb.value);
     numbers.replaceChildren(
-      ...asked.map(({ name, usual }, n) => field(name, numberControl(String(numberFor(usual)), choices[n]))),
+      ...asked.map(({ name, usual }) =>
+        field(
+          name,
+          h("input", { type: "number", name: "number", min: 0, step: 1, required: true, value: String(numberFor(usual)) }),
+        ),
+      ),
     );
   };
   verb.addEventListener("change", draw);
@@ -70,9 +68,7 @@ export function openRequest(app: App, client?: number) {
         method: "dialog",
         onsubmit: (event: SubmitEvent) => {
           event.preventDefault();
-          const args = [...numbers.querySelectorAll<HTMLInputElement | HTMLSelectElement>("[name=number]")].map((input) =>
-            Number(input.value),
-          );
+          const args = [...numbers.querySelectorAll("input")].map((input) => Number(input.value));
           nextValue = Math.max(nextValue, ...args) + 1;
           close();
           app.actions.request(Number(from.value), {

@@ -45,13 +45,6 @@ impl Playback {
         (0..run.cluster().nodes() as u16).map(|node| names().filter(|name| uses(run, NodeId(node), name)).collect()).collect()
     }
 
-    /// For each number of a request, the names of its values from 0: the texts `<key>.0`, `<key>.1` and so on, if there are any.
-    pub fn choices_for(&self, verb: &str) -> Vec<Vec<&'static str>> {
-        let verbs = entry(self.session.run().info().id).map_or(&[][..], |entry| entry.numbers);
-        let numbers = verbs.iter().filter(|(known, _)| *known == verb).flat_map(|(_, numbers)| *numbers);
-        numbers.map(|number| (0..).map_while(|n: u32| words::text(self.speech.lang, &format!("{}.{n}", number.key))).collect()).collect()
-    }
-
     fn controls(&self) -> &'static Controls {
         entry(self.session.run().info().id).map_or(&Controls::NONE, |entry| &entry.controls)
     }

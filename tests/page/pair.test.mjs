@@ -1,0 +1,141 @@
+// Two runs with one set of controls.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { laboratory, sizes } from "./harness.mjs";
+import { misplaced } from "./layout.mjs";
+
+const lab = laboratory();
+const pair = { calm: true, path: "#store/one-partition" };
+
+const button = (within, name) => within.getByRole("button", { name, exact: true });
+const results = (page, run) => page.getByRole("group", { name: `Results of ${run}` });
+const figure = (page, run, id) => results(page, run).locator(`[data-figure=${id}] dd`);
+const counts = (page, run, id, n) =>
+  figure(page, run, id)
+    .filter({ hasText: new RegExp(`^${n}$`) })
+    .waitFor();
+const stage = (page, run) => page.getByRole("listbox", { name: `${run}. Cluster` });
+const shows = (page, run, name) => stage(page, run).getByRole("option", { name }).first().waitFor();
+const seek = (page, us) => page.evaluate((us) => document.querySelector("netsplit-lab").app.time.seekTime(us), us);
+const plan = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
+
+/** Does the story's steps until `last` of them are done. */
+async function steps(page, last) {
+  const done = page.locator(".steps li.done");
+  for (let n = await done.count(); n < last; n += 1) {
+    await page.locator(".steps button.primary").click();
+    await done.nth(n).waitFor({ state: "attached" });
+  }
+}
+
+test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
+  const visit = await lab.visit(t, { calm: true });
+  const { page } = visit;
+  await button(page, "Scenarios").click();
+  await page
+    .getByRole("link", { name: /CP or AP\?/ })
+    .first()
+    .click();
+  await results(page, "AP").waitFor();
+  await steps(page, 2);
+  await page.locator(".caption-text", { hasText: /CP refuse.*AP/ }).waitFor();
+  await steps(page, 5);
+  for (const [run, refused, stale] of [
+    ["CP", 2, 0],
+    ["AP", 0, 2],
+  ]) {
+    await counts(page, run, "refused", refused);
+    await counts(page, run, "stale-reads", stale);
+  }
+  await results(page, "CP")
+    .getByText(/^Linearizable/)
+    .waitFor();
+  await results(page, "AP")
+    .getByText(/^Not linearizable.*not promise/)
+    .waitFor();
+  await shows(page, "AP", /^R1.*x = 2/);
+  await visit.assertAccessible();
+
+  await steps(page, 7);
+  for (const run of ["CP", "AP"]) for (const n of [1, 2, 3]) await shows(page, run, new RegExp(`^R${n}.*x = 3`));
+  await page.getByRole("combobox", { name: "AP: Conflict rule" }).selectOption({ label: "siblings" });
+  await shows(page, "AP", /^R1.*x = (2\D+3|3\D+2)/);
+  await page.locator(".steps li.done").nth(6).waitFor();
+  assert.equal((await plan(page)).interventions.length, 7);
+
+  await page.getByRole("link", { name: /^Next:/ }).click();
+  await shows(page, "CP", /^Tokyo/);
+  await steps(page, 3);
+  const [cp, ap] = await Promise.all(
+    ["CP", "AP"].map(async (run) => parseFloat(await figure(page, run, "median").textContent())),
+  );
+  assert.ok(cp > 60 && ap < 10, `${cp} ms and ${ap} ms`);
+});
+
+test("an action on the second stage reaches both runs, and Details follow that stage", async (t) => {
+  const { page } = await lab.visit(t, pair);
+  await stage(page, "AP").focus();
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
+  for (const run of ["CP", "AP"]) await shows(page, run, /^R\d.*crashed/);
+  await page.locator("netsplit-views .chip").click();
+  await page.locator("netsplit-properties", { hasText: /convergence/i }).waitFor();
+  await button(page.locator("netsplit-panel"), "CP").click();
+  await page.locator("netsplit-properties", { hasText: /linearizab/i, hasNotText: /convergence/i }).waitFor();
+});
+
+test("a setting changes one run, and an impossible one is refused with the reason", async (t) => {
+  const { page } = await lab.visit(t, pair);
+  const before = await plan(page);
+  await button(page, "AP").click();
+  await button(page, "Details").click();
+  await page.getByRole("tab", { name: "Settings" }).click();
+  const setR = async (value) => {
+    await page.locator("#setting-r").fill(value);
+    await page.keyboard.press("Enter");
+  };
+  await setR("4");
+  await page.locator(".setting-refused", { hasText: /\b3\b/ }).waitFor();
+  await setR("3");
+  await page.locator("netsplit-titles [data-focus]", { hasText: "Reads need 3 of 3" }).waitFor();
+  assert.deepEqual((await plan(page)).settings, before.settings);
+});
+
+test("a request chooses its own quorum, and an unknown outcome is not counted as refused", async (t) => {
+  const { page } = await lab.visit(t, pair);
+  await steps(page, 1);
+  await button(page, "Send a request…").click();
+  await page
+    .getByRole("dialog")
+    .getByLabel(/quorum/)
+    .fill("3");
+  await button(page, "Send").click();
+  await seek(page, 4_000_000);
+  await counts(page, "AP", "unknown", 1);
+  await counts(page, "AP", "refused", 0);
+});
+
+test("a phone switches between the runs", async (t) => {
+  const { page } = await lab.visit(t, { ...pair, size: sizes.phone, touch: true });
+  await steps(page, 2);
+  await counts(page, "CP", "refused", 1);
+  await button(page, "AP").tap();
+  await counts(page, "AP", "refused", 0);
+  await shows(page, "AP", /^R1.*x = 2/);
+  assert.equal(await page.locator("netsplit-stage").count(), 1);
+  assert.deepEqual(await misplaced(page, { touch: true }), []);
+});
+
+test("a saved picture has both runs, a single store keeps its table, and other systems have none", async (t) => {
+  const { page } = await lab.visit(t, pair);
+  const svg = await page.evaluate(() =>
+    document.querySelector("netsplit-lab").app.lab.svg("cluster", { width: 960, height: 600, both: true }),
+  );
+  assert.match(svg.value, />CP<.*>Served<.*>AP<.*>Served</s);
+  await page.evaluate(() => void (location.hash = "#store/minority-refuses"));
+  await stage(page, "AP").waitFor({ state: "detached" });
+  await figure(page, "CP", "served").waitFor();
+  await page.evaluate(() => void (location.hash = "#raft/leader-crash"));
+  await page.locator("netsplit-results").waitFor({ state: "hidden" });
+});
