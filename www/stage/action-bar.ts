@@ -29,6 +29,7 @@ class Actions extends Part {
     const { cut: hurt, down: fallen } = lab?.census() ?? { cut: false, down: 0 };
     const down = fallen > 0;
     const focused = this.contains(document.activeElement);
+    this.dataset.note = this.app.run.isPair ? t("Each action reaches both runs") : "";
     const boards = boardsOf(this.app);
     redraw(this, [hurt, down, boards], () => [
       boards.length > 0
