@@ -140,7 +140,7 @@ pub enum Shape {
 }
 
 /// Metadata shared by all messages of one kind.
-#[derive(Debug)]
+#[derive(Clone, Copy, Debug)]
 pub struct MessageKind {
     /// Its name in the protocol, e.g. `AppendEntries`.
     pub name: &'static str,

@@ -10,7 +10,7 @@ use super::run::Run;
 use super::stored::Stored;
 use super::tally::{Anomalies, Tally};
 use crate::base::ids::PlaceKind;
-use crate::base::{Encoder, EventId, Fingerprint, NodeId, Note, sorted};
+use crate::base::{Encoder, EventId, Fingerprint, NodeId, Note, OpId, sorted};
 use crate::contract::checker::Checker;
 use crate::contract::core::{Class, Core, Outcome, TimerName};
 use crate::judge::Model;
@@ -88,6 +88,11 @@ pub trait System: Deployment + 'static {
     /// A node's stored data: the cluster view draws it beside the node.
     fn stored(_: &World<Self>, _node: NodeId) -> Stored {
         Stored::default()
+    }
+
+    /// Whether an operation is a stale read. The cluster view says so beside its client.
+    fn is_stale(_: &Self::Checks, _: OpId) -> bool {
+        false
     }
 
     /// Whether a node counts toward a majority. The sides of a partition then say which of them has one.
@@ -519,6 +524,10 @@ impl<S: System> Run for Live<S> {
 
     fn latest_operations(&self, client: NodeId) -> Vec<OperationView> {
         self.world.history().latest(client).map(Self::operation_view).collect()
+    }
+
+    fn is_stale(&self, operation: &OperationView) -> bool {
+        S::is_stale(&self.checks, OpId { client: operation.client, n: operation.n })
     }
 
     fn stored(&self, id: NodeId) -> Stored {

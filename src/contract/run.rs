@@ -86,6 +86,10 @@ pub trait Run {
     fn is_voter(&self, _id: NodeId) -> bool {
         false
     }
+    /// Whether an operation is a read that missed a write acknowledged before it began, if the system measures that.
+    fn is_stale(&self, _operation: &OperationView) -> bool {
+        false
+    }
     /// The operation of a client that returned last, then its oldest open one, as far as they exist.
     fn latest_operations(&self, _client: NodeId) -> Vec<OperationView> {
         Vec::new()

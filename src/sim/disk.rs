@@ -115,7 +115,7 @@ impl<R: Clone + Encode> Disk<R> {
         Some(done)
     }
 
-    fn append(&mut self, record: R) {
+    pub(super) fn append(&mut self, record: R) {
         match self.misdirect.take() {
             None => self.records.push(Slot::Intact(record)),
             Some(from_newest) => {

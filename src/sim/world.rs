@@ -27,6 +27,11 @@ pub trait Deployment: Clone {
     /// A node as it is before its first or next start.
     fn boot(&self, node: NodeId) -> Self::Node;
 
+    /// A record that is on a node's disk before its first start. By its absence the node can tell that it has lost its disk.
+    fn installed(&self, _node: NodeId) -> Option<RecordOf<Self>> {
+        None
+    }
+
     /// A node's name in place of S1 or client 1, unless the plan gives one.
     fn node_name(&self, _node: NodeId) -> Option<String> {
         None
@@ -98,7 +103,9 @@ impl<D: Deployment> World<D> {
         let nodes = plan.cluster.nodes() as u16;
         let ids = || (0..nodes).map(NodeId);
         let host =
-            |node| Host { core: deployment.boot(node), disk: Disk::new(node, plan.disk), outbox: Vec::new(), synced: None };
+            |node| { let mut disk = Disk::new(node, plan.disk);
+if let Some(record) = deployment.installed(node) { disk.append(record); }
+Host { core: deployment.boot(node), disk, outbox: Vec::new(), synced: None } };
         let mut world = World {
             kernel: Kernel::new(&plan, timers),
             hosts: ids().map(host).collect(),

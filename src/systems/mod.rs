@@ -8,6 +8,7 @@ pub mod raft;
 pub mod replicated;
 pub mod router;
 pub mod rpc;
+pub mod store;
 
 use crate::base::{NoteKind, Which};
 use crate::contract::corrections::Correction;
@@ -26,7 +27,7 @@ use serde::Serialize;
 use std::fmt;
 
 /// All systems, in catalog order.
-pub static SYSTEMS: &[&Entry] = &[&raft::ENTRY, &clock::ENTRY, &lock::ENTRY, &rpc::ENTRY, &router::ENTRY];
+pub static SYSTEMS: &[&Entry] = &[&raft::ENTRY, &clock::ENTRY, &lock::ENTRY, &rpc::ENTRY, &router::ENTRY, &store::ENTRY];
 
 /// A system's entry in the registry.
 #[derive(Debug)]

@@ -73,6 +73,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("result.value", "returned {value}"),
     ("result.nothing", "no value"),
     ("result.not-swapped", "not swapped"),
+    ("result.stale", "{result}, stale"),
     ("result.after", "{result} ({time})"),
     ("result.for", "{result} for {time}"),
     ("group.clients", "{n} clients"),

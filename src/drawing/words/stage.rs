@@ -2,6 +2,7 @@
 
 use super::{Lang, Names, duration, field_value, filled, render, text, word};
 use crate::contract::inspect::OperationView;
+use crate::contract::run::Run;
 use crate::contract::stored::{Item, Stored};
 
 /// A sentence names this many items and counts the rest.
@@ -34,14 +35,16 @@ pub(crate) fn copies(lang: Lang, stored: &Stored) -> Option<String> {
 }
 
 /// A request and its result, with and without its duration: `put x 7: done after 21 ms`, `put x 7: done`.
-pub(crate) fn result(lang: Lang, operation: &OperationView, now_us: u64) -> [String; 2] {
+pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_us: u64) -> [String; 2] {
     let response = operation.response.as_deref().unwrap_or_default();
-    let outcome = if response.starts_with(|first: char| first.is_ascii_digit()) {
+    let outcome = if response.starts_with(|first: char| first.is_ascii_digit() || first == '-') {
         filled(lang, "result.value", &[("value", &response.replace(" | ", ", "))])
     } else {
         let known = |name: &str| text(lang, &format!("result.{}", name.replace(' ', "-")));
-        known(response).or_else(|| known(operation.outcome)).unwrap_or_default().to_owned()
+        let systems_own = text(lang, &format!("{}.result.{}", run.info().id, operation.outcome));
+known(response).or(systems_own).or_else(|| known(operation.outcome)).unwrap_or_default().to_owned()
     };
+let outcome = if run.is_stale(operation) { filled(lang, "result.stale", &[("result", &outcome)]) } else { outcome };
     let short = format!("{}: {outcome}", operation.request);
     let took_us = operation.returned_us.unwrap_or(now_us).saturating_sub(operation.invoked_us);
     if took_us < 1_000 {

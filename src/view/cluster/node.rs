@@ -95,7 +95,7 @@ pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
         parts.extend(words::stage::stored(lang, &stored, &frame.names));
         parts.extend(words::stage::copies(lang, &stored).filter(|_| node.status == NodeStatus::Running));
         for operation in run.latest_operations(node.id) {
-            let [_, short] = words::stage::result(lang, &operation, 0);
+            let [_, short] = words::stage::result(lang, run, &operation, 0);
             parts.push(short);
         }
     }

@@ -110,9 +110,9 @@ impl<'a> Column<'a> {
         texts.extend(conflict.map(|from| words::filled(lang, "node.conflict.short", &[("from", &from.to_string())])));
         let role = |text: &String| if Some(text) == stamp.as_ref() { Role::Ink } else { Role::Muted };
         let operations = frame.run.map(|run| run.latest_operations(node.id)).unwrap_or_default();
-        let results = operations.iter().map(|operation| {
+        let results = operations.iter().filter_map(|operation| {
             let role = if operation.returned_us.is_some() { Role::Ink } else { Role::Muted };
-            (role, words::stage::result(lang, operation, frame.now_us as u64).into())
+            Some((role, words::stage::result(lang, frame.run?, operation, frame.now_us as u64).into()))
         });
         let mut remarks: Vec<_> = results.collect();
         // Where only one result fits, it is the open request.

@@ -1,0 +1,94 @@
+//! The invariants of the CP store. Linearizability is the judge's.
+
+pub mod notes;
+mod reach;
+mod tags;
+
+use crate::base::{Encoder, NodeId};
+use crate::contract::checker::Checker;
+use crate::contract::core::Outcome;
+use crate::contract::fall::properties;
+use crate::contract::verdict::Verdict;
+use crate::sim::trace::{Event, EventKind};
+use crate::sim::{World, history};
+use crate::systems::store::Store;
+use crate::systems::store::core::cp::{Node, Replica};
+use crate::systems::store::core::request::{Request, Response};
+
+properties! {
+    "store";
+    WriteOnMajority, "write-on-majority", WRITE_HOLDS, WRITE_UNKNOWN;
+    ReadOnMajority, "read-on-majority", READ_HOLDS, READ_UNKNOWN;
+    TagsGrow, "tags-grow", GROW_HOLDS, GROW_UNKNOWN;
+    UniqueTags, "unique-tags", UNIQUE_HOLDS, UNIQUE_UNKNOWN;
+    MinorityRefuses, "minority-refuses", MINORITY_HOLDS, MINORITY_UNKNOWN;
+    MajorityServes, "majority-serves", MAJORITY_HOLDS, MAJORITY_UNKNOWN;
+}
+
+type Operation = history::Operation<Request, Response>;
+
+/// The live checks of the CP store.
+#[derive(Clone, Debug, Default)]
+pub struct Checks {
+    seen: u64,
+    tags: tags::Tags,
+    reach: reach::Reach,
+    falls: Falls,
+}
+
+fn replicas(world: &World<Store>) -> impl Iterator<Item = (NodeId, &Replica)> {
+    (0..world.plan().cluster.servers).map(NodeId).filter_map(|id| Some((id, world.core(id).cp_replica()?)))
+}
+
+/// Computed here, because the rules may be broken.
+fn majority(world: &World<Store>) -> usize {
+    usize::from(world.plan().cluster.servers) / 2 + 1
+}
+
+/// The operation that an event ended, and whether it was served.
+fn ended<'a>(event: &Event, world: &'a World<Store>) -> Option<(&'a Operation, bool)> {
+    let operation = world.history().operations().get(*world.history().returns().last()? as usize)?;
+    let (_, at, outcome) = operation.returned.as_ref()?;
+    (*at == event.id).then_some((operation, matches!(outcome, Outcome::Ok(_))))
+}
+
+impl Checker<Store> for Checks {
+    fn step(&mut self, event: &Event, world: &World<Store>) {
+        self.seen += 1;
+        self.reach.observe(event, world);
+        let Some(node) = event.node() else { return };
+        let falls = &mut self.falls;
+        match (world.core(node).cp(), event.kind) {
+            (Some(Node::Replica(replica)), EventKind::Persisted) => self.tags.on_saved(node, replica, event, world, falls),
+            (Some(Node::Replica(replica)), EventKind::Started) => self.tags.on_started(node, replica, event, world, falls),
+            (Some(Node::Client(client)), _) => {
+                let Some((operation, served)) = ended(event, world) else { return };
+                if served {
+                    self.tags.on_served(operation, client.served(), event, world, falls);
+                }
+                // Who could reach whom is known only if no event was missed.
+                match event.kind {
+                    _ if self.seen != world.kernel().executed() => {}
+                    _ if served => self.reach.on_served(operation, event, world, falls),
+                    EventKind::TimerFired => self.reach.on_timeout(operation, event, world, falls),
+                    _ => {}
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn verdicts(&self, world: &World<Store>) -> Vec<Verdict> {
+        self.falls.verdicts(&TABLE, world.kernel().executed() - self.seen).collect()
+    }
+
+    fn fallen(&self) -> u32 {
+        self.falls.count()
+    }
+
+    fn encode_state(&self, world: &World<Store>, to: &mut Encoder) {
+        self.falls.encode(to);
+        to.put(&self.tags);
+        self.reach.encode_state(world, to);
+    }
+}

@@ -1,0 +1,103 @@
+//! A client is served if it reaches a majority, and only then. Both checks watch the network, not the client's own count.
+
+use super::{Falls, Operation, P, majority, notes, replicas};
+use crate::base::{Encoder, NodeId, Note, OpId};
+use crate::sim::World;
+use crate::sim::kernel::Process;
+use crate::sim::trace::{Event, EventKind};
+use crate::systems::store::Store;
+use std::collections::BTreeMap;
+
+/// A client's connection to a replica. Moments are counted in the client's requests: those with lower ids had begun.
+#[derive(Clone, Copy, Debug, Default)]
+struct Connection {
+    /// The last reply.
+    heard: u32,
+    /// The last lost message or restart of the replica.
+    disturbed: u32,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Reach {
+    /// By client: the number of its requests, and its connections by replica.
+    clients: BTreeMap<NodeId, (u32, Vec<Connection>)>,
+}
+
+impl Reach {
+    pub(super) fn observe(&mut self, event: &Event, world: &World<Store>) {
+        match (event.kind, event.node()) {
+            (EventKind::Invoked, Some(client)) => {
+                let unused = || (0, vec![Connection::default(); world.plan().cluster.servers.into()]);
+                self.clients.entry(client).or_insert_with(unused).0 += 1;
+            }
+            (EventKind::Delivered, Some(client)) => self.mark(client, event.peer, |connection| &mut connection.heard),
+            (EventKind::Lost, _) => {
+                let (from, to) = (event.item.place().node(), event.peer);
+                self.mark(from.max(to), from.min(to), |connection| &mut connection.disturbed);
+            }
+            (EventKind::Started, Some(replica)) => {
+                for (now, connections) in self.clients.values_mut() {
+                    if let Some(connection) = connections.get_mut(replica.index()) {
+                        connection.disturbed = *now;
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn mark(&mut self, client: NodeId, replica: NodeId, moment: impl Fn(&mut Connection) -> &mut u32) {
+        if let Some((now, connections)) = self.clients.get_mut(&client)
+            && let Some(connection) = connections.get_mut(replica.index())
+        {
+            *moment(connection) = *now;
+        }
+    }
+
+    fn connections(&self, client: NodeId) -> &[Connection] {
+        self.clients.get(&client).map_or(&[], |(_, connections)| connections)
+    }
+
+    pub(super) fn on_served(&self, operation: &Operation, event: &Event, world: &World<Store>, falls: &mut Falls) {
+        let OpId { client, n } = operation.op;
+        let heard = self.connections(client).iter().filter(|connection| connection.heard > n).count();
+        if heard < majority(world) {
+            let args = [event.at_us, client.0.into(), heard as u64, world.plan().cluster.servers.into()];
+            falls.at(P::MinorityRefuses, event, Note::new(&notes::MINORITY_VIOLATED, args), &[operation.invoked.1], &[client]);
+        }
+    }
+
+    /// A replica excuses a timeout if it was down, if a message was lost, or if a message or a disk write is still on its way.
+    pub(super) fn on_timeout(&self, operation: &Operation, event: &Event, world: &World<Store>, falls: &mut Falls) {
+        let OpId { client, n } = operation.op;
+        let idle = |id: NodeId| world.process(id) == Process::Running && world.hosts()[id.index()].disk.head().is_none();
+        let mut connected: Vec<NodeId> = replicas(world)
+            .zip(self.connections(client))
+            .filter(|((id, replica), connection)| connection.disturbed <= n && replica.is_serving() && idle(*id))
+            .map(|((id, _), _)| id)
+            .collect();
+        let mut flights = world.kernel().flights();
+        while connected.len() >= majority(world) {
+            let Some((_, flight)) = flights.next() else {
+                let args = [event.at_us, client.0.into(), connected.len() as u64, world.plan().cluster.servers.into()];
+                let note = Note::new(&notes::MAJORITY_VIOLATED, args);
+                return falls.at(P::MajorityServes, event, note, &[operation.invoked.1], &[client]);
+            };
+            let ends = [flight.envelope.from, flight.envelope.to];
+            if ends.contains(&client) {
+                connected.retain(|id| !ends.contains(id));
+            }
+        }
+    }
+
+    /// Moments before a client's oldest open request no longer matter.
+    pub(super) fn encode_state(&self, world: &World<Store>, to: &mut Encoder) {
+        let latest = self.clients.keys().flat_map(|client| world.history().latest(*client));
+        for oldest in latest.filter(|operation| operation.returned.is_none()) {
+            for connection in self.connections(oldest.op.client) {
+                to.u32(connection.heard.saturating_sub(oldest.op.n));
+                to.u32(connection.disturbed.saturating_sub(oldest.op.n));
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! What the replicas' disks must hold: tags grow, a tag names one value, and what a client was told stays on a majority.
+
+use super::{Falls, Operation, P, majority, notes, replicas};
+use crate::base::{Encode, Encoder, EventId, NodeId, Note};
+use crate::sim::World;
+use crate::sim::trace::Event;
+use crate::systems::store::Store;
+use crate::systems::store::core::cp::{Replica, Tag, Tagged};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Tags {
+    /// By replica and key: the tag saved last, and the event of that.
+    saved: BTreeMap<(NodeId, u32), (Tag, EventId)>,
+    /// By key, for writes and for reads (true): the highest tag served, and the event of that.
+    served: BTreeMap<(u32, bool), (Tag, EventId)>,
+}
+
+impl Tags {
+    pub(super) fn on_saved(&mut self, id: NodeId, replica: &Replica, event: &Event, world: &World<Store>, falls: &mut Falls) {
+        let (key, tagged) = (event.detail, replica.saved(event.detail));
+        self.check_growth(id, key, tagged.tag, event, world, falls);
+        self.saved.insert((id, key), (tagged.tag, event.id));
+        check_unique(id, key, tagged, event, world, falls);
+    }
+
+    pub(super) fn on_started(&self, id: NodeId, replica: &Replica, event: &Event, world: &World<Store>, falls: &mut Falls) {
+        if replica.is_serving() {
+            for (&(_, key), _) in self.saved.range((id, 0)..=(id, u32::MAX)) {
+                self.check_growth(id, key, replica.saved(key).tag, event, world, falls);
+            }
+        }
+    }
+
+    pub(super) fn on_served(&mut self, operation: &Operation, tagged: Tagged, event: &Event, world: &World<Store>, falls: &mut Falls) {
+        let (key, read) = (operation.request.key, operation.request.op.is_read());
+        check_copies((key, read), (tagged.tag, operation.invoked.1), event, world, falls);
+        check_unique(operation.op.client, key, tagged, event, world, falls);
+        if self.served.get(&(key, read)).is_none_or(|(highest, _)| *highest < tagged.tag) {
+            self.served.insert((key, read), (tagged.tag, event.id));
+        }
+    }
+
+    /// Only a tag that goes back can take a served value off a majority.
+    fn check_growth(&self, id: NodeId, key: u32, tag: Tag, event: &Event, world: &World<Store>, falls: &mut Falls) {
+        let Some(&(_, earlier)) = self.saved.get(&(id, key)).filter(|(before, _)| tag < *before) else { return };
+        falls.at(P::TagsGrow, event, Note::new(&notes::GROW_VIOLATED, [event.at_us, id.0.into(), key.into()]), &[earlier], &[id]);
+        for (access, served) in self.served.range((key, false)..=(key, true)) {
+            check_copies(*access, *served, event, world, falls);
+        }
+    }
+}
+
+/// A replica that no longer serves is in no quorum, so it is never behind.
+fn check_copies((key, read): (u32, bool), (tag, earlier): (Tag, EventId), event: &Event, world: &World<Store>, falls: &mut Falls) {
+    let behind = || replicas(world).filter(|(_, replica)| replica.is_serving() && replica.saved(key).tag < tag).map(|(id, _)| id);
+    let (count, of) = (behind().count(), usize::from(world.plan().cluster.servers));
+    if of - count < majority(world) {
+        let (property, kind) =
+            if read { (P::ReadOnMajority, &notes::READ_VIOLATED) } else { (P::WriteOnMajority, &notes::WRITE_VIOLATED) };
+        let note = Note::new(kind, [event.at_us, key.into(), count as u64, of as u64]);
+        falls.at(property, event, note, &[earlier], &behind().collect::<Vec<_>>());
+    }
+}
+
+fn check_unique(id: NodeId, key: u32, tagged: Tagged, event: &Event, world: &World<Store>, falls: &mut Falls) {
+    let clashes = |saved: Tagged| saved.tag == tagged.tag && saved.value != tagged.value;
+    if let Some((other, _)) = replicas(world).find(|(_, replica)| clashes(replica.saved(key))) {
+        let note = Note::new(&notes::UNIQUE_VIOLATED, [event.at_us, id.0.into(), other.0.into(), key.into(), tagged.tag.counter]);
+        falls.at(P::UniqueTags, event, note, &[], &[id, other]);
+    }
+}
+
+impl Encode for Tags {
+    fn encode(&self, to: &mut Encoder) {
+        to.len(self.saved.len());
+        for ((replica, key), (tag, _)) in &self.saved {
+            to.put(replica);
+            to.u32(*key);
+            to.put(tag);
+        }
+        to.len(self.served.len());
+        for ((key, read), (tag, _)) in &self.served {
+            to.u32(*key);
+            to.bool(*read);
+            to.put(tag);
+        }
+    }
+}

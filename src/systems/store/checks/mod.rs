@@ -1,0 +1,75 @@
+//! The checks of the store that runs, and the measurements that both stores share.
+
+pub mod ap;
+pub mod cp;
+pub mod reads;
+mod stale;
+
+use super::Store;
+use super::core::config::{Config, Mode};
+use super::core::node::Either;
+use crate::base::Encoder;
+use crate::contract::checker::Checker;
+use crate::contract::verdict::Verdict;
+use crate::sim::World;
+use crate::sim::trace::Event;
+use reads::Reads;
+use std::sync::Arc;
+
+/// A run has only the verdicts of its own store.
+#[derive(Clone, Debug)]
+pub struct StoreChecks {
+    own: Either<ap::Checks, cp::Checks>,
+    reads: Reads,
+}
+
+impl StoreChecks {
+    pub(super) fn new(config: &Arc<Config>) -> StoreChecks {
+        let own = match config.mode {
+            Mode::Ap => Either::Ap(ap::Checks::new(config)),
+            Mode::Cp => Either::Cp(cp::Checks::default()),
+        };
+        StoreChecks { own, reads: Reads::default() }
+    }
+
+    /// What the clients have read.
+    pub fn reads(&self) -> &Reads {
+        &self.reads
+    }
+
+    /// The number of conflicts. The CP store has none, because tags order all its writes.
+    pub fn conflicts(&self) -> u64 {
+        self.own.ap().map_or(0, ap::Checks::conflicts)
+    }
+}
+
+impl Checker<Store> for StoreChecks {
+    fn step(&mut self, event: &Event, world: &World<Store>) {
+        self.reads.follow(world.history());
+        match &mut self.own {
+            Either::Ap(checks) => checks.step(event, world),
+            Either::Cp(checks) => checks.step(event, world),
+        }
+    }
+
+    fn verdicts(&self, world: &World<Store>) -> Vec<Verdict> {
+        match &self.own {
+            Either::Ap(checks) => checks.verdicts(world),
+            Either::Cp(checks) => checks.verdicts(world),
+        }
+    }
+
+    fn fallen(&self) -> u32 {
+        match &self.own {
+            Either::Ap(checks) => checks.fallen(),
+            Either::Cp(checks) => checks.fallen(),
+        }
+    }
+
+    fn encode_state(&self, world: &World<Store>, to: &mut Encoder) {
+        match &self.own {
+            Either::Ap(checks) => checks.encode_state(world, to),
+            Either::Cp(checks) => checks.encode_state(world, to),
+        }
+    }
+}

@@ -1,0 +1,207 @@
+//! Replicated key-value stores. The setting `mode` chooses a CP or an AP store; both have the same replicas, clients and requests.
+
+pub mod checks;
+pub mod core;
+pub mod label;
+mod requests;
+mod setup;
+mod show;
+mod words;
+
+use self::checks::StoreChecks;
+use self::core::config::{Config, Mode};
+use self::core::node::{Message, Node, RECORDS, Record, Timer};
+use self::core::request::{Op, Request, Response};
+use self::core::rules::MUTANTS;
+use self::core::{ap, cp, join};
+use crate::base::draw::Sequence;
+use crate::base::time::SECOND;
+use crate::base::{NodeId, Note, NoteKind, OpId};
+use crate::contract::consistency::Meaning;
+use crate::contract::core::{Message as _, TimerName};
+use crate::contract::inspect::{Field, FieldValue, Mutant, SystemInfo, field};
+use crate::contract::live::{Description, Portrait, System};
+use crate::contract::open::{OpenError, check_operations};
+use crate::contract::promises::{Promises, Recovery};
+use crate::contract::settings;
+use crate::contract::stored::Stored;
+use crate::contract::tally::Anomalies;
+use crate::judge::Model;
+use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::{Deployment, World};
+use crate::systems::controls::Controls;
+use crate::systems::{Entry, Number, Shelf, Usual, VALUE, live};
+use std::sync::{Arc, OnceLock};
+
+/// This system's registry entry.
+pub static ENTRY: Entry = Entry {
+    id: "store",
+    info,
+    open: live::<Store>,
+    corrections: &[],
+    records: RECORDS,
+    rests_on: None,
+    rules: include_str!("core/rules.rs"),
+    says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
+    words: words::TEXTS,
+    views: &[],
+    controls: Controls::NONE,
+    shelf: Shelf { id: "stores", broken_rules: true },
+    beside_others: &[],
+    template: "store/one-partition",
+    usual_verb: "put",
+    numbers: &[
+        ("get", &[QUORUM]),
+        ("put", &[VALUE, QUORUM]),
+        ("delete", &[QUORUM]),
+        ("resolve", &[VALUE, QUORUM]),
+        ("add", &[AMOUNT, QUORUM]),
+        ("subtract", &[AMOUNT, QUORUM]),
+        ("sum", &[QUORUM]),
+        ("insert", &[VALUE, QUORUM]),
+        ("remove", &[Number { usual: Usual::Last, ..VALUE }, QUORUM]),
+        ("members", &[QUORUM]),
+        ("assign", &[FIELD, VALUE, QUORUM]),
+        ("unassign", &[FIELD, QUORUM]),
+        ("fields", &[QUORUM]),
+    ],
+};
+
+const QUORUM: Number = Number { key: "store.ask.quorum", usual: Usual::Is(0) };
+const AMOUNT: Number = Number { key: "store.ask.amount", usual: Usual::Is(1) };
+const FIELD: Number = Number { key: "store.ask.field", usual: Usual::Is(1) };
+
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
+pub const BEHAVIOUR: u32 = 1;
+
+/// The replicas and clients of one store.
+#[derive(Clone, Debug)]
+pub struct Store {
+    config: Arc<Config>,
+}
+
+impl Store {
+    /// Its members and settings.
+    pub fn config(&self) -> &Config {
+        &self.config
+    }
+
+    fn is_cp_replica(&self, node: NodeId) -> bool {
+        self.config.mode == Mode::Cp && node.0 < self.config.replicas
+    }
+}
+
+impl Deployment for Store {
+    type Node = Node;
+
+    fn boot(&self, node: NodeId) -> Node {
+        Node::new(node, &self.config)
+    }
+
+    fn installed(&self, node: NodeId) -> Option<Record> {
+        self.is_cp_replica(node).then_some(Record::Cp(cp::Record::Member))
+    }
+
+    fn node_name(&self, node: NodeId) -> Option<String> {
+        (node.0 < self.config.replicas).then(|| format!("R{}", node.0 + 1))
+    }
+
+    fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+        requests::generate(&self.config, generator, client, n, draws)
+    }
+
+    fn parse(&self, operation: &Operation) -> Result<Request, String> {
+        requests::parse(&self.config, operation)
+    }
+}
+
+impl System for Store {
+    type Checks = StoreChecks;
+
+    fn info() -> &'static SystemInfo {
+        info()
+    }
+
+    fn deploy(plan: &Plan) -> Result<Store, OpenError> {
+        let store = Store { config: Arc::new(setup::config(plan)?) };
+        check_operations(plan, Op::VERBS, |operation| store.parse(operation))?;
+        Ok(store)
+    }
+
+    fn checks(&self, _: Cluster) -> StoreChecks {
+        StoreChecks::new(&self.config)
+    }
+
+    fn promised_models(&self) -> Option<&'static [Model]> {
+        Some(if self.config.mode == Mode::Cp { &[Model::Linearizable] } else { &[] })
+    }
+
+    fn meaning(request: &Request, response: Option<&Response>) -> Meaning {
+        requests::meaning(request, response)
+    }
+
+    fn label(&self) -> Option<(&'static str, Note)> {
+        Some(label::of(&self.config))
+    }
+
+    fn anomalies(_: &World<Store>, checks: &StoreChecks) -> Option<Anomalies> {
+        Some(Anomalies { stale_reads: checks.reads().stale_count(), conflicts: checks.conflicts() })
+    }
+
+    fn is_stale(checks: &StoreChecks, op: OpId) -> bool {
+        checks.reads().is_stale(op)
+    }
+
+    fn portray(world: &World<Store>, node: NodeId) -> Portrait {
+        show::portray(world, node)
+    }
+
+    fn checked_fields(_: &World<Store>, checks: &StoreChecks, node: NodeId) -> Vec<Field> {
+        checks.reads().last(node).map(|read| field(show::READ, FieldValue::Int(read))).into_iter().collect()
+    }
+
+    fn stored(world: &World<Store>, node: NodeId) -> Stored {
+        show::stored(world.core(node))
+    }
+
+    fn is_voter(world: &World<Store>, node: NodeId) -> bool {
+        world.deployment().is_cp_replica(node)
+    }
+
+    fn describe(message: &Message) -> Description {
+        show::describe(message)
+    }
+
+    fn request_text(request: &Request) -> String {
+        show::request_text(request)
+    }
+
+    fn response_text(response: &Response) -> String {
+        show::response_text(response)
+    }
+}
+
+/// The catalog description of the stores.
+pub fn info() -> &'static SystemInfo {
+    const MODELS: &[&str] = &[Model::Linearizable.name()];
+    static PROPERTIES: &[&str] = join!(checks::cp::PROPERTIES, checks::ap::PROPERTIES, MODELS);
+    static NOTES: &[&NoteKind] = join!(cp::notes::ALL, ap::notes::ALL);
+    static INFO: OnceLock<SystemInfo> = OnceLock::new();
+    INFO.get_or_init(|| SystemInfo {
+        id: "store",
+        behaviour: BEHAVIOUR,
+        messages: Message::KINDS,
+        timers: Timer::NAMES,
+        properties: PROPERTIES,
+        mutants: Mutant::catalogue(MUTANTS),
+        settings: settings::catalogue(setup::SETTINGS),
+        scopes: &[],
+        choices: setup::CHOICES,
+        verbs: Op::VERBS,
+        views: &["cluster", "history", "space-time"],
+        promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },
+        notes: NOTES,
+        roles: show::ROLES,
+        fields: show::FIELDS,
+    })
+}

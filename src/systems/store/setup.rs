@@ -1,0 +1,41 @@
+//! Turns a plan's settings into a [`Config`], and refuses those that cannot work.
+
+use super::core::config::{Config, Mode};
+use super::core::rules::Rules;
+use crate::contract::open::OpenError;
+use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
+use crate::sim::plan::Plan;
+
+pub(super) const SETTINGS: &[SettingOf<Config>] = &[
+    setting("mode", 0..=1, |config| &mut config.mode),
+    setting("timeout_us", 1_000..=HOUR_US, |config| &mut config.timeout_us),
+];
+
+pub(super) const CHOICES: &[(&str, &[&str])] = &[("mode", &["cp", "ap"])];
+
+impl OneOf for Mode {
+    const ALL: &'static [Mode] = &[Mode::Cp, Mode::Ap];
+}
+
+pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
+    let (replicas, clients, rules) = (plan.cluster.servers, plan.cluster.clients, Rules::named(&plan.mutants));
+    let mut config = Config { replicas, clients, rules, ..settings::config(SETTINGS, plan) };
+    if replicas == 0 {
+        return Err(OpenError::new("cluster.servers", "bad-value", "a store without members has no quorum", "at least 1"));
+    }
+    if plan.setting("n").is_none() {
+        config.ap.n = config.ap.n.min(replicas);
+    }
+    let (n, r, w) = (config.ap.n, config.ap.r, config.ap.w);
+    let refuse = |place: &str, code, why: String, most: u16| Err(OpenError::new(place, code, why, format!("at most {most}")));
+    if n > replicas {
+        return refuse("settings.n", "n-above-replicas", format!("N = {n} copies need as many replicas"), replicas);
+    }
+    if r > n {
+        return refuse("settings.r", "r-above-n", format!("a read cannot wait for R = {r} of N = {n} copies"), n);
+    }
+    if w > n {
+        return refuse("settings.w", "w-above-n", format!("a write cannot wait for W = {w} of N = {n} copies"), n);
+    }
+    Ok(config)
+}

@@ -1,0 +1,49 @@
+//! How the CP store's nodes and messages are shown.
+
+use super::VALUE;
+use crate::contract::inspect::{Field, FieldKind, FieldValue, field, int};
+use crate::contract::keys;
+use crate::contract::live::Description;
+use crate::contract::stored::{Item, Stored};
+use crate::systems::store::core::cp::{Message, Node, Tagged};
+
+const SERVING: &str = "store.cp.field.serving";
+const PHASE: &str = "store.cp.field.phase";
+const REPLIED: &str = "store.cp.field.replied";
+const PHASES: &[&str] = &["store.cp.phase.query", "store.cp.phase.update"];
+
+pub(super) const FIELDS: &[(&str, FieldKind)] =
+    &[(SERVING, FieldKind::Bool), (PHASE, FieldKind::Word(PHASES)), (REPLIED, FieldKind::Nodes)];
+
+pub(super) fn fields(node: &Node) -> Vec<Field> {
+    match node {
+        Node::Replica(replica) => {
+            vec![field(VALUE, int(replica.saved(0).value.unwrap_or(0))), field(SERVING, FieldValue::Bool(replica.is_serving()))]
+        }
+        Node::Client(client) => client.waiting().map_or_else(Vec::new, |(phase, replied)| {
+            vec![field(PHASE, FieldValue::Word(PHASES[phase as usize])), field(REPLIED, FieldValue::Nodes(replied.to_vec()))]
+        }),
+    }
+}
+
+/// A value is pending until it is on disk.
+pub(super) fn stored(node: &Node) -> Stored {
+    let Node::Replica(replica) = node else { return Stored::default() };
+    let item = |(key, newest): (u32, Tagged)| Item {
+        pending: newest != replica.saved(key),
+        deleted: newest.value.is_none(),
+        ..Item::new(key, newest.value.map(int))
+    };
+    replica.entries().map(item).collect()
+}
+
+pub(super) fn describe(message: &Message) -> Description {
+    let mut fields = vec![field("store.cp.field.key", FieldValue::Data(keys::name(message.key)))];
+    if let Some(Tagged { tag, value }) = message.tagged() {
+        fields.extend(value.map(|value| field("store.cp.field.content", int(value))));
+        fields.push(field("store.cp.field.tag", int(tag.counter)));
+        // Node 0 is a replica, so it stands for no writer.
+        fields.push(field("store.cp.field.writer", FieldValue::Node(Some(tag.writer).filter(|writer| writer.0 > 0))));
+    }
+    Description { fields, ..Description::default() }
+}

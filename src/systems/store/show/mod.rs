@@ -1,0 +1,69 @@
+//! How the nodes, messages and requests of both stores are shown.
+
+mod ap;
+mod cp;
+
+use super::Store;
+use super::core::join;
+use super::core::node::{Message, Node, Timer};
+use super::core::request::{Request, Response};
+use crate::base::NodeId;
+use crate::contract::inspect::{FieldKind, Fill, RoleView};
+use crate::contract::keys;
+use crate::contract::live::{Description, Portrait};
+use crate::contract::stored::Stored;
+use crate::sim::World;
+
+pub(super) const ROLES: &[RoleView] = &[
+    RoleView { key: "store.role.replica", letter: ' ', fill: Fill::Outline },
+    RoleView { key: "store.role.client", letter: ' ', fill: Fill::Outline },
+];
+
+/// A replica's value of key x; 0 if it has none.
+const VALUE: &str = "store.field.value";
+/// The result of a client's last read.
+pub(super) const READ: &str = "store.field.read";
+const SHARED_FIELDS: &[(&str, FieldKind)] = &[(VALUE, FieldKind::Int), (READ, FieldKind::Int)];
+
+pub(super) static FIELDS: &[(&str, FieldKind)] = join!(SHARED_FIELDS, cp::FIELDS, ap::FIELDS);
+
+pub(super) fn portray(world: &World<Store>, id: NodeId) -> Portrait {
+    let fields = match world.core(id) {
+        Node::Ap(node) => ap::fields(node),
+        Node::Cp(node) => cp::fields(node),
+    };
+    Portrait::plain(ROLES[usize::from(world.plan().cluster.is_client(id))], fields, None::<Timer>)
+}
+
+pub(super) fn stored(node: &Node) -> Stored {
+    match node {
+        Node::Ap(node) => ap::stored(node),
+        Node::Cp(node) => cp::stored(node),
+    }
+}
+
+pub(super) fn describe(message: &Message) -> Description {
+    match message {
+        Message::Ap(message) => ap::describe(message),
+        Message::Cp(message) => cp::describe(message),
+    }
+}
+
+/// `put x 7`, or with a quorum of its own `put x 7 (W=3)`.
+pub(super) fn request_text(request: &Request) -> String {
+    let mut words = vec![request.op.verb().to_owned(), keys::name(request.key)];
+    words.extend(request.op.numbers().map(|number| number.to_string()));
+    words.extend(request.quorum.map(|quorum| format!("({}={quorum})", if request.op.is_read() { 'R' } else { 'W' })));
+    words.join(" ")
+}
+
+pub(super) fn response_text(response: &Response) -> String {
+    let text = match response {
+        Response::Done => "done".to_owned(),
+        Response::Sum(sum) => sum.to_string(),
+        Response::Values(siblings) => siblings.iter().map(u64::to_string).collect::<Vec<_>>().join(" | "),
+        Response::Members(set) => set.iter().map(u64::to_string).collect::<Vec<_>>().join(", "),
+        Response::Fields(map) => map.iter().map(|(field, value)| format!("{field}={value}")).collect::<Vec<_>>().join(", "),
+    };
+    if text.is_empty() { "nothing".to_owned() } else { text }
+}
