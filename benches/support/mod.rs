@@ -15,6 +15,7 @@ pub mod native;
 pub mod requests;
 pub mod ring;
 pub mod router;
+pub mod store;
 pub mod timeline;
 
 use netsplit::base::time::SECOND;
