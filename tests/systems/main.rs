@@ -18,4 +18,5 @@ mod router_map;
 mod rpc;
 mod rpc_callers;
 mod rpc_tiers;
+mod store_cp;
 mod world;

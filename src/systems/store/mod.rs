@@ -198,7 +198,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: setup::CHOICES,
         verbs: Op::VERBS,
-        views: &["cluster", "history", "space-time"],
+        views: &["cluster", "space-time", "history"],
         promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },
         notes: NOTES,
         roles: show::ROLES,
