@@ -31,7 +31,8 @@ fn plan(mode: i64) -> Plan {
     plan.settings = vec![Setting { name: "mode".to_owned(), value: mode }];
     plan.network.default.loss_ppm = 10_000;
     let mix = vec![("put".to_owned(), 1), ("get".to_owned(), 1)];
-    plan.workload.generator = Some(Generator { start_us: MS, end_us: u64::MAX, every_us_min: 30 * MS, every_us_max: 50 * MS, keys: 16, mix });
+    plan.workload.generator =
+        Some(Generator { start_us: MS, end_us: u64::MAX, every_us_min: 30 * MS, every_us_max: 50 * MS, keys: 16, mix });
     for round in 0..50 {
         let node = NodeId(round % 5);
         let minority = vec![node, NodeId((round + 1) % 5), plan.cluster.client(round % 4)];
@@ -41,7 +42,8 @@ fn plan(mode: i64) -> Plan {
             (15, Action::Crash(node)),
             (17, Action::Restart { node, empty: false }),
         ];
-        plan.faults.extend(faults.map(|(second, action)| PlannedAction { at_us: (20 * u64::from(round) + second) * SECOND, action }));
+        plan.faults
+            .extend(faults.map(|(second, action)| PlannedAction { at_us: (20 * u64::from(round) + second) * SECOND, action }));
     }
     plan
 }

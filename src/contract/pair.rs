@@ -219,6 +219,7 @@ impl Run for Pair {
         links_beside_cuts() -> Vec<LinkView>;
         cuts() -> Vec<Cut>;
         latest_operations(client: NodeId) -> Vec<OperationView>;
+        is_stale(operation: &OperationView) -> bool;
         operations(most: usize) -> Vec<OperationView>;
         operations_with(outcome: &str) -> usize;
         operation_count() -> usize;

@@ -102,10 +102,13 @@ impl<D: Deployment> World<D> {
         let timers = <<D::Node as Core>::Timer as TimerName>::NAMES.len();
         let nodes = plan.cluster.nodes() as u16;
         let ids = || (0..nodes).map(NodeId);
-        let host =
-            |node| { let mut disk = Disk::new(node, plan.disk);
-if let Some(record) = deployment.installed(node) { disk.append(record); }
-Host { core: deployment.boot(node), disk, outbox: Vec::new(), synced: None } };
+        let host = |node| {
+            let mut disk = Disk::new(node, plan.disk);
+            if let Some(record) = deployment.installed(node) {
+                disk.append(record);
+            }
+            Host { core: deployment.boot(node), disk, outbox: Vec::new(), synced: None }
+        };
         let mut world = World {
             kernel: Kernel::new(&plan, timers),
             hosts: ids().map(host).collect(),

@@ -23,7 +23,8 @@ fn stormy(seed: u64) -> Plan {
     let mut plan = Plan::new("store", 1 + (seed % 6) as u16, seed);
     plan.cluster.clients = 3;
     plan.network.default = rough(50_000);
-    plan.workload.generator = Some(workload(20 * MS, 300 * MS, &[("put", 4), ("get", 5), ("delete", u32::from(seed.is_multiple_of(5)))]));
+    plan.workload.generator =
+        Some(workload(20 * MS, 300 * MS, &[("put", 4), ("get", 5), ("delete", u32::from(seed.is_multiple_of(5)))]));
     plan.faults = generate(&plan, &Spec { start_us: SECOND, end_us: 8 * SECOND, damaged_disks_max: 1, amnesia: true });
     plan
 }

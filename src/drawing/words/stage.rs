@@ -42,9 +42,9 @@ pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_u
     } else {
         let known = |name: &str| text(lang, &format!("result.{}", name.replace(' ', "-")));
         let systems_own = text(lang, &format!("{}.result.{}", run.info().id, operation.outcome));
-known(response).or(systems_own).or_else(|| known(operation.outcome)).unwrap_or_default().to_owned()
+        known(response).or(systems_own).or_else(|| known(operation.outcome)).unwrap_or_default().to_owned()
     };
-let outcome = if run.is_stale(operation) { filled(lang, "result.stale", &[("result", &outcome)]) } else { outcome };
+    let outcome = if run.is_stale(operation) { filled(lang, "result.stale", &[("result", &outcome)]) } else { outcome };
     let short = format!("{}: {outcome}", operation.request);
     let took_us = operation.returned_us.unwrap_or(now_us).saturating_sub(operation.invoked_us);
     if took_us < 1_000 {

@@ -6,10 +6,8 @@ use crate::contract::open::OpenError;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::sim::plan::Plan;
 
-pub(super) const SETTINGS: &[SettingOf<Config>] = &[
-    setting("mode", 0..=1, |config| &mut config.mode),
-    setting("timeout_us", 1_000..=HOUR_US, |config| &mut config.timeout_us),
-];
+pub(super) const SETTINGS: &[SettingOf<Config>] =
+    &[setting("mode", 0..=1, |config| &mut config.mode), setting("timeout_us", 1_000..=HOUR_US, |config| &mut config.timeout_us)];
 
 pub(super) const CHOICES: &[(&str, &[&str])] = &[("mode", &["cp", "ap"])];
 

@@ -127,7 +127,8 @@ impl Staleness {
         let any_overwritten = |parts: [Part; 2], read: &[(Part, u64)]| {
             self.current.range((key, parts[0])..=(key, parts[1])).any(|(&cell, _)| {
                 let valid = |value| self.values.get(&(cell, value)).is_some_and(|validity| validity.includes(place));
-                let found = &read[read.partition_point(|(part, _)| *part < cell.1)..read.partition_point(|(part, _)| *part <= cell.1)];
+                let found =
+                    &read[read.partition_point(|(part, _)| *part < cell.1)..read.partition_point(|(part, _)| *part <= cell.1)];
                 if found.is_empty() { !valid(None) } else { !found.iter().any(|(_, value)| valid(Some(*value))) }
             })
         };
@@ -140,8 +141,12 @@ impl Staleness {
                 return limits.contains(&sum) && !(added - most_subtracted..=most_added - subtracted).contains(&sum);
             }
             Response::Values(values) => ([Part::Whole; 2], values.iter().map(|value| (Part::Whole, *value)).collect()),
-            Response::Members(set) => ([0, u64::MAX].map(Part::Element), set.iter().map(|each| (Part::Element(*each), *each)).collect()),
-            Response::Fields(map) => ([0, u64::MAX].map(Part::Field), map.iter().map(|(field, value)| (Part::Field(*field), *value)).collect()),
+            Response::Members(set) => {
+                ([0, u64::MAX].map(Part::Element), set.iter().map(|each| (Part::Element(*each), *each)).collect())
+            }
+            Response::Fields(map) => {
+                ([0, u64::MAX].map(Part::Field), map.iter().map(|(field, value)| (Part::Field(*field), *value)).collect())
+            }
         };
         any_overwritten(parts, &read)
     }

@@ -49,8 +49,10 @@ pub enum Op {
 
 impl Op {
     /// The verbs of all operations.
-    pub const VERBS: &[&str] =
-        &["get", "put", "delete", "resolve", "add", "subtract", "sum", "insert", "remove", "members", "assign", "unassign", "fields"];
+    pub const VERBS: &[&str] = &[
+        "get", "put", "delete", "resolve", "add", "subtract", "sum", "insert", "remove", "members", "assign", "unassign",
+        "fields",
+    ];
 
     /// The operation of a verb, with as many of the numbers as it takes.
     pub fn new(verb: &str, [first, second]: [u64; 2]) -> Option<Op> {

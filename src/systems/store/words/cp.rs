@@ -42,7 +42,10 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.majority-serves.holds", "No client gave up while a majority replied in time."),
     ("store.majority-serves.violated", "At {at}, {client} gives up, although it reaches {count} of {of} replicas."),
     ("store.mutant.percent_quorum.name", "Quorum of 51 %"),
-    ("store.mutant.percent_quorum", "A quorum is 51 % of the members, rounded up. In large clusters that is more than a majority."),
+    (
+        "store.mutant.percent_quorum",
+        "A quorum is 51 % of the members, rounded up. In large clusters that is more than a majority.",
+    ),
     ("store.mutant.half_quorum.name", "Half is a quorum"),
     ("store.mutant.half_quorum", "Half of the members are a quorum, so two quorums need not overlap."),
     ("store.mutant.reachable_majority.name", "Majority of the reachable"),

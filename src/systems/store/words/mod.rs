@@ -22,7 +22,10 @@ const SHARED: &[(&str, &str)] = &[
     ("store.ask.amount", "Amount"),
     ("store.ask.field", "Field"),
     ("store.setting.mode", "Store"),
-    ("store.setting.mode.about", "During a partition, CP refuses requests without a majority. AP answers and lets copies diverge."),
+    (
+        "store.setting.mode.about",
+        "During a partition, CP refuses requests without a majority. AP answers and lets copies diverge.",
+    ),
     ("store.setting.mode.cp", "CP (consistent)"),
     ("store.setting.mode.ap", "AP (available)"),
     ("store.setting.timeout_us", "Request timeout"),

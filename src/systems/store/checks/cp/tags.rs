@@ -32,7 +32,14 @@ impl Tags {
         }
     }
 
-    pub(super) fn on_served(&mut self, operation: &Operation, tagged: Tagged, event: &Event, world: &World<Store>, falls: &mut Falls) {
+    pub(super) fn on_served(
+        &mut self,
+        operation: &Operation,
+        tagged: Tagged,
+        event: &Event,
+        world: &World<Store>,
+        falls: &mut Falls,
+    ) {
         let (key, read) = (operation.request.key, operation.request.op.is_read());
         check_copies((key, read), (tagged.tag, operation.invoked.1), event, world, falls);
         check_unique(operation.op.client, key, tagged, event, world, falls);
@@ -52,7 +59,13 @@ impl Tags {
 }
 
 /// A replica that no longer serves is in no quorum, so it is never behind.
-fn check_copies((key, read): (u32, bool), (tag, earlier): (Tag, EventId), event: &Event, world: &World<Store>, falls: &mut Falls) {
+fn check_copies(
+    (key, read): (u32, bool),
+    (tag, earlier): (Tag, EventId),
+    event: &Event,
+    world: &World<Store>,
+    falls: &mut Falls,
+) {
     let behind = || replicas(world).filter(|(_, replica)| replica.is_serving() && replica.saved(key).tag < tag).map(|(id, _)| id);
     let (count, of) = (behind().count(), usize::from(world.plan().cluster.servers));
     if of - count < majority(world) {

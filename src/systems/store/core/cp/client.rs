@@ -177,7 +177,11 @@ impl Call {
     fn needs(&self, config: &Config) -> usize {
         let (rules, members) = (config.rules, usize::from(config.replicas));
         let quorum = rules.majority_of(members, self.reachable);
-        if self.request.op.is_read() { rules.replies_to_read(quorum) } else { rules.replies_to_write(self.phase, quorum, members) }
+        if self.request.op.is_read() {
+            rules.replies_to_read(quorum)
+        } else {
+            rules.replies_to_write(self.phase, quorum, members)
+        }
     }
 
     fn begin(&mut self, phase: Phase) {
