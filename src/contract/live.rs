@@ -31,6 +31,9 @@ pub trait System: Deployment + 'static {
     /// Its live checkers.
     type Checks: Checker<Self> + 'static;
 
+    /// Whether a list that a read returns holds concurrent values of a register.
+    const READS_SIBLINGS: bool = false;
+
     /// The static description of the system.
     fn info() -> &'static SystemInfo;
 
@@ -184,7 +187,7 @@ impl<S: System> Live<S> {
     pub fn new(world: World<S>) -> Live<S> {
         let checks = world.deployment().checks(world.plan().cluster);
         let promised = world.deployment().promised_models();
-        let consistency = promised.map(|models| Consistency::new(models, world.plan().cluster.servers));
+        let consistency = promised.map(|models| Consistency::new::<S>(models, world.plan().cluster.servers));
         Live { world, checks, consistency, checking: true, hand: Vec::new() }
     }
 

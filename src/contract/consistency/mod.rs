@@ -59,9 +59,9 @@ pub struct Consistency {
 }
 
 impl Consistency {
-    pub(super) fn new(promised: &'static [Model], first_client: u16) -> Consistency {
+    pub(super) fn new<S: System>(promised: &'static [Model], first_client: u16) -> Consistency {
         Consistency {
-            monitor: Monitor::default(),
+            monitor: Monitor::new(S::READS_SIBLINGS),
             promised,
             first_client,
             moments: Chunked::new(),

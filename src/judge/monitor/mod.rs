@@ -42,9 +42,16 @@ pub struct Monitor {
     standings: [Standing; Model::ALL.len()],
     /// The number of answers when the weaker models were last judged.
     judged: usize,
+    lists_are_siblings: bool,
 }
 
 impl Monitor {
+    /// With `lists_are_siblings`, a list that is read holds concurrent values. No single order explains such a read, and the
+    /// models below sequential consistency are not defined for it: they judge the other operations, and are at best unknown.
+    pub(crate) fn new(lists_are_siblings: bool) -> Monitor {
+        Monitor { lists_are_siblings, ..Monitor::default() }
+    }
+
     /// Records a call at the next moment, and returns the operation's index.
     pub fn invoke(&mut self, client: u32, key: u32, call: Call) -> u32 {
         let (index, data_type) = (self.operations.len() as u32, call.data_type());
@@ -153,10 +160,14 @@ impl Monitor {
         self.judged = count;
         let operations = self.operations.clone();
         let entries = std::cell::LazyCell::new(|| in_sessions(operations.iter()));
+        let has_siblings = |operation: &Operation| matches!(operation.call, Call::ReadList(_));
+        let siblings = self.lists_are_siblings.then(|| operations.iter().position(has_siblings)).flatten();
+        let siblings = siblings.map(|index| Reason::NotReadOrWrite(index as u32));
         let mut implied = false;
         for model in Model::ALL.into_iter().skip(1) {
             let is_due = match self.standing(model) {
                 Standing::Violated(_) | Standing::Unknown(Reason::TooManyOrders { .. }) => false,
+                Standing::Unknown(reason) if Some(*reason) == siblings => true,
                 // These searches are expensive, but a later violation may need none.
                 Standing::Unknown(_) => count > SHORT || count.is_power_of_two(),
                 _ => true,
@@ -164,9 +175,17 @@ impl Monitor {
             if !is_due {
                 continue;
             }
-            let judgment = match implied {
-                true => Judgment::Passes { order: Vec::new() },
-                false => weak::judge(&entries, &[], model, &mut Fuel::new(BUDGET, count / 8)),
+            let fuel = &mut Fuel::new(BUDGET, count / 8);
+            let judgment = match siblings {
+                _ if implied => Judgment::Passes { order: Vec::new() },
+                Some(reason) if model > Model::Sequential => {
+                    let others: Vec<_> = entries.iter().filter(|item| !has_siblings(item.entry.operation)).copied().collect();
+                    match weak::judge(&others, &[], model, fuel) {
+                        Judgment::Passes { .. } => Judgment::Unknown(reason),
+                        judgment => judgment,
+                    }
+                }
+                _ => weak::judge(&entries, &[], model, fuel),
             };
             self.record(model, judgment);
             implied |= model <= Model::Causal && *self.standing(model) == Standing::Passes;

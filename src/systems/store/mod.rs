@@ -118,6 +118,8 @@ impl Deployment for Store {
 impl System for Store {
     type Checks = StoreChecks;
 
+    const READS_SIBLINGS: bool = true;
+
     fn info() -> &'static SystemInfo {
         info()
     }

@@ -1,15 +1,32 @@
 //! Turns a plan's settings into a [`Config`], and refuses those that cannot work.
 
+use super::core::ap::Conflicts;
 use super::core::config::{Config, Mode};
 use super::core::rules::Rules;
 use crate::contract::open::OpenError;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::sim::plan::Plan;
 
-pub(super) const SETTINGS: &[SettingOf<Config>] =
-    &[setting("mode", 0..=1, |config| &mut config.mode), setting("timeout_us", 1_000..=HOUR_US, |config| &mut config.timeout_us)];
+pub(super) const SETTINGS: &[SettingOf<Config>] = &[
+    setting("mode", 0..=1, |config| &mut config.mode),
+    setting("timeout_us", 1_000..=HOUR_US, |config| &mut config.timeout_us),
+    setting("conflicts", 0..=3, |config| &mut config.ap.conflicts),
+    setting("n", 1..=100, |config| &mut config.ap.n),
+    setting("r", 1..=100, |config| &mut config.ap.r),
+    setting("w", 1..=100, |config| &mut config.ap.w),
+    setting("sloppy", 0..=1, |config| &mut config.ap.sloppy),
+    setting("read_repair", 0..=1, |config| &mut config.ap.read_repair),
+    setting("sessions", 0..=1, |config| &mut config.ap.sessions),
+    setting("sync_us", 10_000..=HOUR_US, |config| &mut config.ap.sync_us),
+    setting("max_age_us", 1_000..=HOUR_US, |config| &mut config.ap.max_age_us),
+];
 
-pub(super) const CHOICES: &[(&str, &[&str])] = &[("mode", &["cp", "ap"])];
+pub(super) const CHOICES: &[(&str, &[&str])] =
+    &[("mode", &["cp", "ap"]), ("conflicts", &["siblings", "wall_clock", "hybrid_clock", "crdt"])];
+
+impl OneOf for Conflicts {
+    const ALL: &'static [Conflicts] = &[Conflicts::Siblings, Conflicts::WallClock, Conflicts::HybridClock, Conflicts::Crdt];
+}
 
 impl OneOf for Mode {
     const ALL: &'static [Mode] = &[Mode::Cp, Mode::Ap];

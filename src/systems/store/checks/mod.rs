@@ -26,7 +26,7 @@ pub struct StoreChecks {
 impl StoreChecks {
     pub(super) fn new(config: &Arc<Config>) -> StoreChecks {
         let own = match config.mode {
-            Mode::Ap => Either::Ap(ap::Checks::new(config)),
+            Mode::Ap => Either::Ap(ap::Checks::default()),
             Mode::Cp => Either::Cp(cp::Checks::default()),
         };
         StoreChecks { own, reads: Reads::default() }

@@ -2,11 +2,13 @@
 //!
 //! The page shows these functions as they stand. A mutant is an `if` of its own that returns, and what follows is the right rule.
 
+use super::ap::{Conflicts, Content, Object, Repair, Version};
 use super::cp::{Phase, Tag};
 use super::request::Response;
-use crate::base::{OpId, WriteId};
+use crate::base::{Encoder, OpId, WriteId};
 use crate::contract::core::Outcome;
 use crate::contract::mutants::mutants;
+use std::sync::Arc;
 
 mutants! {
     PercentQuorum, "percent_quorum", "majority_of", "majority-serves", "a quorum is 51 % of the members, rounded up";
@@ -24,6 +26,21 @@ mutants! {
     IgnoresTags, "ignores_tags", "adopts", "tags-grow", "a replica keeps the value that arrives last";
     AckBeforeDisk, "ack_before_disk", "reply_after", "write-on-majority", "a replica replies before the value is on disk";
     RejoinsEmpty, "rejoins_empty", "may_rejoin", "write-on-majority", "a replica that lost its disk serves again";
+    SwallowErrors, "swallow_errors", "unanswered_write", "acknowledged-stored", "a write without an answer counts as done";
+    FirstCopy, "first_copy", "read_may_return", "session-guarantees", "a read returns the first copy, whatever its version";
+    NoRepair, "no_repair", "repairs", "convergence", "nothing repairs a stale copy";
+    NoAntiEntropy, "no_anti_entropy", "repairs", "convergence", "replicas never compare their copies";
+    NoHandoff, "no_handoff", "repairs", "hints-drain", "a stand-in never hands its hints over";
+    HintDroppedEarly, "hint_dropped_early", "may_drop_hint", "acknowledged-stored", "a hint is deleted as soon as it is sent";
+    HashValuesOnly, "hash_values_only", "merkle_leaf", "convergence", "the Merkle tree hashes only values";
+    CounterSum, "counter_sum", "merged", "merge-laws", "merging adds up both copies of a counter";
+    LastArrival, "last_arrival", "survives", "no-lost-writes", "the copy that arrives last wins a conflict";
+    SetUnion, "set_union", "survives", "no-resurrection", "sets merge by plain union";
+    NoTieBreak, "no_tie_break", "last_writer", "convergence", "on equal timestamps, a replica keeps its own version";
+    ServerVectors, "server_vectors", "after_write", "true-conflicts", "a write replaces either all siblings or none";
+    RemoveByValue, "remove_by_value", "removal_marker", "no-lost-writes", "a removal also cancels unseen insertions";
+    PurgeByAge, "purge_by_age", "when_old", "no-resurrection", "old tombstones are purged";
+    PruneByAge, "prune_by_age", "when_old", "true-conflicts", "old entries are pruned from version vectors";
 }
 
 /// CP quorums.
@@ -135,5 +152,137 @@ impl Rules {
             return true;
         }
         disk_complete
+    }
+}
+
+/// AP requests.
+impl Rules {
+    /// A write is done only when W replicas have stored it. Without an answer, its outcome is unknown (see DeCandia et al.
+    /// 2007).
+    pub fn unanswered_write(self) -> Outcome<Response> {
+        if self.has(Mutant::SwallowErrors) {
+            return Outcome::Ok(Response::Done);
+        }
+        Outcome::Unknown
+    }
+
+    /// A read waits for R copies. With session guarantees, they must also reflect every write that the client's session depends
+    /// on (see Terry et al. 1994).
+    pub fn read_may_return(self, copies: usize, r: usize, covers_session: bool) -> bool {
+        if self.has(Mutant::FirstCopy) {
+            return true;
+        }
+        copies >= r && covers_session
+    }
+}
+
+/// AP repair.
+impl Rules {
+    /// Reads repair the keys that they touch, and stand-ins hand over their hints. Anti-entropy finds all remaining differences
+    /// (see DeCandia et al. 2007).
+    pub fn repairs(self, by: Repair) -> bool {
+        if self.has(Mutant::NoRepair) {
+            return false;
+        }
+        if self.has(Mutant::NoAntiEntropy) {
+            return by != Repair::AntiEntropy;
+        }
+        if self.has(Mutant::NoHandoff) {
+            return by != Repair::Handoff;
+        }
+        true
+    }
+
+    /// A hint may be a write's only copy, so a stand-in keeps it until the home replica has acknowledged it (see DeCandia et
+    /// al. 2007).
+    pub fn may_drop_hint(self, acknowledged: bool) -> bool {
+        if self.has(Mutant::HintDroppedEarly) {
+            return true;
+        }
+        acknowledged
+    }
+
+    /// Anti-entropy skips branches with equal hashes, so a hash must cover the key and its versions as well as the values (see
+    /// DeCandia et al. 2007).
+    pub fn merkle_leaf(self, key: u32, object: &Object, hashed: &mut Encoder) {
+        if self.has(Mutant::HashValuesOnly) {
+            return hashed.list(object.versions.iter().map(|version| &version.content));
+        }
+        hashed.u32(key);
+        hashed.put(object);
+    }
+}
+
+/// AP conflicts.
+impl Rules {
+    /// Merging keeps the surviving versions unchanged, such as each replica's latest share of a counter. Merging twice
+    /// therefore changes nothing (see Shapiro et al. 2011).
+    pub fn merged(self, conflicts: Conflicts, ours: &Arc<Object>, theirs: &Arc<Object>) -> Arc<Object> {
+        let winner = conflicts.by_clock().then(|| self.last_writer(ours, theirs)).flatten();
+        let keeps =
+            |version: &Version| winner.as_ref().map_or_else(|| self.survives(version, ours, theirs), |last| last == version);
+        if self.has(Mutant::CounterSum) {
+            return Arc::new(Object::join(ours, theirs, keeps).with_shares_added(ours, theirs));
+        }
+        Object::join(ours, theirs, keeps)
+    }
+
+    /// A version survives a merge unless one of the copies has seen and replaced it (see Preguiça et al. 2012).
+    pub fn survives(self, version: &Version, ours: &Object, theirs: &Object) -> bool {
+        let replaced = ours.has_replaced(version) || theirs.has_replaced(version);
+        if self.has(Mutant::LastArrival) {
+            return if ours.seen.includes(&theirs.seen) { ours.has(version.dot) } else { theirs.has(version.dot) };
+        }
+        if self.has(Mutant::SetUnion) {
+            return !replaced || !version.elements().is_empty();
+        }
+        !replaced
+    }
+
+    /// The latest timestamp wins. The coordinator's id breaks a tie, so all replicas choose the same version (see Shapiro et
+    /// al. 2011).
+    pub fn last_writer(self, ours: &Object, theirs: &Object) -> Option<Version> {
+        let versions = theirs.versions.iter().chain(&ours.versions);
+        if self.has(Mutant::NoTieBreak) {
+            return versions.max_by_key(|version| version.stamp).cloned();
+        }
+        versions.max_by_key(|version| (version.stamp, version.dot)).cloned()
+    }
+
+    /// Each sibling has a dot, so a write replaces exactly the siblings that its client knew. One vector for the whole key
+    /// cannot tell them apart (see Preguiça et al. 2012).
+    pub fn after_write(self, before: &Arc<Object>, known: &Object, intended: Arc<Object>) -> Arc<Object> {
+        if self.has(Mutant::ServerVectors) {
+            let is_stale = !known.seen.includes(&before.seen);
+            return Object::join(before, &intended, |version| intended.has(version.dot) || (is_stale && version.is_register()));
+        }
+        intended
+    }
+
+    /// A removal drops the insertions that it has seen and leaves no marker, so a concurrent insertion survives (see Shapiro et
+    /// al. 2011).
+    pub fn removal_marker(self, element: u64) -> Option<Content> {
+        if self.has(Mutant::RemoveByValue) {
+            return Some(Content::Banned(element));
+        }
+        None
+    }
+
+    /// Age does not prove that every replica has seen a write, so tombstones and vector entries stay (see Shapiro et al. 2011).
+    pub fn when_old(self, object: Arc<Object>) -> Arc<Object> {
+        if self.has(Mutant::PurgeByAge) {
+            return if object.is_deleted() { Arc::default() } else { object };
+        }
+        if self.has(Mutant::PruneByAge) {
+            return Arc::new(Arc::unwrap_or_clone(object).pruned());
+        }
+        object
+    }
+}
+
+impl Rules {
+    /// Whether replicas must scan their keys for [`Rules::when_old`].
+    pub(super) fn forgets_by_age(self) -> bool {
+        self.mutants().any(|mutant| mutant.info().rule == "when_old")
     }
 }

@@ -1,0 +1,46 @@
+//! Every acknowledged write is reflected in some copy or hint.
+
+use super::{Falls, P, Step, notes, replicas};
+use crate::base::{Encode, Encoder, Note};
+use crate::systems::store::core::ap::{Actor, Dot, Vector};
+use std::collections::BTreeMap;
+
+/// The acknowledged writes, by key.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Durability(BTreeMap<u32, Vector<Actor>>);
+
+impl Durability {
+    /// The dot is missing if the client reported success without an answer.
+    pub(super) fn acknowledged(&mut self, step: Step<'_>, key: u32, dot: Option<Dot>, falls: &mut Falls) {
+        let Some(dot) = dot else {
+            let note = Note::new(&notes::STORED_UNCONFIRMED, [step.event.at_us, key.into(), step.node.0.into()]);
+            return falls.at(P::Stored, step.event, note, &[], &[step.node]);
+        };
+        self.0.entry(key).or_default().raise(dot.actor, dot.n);
+        self.check(step, key, falls);
+    }
+
+    pub(super) fn check(&self, step: Step<'_>, key: u32, falls: &mut Falls) {
+        let is_stored = |dot| replicas(step.world).any(|(_, replica)| replica.copies(key).any(|copy| copy.seen.covers(dot)));
+        if self.0.get(&key).is_some_and(|writes| writes.iter().any(|(actor, n)| !is_stored(Dot { actor, n }))) {
+            falls.at(
+                P::Stored,
+                step.event,
+                Note::new(&notes::STORED_VIOLATED, [step.event.at_us, key.into()]),
+                &[],
+                &[step.node],
+            );
+        }
+    }
+
+    pub(super) fn check_all(&self, step: Step<'_>, falls: &mut Falls) {
+        self.0.keys().for_each(|key| self.check(step, *key, falls));
+    }
+}
+
+impl Encode for Durability {
+    fn encode(&self, to: &mut Encoder) {
+        to.list(self.0.keys());
+        to.list(self.0.values());
+    }
+}

@@ -1,0 +1,154 @@
+//! The AP store's checks.
+
+mod convergence;
+mod durability;
+pub mod notes;
+mod sessions;
+mod versions;
+
+use crate::base::{Encoder, NodeId};
+use crate::contract::checker::Checker;
+use crate::contract::core::Outcome;
+use crate::contract::fall::properties;
+use crate::contract::verdict::Verdict;
+use crate::sim::World;
+use crate::sim::trace::{Event, EventKind};
+use crate::systems::store::Store;
+use crate::systems::store::core::ap::{Cause, Client, Node, Replica, Timer};
+
+properties! {
+    "store";
+    Stored, "acknowledged-stored", STORED_HOLDS, STORED_UNKNOWN;
+    Convergence, "convergence", CONVERGENCE_HOLDS, CONVERGENCE_UNKNOWN;
+    NoLoss, "no-lost-writes", NO_LOSS_HOLDS, NO_LOSS_UNKNOWN;
+    TrueConflicts, "true-conflicts", TRUE_CONFLICTS_HOLDS, TRUE_CONFLICTS_UNKNOWN;
+    Hints, "hints-drain", HINTS_HOLDS, HINTS_UNKNOWN;
+    Laws, "merge-laws", LAWS_HOLDS, LAWS_UNKNOWN;
+    NoResurrection, "no-resurrection", NO_RESURRECTION_HOLDS, NO_RESURRECTION_UNKNOWN;
+    Sessions, "session-guarantees", SESSIONS_HOLDS, SESSIONS_UNKNOWN;
+}
+
+/// The live checks of the AP store.
+#[derive(Clone, Debug, Default)]
+pub struct Checks {
+    /// The number of events checked.
+    seen: u64,
+    /// The number of returns read from the history.
+    returns: usize,
+    durability: durability::Durability,
+    quiet: convergence::Quiet,
+    versions: versions::Versions,
+    sessions: sessions::Sessions,
+    falls: Falls,
+}
+
+/// An event, the node at which it happened, and the world after it.
+#[derive(Clone, Copy)]
+struct Step<'a> {
+    event: &'a Event,
+    node: NodeId,
+    world: &'a World<Store>,
+}
+
+fn replica(world: &World<Store>, node: NodeId) -> Option<&Replica> {
+    world.core(node).ap()?.replica()
+}
+
+/// Includes crashed replicas, in their last state.
+fn replicas(world: &World<Store>) -> impl Iterator<Item = (NodeId, &Replica)> {
+    (0..world.deployment().config().replicas).map(NodeId).filter_map(|node| Some((node, replica(world, node)?)))
+}
+
+impl Checks {
+    /// The writes that met a concurrent write, and became its sibling or were discarded.
+    pub fn conflicts(&self) -> u64 {
+        self.versions.conflicts
+    }
+
+    fn at_replica(&mut self, step: Step<'_>, replica: &Replica) {
+        for change in replica.changes() {
+            self.versions.changed(step, change, &mut self.falls);
+            match change.cause {
+                Cause::Write { op, dot, .. } => {
+                    self.quiet.disturb();
+                    self.sessions.written(op, change.key, dot);
+                }
+                Cause::Cleanup if change.hint_for.is_some() => self.durability.check(step, change.key, &mut self.falls),
+                _ => {}
+            }
+        }
+        if step.event.kind == EventKind::Started {
+            self.versions.restarted(step.node, replica);
+            self.durability.check_all(step, &mut self.falls);
+        } else if step.event.kind == EventKind::TimerFired && step.event.sub == Timer::Sync as u8 {
+            self.quiet.round(step, &mut self.falls);
+        }
+    }
+
+    fn at_client(&mut self, step: Step<'_>, client: &Client) {
+        let history = step.world.history();
+        match (step.event.kind, history.operations().last()) {
+            (EventKind::Started, _) => self.sessions.restarted(step.node),
+            (EventKind::Invoked, Some(operation)) if step.world.deployment().config().ap.sessions => {
+                self.sessions.invoked(operation.op)
+            }
+            _ => {}
+        }
+        for &place in history.returns().iter_from(std::mem::replace(&mut self.returns, history.returns().len())) {
+            let operation = &history.operations()[place as usize];
+            let served = matches!(operation.returned, Some((_, _, Outcome::Ok(_))));
+            let (key, answer) = (operation.request.key, client.last_answer().filter(|_| served));
+            self.sessions.returned(step, operation.op, key, answer, &mut self.falls);
+            if served && !operation.request.op.is_read() {
+                self.durability.acknowledged(step, key, answer.and_then(|(_, dot)| *dot), &mut self.falls);
+            }
+        }
+    }
+}
+
+impl Checker<Store> for Checks {
+    fn step(&mut self, event: &Event, world: &World<Store>) {
+        use EventKind::{Acted, Delivered, Invoked, Lost, Resumed, Started, TimerFired};
+        self.seen += 1;
+        // After unchecked events, the record of writes has gaps and would cause false alarms.
+        if self.seen != world.kernel().executed() {
+            return;
+        }
+        if matches!(event.kind, Started | Resumed | Lost | Acted) {
+            self.quiet.disturb();
+        }
+        if matches!(event.kind, Started | Delivered | TimerFired | Invoked) {
+            let step = Step { event, node: event.id.place().node(), world };
+            match world.core(step.node).ap() {
+                Some(Node::Replica(replica)) => self.at_replica(step, replica),
+                Some(Node::Client(client)) => self.at_client(step, client),
+                None => {}
+            }
+        }
+    }
+
+    fn verdicts(&self, world: &World<Store>) -> Vec<Verdict> {
+        let config = &world.deployment().config().ap;
+        let verdicts = self.falls.verdicts(&TABLE, world.kernel().executed() - self.seen);
+        let shown = verdicts.filter_map(|verdict| match verdict.property {
+            "convergence" => Some(verdict.open_because(convergence::copies_pending(world))),
+            "hints-drain" => Some(verdict.open_because(convergence::hints_pending(world))),
+            "no-lost-writes" | "true-conflicts" | "merge-laws" if config.conflicts.by_clock() => None,
+            "session-guarantees" if !config.sessions => None,
+            _ => Some(verdict),
+        });
+        shown.collect()
+    }
+
+    fn fallen(&self) -> u32 {
+        self.falls.count()
+    }
+
+    fn encode_state(&self, _: &World<Store>, to: &mut Encoder) {
+        self.falls.encode(to);
+        to.put(&self.durability);
+        to.put(&self.quiet);
+        to.put(&self.versions);
+        to.put(&self.sessions);
+    }
+}

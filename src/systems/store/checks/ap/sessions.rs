@@ -1,0 +1,89 @@
+//! The four session guarantees (Terry et al. 1994), decided at every read by version vectors.
+//!
+//! The check keeps its own record of what each client has written and read, and ignores the dependencies that nodes exchange.
+
+use super::{Falls, P, Step, notes};
+use crate::base::{Chunked, Encode, Encoder, NodeId, Note, OpId};
+use crate::systems::store::core::ap::{Actor, Dependencies, Dot, Object};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Sessions {
+    clients: BTreeMap<NodeId, Arc<Session>>,
+    /// The session at the call of each open request.
+    open: BTreeMap<OpId, Arc<Session>>,
+    /// The session at the call of each write, by key, actor and dot. Like the history, it grows by one entry a write.
+    writers: BTreeMap<(u32, Actor), Chunked<Option<Arc<Session>>>>,
+}
+
+/// The writes that a client's reads must reflect.
+#[derive(Clone, Debug, Default)]
+struct Session {
+    written: Dependencies,
+    read: Dependencies,
+    /// What the writers of the versions that it read had written or read before.
+    inherited: Dependencies,
+}
+
+impl Sessions {
+    pub(super) fn restarted(&mut self, client: NodeId) {
+        self.clients.remove(&client);
+    }
+
+    pub(super) fn invoked(&mut self, op: OpId) {
+        self.open.insert(op, self.clients.entry(op.client).or_default().clone());
+    }
+
+    pub(super) fn written(&mut self, op: OpId, key: u32, dot: Dot) {
+        if self.clients.is_empty() && self.writers.is_empty() {
+            return;
+        }
+        let writes = self.writers.entry((key, dot.actor)).or_default();
+        // A dot is used again if a crash lost its write before any other node saw it.
+        writes.truncate(dot.n as usize);
+        while writes.len() < dot.n as usize {
+            writes.push(None);
+        }
+        writes.push(self.open.get(&op).cloned());
+    }
+
+    pub(super) fn returned(
+        &mut self,
+        Step { event, .. }: Step<'_>,
+        op: OpId,
+        key: u32,
+        answer: Option<&(Arc<Object>, Option<Dot>)>,
+        falls: &mut Falls,
+    ) {
+        let (Some(at_call), Some((object, dot))) = (self.open.remove(&op), answer) else { return };
+        let session = Arc::make_mut(self.clients.entry(op.client).or_default());
+        if let Some(dot) = dot {
+            return session.written.raise((key, dot.actor), dot.n);
+        }
+        for (required, kind) in [
+            (&at_call.written, &notes::SESSIONS_OWN_WRITE),
+            (&at_call.read, &notes::SESSIONS_EARLIER_READ),
+            (&at_call.inherited, &notes::SESSIONS_CAUSE),
+        ] {
+            if !object.seen.includes(&required.of_key(key)) {
+                falls.at(P::Sessions, event, Note::new(kind, [event.at_us, key.into(), op.client.0.into()]), &[], &[op.client]);
+            }
+        }
+        session.read.add(key, &object.seen);
+        let dots = object.versions.iter().map(|version| (version.dot.actor, version.dot.n)).chain(object.seen.iter());
+        for writer in dots.filter_map(|(actor, n)| self.writers.get(&(key, actor))?.get(n as usize)?.as_ref()) {
+            session.inherited.join(&writer.written);
+            session.inherited.join(&writer.read);
+        }
+    }
+}
+
+impl Encode for Sessions {
+    fn encode(&self, to: &mut Encoder) {
+        to.list(self.clients.keys());
+        for session in self.clients.values().chain(self.open.values()) {
+            to.list([&session.written, &session.read, &session.inherited].into_iter());
+        }
+    }
+}

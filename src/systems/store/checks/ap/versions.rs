@@ -1,0 +1,153 @@
+//! Compares each change of a copy with what the writers intended.
+
+use super::{Falls, P, Step, notes, replicas};
+use crate::base::{Encode, Encoder, EventId, NodeId, Note};
+use crate::sim::kernel::Process;
+use crate::sim::trace::Event;
+use crate::systems::store::core::ap::{Actor, Cause, Change, Dot, Object, Replica, Vector, Version};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The merge laws are tested on this many merges, and then on one in this many.
+const SAMPLE: u64 = 128;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Versions {
+    /// The writes that no other write has replaced, by key and dot.
+    current: BTreeMap<(u32, Dot), Write>,
+    /// Everything that a replica's copy of a key has reflected since the replica started.
+    reflected: BTreeMap<(NodeId, u32), Vector<Actor>>,
+    merges: u64,
+    pub(super) conflicts: u64,
+}
+
+#[derive(Clone, Debug)]
+struct Write {
+    event: EventId,
+    intended: Arc<Object>,
+    in_conflict: bool,
+}
+
+impl Write {
+    fn earlier_than(&self, event: &Event) -> &[EventId] {
+        if self.event == event.id { &[] } else { std::slice::from_ref(&self.event) }
+    }
+}
+
+impl Versions {
+    pub(super) fn restarted(&mut self, node: NodeId, replica: &Replica) {
+        self.reflected.retain(|(other, _), _| *other != node);
+        self.reflected.extend(replica.objects().map(|(key, object)| ((node, key), object.seen.clone())));
+    }
+
+    pub(super) fn changed(&mut self, step: Step<'_>, change: &Change, falls: &mut Falls) {
+        let incoming = match &change.cause {
+            Cause::Write { dot, intended, .. } => {
+                for replaced in change.before.versions.iter().filter(|version| !intended.has(version.dot)) {
+                    self.current.remove(&(change.key, replaced.dot));
+                }
+                if intended.has(*dot) {
+                    self.current.insert(
+                        (change.key, *dot),
+                        Write { event: step.event.id, intended: intended.clone(), in_conflict: false },
+                    );
+                }
+                intended
+            }
+            Cause::Merge(theirs) => theirs,
+            Cause::Cleanup => return,
+        };
+        self.check_losses(step, change, incoming, falls);
+        if !self.has_false_conflict(step, change, falls) && change.hint_for.is_none() {
+            self.check_returns(step, change, falls);
+        }
+        self.count_siblings(change);
+        if matches!(change.cause, Cause::Merge(_)) && !step.world.deployment().config().ap.conflicts.by_clock() {
+            self.merges += 1;
+            if self.merges < SAMPLE || self.merges.is_multiple_of(SAMPLE) {
+                check_laws(step, change, incoming, falls);
+            }
+        }
+    }
+
+    fn check_losses(&mut self, Step { event, node, world }: Step<'_>, change: &Change, incoming: &Object, falls: &mut Falls) {
+        let Change { key, before, after, .. } = change;
+        for lost in before.versions.iter().chain(&incoming.versions).filter(|version| after.has_replaced(version)) {
+            if let Some(write) = self.current.remove(&(*key, lost.dot))
+                && after.versions.iter().all(|kept| kept.op != lost.op)
+            {
+                self.conflicts += 1;
+                if world.deployment().config().ap.conflicts.by_clock() {
+                    continue;
+                }
+                let note =
+                    Note::new(&notes::NO_LOSS_VIOLATED, [event.at_us, (*key).into(), node.0.into(), lost.op.client.0.into()]);
+                falls.at(P::NoLoss, event, note, write.earlier_than(event), &[node, lost.op.client]);
+            }
+        }
+    }
+
+    fn has_false_conflict(&self, Step { event, node, .. }: Step<'_>, change: &Change, falls: &mut Falls) -> bool {
+        let siblings = change.after.versions.iter().filter(|version| version.is_register());
+        let mut writes = siblings.clone().filter_map(|version| self.current.get(&(change.key, version.dot)));
+        let Some(newer) = writes.find(|write| siblings.clone().any(|other| write.intended.has_replaced(other))) else {
+            return false;
+        };
+        let note = Note::new(&notes::TRUE_CONFLICTS_VIOLATED, [event.at_us, change.key.into(), node.0.into()]);
+        falls.at(P::TrueConflicts, event, note, newer.earlier_than(event), &[node]);
+        true
+    }
+
+    fn check_returns(&mut self, Step { event, node, .. }: Step<'_>, change: &Change, falls: &mut Falls) {
+        let reflected = self.reflected.entry((node, change.key)).or_default();
+        let is_back = |version: &Version| {
+            reflected.covers(version.dot)
+                && !change.before.has(version.dot)
+                && !self.current.contains_key(&(change.key, version.dot))
+        };
+        if change.after.versions.iter().any(is_back) {
+            let note = Note::new(&notes::NO_RESURRECTION_VIOLATED, [event.at_us, change.key.into(), node.0.into()]);
+            falls.at(P::NoResurrection, event, note, &[], &[node]);
+        }
+        reflected.join(&change.after.seen);
+    }
+
+    /// Counts every sibling but the oldest, once for all replicas.
+    fn count_siblings(&mut self, Change { key, after, .. }: &Change) {
+        let siblings = after.versions.iter().filter(|version| version.is_register());
+        let Some(oldest) = siblings.clone().min_by_key(|version| version.stamp) else { return };
+        for version in siblings.filter(|version| version.content != oldest.content) {
+            if let Some(write) = self.current.get_mut(&(*key, version.dot)) {
+                self.conflicts += u64::from(!std::mem::replace(&mut write.in_conflict, true));
+            }
+        }
+    }
+}
+
+/// Tests the two merged copies, with another replica's copy as the third.
+fn check_laws(Step { event, node, world }: Step<'_>, change: &Change, b: &Arc<Object>, falls: &mut Falls) {
+    let (config, a) = (world.deployment().config(), &change.before);
+    let merge = |a: &Arc<Object>, b: &Arc<Object>| config.rules.merged(config.ap.conflicts, a, b);
+    let others = replicas(world).filter(|(other, _)| *other != node && world.process(*other) == Process::Running);
+    let c = others.flat_map(|(_, replica)| replica.copies(change.key)).find(|c| *c != a && *c != b).unwrap_or(a);
+    let kind = if merge(a, a) != *a {
+        &notes::LAWS_REPEATED
+    } else if merge(a, b) != merge(b, a) || merge(&merge(a, b), c) != merge(a, &merge(b, c)) {
+        &notes::LAWS_ORDER
+    } else {
+        return;
+    };
+    falls.at(P::Laws, event, Note::new(kind, [event.at_us, change.key.into(), node.0.into()]), &[], &[node]);
+}
+
+impl Encode for Versions {
+    fn encode(&self, to: &mut Encoder) {
+        to.len(self.current.len());
+        for ((key, dot), write) in &self.current {
+            to.u32(*key);
+            to.put(dot);
+            to.put(&*write.intended);
+        }
+        to.list(self.reflected.values());
+    }
+}

@@ -1,0 +1,48 @@
+//! The notes of the AP store's nodes. Their sentences are in `words/ap.rs`.
+
+use crate::base::note_kinds;
+
+note_kinds! {
+    /// Coordinates a write.
+    WRITES = "store.ap.writes", Protocol, None, ["key": Key, "client": Node];
+    /// Merges a copy that has news.
+    MERGES = "store.ap.merges", Protocol, Some("merged"), ["key": Key, "from": Node];
+    /// Gains a sibling.
+    CONFLICT = "store.ap.conflict", Story, Some("survives"), ["key": Key, "count": Int] { weighty: true };
+    /// Drops a write that no other write replaced.
+    DISCARDS = "store.ap.discards", Story, Some("last_writer"), ["key": Key, "winner": Node, "loser": Node] { weighty: true };
+    /// Stands in for a home.
+    KEEPS_HINT = "store.ap.keeps-hint", Story, None, ["key": Key, "home": Node];
+    /// Deletes a hint.
+    HANDS_OFF = "store.ap.hands-off", Story, Some("may_drop_hint"), ["key": Key, "home": Node];
+    /// Updates a stale copy after a read.
+    READ_REPAIR = "store.ap.read-repair", Story, Some("repairs"), ["key": Key, "stale": Node];
+    /// Finds different hashes.
+    DIFFERS = "store.ap.differs", Story, Some("merkle_leaf"), ["other": Node];
+    /// Drops an old tombstone.
+    PURGES = "store.ap.purges", Story, Some("when_old"), ["key": Key];
+    /// Drops old vector entries.
+    PRUNES = "store.ap.prunes", Story, Some("when_old"), ["key": Key];
+    /// Has a quorum that is behind the session.
+    WAITS = "store.ap.waits", Story, Some("read_may_return"), ["key": Key, "client": Node];
+    /// Exits on a full disk.
+    CANNOT_WRITE = "store.ap.cannot-write", Story, None, [];
+    /// Changes its coordinator.
+    FAILS_OVER = "store.ap.fails-over", Story, None, ["old": Node, "new": Node];
+    /// A write is done.
+    ACKNOWLEDGED = "store.ap.acknowledged", Story, None, ["key": Key, "from": Node];
+    /// Reads a value or a sum.
+    READS = "store.ap.reads", Story, None, ["key": Key, "from": Node, "value": Signed];
+    /// Reads an empty register.
+    READS_NOTHING = "store.ap.reads-nothing", Story, None, ["key": Key, "from": Node];
+    /// Reads several values.
+    READS_SIBLINGS = "store.ap.reads-siblings", Story, None, ["key": Key, "from": Node, "count": Int] { weighty: true };
+    /// Reads a set or a map.
+    READS_ENTRIES = "store.ap.reads-entries", Story, None, ["key": Key, "from": Node, "count": Int];
+    /// A read times out.
+    READ_FAILS = "store.ap.read-fails", Story, None, ["key": Key];
+    /// A write times out.
+    WRITE_UNKNOWN = "store.ap.write-unknown", Story, Some("unanswered_write"), ["key": Key];
+    /// Reports a timeout as success.
+    ASSUMES_SUCCESS = "store.ap.assumes-success", Story, Some("unanswered_write"), ["key": Key];
+}

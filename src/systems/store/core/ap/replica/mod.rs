@@ -1,0 +1,276 @@
+//! A replica's storage. Every message waits for the disk, so a crash cannot take back a dot that another node has seen.
+
+mod coordinator;
+mod sync;
+
+use super::deadlines::Deadlines;
+use super::merkle::Merkle;
+use super::message::{encode_copy, encode_op};
+use super::vector::{Actor, Dot, Stamp};
+use super::{Body, Message, Node, Object, Record, Ring, StoreConfig, Timer, notes};
+use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
+use crate::contract::core::{Effects, Input, Slot};
+use coordinator::{Applied, PARTS, Round};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// A replica of the AP store.
+#[derive(Clone, Debug)]
+pub struct Replica {
+    me: Actor,
+    config: Arc<StoreConfig>,
+    ring: Ring,
+    now: LocalTime,
+    /// Includes other replicas' keys whose writes it has coordinated, because its next dot must follow its last.
+    objects: BTreeMap<u32, Arc<Object>>,
+    /// By key and home.
+    hints: BTreeMap<(u32, NodeId), Arc<Object>>,
+    merkle: Merkle,
+    /// The latest timestamp it has stored.
+    clock: Stamp,
+    applied: BTreeMap<NodeId, Applied>,
+    rounds: BTreeMap<OpId, Round>,
+    deadlines: Deadlines<OpId>,
+    /// Replicas that missed a deadline, and have sent nothing since.
+    silent: BTreeSet<NodeId>,
+    /// The previous partner in anti-entropy.
+    partner: NodeId,
+    last_write: Option<WriteId>,
+    changes: Vec<Change>,
+}
+
+/// A change to a copy or a hint, for the checks.
+#[derive(Clone, Debug)]
+pub(crate) struct Change {
+    pub(crate) key: u32,
+    pub(crate) hint_for: Option<NodeId>,
+    pub(crate) before: Arc<Object>,
+    pub(crate) after: Arc<Object>,
+    pub(crate) cause: Cause,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Cause {
+    Write { op: OpId, dot: Dot, intended: Arc<Object> },
+    Merge(Arc<Object>),
+    Cleanup,
+}
+
+/// Accessors.
+impl Replica {
+    pub(super) fn new(id: NodeId, config: Arc<StoreConfig>) -> Replica {
+        Replica {
+            me: Actor { node: id, epoch: 0 },
+            ring: Ring::new(&config),
+            deadlines: Deadlines::new(config.timeout_us / u64::from(PARTS)),
+            config,
+            now: LocalTime::default(),
+            objects: BTreeMap::new(),
+            hints: BTreeMap::new(),
+            merkle: Merkle::default(),
+            clock: Stamp::MIN,
+            applied: BTreeMap::new(),
+            rounds: BTreeMap::new(),
+            silent: BTreeSet::new(),
+            partner: id,
+            last_write: None,
+            changes: Vec::new(),
+        }
+    }
+
+    /// Its copies of the keys whose home it is.
+    pub fn objects(&self) -> impl Iterator<Item = (u32, &Object)> {
+        self.objects.iter().filter(|(key, _)| self.is_home(**key)).map(|(key, object)| (*key, &**object))
+    }
+
+    /// One of [`Replica::objects`].
+    pub fn object(&self, key: u32) -> Option<&Object> {
+        self.objects.get(&key).filter(|_| self.is_home(key)).map(|object| &**object)
+    }
+
+    /// The copies that it keeps for other replicas, with their homes and keys.
+    pub fn hints(&self) -> impl Iterator<Item = (NodeId, u32, &Object)> {
+        self.hints.iter().map(|((key, home), object)| (*home, *key, &**object))
+    }
+
+    /// Its copy of a key, or its hints for that key.
+    pub(crate) fn copies(&self, key: u32) -> impl Iterator<Item = &Arc<Object>> {
+        let hints = self.hints.range((key, NodeId(0))..=(key, NodeId(u16::MAX))).map(|(_, object)| object);
+        self.objects.get(&key).filter(|_| self.is_home(key)).into_iter().chain(hints)
+    }
+
+    /// What the latest input changed.
+    pub(crate) fn changes(&self) -> &[Change] {
+        &self.changes
+    }
+
+    fn is_home(&self, key: u32) -> bool {
+        self.ring.is_home(self.me.node, key)
+    }
+
+    fn stored(&self, key: u32, hint_for: Option<NodeId>) -> Arc<Object> {
+        hint_for.map_or_else(|| self.objects.get(&key), |home| self.hints.get(&(key, home))).cloned().unwrap_or_default()
+    }
+
+    fn merged(&self, ours: &Arc<Object>, theirs: &Arc<Object>) -> Arc<Object> {
+        self.config.rules.merged(self.config.ap.conflicts, ours, theirs)
+    }
+
+    fn read(&self, key: u32) -> Arc<Object> {
+        self.copies(key).cloned().reduce(|a, b| self.merged(&a, &b)).unwrap_or_default()
+    }
+}
+
+/// Input handling.
+impl Replica {
+    pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
+        self.now = now;
+        self.changes.clear();
+        match input {
+            Input::Started { disk } => self.start(disk, out),
+            Input::Message { from, message } => self.receive(from, message.0, out),
+            Input::Timer(Timer::Retry) => {
+                self.deadlines.take_due(now.monotonic_us).into_iter().for_each(|op| self.retry(op, out))
+            }
+            Input::Timer(Timer::Sync) => self.sync(out),
+            Input::WriteFailed(_) => return out.exit(Note::new(&notes::CANNOT_WRITE, [])),
+            Input::Request { .. } | Input::Persisted(_) => return,
+        }
+        self.deadlines.arm(now.monotonic_us, |op| self.rounds.contains_key(op), out);
+    }
+
+    fn start(&mut self, disk: Vec<Slot<Record>>, out: &mut Effects<Node>) {
+        let damaged = disk.iter().any(|slot| matches!(slot, Slot::Corrupt));
+        let (mut epoch, mut latest) = (None, BTreeMap::new());
+        for record in disk.into_iter().filter_map(Slot::intact) {
+            epoch = Some(record.epoch);
+            if let Some(op) = record.op {
+                self.applied.entry(op.client).or_default().close_through(op.n);
+            }
+            latest.insert((record.key, record.hint_for), record.object);
+        }
+        self.me.epoch = epoch.filter(|_| !damaged).unwrap_or(self.now.monotonic_us);
+        latest.into_iter().for_each(|((key, hint_for), object)| self.set(key, hint_for, object));
+        self.arm_sync(out);
+    }
+
+    fn receive(&mut self, from: NodeId, body: Body, out: &mut Effects<Node>) {
+        self.silent.remove(&from);
+        match body {
+            Body::Call(call) => self.coordinate(from, &call, out),
+            Body::Fetch { op, key } => self.send(from, Body::Fetched { op, object: self.read(key) }, out),
+            Body::Fetched { op, object } => self.count_reply(op, from, Some(object), out),
+            Body::Replicate { op, key, object, home } => {
+                if home != self.me.node {
+                    self.keep_hint(key, home, object, out);
+                } else if from != home {
+                    self.merge(from, key, object, out);
+                }
+                self.send(from, Body::Replicated { op }, out);
+            }
+            Body::Replicated { op } => self.count_reply(op, from, None, out),
+            Body::Repair { key, object } => self.merge(from, key, object, out),
+            Body::Handoff { key, object } => {
+                self.merge(from, key, object.clone(), out);
+                self.send(from, Body::HandedOff { key, object }, out);
+            }
+            Body::HandedOff { key, object } => self.release_hint(key, from, self.hints.get(&(key, from)) == Some(&object), out),
+            Body::Compare(hashes) => self.compare(from, &hashes, out),
+            Body::Exchange { objects, wanted } => self.exchange(from, objects, &wanted, out),
+            Body::Ping => out.send(from, Message(Body::Pong)),
+            Body::Answer { .. } | Body::Pong => {}
+        }
+    }
+
+    /// A message to itself is handled at once.
+    fn send(&mut self, to: NodeId, body: Body, out: &mut Effects<Node>) {
+        if to == self.me.node {
+            self.receive(to, body, out);
+        } else {
+            out.send_after(to, Message(body), self.last_write);
+        }
+    }
+}
+
+/// Storage.
+impl Replica {
+    fn merge(&mut self, from: NodeId, key: u32, theirs: Arc<Object>, out: &mut Effects<Node>) {
+        let before = self.stored(key, None);
+        let after = self.aged(self.merged(&before, &theirs));
+        if after != before {
+            if from != self.me.node {
+                out.note(Note::new(&notes::MERGES, [key.into(), from.0.into()]));
+            }
+            self.commit(Change { key, hint_for: None, before, after, cause: Cause::Merge(theirs) }, out);
+        }
+    }
+
+    fn keep_hint(&mut self, key: u32, home: NodeId, theirs: Arc<Object>, out: &mut Effects<Node>) {
+        let before = self.stored(key, Some(home));
+        let after = self.merged(&before, &theirs);
+        if after != before {
+            out.note(Note::new(&notes::KEEPS_HINT, [key.into(), home.0.into()]));
+            self.commit(Change { key, hint_for: Some(home), before, after, cause: Cause::Merge(theirs) }, out);
+        }
+    }
+
+    fn aged(&self, object: Arc<Object>) -> Arc<Object> {
+        let is_old = object.latest().wall_us.saturating_add_unsigned(self.config.ap.max_age_us) < self.now.wall_us;
+        if is_old { self.config.rules.when_old(object) } else { object }
+    }
+
+    fn commit(&mut self, change: Change, out: &mut Effects<Node>) {
+        let Change { key, hint_for, ref before, ref after, ref cause } = change;
+        if after.versions.len() > before.versions.len() && after.has_conflict() {
+            out.note(Note::new(&notes::CONFLICT, [key.into(), after.versions.len() as u64]));
+        }
+        if let Cause::Merge(other) | Cause::Write { intended: other, .. } = cause
+            && self.config.ap.conflicts.by_clock()
+            && let ([ours], [theirs]) = (&before.versions[..], &other.versions[..])
+        {
+            let (winner, loser, seen) =
+                if after.has(ours.dot) { (ours, theirs, &before.seen) } else { (theirs, ours, &other.seen) };
+            if !seen.covers(loser.dot) && winner.op != loser.op {
+                out.note(Note::new(&notes::DISCARDS, [key.into(), winner.op.client.0.into(), loser.op.client.0.into()]));
+            }
+        }
+        let op = if let Cause::Write { op, .. } = cause { Some(*op) } else { None };
+        self.last_write = Some(out.persist(Record { key, hint_for, object: after.clone(), epoch: self.me.epoch, op }));
+        self.set(key, hint_for, after.clone());
+        self.changes.push(change);
+    }
+
+    fn set(&mut self, key: u32, hint_for: Option<NodeId>, object: Arc<Object>) {
+        let erased = *object == Object::default();
+        self.clock = self.clock.max(object.latest());
+        if hint_for.is_none() {
+            let mut bytes = Encoder::new();
+            self.config.rules.merkle_leaf(key, &object, &mut bytes);
+            self.merkle.set(self.ring, key, if erased { 0 } else { bytes.fingerprint().0 as u64 });
+        }
+        match (hint_for, erased) {
+            (None, false) => self.objects.insert(key, object),
+            (None, true) => self.objects.remove(&key),
+            (Some(home), false) => self.hints.insert((key, home), object),
+            (Some(home), true) => self.hints.remove(&(key, home)),
+        };
+    }
+}
+
+impl Encode for Replica {
+    fn encode(&self, to: &mut Encoder) {
+        to.u64(self.me.epoch);
+        to.len(self.objects.len());
+        self.objects.iter().for_each(|(key, object)| encode_copy(*key, object, to));
+        to.list(self.hints.keys().map(|(_, home)| home));
+        self.hints().for_each(|(_, key, object)| encode_copy(key, object, to));
+        to.put(&self.clock);
+        to.list(self.applied.keys());
+        to.list(self.applied.values());
+        to.list(self.rounds.values());
+        self.rounds.keys().for_each(|op| encode_op(*op, to));
+        to.put(&self.deadlines);
+        to.list(self.silent.iter());
+        to.put(&self.partner);
+    }
+}

@@ -1,0 +1,78 @@
+//! How the AP store's nodes and messages are shown.
+
+use super::{VALUE, request_text};
+use crate::contract::inspect::{Field, FieldKind, FieldValue, field, int};
+use crate::contract::keys;
+use crate::contract::live::Description;
+use crate::contract::stored::{Item, Stored};
+use crate::systems::store::core::ap::{Body, Content, Message, Node, Object};
+
+const SIBLINGS: &str = "store.field.siblings";
+const HINTS: &str = "store.field.hints";
+const TOMBSTONES: &str = "store.field.tombstones";
+
+pub(super) const FIELDS: &[(&str, FieldKind)] =
+    &[(SIBLINGS, FieldKind::Int), (HINTS, FieldKind::Int), (TOMBSTONES, FieldKind::Int)];
+
+/// A message's description names at most this many keys.
+const KEYS_NAMED: usize = 8;
+
+pub(super) fn fields(node: &Node) -> Vec<Field> {
+    let Some(replica) = node.replica() else { return Vec::new() };
+    let x = replica.object(0);
+    let value = x.and_then(|object| object.contents().iter().map(number).max());
+    vec![
+        field(VALUE, FieldValue::Int(value.unwrap_or(0))),
+        field(SIBLINGS, int(x.map_or(0, |object| object.versions.len() as u64))),
+        field(HINTS, int(replica.hints().count() as u64)),
+        field(TOMBSTONES, int(replica.objects().filter(|(_, object)| object.is_deleted()).count() as u64)),
+    ]
+}
+
+fn number(content: &Content) -> i64 {
+    match content {
+        Content::Value(value) => value.cast_signed(),
+        Content::Sum(sum) => *sum,
+        Content::Set(elements) => elements.len() as i64,
+        Content::Map(fields) => fields.len() as i64,
+        Content::Deleted | Content::Banned(_) => 0,
+    }
+}
+
+/// Hints are drawn as pending.
+pub(super) fn stored(node: &Node) -> Stored {
+    let Some(replica) = node.replica() else { return Stored::default() };
+    let item = |key, object: &Object, pending| Item {
+        pending,
+        deleted: object.is_deleted(),
+        ..Item::new(key, object.texts().into_iter().map(FieldValue::Data))
+    };
+    let hints = replica.hints().map(|(_, key, object)| item(key, object, true));
+    replica.objects().map(|(key, object)| item(key, object, false)).chain(hints).collect()
+}
+
+pub(super) fn describe(Message(body): &Message) -> Description {
+    let text = |object: &Object| {
+        if object.versions.is_empty() || object.is_deleted() { Content::Deleted.to_string() } else { object.texts().join(" | ") }
+    };
+    let copy = |key: u32, object: &Object| format!("{} = {}", keys::name(key), text(object));
+    let carries = match body {
+        Body::Call(call) => Some(request_text(&call.request)),
+        Body::Answer { object, .. } | Body::Fetched { object, .. } => Some(text(object)),
+        Body::Fetch { key, .. } | Body::HandedOff { key, .. } => Some(keys::name(*key)),
+        Body::Replicate { key, object, .. } | Body::Repair { key, object } | Body::Handoff { key, object } => {
+            Some(copy(*key, object))
+        }
+        Body::Exchange { objects, .. } => {
+            let mut copies: Vec<_> = objects.iter().take(KEYS_NAMED).map(|(key, object)| copy(*key, object)).collect();
+            copies.extend((objects.len() > KEYS_NAMED).then(|| "…".to_owned()));
+            (!copies.is_empty()).then(|| copies.join(", "))
+        }
+        Body::Replicated { .. } | Body::Compare(_) | Body::Ping | Body::Pong => None,
+    };
+    Description {
+        faint: matches!(body, Body::Compare(_) | Body::Ping | Body::Pong),
+        fields: carries.map(|text| field("store.field.carries", FieldValue::Data(text))).into_iter().collect(),
+        ..Description::default()
+    }
+}
