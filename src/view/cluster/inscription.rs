@@ -10,7 +10,12 @@ use crate::drawing::words::{self, render::capital};
 
 pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, spot: Spot) {
     let text = |down: f64, content: &str, size: f64| Shape::text(spot.center.by(0.0, down), content, size).filled(role_ink(node));
-    let name = || words::node_name(frame.options.lang, node.id, frame.cluster());
+    // A server's own name, such as R1, replaces S1 if it takes no more room.
+    let name = || {
+        let plain = words::node_name(frame.options.lang, node.id, frame.cluster());
+        let own = frame.names.nodes.given(node.id).filter(|own| !node.client && own.chars().count() <= plain.len());
+        own.map_or(plain, str::to_owned)
+    };
     let epoch = node.epoch.filter(|_| node.status != NodeStatus::NotStarted);
     let letter = if is_down(node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
     if node.client {

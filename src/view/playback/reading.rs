@@ -235,7 +235,7 @@ impl Playback {
                     if run.understands(&operation) {
                         fitting.push(numbers);
                     }
-                    operation.args.push(5);
+                    operation.args.push(1);
                 }
                 let Some((&least, &most)) = fitting.first().zip(fitting.last()) else { continue };
                 operation.args.truncate(least);

@@ -81,7 +81,8 @@ impl Reach {
             let Some((_, flight)) = flights.next() else {
                 let args = [event.at_us, client.0.into(), connected.len() as u64, world.plan().cluster.servers.into()];
                 let note = Note::new(&notes::MAJORITY_VIOLATED, args);
-                return falls.at(P::MajorityServes, event, note, &[operation.invoked.1], &[client]);
+                connected.insert(0, client);
+                return falls.at(P::MajorityServes, event, note, &[operation.invoked.1], &connected);
             };
             let ends = [flight.envelope.from, flight.envelope.to];
             if ends.contains(&client) {
