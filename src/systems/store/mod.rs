@@ -6,6 +6,7 @@ pub mod label;
 mod requests;
 mod setup;
 mod show;
+pub(crate) mod views;
 mod words;
 
 use self::checks::StoreChecks;
@@ -44,7 +45,7 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: words::TEXTS,
-    views: &[],
+    views: &[views::replicas::VIEW],
     controls: Controls::NONE,
     shelf: Shelf { id: "stores", broken_rules: true },
     beside_others: &[],
@@ -200,7 +201,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: setup::CHOICES,
         verbs: Op::VERBS,
-        views: &["cluster", "space-time", "history"],
+        views: &["cluster", "replicas", "space-time", "history"],
         promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },
         notes: NOTES,
         roles: show::ROLES,

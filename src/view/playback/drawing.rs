@@ -46,7 +46,7 @@ impl Playback {
         self.beneath_chips(options, |options| self.history(model).scene(position, options))
     }
 
-    fn look<'a>(&'a self, options: &'a ViewOptions) -> Look<'a> {
+    pub(super) fn look<'a>(&'a self, options: &'a ViewOptions) -> Look<'a> {
         let cursor = self.session.cursor();
         let now_us = cursor.moment.at_us as f64 + f64::from(cursor.fraction_ppm) / 1e6;
         Look { run: self.session.run(), names: self.speech.names, now_us, options }

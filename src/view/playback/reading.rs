@@ -9,6 +9,7 @@ use crate::drawing::words;
 use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
+use crate::systems::store::views::replicas;
 use crate::systems::{Number, entry};
 use crate::timeline::{Before, Mark, MarkShape};
 use crate::view::help::HelpText;
@@ -152,10 +153,13 @@ impl Playback {
         census
     }
 
-    /// Which part of the logs the log view shows.
+    /// Which part of the logs the log view shows. For a store, the visible rows of the Replicas view.
     pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
         let nodes = self.session.run().node_sketches();
         let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
+        if let Some((rows, of)) = replicas::rows(&self.look(options)) {
+            return LogPartRow { first: 1, last: 1, newest: 1, row: rows.start, rows: rows.len(), of };
+        }
         let window = log_window(&nodes, options.log.first, options);
         let newest = log_window(&nodes, None, options);
         let rows = log_rows(&nodes, options);

@@ -2,11 +2,12 @@
 
 mod ap;
 mod cp;
+mod help;
 
 use super::core::join;
 
 /// Keys and templates.
-pub(super) static TEXTS: &[(&str, &str)] = join!(SHARED, cp::TEXTS, ap::TEXTS);
+pub(super) static TEXTS: &[(&str, &str)] = join!(SHARED, cp::TEXTS, ap::TEXTS, help::TEXTS);
 
 const SHARED: &[(&str, &str)] = &[
     ("system.store", "Stores"),
