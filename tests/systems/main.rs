@@ -18,5 +18,6 @@ mod router_map;
 mod rpc;
 mod rpc_callers;
 mod rpc_tiers;
+mod store_ap;
 mod store_cp;
 mod world;

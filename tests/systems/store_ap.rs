@@ -1,0 +1,209 @@
+//! The AP store: convergence and session guarantees under random faults, and each mechanism alone.
+
+use crate::common::{Planned, assert_unknown_after_a_gap, at, field, others, quiet, rough, run, trouble, workload};
+use netsplit::base::NodeId;
+use netsplit::base::draw::{Purpose, Sequence};
+use netsplit::base::time::{MS, SECOND};
+use netsplit::contract::inspect::FieldValue;
+use netsplit::contract::run::Run;
+use netsplit::contract::verdict::Status;
+use netsplit::judge::Model;
+use netsplit::sim::plan::{Action, ClockPlan, Cluster, Cut, Generator, Operation, Plan, PlannedOperation};
+use netsplit::systems::store::core::request::Op;
+
+const R1: NodeId = NodeId(0);
+const R2: NodeId = NodeId(1);
+const C1: NodeId = NodeId(3);
+const C2: NodeId = NodeId(4);
+const NO_SYNC: (&str, i64) = ("sync_us", 60_000_000);
+const GUARANTEES: [Model; 4] = [Model::ReadYourWrites, Model::MonotonicReads, Model::MonotonicWrites, Model::WritesFollowReads];
+
+fn three(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {
+    quiet("store", Cluster { servers: 3, clients: 2 }, &[&[("mode", 1)], settings].concat(), operations)
+}
+
+/// R1 and client 1 are cut off from 50 ms to 2 s.
+fn split(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {
+    let mut plan = three(settings, operations);
+    plan.faults = vec![at(50, Action::Cut(Cut::Islands(vec![vec![R1, C1]]))), at(2_000, Action::Heal(Vec::new()))];
+    plan
+}
+
+fn results(plan: &Plan) -> Vec<String> {
+    let operations = run(plan, 6 * SECOND).operations(20);
+    operations.into_iter().map(|operation| operation.response.unwrap_or(operation.outcome.to_owned())).collect()
+}
+
+/// Five seconds of requests and faults. The seed also picks the cluster, the quorums and the conflict rule.
+fn stormy(seed: u64, sessions: bool, verbs: &[&str]) -> Plan {
+    let pick = |step: u64, count: u64| (seed / step % count) as i64;
+    let settings = [
+        ("conflicts", pick(1, 4)),
+        ("r", 1 + pick(16, 2)),
+        ("w", 1 + pick(8, 2)),
+        ("sloppy", pick(1, 5).min(1)),
+        ("sessions", sessions.into()),
+        ("sync_us", 200_000),
+    ];
+    let mut plan = three(&settings, &[]);
+    (plan.seed, plan.cluster) = (seed, Cluster { servers: 3 + pick(1, 3) as u16, clients: 3 });
+    plan.network.default = rough(pick(4, 2) as u32 * 30_000);
+    let mix: Vec<_> = verbs.iter().map(|verb| (*verb, 1)).collect();
+    plan.workload.generator = Some(Generator { end_us: 5 * SECOND, ..workload(10 * MS, 200 * MS, &mix) });
+    plan.faults = trouble(&plan, 5 * SECOND);
+    plan
+}
+
+/// The same with lagging replicas, and clients that pick a random coordinator for every read and write.
+fn roaming(seed: u64, sessions: bool) -> Plan {
+    let (mut plan, mut draws) = (stormy(seed, sessions, &[]), Sequence::new(seed, Purpose::Workload, 0));
+    plan.workload.generator = None;
+    plan.faults.insert(0, at(1, Action::Cut(Cut::Links(vec![(R1, R2), (R2, NodeId(2)), (NodeId(2), R1)]))));
+    for n in 1..=96 {
+        let (verb, args) = if draws.chance(400_000) { ("put", vec![n]) } else { ("get", Vec::new()) };
+        let key = if draws.chance(500_000) { "x" } else { "y" };
+        let target = Some(NodeId(draws.range(0, u64::from(plan.cluster.servers) - 1) as u16));
+        let operation = Operation { verb: verb.to_owned(), key: key.to_owned(), args, target };
+        plan.workload.operations.push(PlannedOperation {
+            at_us: n * 30 * MS,
+            client: plan.cluster.client(n as u16 % 3),
+            operation,
+        });
+    }
+    plan
+}
+
+#[test]
+fn every_conflict_rule_converges_after_random_faults() {
+    let mut conflicts = [0; 4];
+    for seed in 0..192 {
+        let run = run(&stormy(seed, seed % 7 == 0, if seed < 96 { Op::VERBS } else { &Op::VERBS[..4] }), 14 * SECOND);
+        assert_eq!(others(&*run, Status::Holds), Vec::<String>::new(), "seed {seed}");
+        conflicts[seed as usize % 4] += run.tally().anomalies.expect("stores count them").conflicts;
+    }
+    assert!(conflicts.iter().all(|count| *count > 50), "{conflicts:?}");
+}
+
+#[test]
+fn the_judge_finds_session_anomalies_only_without_the_guarantees() {
+    let violated = |run: &dyn Run| GUARANTEES.map(|model| run.consistency().expect("judged").status(model) == Status::Violated);
+    let mut without = Vec::new();
+    for seed in 0..64 {
+        let [off, on] = [false, true].map(|sessions| run(&roaming(seed, sessions), 6 * SECOND));
+        assert_eq!((violated(&*on), on.fallen()), ([false; 4], 0), "seed {seed}");
+        without.push(violated(&*off));
+    }
+    let counts = [0, 1, 2, 3].map(|model| without.iter().filter(|violated| violated[model]).count());
+    assert!(!counts.contains(&0), "{counts:?}");
+}
+
+#[test]
+fn a_session_that_read_an_effect_also_reads_its_cause() {
+    let mut plan = split(
+        &[("sessions", 1), NO_SYNC],
+        &[(100, C1, "put", &[1]), (3_000, C1, "put", &[2]), (3_100, C2, "get", &[]), (3_200, C2, "get", &[])],
+    );
+    plan.workload.operations[1..3].iter_mut().for_each(|planned| planned.operation.key = "y".to_owned());
+    assert_eq!(results(&plan)[2..], ["2", "1"]);
+    plan.mutants = vec!["first_copy".to_owned()];
+    assert!(run(&plan, 4 * SECOND).verdicts().iter().any(|verdict| verdict.note.kind.key == "store.session-guarantees.cause"));
+}
+
+#[test]
+fn a_counter_counts_acknowledged_additions_once_despite_duplicates_and_restarts() {
+    for seed in (3..96).step_by(4) {
+        let run = run(&stormy(seed, false, &["add"]), 14 * SECOND);
+        let sum = |outcome: &str| -> i64 {
+            let operations = run.operations(1_000).into_iter().filter(|operation| operation.outcome == outcome);
+            operations.filter_map(|operation| operation.request.strip_prefix("add x ")?.parse::<i64>().ok()).sum()
+        };
+        let Some(FieldValue::Int(value)) = field(&*run, R1, "value") else { panic!("R1 has a value") };
+        assert!((sum("ok")..=sum("ok") + sum("unknown")).contains(&value), "seed {seed}");
+    }
+}
+
+#[test]
+fn siblings_are_not_linearizable_but_violate_no_session_guarantee() {
+    let plan = split(
+        &[],
+        &[
+            (100, C1, "put", &[1]),
+            (200, C2, "put", &[2]),
+            (4_000, C1, "get", &[]),
+            (4_100, C2, "resolve", &[3]),
+            (4_200, C1, "get", &[]),
+        ],
+    );
+    assert_eq!(results(&plan)[2..], ["1 | 2", "done", "3"]);
+    let run = run(&plan, 5 * SECOND);
+    let judged = run.consistency().expect("judged");
+    assert_eq!(judged.status(Model::Linearizable), Status::Violated);
+    assert_eq!(GUARANTEES.map(|model| judged.status(model)), [Status::Unknown; 4]);
+    assert_eq!(run.tally().anomalies.map(|anomalies| anomalies.conflicts), Some(1));
+}
+
+#[test]
+fn a_fast_wall_clock_beats_a_later_write_but_a_hybrid_clock_does_not() {
+    for (conflicts, read) in [(1, "1"), (2, "2")] {
+        let mut plan =
+            three(&[("conflicts", conflicts)], &[(100, C1, "put", &[1]), (200, C2, "put", &[2]), (300, C2, "get", &[])]);
+        plan.clocks = vec![ClockPlan { node: R1, wall_offset_us: 500_000, rate_ppm: 0 }];
+        assert_eq!(results(&plan)[2], read);
+    }
+}
+
+#[test]
+fn a_map_merges_by_field_unless_a_clock_decides() {
+    let operations: &[Planned<'_>] = &[
+        (10, C1, "assign", &[1, 5]),
+        (100, C1, "unassign", &[1]),
+        (200, C1, "assign", &[2, 6]),
+        (300, C2, "assign", &[3, 7]),
+        (4_000, C1, "fields", &[]),
+    ];
+    assert_eq!([3, 1].map(|rule| results(&split(&[("conflicts", rule)], operations)).remove(4)), ["2=6, 3=7", "1=5, 3=7"]);
+}
+
+#[test]
+fn a_request_chooses_its_own_quorum() {
+    let plan =
+        split(&[], &[(100, C1, "put", &[1, 2]), (200, C1, "get", &[2]), (300, C1, "get", &[1]), (400, C2, "put", &[2, 2])]);
+    assert_eq!(results(&plan), ["unknown", "fail", "1", "done"]);
+}
+
+#[test]
+fn only_a_sloppy_quorum_counts_a_stand_in() {
+    for (sloppy, result) in [(0, "unknown"), (1, "done")] {
+        assert_eq!(results(&split(&[("n", 2), ("w", 2), ("sloppy", sloppy)], &[(100, C2, "put", &[1])])), [result]);
+    }
+}
+
+#[test]
+fn read_repair_updates_the_stale_copy() {
+    for (repair, second) in [(0, "nothing"), (1, "1")] {
+        let plan = split(
+            &[("read_repair", repair), NO_SYNC],
+            &[(100, C1, "put", &[1]), (3_000, C2, "get", &[]), (3_100, C2, "get", &[])],
+        );
+        assert_eq!(results(&plan)[1..], ["nothing", second]);
+    }
+}
+
+#[test]
+fn a_client_fails_over_to_a_replica_that_answers() {
+    let mut plan = three(&[], &[(100, C1, "put", &[1]), (2_000, C1, "get", &[])]);
+    plan.faults = vec![at(10, Action::Crash(R1)), at(10, Action::Crash(R2))];
+    assert_eq!(results(&plan), ["done", "1"]);
+}
+
+#[test]
+fn a_replica_that_lost_its_disk_reuses_no_dot() {
+    let mut plan = three(&[], &[(10, C1, "add", &[1]), (100, C1, "add", &[2]), (3_000, C2, "sum", &[])]);
+    plan.faults = vec![at(50, Action::Crash(R1)), at(60, Action::Restart { node: R1, empty: true })];
+    assert_eq!(results(&plan)[2], "3");
+}
+
+#[test]
+fn unchecked_events_leave_the_verdicts_unknown() {
+    assert_unknown_after_a_gap(&stormy(0, true, Op::VERBS));
+}
