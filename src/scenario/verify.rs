@@ -2,7 +2,7 @@
 //!
 //! The reader performs each step's action, at the opening moment or as soon as the previous step is done, and nothing else. All
 //! steps, and then the goal, must be reached before the end. Every expectation must be true when it is due. Each mutant must
-//! violate its property, and without mutants only those in `plays_on` may be violated.
+//! violate its property, and without mutants no property may be violated.
 //!
 //! Some mutants break liveness, which no checker covers, or a consistency model, which is violated only if a client sees the harm.
 //! In their scenarios the goal describes the harm itself, and it must not be reached without the mutant.
@@ -62,9 +62,7 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     reader.read();
     let mut checks = reader.reached();
     checks.extend(reader.expected());
-    // Settings alone can violate a property, as when the last write wins. The scenario must then announce it.
-    let announced = if scenario.plan.all_mutants().is_empty() { &lesson.plays_on[..] } else { &[] };
-    checks.extend(properties(&*reader.run, &scenario.plan, announced));
+    checks.extend(properties(&*reader.run, &scenario.plan));
     let plays_on = lesson.plays_on.iter().map(String::as_str).collect::<Vec<_>>();
     checks.extend(falls_of(&reader.run.verdicts(), &plays_on));
     Ok(reader.report(checks))
@@ -79,7 +77,7 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     reader.read();
     let mut checks = reader.expected();
     let info = reader.run.info();
-    checks.extend(properties(&*reader.run, &plan, &[]));
+    checks.extend(properties(&*reader.run, &plan));
     if info.falls_with(&twin.without).iter().all(|property| consistency::model(property).is_some()) {
         checks.push(reader.spared());
     }
@@ -87,13 +85,11 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
 }
 
 /// Checks the properties of each run against its own broken rules.
-fn properties(run: &dyn Run, plan: &Plan, except: &[String]) -> Vec<Check> {
+fn properties(run: &dyn Run, plan: &Plan) -> Vec<Check> {
     let mut checks = Vec::new();
     for &which in plan.runs() {
         let place = if plan.second.is_some() { [" in the first run", " in the second run"][which.index()] } else { "" };
-        let mut verdicts = part(run, which).verdicts();
-        verdicts.retain(|verdict| except.iter().all(|id| id != verdict.property));
-        let found = fallen(&verdicts, &run.info().falls_with(&plan.alone(which).mutants));
+        let found = fallen(&part(run, which).verdicts(), &run.info().falls_with(&plan.alone(which).mutants));
         checks.extend(found.into_iter().map(|check| Check { what: check.what + place, ..check }));
     }
     checks
