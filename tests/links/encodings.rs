@@ -9,6 +9,7 @@ use netsplit::sim::plan::{
     Intervention, MessageAct, Moment, Network, NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector,
     Setting, Workload,
 };
+use netsplit::sim::second::SecondRun;
 use netsplit::systems::raft::core::{Command, Entry, HardState, Message, Record};
 use netsplit::systems::replicated::kv;
 use netsplit::systems::replicated::kv::Key;
@@ -185,7 +186,23 @@ fn plan() -> impl Strategy<Value = Plan> {
         let ((system, seed, servers, clients), settings, mutants, (nodes, pairs)) = what;
         let (network, clocks, disk, workload) = world;
         let cluster = Cluster { servers, clients };
-        Plan { system, seed, cluster, settings, mutants, network, clocks, disk, workload, faults, interventions, nodes, pairs }
+        let second = (seed % 2 == 1).then(|| SecondRun { settings: Vec::clone(&settings), mutants: Vec::clone(&mutants) });
+        Plan {
+            system,
+            seed,
+            cluster,
+            settings,
+            mutants,
+            network,
+            clocks,
+            disk,
+            workload,
+            faults,
+            interventions,
+            nodes,
+            pairs,
+            second,
+        }
     })
 }
 
