@@ -46,7 +46,7 @@ pub static ENTRY: Entry = Entry {
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: words::TEXTS,
     views: &[views::replicas::VIEW],
-    controls: Controls::NONE,
+    controls: Controls { featured: setup::featured, ..Controls::NONE },
     shelf: Shelf { id: "stores", broken_rules: true },
     beside_others: &[],
     template: "store/one-partition",

@@ -54,3 +54,8 @@ pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
     }
     Ok(config)
 }
+
+/// Only the AP store has conflicts to resolve.
+pub(super) fn featured(plan: &Plan) -> &'static [&'static str] {
+    if config(plan).is_ok_and(|config| config.mode == Mode::Ap) { &["conflicts"] } else { &[] }
+}
