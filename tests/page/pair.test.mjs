@@ -80,9 +80,9 @@ test("an action on the second stage reaches both runs, and Details follow that s
   await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
   for (const run of ["CP", "AP"]) await shows(page, run, /^R\d.*crashed/);
   await page.locator("netsplit-views .chip").click();
-  await page.locator("netsplit-properties", { hasText: /convergence/i }).waitFor();
+  await page.locator("netsplit-properties", { hasText: "Copies converge" }).waitFor();
   await button(page.locator("netsplit-panel"), "CP").click();
-  await page.locator("netsplit-properties", { hasText: /linearizab/i, hasNotText: /convergence/i }).waitFor();
+  await page.locator("netsplit-properties", { hasText: /linearizab/i, hasNotText: "Copies converge" }).waitFor();
 });
 
 test("a setting changes one run, and an impossible one is refused with the reason", async (t) => {

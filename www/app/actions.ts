@@ -24,18 +24,31 @@ export class Actions {
   async doStep(n: number) {
     const lab = this.run.need();
     const action = lab.steps()[n]?.action;
-    if (action && !this.hasDone(action)) {
+    if (action && this.isDue(n)) {
+      const before = this.#timesDone(action);
       const { playing } = this.run;
       await this.act(action);
-      if (lab !== this.run.lab || playing || lab.steps()[n]?.done || !this.hasDone(action)) return;
+      if (lab !== this.run.lab || playing || lab.steps()[n]?.done || this.#timesDone(action) === before) return;
     }
     this.time.playUntilStep(n);
   }
 
-  /** Whether the user took this action at or before the cursor. */
-  hasDone(action: Action) {
+  /** Whether a step's action has yet to be taken. Several steps may send the same request. */
+  isDue(n: number) {
+    const actions = this.run
+      .need()
+      .steps()
+      .map(({ action }) => action);
+    const action = actions[n];
+    if (!action) return false;
+    const earlier = typeof action === "object" && "request" in action ? actions.slice(0, n) : [];
+    return this.#timesDone(action) <= earlier.filter((each) => JSON.stringify(each) === JSON.stringify(action)).length;
+  }
+
+  /** How often the user took this action at or before the cursor. */
+  #timesDone(action: Action) {
     const same = JSON.stringify(action);
-    return this.doneUntil(this.run.need().cursor().at_us).some((each) => JSON.stringify(each.action) === same);
+    return this.doneUntil(this.run.need().cursor().at_us).filter((each) => JSON.stringify(each.action) === same).length;
   }
 
   /** The user's actions on this branch up to a time. */

@@ -80,8 +80,7 @@ class Story extends Part {
       steps.push({ done: false, text: t("Watch how it ends"), action: null });
     const done = steps.map((step) => step.done);
     const open = done.indexOf(false);
-    const action = steps[open]?.action;
-    const acts = action && !this.app.actions.hasDone(action);
+    const acts = this.app.actions.isDue(open);
     const focused = this.contains(document.activeElement);
     const pressed = document.activeElement?.matches("[data-key=step]");
     const watched = this.app.run.playing && this.app.time.watched !== null;
