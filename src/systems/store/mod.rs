@@ -1,6 +1,7 @@
 //! Replicated key-value stores. The setting `mode` chooses a CP or an AP store; both have the same replicas, clients and requests.
 
 pub mod checks;
+mod continents;
 pub mod core;
 pub mod label;
 mod requests;
@@ -28,6 +29,7 @@ use crate::contract::settings;
 use crate::contract::stored::Stored;
 use crate::contract::tally::Anomalies;
 use crate::judge::Model;
+use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
@@ -79,6 +81,7 @@ pub const BEHAVIOUR: u32 = 1;
 #[derive(Clone, Debug)]
 pub struct Store {
     config: Arc<Config>,
+    continents: bool,
 }
 
 impl Store {
@@ -107,6 +110,10 @@ impl Deployment for Store {
         (node.0 < self.config.replicas).then(|| format!("R{}", node.0 + 1))
     }
 
+    fn distances(&self) -> Option<Distances> {
+        self.continents.then(|| continents::distances(&self.config))
+    }
+
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
         requests::generate(&self.config, generator, client, n, draws)
     }
@@ -126,7 +133,7 @@ impl System for Store {
     }
 
     fn deploy(plan: &Plan) -> Result<Store, OpenError> {
-        let store = Store { config: Arc::new(setup::config(plan)?) };
+        let store = Store { config: Arc::new(setup::config(plan)?), continents: plan.setting("continents") == Some(1) };
         check_operations(plan, Op::VERBS, |operation| store.parse(operation))?;
         Ok(store)
     }

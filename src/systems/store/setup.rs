@@ -4,12 +4,13 @@ use super::core::ap::Conflicts;
 use super::core::config::{Config, Mode};
 use super::core::rules::Rules;
 use crate::contract::open::OpenError;
-use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
+use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
 use crate::sim::plan::Plan;
 
 pub(super) const SETTINGS: &[SettingOf<Config>] = &[
     setting("mode", 0..=1, |config| &mut config.mode),
     setting("timeout_us", 1_000..=HOUR_US, |config| &mut config.timeout_us),
+    special_setting("continents", 0, 0..=1),
     setting("conflicts", 0..=3, |config| &mut config.ap.conflicts),
     setting("n", 1..=100, |config| &mut config.ap.n),
     setting("r", 1..=100, |config| &mut config.ap.r),

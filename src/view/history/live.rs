@@ -50,11 +50,12 @@ impl<'a> HistoryView<'a> {
         let ranks = (ordered && (!playing || count <= NUMBERED_WHILE_PLAYING)).then(OnceCell::new);
         let implies = |promise: &Model| *promise == model || (*promise <= Model::Causal && *promise < model);
         let promised = consistency.promised().iter().any(implies);
+        let name = || run.label().map_or_else(|| words::name(lang, &format!("system.{system}"), system), |(name, _)| name);
         HistoryView {
             source: Box::new(Live { consistency, names: run.naming(), ranks }),
             model,
             finding,
-            unpromised_by: (!promised).then(|| words::name(lang, &format!("system.{system}"), system)),
+            unpromised_by: (!promised).then(name),
             home: Position::UpTo(u32::MAX),
             lang,
         }

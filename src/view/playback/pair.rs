@@ -165,6 +165,9 @@ impl Playback {
         let text = match row.choices.get(value as usize) {
             Some(choice) => (*choice).to_owned(),
             None if row.name.split('_').any(|part| part == "us") && value >= 0 => words::duration(self.speech.lang, value as u64),
+            None if (setting.min, setting.max) == (0, 1) => {
+                words::word(self.speech.lang, if value == 1 { "yes" } else { "no" }).to_owned()
+            }
             None => value.to_string(),
         };
         format!("{}: {text}", row.label)

@@ -119,6 +119,7 @@ fn draw(look: &Look<'_>) -> Scene {
 fn draw_heading(scene: &mut Scene, look: &Look<'_>, layout: &Layout<'_>, key: &Key, y: f64) {
     let says = if key.agreed { "store.replicas.agree" } else { "store.replicas.differ" };
     let text = words::filled(look.options.lang, says, &[("key", &key.name)]);
+    let text = shortened(&text, LARGE * Text::BOLD, layout.right - layout.left);
     scene.push(Shape::text(Point::new(layout.left + GAP, y), text, LARGE).bold().anchored(Anchor::Start));
     let [from, to] = [layout.left, layout.right].map(|x| Point::new(x, y + layout.row_height / 2.0 - 2.0));
     scene.push(Shape::line(from, to).outlined(Role::Line, 1.0).faded(0.45));
@@ -178,7 +179,7 @@ fn draw_values(scene: &mut Scene, look: &Look<'_>, layout: &Layout<'_>, values: 
         let area = shown.area();
         scene.push(shown);
         if value.deleted {
-            scene.push(Shape::line(Point::new(area.left - 4.0, y), Point::new(area.right() + 4.0, y)).outlined(Role::Ink, 1.5));
+            scene.push(Shape::line(Point::new(area.left - 4.0, y), Point::new(area.right() + 4.0, y)).outlined(Role::Ink, 1.0));
         }
         scene.push(text(area.right(), shortened(&value.about, SMALL, room - area.width), SMALL).filled(Role::Muted));
         x += width + GAP;

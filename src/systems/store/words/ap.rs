@@ -8,7 +8,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.ap.keeps-hint", "{me} stands in for {home} and keeps {key} as a hint."),
     ("store.ap.hands-off", "{me} has sent {key} to {home} and deletes its hint."),
     ("store.ap.read-repair", "The read found a stale copy of {key} on {stale}, so {me} repairs it."),
-    ("store.ap.differs", "The Merkle trees of {me} and {other} differ, so they exchange the affected keys."),
+    ("store.ap.differs", "{me} and {other} compare checksums of their data (Merkle trees) and exchange what differs."),
     ("store.ap.purges", "{me} purges the tombstone of {key} because of its age."),
     ("store.ap.prunes", "{me} prunes old entries from the version vector of {key}."),
     ("store.ap.waits", "{me} waits for a newer copy of {key}, because {client}'s session depends on a missing write."),

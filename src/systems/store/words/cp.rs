@@ -9,7 +9,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.cp.disk-full", "{me} exits because its disk is full."),
     ("store.cp.counts", "{me} counts the reply from {replica}: it has {count} and needs {needs}."),
     ("store.cp.updates", "{me} gives its write of {key} tag {tag} and sends it to all replicas."),
-    ("store.cp.writes-back", "{me} finds different copies of {key} and writes the newest (tag {tag}) back first."),
+    ("store.cp.writes-back", "{me} finds different copies of {key} and writes the newest (version {tag}) back first."),
     ("store.cp.starts-over", "{me} retries its write of {key} from the start, with a new tag."),
     ("store.cp.written", "{me} has written {key}: {count} of {of} replicas acknowledged."),
     ("store.cp.reads", "{me} reads {key} = {value} after hearing from {count} of {of} replicas."),

@@ -33,6 +33,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
         "PACELC: In a partition, a store trades availability against consistency; else, latency against consistency.",
     ),
     ("glossary.store.quorum", "Quorum (N, R, W): Of the N replicas of a key, a read waits for R and a write for W."),
+    ("glossary.store.tag", "Tag: The version of a value in the CP store, made of a counter and the writer."),
     (
         "glossary.store.sloppy",
         "Sloppy quorum: Other servers stand in for unreachable replicas, keep their writes as hints, and hand them over later.",

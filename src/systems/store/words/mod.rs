@@ -29,6 +29,11 @@ const SHARED: &[(&str, &str)] = &[
     ),
     ("store.setting.mode.cp", "CP (consistent)"),
     ("store.setting.mode.ap", "AP (available)"),
+    ("store.setting.continents", "Three continents"),
+    (
+        "store.setting.continents.about",
+        "Spreads replicas and clients over Virginia, Ireland and Tokyo, with delays measured by CloudPing (April 2022).",
+    ),
     ("store.setting.timeout_us", "Request timeout"),
     ("store.setting.timeout_us.about", "How long a client waits before it gives up on a request."),
     ("refused.n-above-replicas", "N must not exceed the number of replicas: each copy needs its own."),
