@@ -4,5 +4,6 @@
 
 mod history;
 mod pictures;
+mod replicas;
 mod space_time;
 mod stage;

@@ -39,7 +39,7 @@ fn cluster(run: &Playback, options: &ViewOptions) -> Scene {
 /// Left, top, right and bottom.
 type Edges = (f64, f64, f64, f64);
 
-fn texts(scene: &Scene) -> Vec<(&str, Edges)> {
+pub(super) fn texts(scene: &Scene) -> Vec<(&str, Edges)> {
     let texts = scene.shapes.iter().filter_map(|shape| match &shape.form {
         Form::Text(text) => Some((text.content.as_str(), shape.bounds())),
         _ => None,

@@ -1,0 +1,74 @@
+//! The Replicas view of both stores.
+
+use super::pictures::golden;
+use super::stage::{run, texts};
+use netsplit::base::NodeId;
+use netsplit::drawing::layout::{LogPart, ViewOptions};
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::Scene;
+use netsplit::drawing::words::Lang;
+use netsplit::scenario::library;
+use netsplit::sim::plan::{Action, PlannedAction};
+use netsplit::timeline::Session;
+use netsplit::view::playback::{Goals, Playback};
+
+/// A scenario's first run at a time, after the actions of its first steps, one per second.
+fn after(id: &str, steps: usize, at_ms: u64) -> Playback {
+    let compiled = library::compiled(id).expect("the scenario exists").expect("it compiles");
+    let (mut plan, lesson) = (compiled.plan.alone(netsplit::base::Which::First), compiled.lesson);
+    let run = netsplit::systems::open(&plan).expect("it opens");
+    for step in 0..steps {
+        let action = lesson.action(step, &*run).expect("an action").expect("it compiles");
+        plan.faults.push(PlannedAction { at_us: lesson.start_us + step as u64 * 1_000_000, action });
+    }
+    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
+    session.seek_time(at_ms * 1_000);
+    Playback::new(session, Lang::En, Goals::default(), 1.0)
+}
+
+fn table(run: &Playback, options: &ViewOptions) -> Scene {
+    run.scene("replicas", options).expect("there is such a view")
+}
+
+#[test]
+fn versions_siblings_tombstones_and_hints_are_drawn_and_read_out() {
+    for (name, run, node, said) in [
+        ("tags", after("store/one-partition", 4, 4_900), 1, "R2: x = 3 (version 2 by client 2)."),
+        ("stamps", after("store/conflict-rule", 0, 900), 0, "R1: x = 2 (1.240 s on R1's clock)."),
+        ("siblings", after("store/sibling-explosion", 0, 600), 0, "R1: x = 1 (sibling, R1 #1); x = 2 (sibling, R1 #2)."),
+        ("tombstones", after("store/zombie-delete", 0, 1_000), 0, "R1: x = tombstone (R1 #2)."),
+        ("hints", after("store/sloppy-quorum", 1, 1_500), 3, "R4: x = 2 (hint for R2, R1 #2)."),
+    ] {
+        let scene = table(&run, &ViewOptions::sized(360.0, 280.0));
+        let theme = if name == "hints" { Theme::Dark } else { Theme::Light };
+        golden(&format!("replicas-{name}-360"), &scene, theme);
+        assert_eq!(scene.find(&format!("node:{node}")).and_then(|shape| shape.label.as_deref()), Some(said));
+    }
+}
+
+#[test]
+fn scrolling_reaches_the_last_row() {
+    let run = after("store/sibling-explosion", 0, 3_000);
+    let from = |row| ViewOptions { log: LogPart { first: None, row }, ..ViewOptions::sized(360.0, 180.0) };
+    let part = run.log_part(&from(usize::MAX));
+    assert!(part.row > 0 && part.row + part.rows == part.of, "{part:?}");
+    assert!(table(&run, &from(0)).find("node:2").is_none());
+    assert!(table(&run, &from(part.row)).find("node:2").is_some());
+}
+
+#[test]
+fn no_text_overlaps_another_or_leaves_the_table() {
+    for id in ["store/sibling-explosion", "store/zombie-delete", "store/not-causal"] {
+        let run = run(id, 2_000, &[Action::Pause(NodeId(1))]);
+        for (width, lang) in [1140.0, 360.0, 288.0].into_iter().flat_map(|width| Lang::ALL.map(|lang| (width, lang))) {
+            let scene = table(&run, &ViewOptions { lang, ..ViewOptions::sized(width, 200.0) });
+            let texts = texts(&scene);
+            for (n, (text, a)) in texts.iter().enumerate() {
+                assert!(a.0 >= 0.0 && a.1 >= 0.0 && a.2 <= width && a.3 <= 200.0, "{id}, {width}: {text} is cut off");
+                for (other, b) in &texts[..n] {
+                    assert!(a.0 >= b.2 || b.0 >= a.2 || a.1 >= b.3 || b.1 >= a.3, "{id}, {width}: {text} overlaps {other}");
+                }
+            }
+        }
+    }
+}
