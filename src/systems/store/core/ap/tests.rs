@@ -11,7 +11,7 @@ use crate::systems::store::core::rules::Rules;
 fn states(seed: u64, conflicts: Conflicts, verbs: &[&str]) -> (Vec<Arc<Object>>, Vec<Op>) {
     let mut draws = Sequence::new(seed, Purpose::Workload, 0);
     let mut copies: [Arc<Object>; 3] = Default::default();
-    let (mut states, mut ops) = (vec![Arc::default()], Vec::new());
+    let (mut states, mut ops) = (vec![copies[0].clone()], Vec::new());
     for n in 0..24 {
         let node = NodeId(draws.range(0, 2) as u16);
         let before = copies[node.index()].clone();
