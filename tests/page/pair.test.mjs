@@ -64,7 +64,7 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   assert.equal((await plan(page)).interventions.length, 7);
 
   await page.getByRole("link", { name: /^Next:/ }).click();
-  await shows(page, "CP", /^Tokyo/);
+  await page.getByRole("heading", { name: /^Nothing fails/ }).waitFor();
   await steps(page, 3);
   const [cp, ap] = await Promise.all(
     ["CP", "AP"].map(async (run) => parseFloat(await figure(page, run, "median").textContent())),
@@ -96,7 +96,7 @@ test("a setting changes one run, and an impossible one is refused with the reaso
     await page.keyboard.press("Enter");
   };
   await setR("4");
-  await page.locator(".setting-refused", { hasText: /\b3\b/ }).waitFor();
+  await page.locator(".setting-refused", { hasText: "R must not exceed N" }).waitFor();
   await setR("3");
   await page.locator("netsplit-titles [data-focus]", { hasText: "Reads need 3 of 3" }).waitFor();
   assert.deepEqual((await plan(page)).settings, before.settings);
@@ -125,6 +125,16 @@ test("a phone switches between the runs", async (t) => {
   await shows(page, "AP", /^R1.*x = 2/);
   assert.equal(await page.locator("netsplit-stage").count(), 1);
   assert.deepEqual(await misplaced(page, { touch: true }), []);
+});
+
+test("a wide embed has two stages of the same size", async (t) => {
+  const { page } = await lab.visit(t, { path: `embed.html${pair.path}`, size: { width: 820, height: 500 }, started: false });
+  await button(page, "Play").click();
+  await shows(page, "AP", /^R1/);
+  const [first, second] = await page
+    .locator("netsplit-stage")
+    .evaluateAll((all) => all.map((each) => [each.clientWidth, each.clientHeight]));
+  assert.deepEqual(first, second);
 });
 
 test("a saved picture has both runs, a single store keeps its table, and other systems have none", async (t) => {
