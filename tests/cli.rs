@@ -344,3 +344,16 @@ fn two_executions_are_compared_and_the_first_difference_is_named() {
     assert!(String::from_utf8(drawn.stdout).unwrap().contains(">First difference<"));
     unusable(&["diff", "--from", "shiviz", "-b", "three", &both], "unknown execution `three`", "choose from: one, two");
 }
+
+#[test]
+fn the_stage_tells_stale_refused_and_unknown_results_apart() {
+    for (scenario, result) in [
+        ("store/no-read-quorum", "get x: returned 1, stale"),
+        ("store/lost-increment", "get x: returned 1 ("),
+        ("store/percent-quorum", "put x 1: refused"),
+        ("store/waits-for-all", "put x 1: outcome unknown"),
+    ] {
+        let picture = String::from_utf8(netsplit(&["svg", scenario, "--at", "2s"]).stdout).expect("UTF-8");
+        assert!(picture.contains(result) && picture.contains(">R1<"), "{scenario}");
+    }
+}
