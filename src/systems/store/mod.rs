@@ -95,6 +95,12 @@ impl Store {
     }
 }
 
+impl checks::AnyStore for Store {
+    fn config(&self) -> &Config {
+        &self.config
+    }
+}
+
 impl Deployment for Store {
     type Node = Node;
 

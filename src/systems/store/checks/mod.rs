@@ -5,16 +5,21 @@ pub mod cp;
 pub mod reads;
 mod stale;
 
-use super::Store;
 use super::core::config::{Config, Mode};
-use super::core::node::Either;
+use super::core::node::{Either, Node};
 use crate::base::Encoder;
 use crate::contract::checker::Checker;
 use crate::contract::verdict::Verdict;
-use crate::sim::World;
 use crate::sim::trace::Event;
+use crate::sim::{Deployment, World};
 use reads::Reads;
 use std::sync::Arc;
+
+/// What the checks need of a deployment.
+pub trait AnyStore: Deployment<Node = Node> {
+    /// Its members and settings.
+    fn config(&self) -> &Config;
+}
 
 /// A run has only the verdicts of its own store.
 #[derive(Clone, Debug)]
@@ -43,8 +48,8 @@ impl StoreChecks {
     }
 }
 
-impl Checker<Store> for StoreChecks {
-    fn step(&mut self, event: &Event, world: &World<Store>) {
+impl<D: AnyStore> Checker<D> for StoreChecks {
+    fn step(&mut self, event: &Event, world: &World<D>) {
         self.reads.follow(world.history());
         match &mut self.own {
             Either::Ap(checks) => checks.step(event, world),
@@ -52,7 +57,7 @@ impl Checker<Store> for StoreChecks {
         }
     }
 
-    fn verdicts(&self, world: &World<Store>) -> Vec<Verdict> {
+    fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         match &self.own {
             Either::Ap(checks) => checks.verdicts(world),
             Either::Cp(checks) => checks.verdicts(world),
@@ -61,12 +66,12 @@ impl Checker<Store> for StoreChecks {
 
     fn fallen(&self) -> u32 {
         match &self.own {
-            Either::Ap(checks) => checks.fallen(),
-            Either::Cp(checks) => checks.fallen(),
+            Either::Ap(checks) => Checker::<D>::fallen(checks),
+            Either::Cp(checks) => Checker::<D>::fallen(checks),
         }
     }
 
-    fn encode_state(&self, world: &World<Store>, to: &mut Encoder) {
+    fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
         match &self.own {
             Either::Ap(checks) => checks.encode_state(world, to),
             Either::Cp(checks) => checks.encode_state(world, to),

@@ -4,7 +4,7 @@ use super::{Falls, P, Step, notes, replica, replicas};
 use crate::base::{Encode, Encoder, NodeId, Note};
 use crate::sim::World;
 use crate::sim::kernel::Process;
-use crate::systems::store::Store;
+use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::ap::Ring;
 
 /// Rounds allowed on top of one for each partner. A handoff and a descent of the tree take about eight messages in a row, and
@@ -25,7 +25,7 @@ impl Quiet {
         self.rounds.clear();
     }
 
-    pub(super) fn round(&mut self, Step { event, node, world }: Step<'_>, falls: &mut Falls) {
+    pub(super) fn round(&mut self, &Step { event, node, world }: &Step<'_, impl AnyStore>, falls: &mut Falls) {
         let config = world.deployment().config();
         if !is_healthy(world) {
             return self.disturb();
@@ -57,7 +57,7 @@ impl Quiet {
     }
 }
 
-fn is_healthy(world: &World<Store>) -> bool {
+fn is_healthy(world: &World<impl AnyStore>) -> bool {
     let (kernel, config) = (world.kernel(), world.deployment().config());
     let is_ready = |node: NodeId| world.process(node) == Process::Running && world.hosts()[node.index()].disk.head().is_none();
     (0..config.replicas).map(NodeId).all(is_ready)
@@ -66,7 +66,7 @@ fn is_healthy(world: &World<Store>) -> bool {
 }
 
 /// A key, and two of its homes whose copies differ.
-fn difference(world: &World<Store>) -> Option<(u32, NodeId, NodeId)> {
+fn difference(world: &World<impl AnyStore>) -> Option<(u32, NodeId, NodeId)> {
     let ring = Ring::new(world.deployment().config());
     replicas(world).find_map(|(node, ours)| {
         ours.objects().find_map(|(key, object)| {
@@ -77,15 +77,15 @@ fn difference(world: &World<Store>) -> Option<(u32, NodeId, NodeId)> {
 }
 
 /// A hint's key, stand-in and home.
-fn hint(world: &World<Store>) -> Option<(u32, NodeId, NodeId)> {
+fn hint(world: &World<impl AnyStore>) -> Option<(u32, NodeId, NodeId)> {
     replicas(world).find_map(|(node, replica)| replica.hints().next().map(|(home, key, _)| (key, node, home)))
 }
 
-pub(super) fn copies_pending(world: &World<Store>) -> Option<Note> {
+pub(super) fn copies_pending(world: &World<impl AnyStore>) -> Option<Note> {
     difference(world).map(|(key, a, b)| Note::new(&notes::CONVERGENCE_PENDING, [key.into(), a.0.into(), b.0.into()]))
 }
 
-pub(super) fn hints_pending(world: &World<Store>) -> Option<Note> {
+pub(super) fn hints_pending(world: &World<impl AnyStore>) -> Option<Note> {
     hint(world).map(|(key, a, b)| Note::new(&notes::HINTS_PENDING, [key.into(), a.0.into(), b.0.into()]))
 }
 

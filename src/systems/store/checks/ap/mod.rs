@@ -13,7 +13,7 @@ use crate::contract::fall::properties;
 use crate::contract::verdict::Verdict;
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
-use crate::systems::store::Store;
+use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::ap::{Cause, Client, Node, Replica, Timer};
 
 properties! {
@@ -43,19 +43,18 @@ pub struct Checks {
 }
 
 /// An event, the node at which it happened, and the world after it.
-#[derive(Clone, Copy)]
-struct Step<'a> {
+struct Step<'a, D: AnyStore> {
     event: &'a Event,
     node: NodeId,
-    world: &'a World<Store>,
+    world: &'a World<D>,
 }
 
-fn replica(world: &World<Store>, node: NodeId) -> Option<&Replica> {
+fn replica(world: &World<impl AnyStore>, node: NodeId) -> Option<&Replica> {
     world.core(node).ap()?.replica()
 }
 
 /// Includes crashed replicas, in their last state.
-fn replicas(world: &World<Store>) -> impl Iterator<Item = (NodeId, &Replica)> {
+fn replicas(world: &World<impl AnyStore>) -> impl Iterator<Item = (NodeId, &Replica)> {
     (0..world.deployment().config().replicas).map(NodeId).filter_map(|node| Some((node, replica(world, node)?)))
 }
 
@@ -65,7 +64,7 @@ impl Checks {
         self.versions.conflicts
     }
 
-    fn at_replica(&mut self, step: Step<'_>, replica: &Replica) {
+    fn at_replica(&mut self, step: &Step<'_, impl AnyStore>, replica: &Replica) {
         for change in replica.changes() {
             self.versions.changed(step, change, &mut self.falls);
             match change.cause {
@@ -85,7 +84,7 @@ impl Checks {
         }
     }
 
-    fn at_client(&mut self, step: Step<'_>, client: &Client) {
+    fn at_client(&mut self, step: &Step<'_, impl AnyStore>, client: &Client) {
         let history = step.world.history();
         match (step.event.kind, history.operations().last()) {
             (EventKind::Started, _) => self.sessions.restarted(step.node),
@@ -106,8 +105,8 @@ impl Checks {
     }
 }
 
-impl Checker<Store> for Checks {
-    fn step(&mut self, event: &Event, world: &World<Store>) {
+impl<D: AnyStore> Checker<D> for Checks {
+    fn step(&mut self, event: &Event, world: &World<D>) {
         use EventKind::{Acted, Delivered, Invoked, Lost, Resumed, Started, TimerFired};
         self.seen += 1;
         // After unchecked events, the record of writes has gaps and would cause false alarms.
@@ -118,7 +117,7 @@ impl Checker<Store> for Checks {
             self.quiet.disturb();
         }
         if matches!(event.kind, Started | Delivered | TimerFired | Invoked) {
-            let step = Step { event, node: event.id.place().node(), world };
+            let step = &Step { event, node: event.id.place().node(), world };
             match world.core(step.node).ap() {
                 Some(Node::Replica(replica)) => self.at_replica(step, replica),
                 Some(Node::Client(client)) => self.at_client(step, client),
@@ -127,7 +126,7 @@ impl Checker<Store> for Checks {
         }
     }
 
-    fn verdicts(&self, world: &World<Store>) -> Vec<Verdict> {
+    fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let config = &world.deployment().config().ap;
         let verdicts = self.falls.verdicts(&TABLE, world.kernel().executed() - self.seen);
         let shown = verdicts.filter_map(|verdict| match verdict.property {
@@ -144,7 +143,7 @@ impl Checker<Store> for Checks {
         self.falls.count()
     }
 
-    fn encode_state(&self, _: &World<Store>, to: &mut Encoder) {
+    fn encode_state(&self, _: &World<D>, to: &mut Encoder) {
         self.falls.encode(to);
         to.put(&self.durability);
         to.put(&self.quiet);

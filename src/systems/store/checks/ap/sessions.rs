@@ -4,6 +4,7 @@
 
 use super::{Falls, P, Step, notes};
 use crate::base::{Chunked, Encode, Encoder, NodeId, Note, OpId};
+use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::ap::{Actor, Dependencies, Dot, Object};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -50,7 +51,7 @@ impl Sessions {
 
     pub(super) fn returned(
         &mut self,
-        Step { event, .. }: Step<'_>,
+        &Step { event, .. }: &Step<'_, impl AnyStore>,
         op: OpId,
         key: u32,
         answer: Option<&(Arc<Object>, Option<Dot>)>,

@@ -4,6 +4,7 @@ use super::{Falls, P, Step, notes, replicas};
 use crate::base::{Encode, Encoder, EventId, NodeId, Note};
 use crate::sim::kernel::Process;
 use crate::sim::trace::Event;
+use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::ap::{Actor, Cause, Change, Dot, Object, Replica, Vector, Version};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -40,7 +41,7 @@ impl Versions {
         self.reflected.extend(replica.objects().map(|(key, object)| ((node, key), object.seen.clone())));
     }
 
-    pub(super) fn changed(&mut self, step: Step<'_>, change: &Change, falls: &mut Falls) {
+    pub(super) fn changed(&mut self, step: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Falls) {
         let incoming = match &change.cause {
             Cause::Write { dot, intended, .. } => {
                 for replaced in change.before.versions.iter().filter(|version| !intended.has(version.dot)) {
@@ -70,7 +71,13 @@ impl Versions {
         }
     }
 
-    fn check_losses(&mut self, Step { event, node, world }: Step<'_>, change: &Change, incoming: &Object, falls: &mut Falls) {
+    fn check_losses(
+        &mut self,
+        &Step { event, node, world }: &Step<'_, impl AnyStore>,
+        change: &Change,
+        incoming: &Object,
+        falls: &mut Falls,
+    ) {
         let Change { key, before, after, .. } = change;
         for lost in before.versions.iter().chain(&incoming.versions).filter(|version| after.has_replaced(version)) {
             if let Some(write) = self.current.remove(&(*key, lost.dot))
@@ -87,7 +94,12 @@ impl Versions {
         }
     }
 
-    fn has_false_conflict(&self, Step { event, node, .. }: Step<'_>, change: &Change, falls: &mut Falls) -> bool {
+    fn has_false_conflict(
+        &self,
+        &Step { event, node, .. }: &Step<'_, impl AnyStore>,
+        change: &Change,
+        falls: &mut Falls,
+    ) -> bool {
         let siblings = change.after.versions.iter().filter(|version| version.is_register());
         let mut writes = siblings.clone().filter_map(|version| self.current.get(&(change.key, version.dot)));
         let Some(newer) = writes.find(|write| siblings.clone().any(|other| write.intended.has_replaced(other))) else {
@@ -98,7 +110,7 @@ impl Versions {
         true
     }
 
-    fn check_returns(&mut self, Step { event, node, .. }: Step<'_>, change: &Change, falls: &mut Falls) {
+    fn check_returns(&mut self, &Step { event, node, .. }: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Falls) {
         let reflected = self.reflected.entry((node, change.key)).or_default();
         let is_back = |version: &Version| {
             reflected.covers(version.dot)
@@ -125,7 +137,7 @@ impl Versions {
 }
 
 /// Tests the two merged copies, with another replica's copy as the third.
-fn check_laws(Step { event, node, world }: Step<'_>, change: &Change, b: &Arc<Object>, falls: &mut Falls) {
+fn check_laws(&Step { event, node, world }: &Step<'_, impl AnyStore>, change: &Change, b: &Arc<Object>, falls: &mut Falls) {
     let (config, a) = (world.deployment().config(), &change.before);
     let merge = |a: &Arc<Object>, b: &Arc<Object>| config.rules.merged(config.ap.conflicts, a, b);
     let others = replicas(world).filter(|(other, _)| *other != node && world.process(*other) == Process::Running);

@@ -11,7 +11,7 @@ use crate::contract::fall::properties;
 use crate::contract::verdict::Verdict;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{World, history};
-use crate::systems::store::Store;
+use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::cp::{Node, Replica};
 use crate::systems::store::core::request::{Request, Response};
 
@@ -36,24 +36,24 @@ pub struct Checks {
     falls: Falls,
 }
 
-fn replicas(world: &World<Store>) -> impl Iterator<Item = (NodeId, &Replica)> {
+fn replicas(world: &World<impl AnyStore>) -> impl Iterator<Item = (NodeId, &Replica)> {
     (0..world.plan().cluster.servers).map(NodeId).filter_map(|id| Some((id, world.core(id).cp_replica()?)))
 }
 
 /// Computed here, because the rules may be broken.
-fn majority(world: &World<Store>) -> usize {
+fn majority(world: &World<impl AnyStore>) -> usize {
     usize::from(world.plan().cluster.servers) / 2 + 1
 }
 
 /// The operation that an event ended, and whether it was served.
-fn ended<'a>(event: &Event, world: &'a World<Store>) -> Option<(&'a Operation, bool)> {
+fn ended<'a>(event: &Event, world: &'a World<impl AnyStore>) -> Option<(&'a Operation, bool)> {
     let operation = world.history().operations().get(*world.history().returns().last()? as usize)?;
     let (_, at, outcome) = operation.returned.as_ref()?;
     (*at == event.id).then_some((operation, matches!(outcome, Outcome::Ok(_))))
 }
 
-impl Checker<Store> for Checks {
-    fn step(&mut self, event: &Event, world: &World<Store>) {
+impl<D: AnyStore> Checker<D> for Checks {
+    fn step(&mut self, event: &Event, world: &World<D>) {
         self.seen += 1;
         self.reach.observe(event, world);
         let Some(node) = event.node() else { return };
@@ -78,7 +78,7 @@ impl Checker<Store> for Checks {
         }
     }
 
-    fn verdicts(&self, world: &World<Store>) -> Vec<Verdict> {
+    fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         self.falls.verdicts(&TABLE, world.kernel().executed() - self.seen).collect()
     }
 
@@ -86,7 +86,7 @@ impl Checker<Store> for Checks {
         self.falls.count()
     }
 
-    fn encode_state(&self, world: &World<Store>, to: &mut Encoder) {
+    fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
         self.falls.encode(to);
         to.put(&self.tags);
         self.reach.encode_state(world, to);

@@ -5,7 +5,7 @@ use crate::base::{Encoder, NodeId, Note, OpId};
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
-use crate::systems::store::Store;
+use crate::systems::store::checks::AnyStore;
 use std::collections::BTreeMap;
 
 /// A client's connection to a replica. Moments are counted in the client's requests: those with lower ids had begun.
@@ -24,7 +24,7 @@ pub(super) struct Reach {
 }
 
 impl Reach {
-    pub(super) fn observe(&mut self, event: &Event, world: &World<Store>) {
+    pub(super) fn observe(&mut self, event: &Event, world: &World<impl AnyStore>) {
         match (event.kind, event.node()) {
             (EventKind::Invoked, Some(client)) => {
                 let unused = || (0, vec![Connection::default(); world.plan().cluster.servers.into()]);
@@ -58,7 +58,7 @@ impl Reach {
         self.clients.get(&client).map_or(&[], |(_, connections)| connections)
     }
 
-    pub(super) fn on_served(&self, operation: &Operation, event: &Event, world: &World<Store>, falls: &mut Falls) {
+    pub(super) fn on_served(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Falls) {
         let OpId { client, n } = operation.op;
         let heard = self.connections(client).iter().filter(|connection| connection.heard > n).count();
         if heard < majority(world) {
@@ -68,7 +68,7 @@ impl Reach {
     }
 
     /// A replica excuses a timeout if it was down, if a message was lost, or if a message or a disk write is still on its way.
-    pub(super) fn on_timeout(&self, operation: &Operation, event: &Event, world: &World<Store>, falls: &mut Falls) {
+    pub(super) fn on_timeout(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Falls) {
         let OpId { client, n } = operation.op;
         let idle = |id: NodeId| world.process(id) == Process::Running && world.hosts()[id.index()].disk.head().is_none();
         let mut connected: Vec<NodeId> = replicas(world)
@@ -92,7 +92,7 @@ impl Reach {
     }
 
     /// Moments before a client's oldest open request no longer matter.
-    pub(super) fn encode_state(&self, world: &World<Store>, to: &mut Encoder) {
+    pub(super) fn encode_state(&self, world: &World<impl AnyStore>, to: &mut Encoder) {
         let latest = self.clients.keys().flat_map(|client| world.history().latest(*client));
         for oldest in latest.filter(|operation| operation.returned.is_none()) {
             for connection in self.connections(oldest.op.client) {

@@ -4,7 +4,7 @@ use super::{Falls, Operation, P, majority, notes, replicas};
 use crate::base::{Encode, Encoder, EventId, NodeId, Note};
 use crate::sim::World;
 use crate::sim::trace::Event;
-use crate::systems::store::Store;
+use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::cp::{Replica, Tag, Tagged};
 use std::collections::BTreeMap;
 
@@ -17,14 +17,28 @@ pub(super) struct Tags {
 }
 
 impl Tags {
-    pub(super) fn on_saved(&mut self, id: NodeId, replica: &Replica, event: &Event, world: &World<Store>, falls: &mut Falls) {
+    pub(super) fn on_saved(
+        &mut self,
+        id: NodeId,
+        replica: &Replica,
+        event: &Event,
+        world: &World<impl AnyStore>,
+        falls: &mut Falls,
+    ) {
         let (key, tagged) = (event.detail, replica.saved(event.detail));
         self.check_growth(id, key, tagged.tag, event, world, falls);
         self.saved.insert((id, key), (tagged.tag, event.id));
         check_unique(id, key, tagged, event, world, falls);
     }
 
-    pub(super) fn on_started(&self, id: NodeId, replica: &Replica, event: &Event, world: &World<Store>, falls: &mut Falls) {
+    pub(super) fn on_started(
+        &self,
+        id: NodeId,
+        replica: &Replica,
+        event: &Event,
+        world: &World<impl AnyStore>,
+        falls: &mut Falls,
+    ) {
         if replica.is_serving() {
             for (&(_, key), _) in self.saved.range((id, 0)..=(id, u32::MAX)) {
                 self.check_growth(id, key, replica.saved(key).tag, event, world, falls);
@@ -37,7 +51,7 @@ impl Tags {
         operation: &Operation,
         tagged: Tagged,
         event: &Event,
-        world: &World<Store>,
+        world: &World<impl AnyStore>,
         falls: &mut Falls,
     ) {
         let (key, read) = (operation.request.key, operation.request.op.is_read());
@@ -49,7 +63,7 @@ impl Tags {
     }
 
     /// Only a tag that goes back can take a served value off a majority.
-    fn check_growth(&self, id: NodeId, key: u32, tag: Tag, event: &Event, world: &World<Store>, falls: &mut Falls) {
+    fn check_growth(&self, id: NodeId, key: u32, tag: Tag, event: &Event, world: &World<impl AnyStore>, falls: &mut Falls) {
         let Some(&(_, earlier)) = self.saved.get(&(id, key)).filter(|(before, _)| tag < *before) else { return };
         falls.at(P::TagsGrow, event, Note::new(&notes::GROW_VIOLATED, [event.at_us, id.0.into(), key.into()]), &[earlier], &[id]);
         for (access, served) in self.served.range((key, false)..=(key, true)) {
@@ -63,7 +77,7 @@ fn check_copies(
     (key, read): (u32, bool),
     (tag, earlier): (Tag, EventId),
     event: &Event,
-    world: &World<Store>,
+    world: &World<impl AnyStore>,
     falls: &mut Falls,
 ) {
     let behind = || replicas(world).filter(|(_, replica)| replica.is_serving() && replica.saved(key).tag < tag).map(|(id, _)| id);
@@ -76,7 +90,7 @@ fn check_copies(
     }
 }
 
-fn check_unique(id: NodeId, key: u32, tagged: Tagged, event: &Event, world: &World<Store>, falls: &mut Falls) {
+fn check_unique(id: NodeId, key: u32, tagged: Tagged, event: &Event, world: &World<impl AnyStore>, falls: &mut Falls) {
     let clashes = |saved: Tagged| saved.tag == tagged.tag && saved.value != tagged.value;
     if let Some((other, _)) = replicas(world).find(|(_, replica)| clashes(replica.saved(key))) {
         let note = Note::new(&notes::UNIQUE_VIOLATED, [event.at_us, id.0.into(), other.0.into(), key.into(), tagged.tag.counter]);
