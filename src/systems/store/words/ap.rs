@@ -137,8 +137,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.setting.conflicts", "Conflict rule"),
     (
         "store.setting.conflicts.about",
-        "What AP does with concurrent writes. A clock keeps one and loses the others. Siblings wait for a client that has \
-         read them. CRDTs merge counters, sets and maps, and a register keeps all values until the next write.",
+        "What AP does with concurrent writes: a clock keeps one, siblings keep all, and a CRDT merges them.",
     ),
     ("store.setting.conflicts.siblings", "siblings"),
     ("store.setting.conflicts.wall_clock", "wall clock"),
@@ -153,15 +152,14 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.setting.sloppy", "Sloppy quorum"),
     (
         "store.setting.sloppy.about",
-        "In AP, other replicas stand in for unreachable ones and hand the writes over later. This needs more than N \
-         replicas.",
+        "In AP, spare replicas beyond N stand in for unreachable ones and hand the writes over later.",
     ),
     ("store.setting.read_repair", "Read repair"),
     ("store.setting.read_repair.about", "An AP read updates the stale copies that it finds."),
     ("store.setting.sessions", "Session guarantees"),
     (
         "store.setting.sessions.about",
-        "An AP read waits for copies that reflect everything its client has seen. During a partition, it may time out.",
+        "An AP read waits for everything that its client has seen, so it may time out in a partition.",
     ),
     ("store.setting.sync_us", "Anti-entropy interval"),
     ("store.setting.sync_us.about", "How often an AP replica compares its copies with another's and hands over its hints."),
