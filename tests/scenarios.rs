@@ -190,7 +190,9 @@ fn predicates_name_only_events_that_can_be_told() {
         }
         lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]).for_each(|until| keys(until, &mut found));
         for key in found {
-            assert!(words::text(Lang::En, &key).is_some(), "{}: no sentence for {key}", scenario.id);
+            // A partition has a sentence for each of its shapes.
+            let key = if key == "world.cut" { "world.cut.halves" } else { &key };
+            assert!(words::text(Lang::En, key).is_some(), "{}: no sentence for {key}", scenario.id);
         }
     }
 }
