@@ -174,7 +174,7 @@ fn predicates_name_only_events_that_can_be_told() {
         match predicate {
             Predicate::And(parts) | Predicate::Or(parts) => parts.iter().for_each(|part| keys(part, into)),
             Predicate::Not(inner) => keys(inner, into),
-            Predicate::Event { key, .. } => drop(into.insert(key.clone())),
+            Predicate::Event { key, .. } => drop(into.insert(key.trim_start_matches("second:").to_owned())),
             _ => {}
         }
     }
