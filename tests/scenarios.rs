@@ -64,6 +64,7 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
 
 #[test]
 fn everything_comes_of_every_scenario_that_should_and_leaves_time_to_guess() {
+    let mut too_soon = Vec::new();
     for scenario in library::all() {
         let compiled = compiled(scenario);
         let report = scenario::verify(&compiled).unwrap();
@@ -72,8 +73,9 @@ fn everything_comes_of_every_scenario_that_should_and_leaves_time_to_guess() {
         let answered = report.checks.iter().find(|check| check.what == "goal").and_then(|check| check.at_us).expect("a goal");
         let lesson = &compiled.lesson;
         let shown_ms = answered.saturating_sub(lesson.start_us) / lesson.pace_us_per_ms;
-        assert!(shown_ms >= 3_000, "{}: answered {shown_ms} ms after it opens", scenario.id);
+        too_soon.extend((shown_ms < 3_000).then_some((&scenario.id, shown_ms)));
     }
+    assert!(too_soon.is_empty(), "answered so many ms after opening: {too_soon:?}");
 }
 
 #[test]
