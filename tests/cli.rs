@@ -181,6 +181,12 @@ fn a_scenario_that_does_not_keep_its_promise_fails_with_status_1() {
 }
 
 #[test]
+fn a_setting_takes_the_name_of_a_choice() {
+    let run = |first, second| lines(&["run", "store/one-partition", "--json", "--set", first, "--set", second]);
+    assert_eq!(run("mode=ap", "second.conflicts=crdt"), run("mode=1", "second.conflicts=3"));
+}
+
+#[test]
 fn unusable_input_is_told_with_a_hint_and_status_2() {
     unusable(&["run", "raft/leader-crsh"], "unknown scenario", "did you mean `raft/leader-crash`?");
     unusable(&["run", "nowhere.toml"], "nowhere.toml", "readable");
@@ -188,7 +194,7 @@ fn unusable_input_is_told_with_a_hint_and_status_2() {
     unusable(&["run", "rpc/contended-row", "--set", "back-off=3"], "no setting `back-off`", "did you mean `backoff`?");
     unusable(&["run", "rpc/contended-row", "--set", "backoff=9"], "backoff cannot be 9", "0 to 4");
     unusable(&["run", "rpc/contended-row", "--set", "backoff"], "not a setting", "NAME=VALUE");
-    unusable(&["run", "rpc/contended-row", "--set", "backoff=full"], "`full` is not a whole number", "--help");
+    unusable(&["run", "store/latency", "--set", "second.conflicts=crdd"], "cannot be `crdd`", "`crdt`");
     unusable(&["run", "rpc/contended-row", "--clients", "1000"], "too many in total", "at most 1000");
     unusable(&["run", "rpc/contended-row", "--clients", "0"], "no client to send", "plan.cluster.clients");
     unusable(&["run", "rpc/contended-row", "--runs", "0"], "0 is not in", "--help");

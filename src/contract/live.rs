@@ -34,6 +34,9 @@ pub trait System: Deployment + 'static {
     /// Whether a list that a read returns holds concurrent values of a register.
     const READS_SIBLINGS: bool = false;
 
+    /// Whether a client refuses requests of unsupported data types at once. The judge then never sees them.
+    const REFUSES_UNSUPPORTED: bool = false;
+
     /// The static description of the system.
     fn info() -> &'static SystemInfo;
 

@@ -47,6 +47,8 @@ pub fn check_operations<R>(
         if verbs.is_empty() { "this system takes no operations".to_owned() } else { format!("one of {}", verbs.join(", ")) };
     for (n, planned) in plan.workload.operations.iter().enumerate() {
         if let Err(why) = parse(&planned.operation) {
+            let is_known = verbs.contains(&planned.operation.verb.as_str());
+            let hint = if is_known { "change its key, numbers or target".to_owned() } else { hint };
             return Err(OpenError::new(format!("workload.operations[{n}]"), "bad-operation", why, hint));
         }
     }

@@ -242,6 +242,7 @@ impl<'a> Compiler<'a> {
             let words = self.info.choices(name);
             match words.iter().position(|known| known.eq_ignore_ascii_case(word)) {
                 Some(value) => settings.push(self.setting(&path, of, name, value as i64)),
+                None if self.info.settings.iter().all(|setting| setting.name != name) => _ = self.setting(&path, of, name, 0),
                 None if words.is_empty() => {
                     self.wrong(path, format!("{name} takes a number, not a name"), "put it in `settings`")
                 }

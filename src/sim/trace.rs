@@ -140,8 +140,9 @@ impl Event {
             },
             EventKind::Missed => ("world.missed", Level::Protocol),
         };
-        // The story of a pair tells an action that reaches both runs once.
-        let repeated = level == Level::Story && self.id.which() == Which::Second && key != "world.message";
+        // The story of a pair tells an action that reaches both runs once. Each run has its own restarts.
+        let is_own = key == "world.message" || self.kind == EventKind::Started;
+        let repeated = level == Level::Story && self.id.which() == Which::Second && !is_own;
         EventClass { key, level: if repeated { Level::Protocol } else { level } }
     }
 

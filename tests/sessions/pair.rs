@@ -103,7 +103,7 @@ fn the_first_difference_is_told_and_marked() {
     let mut lab = played();
     let pair = lab.pair().unwrap();
     let difference = pair.difference.unwrap();
-    assert_eq!(difference.text, r#"Client 1 sent "put x 2": Run 1 answers "done", but in Run 2 the outcome is unknown."#);
+    assert_eq!(difference.text, r#"Client 1 sent "put x 2": Run 1 acknowledges it, but in Run 2 the outcome is unknown."#);
     assert!(lab.recent(Level::Story, 100).iter().any(|row| row.text == difference.text));
     assert_eq!(pair.runs.map(|run| [0, 1, 2].map(|n| run.tally[n].value.unwrap())), [[1, 0, 0], [0, 0, 1]]);
     assert_eq!(lab.session().part(Which::First).tally().median_us, Some(difference.at_us - SECOND));

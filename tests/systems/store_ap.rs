@@ -204,6 +204,44 @@ fn a_replica_that_lost_its_disk_reuses_no_dot() {
 }
 
 #[test]
+fn a_lost_acknowledgment_is_repeated_but_the_write_is_not() {
+    let mut plan = three(&[], &[(100, C1, "add", &[1]), (2_000, C1, "sum", &[])]);
+    plan.faults = vec![at(50, Action::Cut(Cut::Links(vec![(R1, C1)]))), at(200, Action::Heal(Vec::new()))];
+    assert_eq!(results(&plan), ["done", "1"]);
+}
+
+#[test]
+fn the_verdict_names_a_write_that_two_coordinators_applied() {
+    let twice = |plan: &Plan| run(plan, SECOND).verdicts().iter().any(|it| it.note.kind.key == "store.no-resurrection.twice");
+    let mut plan = three(&[], &[(100, C1, "put", &[1])]);
+    assert!(!twice(&plan));
+    plan.faults = vec![at(50, Action::Cut(Cut::Links(vec![(R1, C1)])))];
+    assert!(twice(&plan));
+}
+
+#[test]
+fn a_read_of_a_tombstone_sibling_shows_it_and_is_not_stale() {
+    let plan = three(&[], &[(100, C1, "put", &[1]), (200, C2, "delete", &[]), (300, C2, "get", &[])]);
+    assert_eq!(results(&plan)[2], "1 | deleted");
+    assert_eq!(run(&plan, SECOND).tally().anomalies.map(|anomalies| anomalies.stale_reads), Some(0));
+}
+
+#[test]
+fn a_sloppy_write_finds_the_last_stand_ins_of_the_ring() {
+    let mut plan = three(&[("w", 2)], &[(100, NodeId(9), "put", &[1])]);
+    plan.cluster.servers = 9;
+    plan.faults = vec![at(10, Action::Cut(Cut::Islands(vec![(7..=9).map(NodeId).collect()])))];
+    assert_eq!(results(&plan), ["done"]);
+}
+
+#[test]
+fn requests_that_only_ap_serves_leave_cp_linearizable() {
+    let operations: &[Planned<'_>] = &[(100, C1, "add", &[1]), (200, C1, "fields", &[]), (300, C1, "delete", &[])];
+    let plan = quiet("store", Cluster { servers: 3, clients: 2 }, &[("mode", 0)], operations);
+    assert_eq!(others(&*run(&plan, SECOND), Status::Holds), Vec::<String>::new());
+}
+
+#[test]
 fn unchecked_events_leave_the_verdicts_unknown() {
     assert_unknown_after_a_gap(&stormy(0, true, Op::VERBS));
 }

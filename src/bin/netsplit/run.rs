@@ -39,9 +39,9 @@ pub(super) struct Arguments {
     /// Number of clients (default: the scenario's)
     #[arg(long, value_name = "N", conflicts_with = "link")]
     clients: Option<u16>,
-    /// Override a setting, such as `backoff=4`; can be repeated. `second.backoff=4` sets it in a second run beside the first
+    /// Override a setting, such as `backoff=4` or `mode=ap`; can be repeated. `second.backoff=4` sets it in a second run beside the first
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting, conflicts_with = "link")]
-    set: Vec<(String, i64)>,
+    set: Vec<(String, String)>,
     /// Run the scenario's twin: the same run with the broken rule fixed
     #[arg(long, conflicts_with = "link")]
     twin: bool,
@@ -66,10 +66,19 @@ impl Arguments {
         let mut scenario = self.source.load_changed(|text| {
             text.plan.cluster.clients = self.clients.unwrap_or(text.plan.cluster.clients);
             for (name, value) in &self.set {
-                match name.strip_prefix("second.") {
-                    Some(name) => text.plan.second.get_or_insert_default().settings.insert(name.to_owned(), *value),
-                    None => text.plan.settings.insert(name.clone(), *value),
+                let (name, numbers, choices) = match name.strip_prefix("second.") {
+                    Some(name) => {
+                        let second = text.plan.second.get_or_insert_default();
+                        (name, &mut second.settings, &mut second.choices)
+                    }
+                    None => (name.as_str(), &mut text.plan.settings, &mut text.plan.choices),
                 };
+                if let Ok(number) = value.parse() {
+                    numbers.insert(name.to_owned(), number);
+                } else {
+                    numbers.remove(name);
+                    choices.insert(name.to_owned(), value.clone());
+                }
             }
         })?;
         if self.twin {
@@ -282,10 +291,9 @@ fn summary<'a>(scenario: &'a Compiled, run: &dyn Run, end_us: u64, lang: Lang) -
     }
 }
 
-fn setting(text: &str) -> Result<(String, i64), String> {
+fn setting(text: &str) -> Result<(String, String), String> {
     let (name, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is not a setting: write NAME=VALUE"))?;
-    let value = value.trim().parse().map_err(|_| format!("`{value}` is not a whole number"))?;
-    Ok((name.trim().to_owned(), value))
+    Ok((name.trim().to_owned(), value.trim().to_owned()))
 }
 
 fn which(text: &str) -> Result<Which, String> {

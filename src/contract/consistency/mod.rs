@@ -127,6 +127,11 @@ impl Consistency {
         for operation in history.operations().iter_from(self.indexes.len()) {
             let (op, (at_us, event)) = (operation.op, operation.invoked);
             self.indexes.push(match S::meaning(&operation.request, None) {
+                _ if S::REFUSES_UNSUPPORTED
+                    && matches!(operation.returned, Some((_, at, core::Outcome::Fail)) if at == event) =>
+                {
+                    None
+                }
                 Meaning::Call(key, call) => {
                     self.moments.push(Moment { at_us, event, op });
                     Some(self.monitor.invoke(u32::from(op.client.0 - self.first_client), key, call))

@@ -334,6 +334,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("pair.first-difference", "First difference"),
     ("pair.differs", "{client} sent \"{request}\": {first}, but {second}."),
     ("pair.answers", "{run} answers \"{answer}\""),
+    ("pair.acknowledges", "{run} acknowledges it"),
+    ("pair.finds-nothing", "{run} finds no value"),
     ("pair.refuses", "{run} refuses it"),
     ("pair.unknown", "in {run} the outcome is unknown"),
     ("tally.served", "Served"),

@@ -133,6 +133,7 @@ impl System for Store {
     type Checks = StoreChecks;
 
     const READS_SIBLINGS: bool = true;
+    const REFUSES_UNSUPPORTED: bool = true;
 
     fn info() -> &'static SystemInfo {
         info()

@@ -65,11 +65,14 @@ fn data_type(verb: &str) -> u8 {
 pub(super) fn meaning(request: &Request, response: Option<&Response>) -> Meaning {
     let value = |number: u64| Value(number.cast_signed());
     let read = match response {
-        Some(Response::Values(numbers) | Response::Members(numbers)) => &numbers[..],
+        Some(Response::Values(numbers) | Response::ValuesAndTombstone(numbers) | Response::Members(numbers)) => &numbers[..],
         _ => &[],
     };
     let mut read = read.iter().copied().map(value);
     let call = match request.op {
+        Op::Get if matches!(response, Some(Response::ValuesAndTombstone(_))) => {
+            Call::ReadList(read.chain([Value::NIL]).collect())
+        }
         Op::Get if read.len() > 1 => Call::ReadList(read.collect()),
         Op::Get => Call::Read(read.next().unwrap_or(Value::NIL)),
         Op::Put(new) | Op::Resolve(new) => Call::Write(value(new)),

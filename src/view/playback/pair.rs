@@ -178,6 +178,8 @@ impl Playback {
         let [first, second] = Which::BOTH.map(|which| {
             let operation = &difference.operations[which.index()];
             let key = match operation.outcome {
+                "ok" if operation.response.as_deref() == Some("done") => "pair.acknowledges",
+                "ok" if operation.response.as_deref() == Some("nothing") => "pair.finds-nothing",
                 "ok" => "pair.answers",
                 "fail" => "pair.refuses",
                 _ => "pair.unknown",

@@ -43,7 +43,9 @@ impl Reads {
                 self.stale_count += 1;
             }
             client.last = match outcome {
-                Outcome::Ok(Response::Values(values)) => Some(values.iter().max().map_or(0, |value| value.cast_signed())),
+                Outcome::Ok(Response::Values(values) | Response::ValuesAndTombstone(values)) => {
+                    Some(values.iter().max().map_or(0, |value| value.cast_signed()))
+                }
                 Outcome::Ok(Response::Sum(sum)) => Some(*sum),
                 Outcome::Ok(Response::Members(set)) => Some(set.len() as i64),
                 Outcome::Ok(Response::Fields(map)) => Some(map.len() as i64),

@@ -129,7 +129,8 @@ impl Staleness {
                 let valid = |value| self.values.get(&(cell, value)).is_some_and(|validity| validity.includes(place));
                 let found =
                     &read[read.partition_point(|(part, _)| *part < cell.1)..read.partition_point(|(part, _)| *part <= cell.1)];
-                if found.is_empty() { !valid(None) } else { !found.iter().any(|(_, value)| valid(Some(*value))) }
+                let reads_none = found.is_empty() || matches!(response, Response::ValuesAndTombstone(_));
+                !((reads_none && valid(None)) || found.iter().any(|(_, value)| valid(Some(*value))))
             })
         };
         let (parts, read): (_, Vec<_>) = match response {
@@ -140,7 +141,9 @@ impl Staleness {
                 let (sum, limits) = (i128::from(*sum), -most_subtracted..=most_added);
                 return limits.contains(&sum) && !(added - most_subtracted..=most_added - subtracted).contains(&sum);
             }
-            Response::Values(values) => ([Part::Whole; 2], values.iter().map(|value| (Part::Whole, *value)).collect()),
+            Response::Values(values) | Response::ValuesAndTombstone(values) => {
+                ([Part::Whole; 2], values.iter().map(|value| (Part::Whole, *value)).collect())
+            }
             Response::Members(set) => {
                 ([0, u64::MAX].map(Part::Element), set.iter().map(|each| (Part::Element(*each), *each)).collect())
             }

@@ -117,6 +117,8 @@ pub enum Response {
     Done,
     /// A register's value: none if it is empty, several if they are siblings.
     Values(Vec<u64>),
+    /// A register's siblings, of which a further one is a tombstone.
+    ValuesAndTombstone(Vec<u64>),
     /// A counter's sum.
     Sum(i64),
     /// A set's elements, ascending.
@@ -149,6 +151,11 @@ impl Encode for Response {
                 to.u8(if matches!(self, Response::Values(_)) { 1 } else { 2 });
                 to.u32(numbers.len() as u32);
                 numbers.iter().for_each(|number| to.u64(*number));
+            }
+            Response::ValuesAndTombstone(values) => {
+                to.u8(5);
+                to.len(values.len());
+                values.iter().for_each(|value| to.u64(*value));
             }
             Response::Sum(sum) => {
                 to.u8(3);

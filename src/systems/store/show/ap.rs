@@ -39,13 +39,20 @@ fn number(content: &Content) -> i64 {
     }
 }
 
+/// A tombstone beside a value is a sibling too.
+fn texts(object: &Object) -> Vec<String> {
+    let mut texts = object.texts();
+    texts.extend(object.has_tombstone_sibling().then(|| Content::Deleted.to_string()));
+    texts
+}
+
 /// Hints are drawn as pending.
 pub(super) fn stored(node: &Node) -> Stored {
     let Some(replica) = node.replica() else { return Stored::default() };
     let item = |key, object: &Object, pending| Item {
         pending,
         deleted: object.is_deleted(),
-        ..Item::new(key, object.texts().into_iter().map(FieldValue::Data))
+        ..Item::new(key, texts(object).into_iter().map(FieldValue::Data))
     };
     let hints = replica.hints().map(|(_, key, object)| item(key, object, true));
     replica.objects().map(|(key, object)| item(key, object, false)).chain(hints).collect()
@@ -53,7 +60,7 @@ pub(super) fn stored(node: &Node) -> Stored {
 
 pub(super) fn describe(Message(body): &Message) -> Description {
     let text = |object: &Object| {
-        if object.versions.is_empty() || object.is_deleted() { Content::Deleted.to_string() } else { object.texts().join(" | ") }
+        if object.versions.is_empty() || object.is_deleted() { Content::Deleted.to_string() } else { texts(object).join(" | ") }
     };
     let copy = |key: u32, object: &Object| format!("{} = {}", keys::name(key), text(object));
     let carries = match body {

@@ -62,6 +62,7 @@ pub(super) fn response_text(response: &Response) -> String {
         Response::Done => "done".to_owned(),
         Response::Sum(sum) => sum.to_string(),
         Response::Values(siblings) => siblings.iter().map(u64::to_string).collect::<Vec<_>>().join(" | "),
+        Response::ValuesAndTombstone(values) => response_text(&Response::Values(values.clone())) + " | deleted",
         Response::Members(set) => set.iter().map(u64::to_string).collect::<Vec<_>>().join(", "),
         Response::Fields(map) => map.iter().map(|(field, value)| format!("{field}={value}")).collect::<Vec<_>>().join(", "),
     };

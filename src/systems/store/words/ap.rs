@@ -3,7 +3,7 @@
 pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.ap.writes", "{me} applies {client}'s write to {key} and sends it to the key's other replicas."),
     ("store.ap.merges", "{me} merges {from}'s copy of {key} into its own."),
-    ("store.ap.conflict", "{me} now keeps {count} versions of {key} as siblings. A client has to resolve the conflict."),
+    ("store.ap.conflict", "{me} keeps {count} versions of {key} as siblings: a client wrote without reading the other value."),
     ("store.ap.discards", "{me} compares timestamps and keeps {winner}'s write to {key}. The write of {loser} is lost."),
     ("store.ap.keeps-hint", "{me} stands in for {home} and keeps {key} as a hint."),
     ("store.ap.hands-off", "{me} has sent {key} to {home} and deletes its hint."),
@@ -14,6 +14,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.ap.waits", "{me} waits for a newer copy of {key}, because {client}'s session depends on a missing write."),
     ("store.ap.cannot-write", "{me} cannot write to its disk and exits."),
     ("store.ap.fails-over", "{me} hears nothing from {old} and asks {new} instead."),
+    ("store.ap.writes-again", "{me} hears nothing from {old} and retries at {new}. The write may take effect twice."),
     ("store.ap.acknowledged", "{from} acknowledges {me}'s write to {key}."),
     ("store.ap.reads", "{me} reads {key} = {value} from {from}."),
     ("store.ap.reads-nothing", "{me} reads {key} from {from} and finds no value."),
@@ -22,9 +23,9 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.ap.read-fails", "{me} gets no answer to its read of {key} in time."),
     ("store.ap.write-unknown", "{me} stops waiting. Its write to {key} may or may not take effect."),
     ("store.ap.assumes-success", "{me} gets no answer, but reports its write to {key} as done."),
-    ("acknowledged-stored.name", "Acknowledged writes are stored"),
-    ("acknowledged-stored.about", "Some copy or hint reflects every acknowledged write."),
-    ("store.acknowledged-stored.holds", "Some copy or hint reflects every write acknowledged so far."),
+    ("acknowledged-stored.name", "Writes are stored or overwritten"),
+    ("acknowledged-stored.about", "Every acknowledged write is in a copy or hint, unless another write has overwritten it."),
+    ("store.acknowledged-stored.holds", "Every acknowledged write is stored or was overwritten by another."),
     ("store.acknowledged-stored.violated", "At {at}, no replica has an acknowledged write to {key}, not even as a hint."),
     (
         "store.acknowledged-stored.unconfirmed",
@@ -64,6 +65,10 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.merge-laws.order", "At {at}, {replica}'s copy of {key} depends on the order of the merges."),
     ("no-resurrection.name", "Removed versions stay removed"),
     ("no-resurrection.about", "A version that a replica has deleted or replaced never returns to it."),
+    (
+        "store.no-resurrection.twice",
+        "No removed version has returned, but {client}'s retry wrote {key} twice, so that value can come back.",
+    ),
     ("store.no-resurrection.holds", "No removed version has returned so far."),
     (
         "store.no-resurrection.violated",
@@ -152,7 +157,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.setting.conflicts", "Conflict rule"),
     (
         "store.setting.conflicts.about",
-        "What AP does with concurrent writes: a clock keeps one, siblings keep all, and a CRDT merges them.",
+        "A clock keeps one value. Siblings keep those the writer has not read, CRDT those its replica has not seen.",
     ),
     ("store.setting.conflicts.siblings", "siblings"),
     ("store.setting.conflicts.wall_clock", "wall clock"),
@@ -174,7 +179,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.setting.sessions", "Session guarantees"),
     (
         "store.setting.sessions.about",
-        "An AP read waits for everything that its client has seen, so it may time out in a partition.",
+        "AP reads wait for all that their client has seen, and writes wait for one coordinator. Both may time out.",
     ),
     ("store.setting.sync_us", "Anti-entropy interval"),
     ("store.setting.sync_us.about", "How often an AP replica compares its copies with another's and hands over its hints."),

@@ -39,7 +39,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
         "Sloppy quorum: Other servers stand in for unreachable replicas, keep their writes as hints, and hand them over later.",
     ),
     ("glossary.store.last-writer", "Last writer wins: Of two values, the one with the later timestamp stays."),
-    ("glossary.store.sibling", "Siblings: Values of concurrent writes, kept side by side until a later write replaces them."),
+    ("glossary.store.sibling", "Siblings: Values kept side by side because a client wrote without reading the other value."),
     (
         "glossary.store.crdt",
         "CRDT (conflict-free replicated data type): A data type whose copies merge to the same result in any order.",

@@ -10,7 +10,7 @@ use crate::base::{Encoder, NodeId};
 use crate::contract::checker::Checker;
 use crate::contract::core::Outcome;
 use crate::contract::fall::properties;
-use crate::contract::verdict::Verdict;
+use crate::contract::verdict::{Status, Verdict};
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::store::checks::AnyStore;
@@ -133,6 +133,9 @@ impl<D: AnyStore> Checker<D> for Checks {
             "convergence" => Some(verdict.open_because(convergence::copies_pending(world))),
             "hints-drain" => Some(verdict.open_because(convergence::hints_pending(world))),
             "no-lost-writes" | "true-conflicts" | "merge-laws" if config.conflicts.by_clock() => None,
+            "no-resurrection" if verdict.status == Status::Holds => {
+                Some(Verdict { note: self.versions.twice.unwrap_or(verdict.note), ..verdict })
+            }
             "session-guarantees" if !config.sessions => None,
             _ => Some(verdict),
         });

@@ -3,6 +3,8 @@
 use crate::base::note_kinds;
 
 note_kinds! {
+    /// No version has returned, but one request has two.
+    WRITTEN_TWICE = "store.no-resurrection.twice", ["key": Key, "client": Node];
     /// The check passes.
     STORED_HOLDS = "store.acknowledged-stored.holds", [];
     /// The last copy is gone.

@@ -18,6 +18,10 @@ pub(super) struct Versions {
     current: BTreeMap<(u32, Dot), Write>,
     /// Everything that a replica's copy of a key has reflected since the replica started.
     reflected: BTreeMap<(NodeId, u32), Vector<Actor>>,
+    /// Each client's latest applied request, by key.
+    latest: BTreeMap<(NodeId, u32), u32>,
+    /// Names a write that two coordinators applied.
+    pub(super) twice: Option<Note>,
     merges: u64,
     pub(super) conflicts: u64,
 }
@@ -43,7 +47,10 @@ impl Versions {
 
     pub(super) fn changed(&mut self, step: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Falls) {
         let incoming = match &change.cause {
-            Cause::Write { dot, intended, .. } => {
+            Cause::Write { op, dot, intended } => {
+                if self.latest.insert((op.client, change.key), op.n) == Some(op.n) {
+                    self.twice = Some(Note::new(&notes::WRITTEN_TWICE, [change.key.into(), op.client.0.into()]));
+                }
                 for replaced in change.before.versions.iter().filter(|version| !intended.has(version.dot)) {
                     self.current.remove(&(change.key, replaced.dot));
                 }

@@ -88,7 +88,14 @@ impl Client {
         let replaces = !config.conflicts.by_clock() && !matches!(request.op, Op::Add(_) | Op::Subtract(_) | Op::Insert(_));
         let context = self.contexts.get(&request.key).filter(|_| !request.op.is_read() && (replaces || config.sessions));
         let context = context.cloned().unwrap_or_default();
-        let call = Arc::new(Call { n, request, context, dependencies: self.dependencies.clone(), clock: self.clock });
+        let call = Arc::new(Call {
+            n,
+            request,
+            context,
+            dependencies: self.dependencies.clone(),
+            clock: self.clock,
+            silent: Vec::new(),
+        });
         let coordinator = self.coordinator(request);
         out.send(coordinator, Message(Body::Call(call.clone())));
         self.open.insert(n, Open { call, coordinator, waited: 0, pinged: BTreeSet::new() });
@@ -109,10 +116,12 @@ impl Client {
                 request.op.is_read() || !(self.config.ap.sessions || matches!(request.op, Op::Add(_) | Op::Subtract(_)));
             let next = self.coordinator(request);
             if repeatable && open.pinged.contains(&open.coordinator) && !self.silent.contains(&next) {
-                out.note(Note::new(&notes::FAILS_OVER, [open.coordinator.0.into(), next.0.into()]));
+                let kind = if request.op.is_read() { &notes::FAILS_OVER } else { &notes::WRITES_AGAIN };
+                out.note(Note::new(kind, [open.coordinator.0.into(), next.0.into()]));
                 open.coordinator = next;
             }
-            out.send(open.coordinator, Message(Body::Call(open.call.clone())));
+            let call = Call { silent: open.pinged.iter().copied().collect(), ..Call::clone(&open.call) };
+            out.send(open.coordinator, Message(Body::Call(Arc::new(call))));
         } else if request.target.is_none() {
             open.pinged.extend((0..self.config.replicas).map(NodeId));
             open.pinged.iter().for_each(|replica| out.send(*replica, Message(Body::Ping)));
@@ -159,6 +168,7 @@ fn answer_note(key: u64, from: u64, response: &Response) -> Note {
             [value] => Note::new(&notes::READS, [key, from, value]),
             _ => Note::new(&notes::READS_SIBLINGS, [key, from, values.len() as u64]),
         },
+        Response::ValuesAndTombstone(values) => Note::new(&notes::READS_SIBLINGS, [key, from, values.len() as u64 + 1]),
         Response::Sum(sum) => Note::new(&notes::READS, [key, from, sum.cast_unsigned()]),
         Response::Members(members) => Note::new(&notes::READS_ENTRIES, [key, from, members.len() as u64]),
         Response::Fields(fields) => Note::new(&notes::READS_ENTRIES, [key, from, fields.len() as u64]),

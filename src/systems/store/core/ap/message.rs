@@ -20,6 +20,8 @@ pub(crate) struct Call {
     pub(super) context: Context,
     pub(super) dependencies: Dependencies,
     pub(super) clock: Stamp,
+    /// In a retry: the replicas that missed the client's ping, so that the coordinator finds stand-ins in time.
+    pub(super) silent: Vec<NodeId>,
 }
 
 #[derive(Clone, Debug)]
@@ -127,6 +129,7 @@ impl Encode for Call {
         to.put(&self.context);
         to.put(&self.dependencies);
         to.put(&self.clock);
+        to.list(self.silent.iter());
     }
 }
 

@@ -29,6 +29,8 @@ note_kinds! {
     CANNOT_WRITE = "store.ap.cannot-write", Story, None, [];
     /// Changes its coordinator.
     FAILS_OVER = "store.ap.fails-over", Story, None, ["old": Node, "new": Node];
+    /// Sends a write to a second coordinator.
+    WRITES_AGAIN = "store.ap.writes-again", Story, None, ["old": Node, "new": Node];
     /// A write is done.
     ACKNOWLEDGED = "store.ap.acknowledged", Story, None, ["key": Key, "from": Node];
     /// Reads a value or a sum.

@@ -136,6 +136,7 @@ impl Object {
 impl Object {
     pub(super) fn answer(&self, op: Op) -> Response {
         match op {
+            Op::Get if self.has_tombstone_sibling() => Response::ValuesAndTombstone(self.values()),
             Op::Get => Response::Values(self.values()),
             Op::Sum => Response::Sum(self.sum()),
             Op::Members => Response::Members(self.members()),
@@ -181,6 +182,10 @@ impl Object {
     pub fn has_conflict(&self) -> bool {
         let mut siblings = self.versions.iter().filter(|version| version.is_register());
         siblings.next().is_some_and(|first| siblings.any(|other| other.content != first.content))
+    }
+
+    pub(crate) fn has_tombstone_sibling(&self) -> bool {
+        self.has_conflict() && self.versions.iter().any(|version| version.content == Content::Deleted)
     }
 
     /// What reads return: each sibling, or the whole counter, set or map.

@@ -7,6 +7,7 @@ use super::super::{Body, Conflicts, Node, Object, Repair, notes};
 use super::{Cause, Change, Replica};
 use crate::base::{Encode, Encoder, NodeId, Note, OpId};
 use crate::contract::core::Effects;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The timeout has this many parts. After each, the coordinator asks again and looks for stand-ins.
@@ -37,37 +38,48 @@ struct Asked {
     copy: Option<Arc<Object>>,
 }
 
-/// Which of a client's latest 128 requests were applied here. Older ones count as applied.
+/// A coordinator remembers this many writes of each client.
+const REMEMBERED: usize = 128;
+
+/// A client's writes that were applied here.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Applied {
-    newest: u32,
-    /// Bit i stands for request `newest - i`.
-    bits: u128,
+    /// Requests up to this one may have been applied, so they are ignored.
+    closed: Option<u32>,
+    dots: BTreeMap<u32, Dot>,
 }
 
 impl Applied {
-    /// Returns whether the request is new.
-    fn insert(&mut self, n: u32) -> bool {
-        self.bits = self.bits.unbounded_shl(n.saturating_sub(self.newest));
-        self.newest = self.newest.max(n);
-        let before = self.bits;
-        self.bits |= 1u128.unbounded_shl(self.newest - n);
-        self.bits != before
+    fn insert(&mut self, n: u32, dot: Dot) {
+        self.dots.insert(n, dot);
+        if self.dots.len() > REMEMBERED {
+            self.closed = self.dots.pop_first().map(|(oldest, _)| oldest);
+        }
     }
 
     pub(super) fn close_through(&mut self, n: u32) {
-        *self = Applied { newest: self.newest.max(n), bits: u128::MAX };
+        self.closed = self.closed.max(Some(n));
     }
 }
 
 impl Replica {
+    /// A repeated write keeps its dot, and is acknowledged again once a quorum has it.
     pub(super) fn coordinate(&mut self, client: NodeId, call: &Call, out: &mut Effects<Node>) {
         let (op, key, is_read) = (OpId { client, n: call.n }, call.request.key, call.request.op.is_read());
-        if self.rounds.contains_key(&op) || !(is_read || self.applied.entry(client).or_default().insert(op.n)) {
+        if let Some(round) = self.rounds.get(&op) {
+            if round.answered {
+                self.send(client, Body::Answer { n: op.n, object: round.object.clone(), dot: round.dot }, out);
+            }
             return;
         }
+        let applied = self.applied.get(&client);
+        if !is_read && applied.is_some_and(|applied| Some(op.n) <= applied.closed) {
+            return;
+        }
+        let earlier = applied.and_then(|applied| applied.dots.get(&op.n)).copied();
+        self.silent.extend(call.silent.iter().filter(|replica| **replica != self.me.node));
         let quorum = call.request.quorum.unwrap_or(if is_read { self.config.ap.r } else { self.config.ap.w }).into();
-        let dot = (!is_read).then(|| self.write(op, call, out));
+        let dot = (!is_read).then(|| earlier.unwrap_or_else(|| self.write(op, call, out)));
         let object = if is_read { Arc::default() } else { self.stored(key, None) };
         let asked = self.ring.homes(key).map(|home| Asked { replica: home, home, copy: None }).collect();
         let required = call.dependencies.of_key(key);
@@ -95,6 +107,7 @@ impl Replica {
         };
         out.note(Note::new(&notes::WRITES, [key.into(), op.client.0.into()]));
         self.commit(Change { key, hint_for: None, before, after, cause: Cause::Write { op, dot, intended } }, out);
+        self.applied.entry(op.client).or_default().insert(op.n, dot);
         dot
     }
 
@@ -185,8 +198,9 @@ impl Replica {
 
 impl Encode for Applied {
     fn encode(&self, to: &mut Encoder) {
-        to.u32(self.newest);
-        to.u128(self.bits);
+        to.option(self.closed.as_ref());
+        to.list(self.dots.keys());
+        to.list(self.dots.values());
     }
 }
 
