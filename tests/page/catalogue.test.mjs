@@ -23,6 +23,7 @@ test("shelves by what one wants; the whole card is one link; the run keeps its p
     "Locks and leases",
     "Requests and retries",
     "Route users to regions",
+    "Replicated stores",
     "Break a rule",
   ]);
   const first = layer(page).locator("section").first().locator(".card a").first();
