@@ -8,7 +8,7 @@ use netsplit::contract::run::Run;
 use netsplit::contract::verdict::{Status, Verdict, Witness};
 use netsplit::sim::kernel::timer_item;
 use netsplit::sim::nemesis::{Spec, generate};
-use netsplit::sim::plan::{Action, Cluster, Cut, Generator, Operation, Plan, PlannedAction, Setting};
+use netsplit::sim::plan::{Action, Cluster, Cut, DiskAct, Generator, Operation, Plan, PlannedAction, Setting};
 use netsplit::sim::trace::{Event, NoTrace, Sink};
 use netsplit::systems::open;
 use netsplit::systems::raft::Raft;
@@ -489,5 +489,24 @@ fn what_was_not_checked_is_unknown() {
         let own = format!("raft.{}.unknown", verdict.property);
         assert_eq!(verdict.note.kind.key, if verdict.property == "linearizable" { "verdict.unchecked" } else { &own });
         assert!(verdict.note.args[0] > 0, "the number of events that went by");
+    }
+}
+
+#[test]
+fn a_lone_server_that_acknowledges_before_its_disk_loses_the_write() {
+    for (mutants, acknowledged, status) in [(&["ack_before_fsync"][..], 1, Status::Violated), (&[], 0, Status::Holds)] {
+        let mut story = Story::new(1, mutants);
+        story.elect(S1);
+        story.pass(SECOND);
+        story.act(Action::Disk { node: S1, act: DiskAct::Fsync(100_000, 100_000) });
+        story.act(Action::Disk { node: S1, act: DiskAct::LoseUnsynced(1_000_000) });
+        story.put(0, S1, 1);
+        story.pass(50_000);
+        assert_eq!(story.run.operations_with("ok"), acknowledged);
+        story.restart(S1);
+        story.pass(1_000);
+        story.time_out(S1);
+        story.pass(SECOND);
+        assert_eq!(verdict(&story.run, "leader-completeness").status, status);
     }
 }

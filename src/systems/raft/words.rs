@@ -353,7 +353,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("raft.mutant.stale_ack_other_leadership.name", "Old acknowledgments count"),
     ("raft.mutant.stale_ack_other_leadership", "A leader counts acknowledgments from earlier terms toward its current entries."),
     ("raft.mutant.ack_before_fsync.name", "Acknowledged before saving to disk"),
-    ("raft.mutant.ack_before_fsync", "A follower acknowledges entries before they are on disk, so it can lose them in a crash."),
+    (
+        "raft.mutant.ack_before_fsync",
+        "A follower or a lone server acknowledges entries before they are on disk, so a crash can lose them.",
+    ),
     ("raft.mutant.no_session_dedup.name", "Duplicate requests not detected"),
     ("raft.mutant.no_session_dedup", "Servers treat a retry as a new request, so it takes effect twice."),
     ("raft.mutant.local_leader_read.name", "Reads bypass the log"),

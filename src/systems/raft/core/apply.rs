@@ -17,6 +17,11 @@ const FEW: usize = 64;
 
 /// Commitment.
 impl Server {
+    /// A server without followers acknowledges to itself, so the broken rule of early acknowledgments applies to it.
+    fn commits_unsaved(&self) -> bool {
+        !self.config.rules.ack_waits_for_disk() && self.voters.len() == 1
+    }
+
     /// Commits the entries that a majority has on disk. The leader's own copy also counts only once saved.
     pub(super) fn advance_commit(&mut self, out: &mut Effects<Node>) {
         let Role::Leader(leader) = &self.role else { return };
@@ -25,6 +30,7 @@ impl Server {
         }
         let rules = self.config.rules;
         let has = |voter: NodeId| match voter == self.id {
+            true if self.commits_unsaved() => self.log.last_index(),
             true => self.disk.persisted_index(),
             false => leader.progress[voter.index()].match_index,
         };
@@ -153,6 +159,9 @@ impl Server {
             None => Note::new(&notes::PROPOSES_OTHER, [index, who, number]),
         });
         self.append_command(Command::of(client, seq, op), out);
+        if self.commits_unsaved() {
+            self.advance_commit(out);
+        }
     }
 
     /// If this server is the leader, appends an operation on behalf of its state machine. The operation gets no response and
