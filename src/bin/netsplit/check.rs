@@ -1,5 +1,7 @@
 //! `netsplit check`: judges a history from a file.
 
+use super::input::{self, Kind, is_dash};
+use super::output::{one_line, warn};
 use super::{Done, Failure, Language, json_line};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
@@ -12,6 +14,7 @@ use netsplit::view::findings;
 use netsplit::view::history::{Judged, Report};
 use std::fs;
 use std::io::{self, Read, Write};
+use std::path::{Path, PathBuf};
 
 const PICTURE_WIDTH: f64 = 960.0;
 
@@ -39,12 +42,12 @@ pub(super) struct Arguments {
     json: bool,
     /// Draw the history into this file; with - or no name, print the picture instead of the verdict
     #[arg(long, value_name = "PICTURE", num_args = 0..=1, default_missing_value = "-")]
-    svg: Option<String>,
+    svg: Option<PathBuf>,
     #[command(flatten)]
     lang: Language,
     /// History as Jepsen's EDN, Jepsen's log or JSON Lines, or - for standard input
     #[arg(required_unless_present = "svg")]
-    file: Option<String>,
+    file: Option<PathBuf>,
 }
 
 #[derive(serde::Serialize)]
@@ -66,7 +69,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         notices.push(Finding::notice("history-starts-empty", &[]));
     }
     let notices: Vec<Diagnostic> = notices.iter().map(|notice| arguments.diagnostic(notice)).collect();
-    notices.iter().for_each(|notice| eprintln!("netsplit: notice: {notice}"));
+    notices.iter().for_each(|notice| warn(format_args!("notice: {notice}")));
     let status = match judgment {
         Judgment::Passes { .. } => Ok(()),
         Judgment::Violated(_) => Err(Failure::Failed),
@@ -76,13 +79,13 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let judged = Judged::new(history, labels, model, judgment);
     let summary = Summary { report: judged.report(lang), data_type: data_type.name(), clients, keys, notices };
     let picture = || to_svg(&judged.picture(PICTURE_WIDTH, lang), Theme::Light.palette());
-    if let Some(file) = arguments.picture().filter(|file| *file != "-") {
+    if let Some(file) = arguments.picture().filter(|file| !is_dash(file)) {
         fs::write(file, picture())
-            .map_err(|error| Diagnostic::at(file, error.to_string(), "check that the folder is writable"))?;
+            .map_err(|error| Diagnostic::at(input::name(file), error.to_string(), "check that the folder is writable"))?;
     }
     let printed = match arguments.picture() {
-        Some("-") => out.write_all(picture().as_bytes()),
-        _ if arguments.json => json_line(out, &summary),
+        Some(file) if is_dash(file) => out.write_all(picture().as_bytes()),
+        _ if arguments.json => json_line(out, "judgment", &summary),
         _ => arguments.print(&summary, out),
     };
     match printed {
@@ -94,48 +97,38 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 
 impl Arguments {
     /// In `--svg FILE` alone, the file is the history.
-    fn file(&self) -> &str {
-        self.file.as_deref().or(self.svg.as_deref()).unwrap_or("-")
+    fn file(&self) -> &Path {
+        self.file.as_deref().or(self.svg.as_deref()).unwrap_or(Path::new("-"))
     }
 
-    fn picture(&self) -> Option<&str> {
-        self.svg.as_deref().map(|name| if self.file.is_some() { name } else { "-" })
+    fn picture(&self) -> Option<&Path> {
+        self.svg.as_deref().map(|name| if self.file.is_some() { name } else { Path::new("-") })
     }
 
     fn check_outputs(&self) -> Result<(), Diagnostic> {
         let is_input =
             |file| fs::canonicalize(file).is_ok_and(|path| fs::canonicalize(self.file()).is_ok_and(|input| input == path));
         let message = match self.picture() {
-            Some("-") if self.json => "the picture and --json cannot share standard output",
+            Some(file) if is_dash(file) && self.json => "the picture and --json cannot share standard output",
             Some(file) if is_input(file) => "the picture would overwrite the history",
-            Some(file) if file != "-" && holds_other_data(file) => "the picture would overwrite a file that is not SVG",
+            Some(file) if !is_dash(file) && holds_other_data(file) => "the picture would overwrite a file that is not SVG",
             _ => return Ok(()),
         };
         Err(Diagnostic::at("--svg", message, "give it a file of its own: --svg history.svg"))
     }
 
     fn read(&self) -> Result<Loaded, Diagnostic> {
-        let unreadable =
-            |error: io::Error| Diagnostic::at(self.file(), error.to_string(), "check that the file exists and is readable");
-        let mut input: Box<dyn Read> = match self.file() {
-            "-" => Box::new(io::stdin().lock()),
-            file => Box::new(fs::File::open(file).map_err(unreadable)?),
-        };
         let Question { data_type, keyed, .. } = self.model;
         let keyed = keyed || self.keyed;
         let options = Options { data_type, keyed, initial: self.initial.clone(), by_time: self.by_time, ..Options::default() };
-        let (mut reader, mut piece) = (Reader::new(options), vec![0; 1 << 16]);
-        loop {
-            match input.read(&mut piece).map_err(unreadable)? {
-                0 => return reader.finish().map_err(|finding| self.diagnostic(&finding)),
-                length => reader.push(&piece[..length]).map_err(|finding| self.diagnostic(&finding))?,
-            }
-        }
+        let mut reader = Reader::new(options);
+        input::stream(self.file(), Kind::History, |piece| reader.push(piece).map_err(|finding| self.diagnostic(&finding)))?;
+        reader.finish().map_err(|finding| self.diagnostic(&finding))
     }
 
     fn diagnostic(&self, finding: &Finding) -> Diagnostic {
         let (message, hint) = findings::finding(self.lang.lang, finding);
-        let place = Place { file: self.file().to_owned(), line: finding.line, column: finding.column, ..Place::default() };
+        let place = Place { file: input::name(self.file()), line: finding.line, column: finding.column, ..Place::default() };
         Diagnostic { place, message, hint }
     }
 
@@ -152,12 +145,12 @@ impl Arguments {
         lines.extend((report.unlisted > 0).then(|| count("unlisted", report.unlisted)));
         lines.extend((!report.minimal).then(|| text("not-minimal", &[])));
         lines.extend(report.exhausted.then(|| text("exhausted", &[("steps", &self.budget.to_string())])));
-        lines.iter().try_for_each(|line| writeln!(out, "{}", line.replace(char::is_control, " ")))
+        lines.iter().try_for_each(|line| writeln!(out, "{}", one_line(line)))
     }
 }
 
 /// Whether a picture would replace something other than a picture.
-fn holds_other_data(file: &str) -> bool {
+fn holds_other_data(file: &Path) -> bool {
     if !fs::metadata(file).is_ok_and(|found| found.is_file() && found.len() > 0) {
         return false;
     }

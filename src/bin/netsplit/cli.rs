@@ -6,7 +6,10 @@
 mod check;
 mod convert;
 mod diff;
+mod input;
+mod memory;
 mod mutants;
+mod output;
 mod pair;
 mod pictures;
 mod run;
@@ -21,7 +24,9 @@ use netsplit::contract::open::OpenError;
 use netsplit::drawing::words::Lang;
 use netsplit::scenario::{self, Compiled, Diagnostic, Link, LinkError, library, link_text, schema, toml};
 use netsplit::systems;
+use output::{Escaping, json_line, warn};
 use std::io::{self, Write};
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 /// A distributed-systems laboratory: real protocol cores in a deterministic world.
@@ -57,13 +62,13 @@ enum Command {
 /// Arguments that select a run.
 #[derive(Args)]
 struct Source {
-    /// A built-in scenario (`raft/leader-crash`) or a TOML file
+    /// A built-in scenario (`raft/leader-crash`), a TOML file, or - for standard input
     #[arg(required_unless_present = "link")]
-    scenario: Option<String>,
+    scenario: Option<PathBuf>,
     /// Random seed (default: the scenario's)
     #[arg(long, conflicts_with = "link")]
     seed: Option<u64>,
-    /// Replay a shared link (`#v1.…` or the whole URL), including the sender's actions, up to the moment it was shared
+    /// Replay a shared link (`#v1.…`, the whole URL, or - for standard input), including the sender's actions, up to its moment
     #[arg(long, conflicts_with = "scenario")]
     link: Option<String>,
 }
@@ -121,8 +126,16 @@ impl From<io::Error> for Failure {
 
 /// Parses the arguments, runs the command and returns its exit status.
 pub(crate) fn main() -> ExitCode {
-    let cli = Cli::parse();
-    let mut out = io::BufWriter::new(io::stdout().lock());
+    let cli = match Cli::try_parse() {
+        Ok(cli) => cli,
+        // The message may quote an argument.
+        Err(error) if error.use_stderr() => {
+            let _ = write!(Escaping(io::stderr()), "{}", error.render());
+            return ExitCode::from(2);
+        }
+        Err(help) => help.exit(),
+    };
+    let mut out = Escaping(io::BufWriter::new(io::stdout().lock()));
     let done = match cli.command {
         Command::Run(arguments) => run::run(&arguments, &mut out),
         Command::Svg(arguments) => svg::run(&arguments, &mut out),
@@ -139,7 +152,7 @@ pub(crate) fn main() -> ExitCode {
         // It is not an error when a reader such as `head` closes the pipe early.
         Err(Failure::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(Failure::Output(error)) => {
-            eprintln!("netsplit: {error}");
+            warn(error);
             ExitCode::from(2)
         }
         Err(Failure::Failed) => {
@@ -152,7 +165,7 @@ pub(crate) fn main() -> ExitCode {
         }
         Err(Failure::Unusable(diagnostics)) => {
             let _ = out.flush();
-            diagnostics.iter().for_each(|diagnostic| eprintln!("netsplit: {diagnostic}"));
+            diagnostics.iter().for_each(warn);
             ExitCode::from(2)
         }
     }
@@ -166,30 +179,34 @@ impl Source {
 
     /// Like `load`, but applies `change` to the scenario before compiling it.
     fn load_changed(&self, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
-        let mut compiled = load_changed(self.scenario.as_deref().unwrap_or_default(), change)?;
+        let mut compiled = load_changed(&self.scenario.clone().unwrap_or_default(), change)?;
         compiled.plan.seed = self.seed.unwrap_or(compiled.plan.seed);
         Ok(compiled)
     }
 
     /// The link, if one was given.
     fn link(&self) -> Result<Option<Link>, Failure> {
-        Ok(self.link.as_deref().map(link_text::read).transpose()?)
+        Ok(match self.link.as_deref() {
+            Some("-") => Some(link_text::read(input::text(Path::new("-"), input::Kind::Scenario)?.trim())?),
+            text => text.map(link_text::read).transpose()?,
+        })
     }
 }
 
 /// A built-in scenario by its id, or one from a file.
-fn load(name: &str) -> Result<Compiled, Failure> {
-    load_changed(name, |_| ())
+fn load(path: &Path) -> Result<Compiled, Failure> {
+    load_changed(path, |_| ())
 }
 
 /// Like `load`, but applies `change` to the scenario before compiling it.
-fn load_changed(name: &str, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
+fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Result<Compiled, Failure> {
+    let name: &str = &input::name(path);
     if let Some(built_in) = library::find(name) {
         let mut scenario = built_in.clone();
         change(&mut scenario);
         return compile(&scenario).map_err(Failure::Unusable);
     }
-    let is_file = name.ends_with(".toml") || std::path::Path::new(name).exists();
+    let is_file = name.ends_with(".toml") || input::is_dash(path) || path.exists();
     if !is_file {
         let ids = library::all().iter().map(|scenario| scenario.id.as_str());
         let hint = match scenario::diagnostic::nearest(name, ids) {
@@ -198,9 +215,7 @@ fn load_changed(name: &str, change: impl FnOnce(&mut schema::Scenario)) -> Resul
         };
         return Err(Diagnostic::at("", format!("unknown scenario `{name}`"), hint).into());
     }
-    let text = std::fs::read_to_string(name).map_err(|error| {
-        Diagnostic::at("", format!("{name}: {error}"), "check that the file exists, is readable and contains UTF-8 text")
-    })?;
+    let text = input::text(path, input::Kind::Scenario)?;
     let mut parsed = toml::parse(name, &text).map_err(Failure::Unusable)?;
     change(&mut parsed);
     compile(&parsed).map_err(|mut diagnostics| {
@@ -219,12 +234,6 @@ fn system_named(name: &str) -> Result<&'static netsplit::contract::inspect::Syst
         let hint = scenario::diagnostic::did_you_mean(name, known.iter().copied());
         Diagnostic::at("system", format!("unknown system `{name}`"), hint)
     })
-}
-
-/// A value as one line of JSON.
-fn json_line(out: &mut impl Write, value: &impl serde::Serialize) -> io::Result<()> {
-    serde_json::to_writer(&mut *out, value)?;
-    out.write_all(b"\n")
 }
 
 /// A time as people read it: `1.204 s`.

@@ -1,5 +1,6 @@
 //! `netsplit convert`: checks a trace from another program and converts it to another format.
 
+use super::output::warn;
 use super::traces::{Reading, named};
 use super::{Done, Failure};
 use netsplit::drawing::palette::Theme;
@@ -8,6 +9,7 @@ use netsplit::scenario::Diagnostic;
 use netsplit::scenario::foreign::{self, Trace};
 use netsplit::view::space_time::foreign::picture;
 use std::io::Write;
+use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
@@ -20,7 +22,7 @@ pub(super) struct Arguments {
     #[arg(long)]
     execution: Option<String>,
     /// Trace file, or - for standard input
-    file: String,
+    file: PathBuf,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -82,5 +84,5 @@ fn summary(traces: &[&Trace], partial: bool) {
     let (events, hosts): (usize, usize) =
         traces.iter().fold((0, 0), |(events, hosts), trace| (events + trace.events.len(), hosts.max(trace.hosts.len())));
     let partial = if partial { ", partial" } else { "" };
-    eprintln!("netsplit: {} executions, {events} events, {hosts} hosts{partial}", traces.len());
+    warn(format_args!("{} executions, {events} events, {hosts} hosts{partial}", traces.len()));
 }

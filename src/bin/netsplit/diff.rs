@@ -1,7 +1,8 @@
 //! `netsplit diff`: compares two recorded executions and shows where they differ.
 
+use super::output::{one_line, warn};
 use super::traces::{Reading, named};
-use super::{Done, Failure, json_line};
+use super::{Done, Failure, input, json_line};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
 use netsplit::scenario::Diagnostic;
@@ -10,6 +11,7 @@ use netsplit::scenario::foreign::compare::{Comparison, Side};
 use netsplit::view::space_time::beside::picture;
 use netsplit::view::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
 use std::io::Write;
+use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
@@ -25,9 +27,9 @@ pub(super) struct Arguments {
     #[arg(short, long)]
     b: Option<String>,
     /// Trace file, or - for standard input
-    file: String,
+    file: PathBuf,
     /// File to take the second execution from (default: the same file)
-    other: Option<String>,
+    other: Option<PathBuf>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -48,7 +50,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let traces = [named(&here.traces, &arguments.a, "--a")?, named(&there.as_ref().unwrap_or(&here).traces, b, "--b")?];
     let files = [&arguments.file, arguments.other.as_ref().unwrap_or(&arguments.file)];
     let called = Side::BOTH.map(|side| match traces[side as usize].name.as_str() {
-        "" => files[side as usize].clone(),
+        "" => input::name(files[side as usize]),
         name => name.to_owned(),
     });
     let sentences = Sentences { names: [&called[0], &called[1]], lang: arguments.reading.lang.lang };
@@ -56,9 +58,9 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     match arguments.to {
         Output::Text => tell(&comparison, traces, sentences, out)?,
         Output::Jsonl => {
-            json_line(out, &TraceDiffRow::new(&comparison, traces, sentences))?;
+            json_line(out, "summary", &TraceDiffRow::new(&comparison, traces, sentences))?;
             for n in 0..comparison.differences().len() {
-                json_line(out, &DifferenceRow::new(&comparison, traces, sentences, n))?;
+                json_line(out, "difference", &DifferenceRow::new(&comparison, traces, sentences, n))?;
             }
         }
         Output::Svg => {
@@ -78,7 +80,7 @@ const LISTED_MAX: usize = 20;
 fn tell(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>, out: &mut impl Write) -> Done {
     for side in Side::BOTH {
         let trace = traces[side as usize];
-        writeln!(out, "{}: {} ({} events)", side.letter(), sentences.names[side as usize], trace.events.len())?;
+        writeln!(out, "{}: {} ({} events)", side.letter(), one_line(sentences.names[side as usize]), trace.events.len())?;
     }
     if comparison.differences().is_empty() {
         writeln!(out, "{}", sentences.first(comparison, traces))?;
@@ -88,8 +90,8 @@ fn tell(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>, 
         for (side, sign) in Side::BOTH.into_iter().zip(['-', '+']) {
             let events = difference.events_of(traces, side);
             for event in events.iter().take(LISTED_MAX).filter_map(|event| traces[side as usize].events.get(*event as usize)) {
-                let message = traces[side as usize].message(event).replace(['\n', '\r'], " ");
-                writeln!(out, "  {sign} {} {} {message}", traces[side as usize].host(event), event.n)?;
+                let message = one_line(traces[side as usize].message(event));
+                writeln!(out, "  {sign} {} {} {message}", one_line(traces[side as usize].host(event)), event.n)?;
             }
             if events.len() > LISTED_MAX {
                 writeln!(out, "  {sign} … {} more", events.len() - LISTED_MAX)?;
@@ -97,7 +99,7 @@ fn tell(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>, 
         }
     }
     if comparison.rough() {
-        eprintln!("netsplit: {}", netsplit::view::findings::of_trace(sentences.lang, "diff.rough", &[]));
+        warn(netsplit::view::findings::of_trace(sentences.lang, "diff.rough", &[]));
     }
     Ok(())
 }

@@ -39,7 +39,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     };
     for row in info.mutants.iter().map(row) {
         if arguments.json {
-            json_line(out, &row)?;
+            json_line(out, "mutant", &row)?;
         } else {
             let unchecked = if row.checked { "" } else { "  (no check reports it)" };
             writeln!(out, "{:28} {:28} {:26} {}{unchecked}", row.id, row.rule, row.property, row.scenario.unwrap_or("-"))?;

@@ -27,11 +27,11 @@ struct Results<'a> {
 pub(super) fn write_json(playback: &Playback, pair: &PairRow, out: &mut impl Write) -> io::Result<()> {
     for (run, row) in Which::BOTH.into_iter().zip(&pair.runs) {
         for row in playback.with_focus(run, Playback::verdicts) {
-            json_line(out, &Of { run, row })?;
+            json_line(out, "verdict", &Of { run, row })?;
         }
         let part = playback.session().part(run);
         let (fingerprint, consistency) = (part.run_fingerprint().to_string(), standings(part, playback.speech().lang));
-        json_line(out, &Of { run, row: Results { row, fingerprint, consistency } })?;
+        json_line(out, "run", &Of { run, row: Results { row, fingerprint, consistency } })?;
     }
     Ok(())
 }

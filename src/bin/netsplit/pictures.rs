@@ -13,7 +13,7 @@ use netsplit::view::playback::{Goals, Playback};
 use netsplit::view::report::ScenarioText;
 use serde_json::json;
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
@@ -35,10 +35,10 @@ pub(super) fn run(arguments: &Arguments) -> Done {
     let sized = |(width, height)| ViewOptions { verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
     for scenario in library::all() {
         let compiled = compile(scenario).map_err(Failure::Unusable)?;
-        let name = arguments.folder.join(scenario.id.replace('/', "-")).display().to_string();
+        let name = arguments.folder.join(scenario.id.replace('/', "-"));
         let mut opening = opened(&compiled)?;
-        fs::write(format!("{name}.json"), words(&compiled, &opening, &sized(EMBED)))?;
-        draw(&format!("{name}.opening"), &compiled, &mut opening, &sized(EMBED))?;
+        fs::write(name.with_added_extension("json"), words(&compiled, &opening, &sized(EMBED)))?;
+        draw(&name.with_added_extension("opening"), &compiled, &mut opening, &sized(EMBED))?;
         draw(&name, &compiled, &mut telling(&compiled)?, &sized((arguments.width.into(), arguments.height.into())))?;
     }
     Ok(())
@@ -48,7 +48,7 @@ pub(super) fn run(arguments: &Arguments) -> Done {
 const EMBED: (f64, f64) = (640.0, 300.0);
 
 /// Draws the current state in every language and theme, into files whose names start with `name`.
-fn draw(name: &str, scenario: &Compiled, playback: &mut Playback, options: &ViewOptions) -> Done {
+fn draw(name: &Path, scenario: &Compiled, playback: &mut Playback, options: &ViewOptions) -> Done {
     let view = &scenario.lesson.view;
     for lang in Lang::ALL {
         let options = ViewOptions { lang, ..options.clone() };
@@ -58,7 +58,7 @@ fn draw(name: &str, scenario: &Compiled, playback: &mut Playback, options: &View
         let scene = playback.whole_scene(view, &options).ok_or_else(unknown)?;
         for (kind, theme) in [("light", Theme::Light), ("dark", Theme::Dark)] {
             let ending = if lang == Lang::En { kind.to_owned() } else { format!("{}.{kind}", lang.code()) };
-            fs::write(format!("{name}.{ending}.svg"), to_svg(&scene, theme.palette()))?;
+            fs::write(name.with_added_extension(format!("{ending}.svg")), to_svg(&scene, theme.palette()))?;
         }
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! `netsplit run`: what happened, the verdicts, the fingerprint.
 
 use super::convert::To;
-use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds};
+use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
 use netsplit::base::{EventId, Level, Note, Which};
 use netsplit::contract::inspect::NodeBefore;
 use netsplit::contract::run::Run;
@@ -146,11 +146,11 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let index = |id: EventId| teller.indexes.get(&id).copied();
     for verdict in run.verdicts() {
         let row = teller.speech.verdict(&verdict, &index);
-        if arguments.json { json_line(out, &row)? } else { write_verdict(&row, out)? }
+        if arguments.json { json_line(out, "verdict", &row)? } else { write_verdict(&row, out)? }
     }
     let summary = summary(&scenario, &*run, end_us, arguments.lang.lang);
     if arguments.json {
-        json_line(out, &summary)?;
+        json_line(out, "summary", &summary)?;
     } else {
         write_measured(&*run, arguments.lang.lang, out)?;
         writeln!(out, "{} events in {}, seed {}", summary.events, seconds(end_us), summary.seed)?;
@@ -194,12 +194,11 @@ fn follow(link: &Link, arguments: &Arguments, out: &mut impl Write) -> Done {
     report(&mut playback, link.scenario.as_deref().unwrap_or_default(), arguments, out)?;
     let provenance = playback.provenance();
     if let Some(keeps) = provenance.as_ref().and_then(|found| found.keeps.as_ref()) {
-        eprintln!("netsplit: {keeps}");
+        warn(keeps);
     }
     match provenance {
         Some(found) if found.matches == Some(false) => {
-            eprintln!("netsplit: {}", found.text.unwrap_or_default());
-            eprintln!("  expected fingerprint {}", found.expected);
+            warn(format_args!("{}\n  expected fingerprint {}", found.text.unwrap_or_default(), found.expected));
             Err(Failure::Failed)
         }
         _ => Ok(()),
@@ -219,14 +218,14 @@ fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &
         }
         from += rows.len() as u64;
         for row in rows.iter().filter(|row| row.level <= level) {
-            if arguments.json { json_line(out, row)? } else { write_event(row, out)? }
+            if arguments.json { json_line(out, "event", row)? } else { write_event(row, out)? }
         }
     }
     let (plan, both) = (playback.session().plan(), playback.pair());
     match &both {
         Some(both) if arguments.json => pair::write_json(playback, both, out)?,
         Some(both) => pair::write_text(playback, both, out)?,
-        None if arguments.json => playback.verdicts().iter().try_for_each(|row| json_line(out, row))?,
+        None if arguments.json => playback.verdicts().iter().try_for_each(|row| json_line(out, "verdict", row))?,
         None => {
             playback.verdicts().iter().try_for_each(|row| write_verdict(row, out))?;
             write_measured(playback.session().run(), arguments.lang.lang, out)?;
@@ -245,7 +244,7 @@ fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &
             consistency: standings(playback.session().run(), arguments.lang.lang),
             difference: both.and_then(|both| both.difference),
         };
-        json_line(out, &summary)?;
+        json_line(out, "summary", &summary)?;
     } else {
         writeln!(out, "{} events in {}, seed {}", cursor.event, seconds(cursor.at_us), plan.seed)?;
         writeln!(out, "fingerprint {fingerprint}")?;
@@ -363,7 +362,7 @@ impl Teller {
         if row.level > level {
             return Ok(());
         }
-        if json { json_line(out, &row) } else { write_event(&row, out) }
+        if json { json_line(out, "event", &row) } else { write_event(&row, out) }
     }
 }
 

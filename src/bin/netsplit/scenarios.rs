@@ -18,7 +18,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let width = cards.iter().map(|card| card.id.len()).max().unwrap_or(0);
     for card in &cards {
         if arguments.json {
-            json_line(out, card)?;
+            json_line(out, "scenario", card)?;
         } else {
             writeln!(out, "{:width$}  {}\n{:width$}  Look for: {}", card.id, card.title, "", card.looks_for)?;
         }

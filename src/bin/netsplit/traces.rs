@@ -1,10 +1,12 @@
 //! Reads traces from other programs for `convert` and `diff`.
 
+use super::input::{self, Kind};
+use super::output::warn;
 use super::{Failure, Language};
 use netsplit::scenario::foreign::{Finding, Format, Imported, Importer, Options, Trace, Weight};
 use netsplit::scenario::{Diagnostic, Place};
 use netsplit::view::findings;
-use std::io::Read;
+use std::path::Path;
 
 /// How a file is to be read.
 #[derive(clap::Args)]
@@ -32,23 +34,29 @@ enum From {
 
 impl Reading {
     /// Imports a file and prints its findings. Fails if the file has no readable event.
-    pub(super) fn import(&self, file: &str) -> Result<Imported, Failure> {
-        let bytes = read(file)?;
+    pub(super) fn import(&self, path: &Path) -> Result<Imported, Failure> {
+        let file = &input::name(path);
         let format = self.from.map(|from| match from {
             From::Shiviz => Format::Shiviz,
             From::Jsonl => Format::JsonLines,
         });
         let (parser, delimiter) = (self.parser.clone(), self.delimiter.clone());
-        let imported = Importer::read(Options { format, parser, delimiter }, &bytes);
+        let mut importer = Importer::new(Options { format, parser, delimiter });
+        importer.push(&input::read(path, Kind::Trace)?);
+        importer.close();
+        input::within_memory(file, |spent| {
+            importer.work(spent);
+        })?;
+        let imported = importer.into_imported();
         let findings = imported.all_findings().map(|finding| self.diagnostic(file, finding)).collect();
         if imported.traces.is_empty() {
             return Err(Failure::Unusable(findings));
         }
-        findings.iter().for_each(|finding| eprintln!("netsplit: {finding}"));
+        findings.iter().for_each(warn);
         let all = [&imported.findings].into_iter().chain(imported.traces.iter().map(|trace| &trace.findings));
         let unlisted: u64 = all.map(|all| all.unlisted()).sum();
         if unlisted > 0 {
-            eprintln!("netsplit: {unlisted} more findings are not listed");
+            warn(format_args!("{unlisted} more findings are not listed"));
         }
         Ok(imported)
     }
@@ -68,16 +76,6 @@ impl Reading {
         }
         diagnostic
     }
-}
-
-fn read(file: &str) -> Result<Vec<u8>, Diagnostic> {
-    let mut bytes = Vec::new();
-    let done = match file {
-        "-" => std::io::stdin().lock().read_to_end(&mut bytes).map(drop),
-        _ => std::fs::read(file).map(|read| bytes = read),
-    };
-    done.map(|()| bytes)
-        .map_err(|error| Diagnostic::at("", format!("{file}: {error}"), "check that the file exists and is readable"))
 }
 
 /// The execution with a name, or with a number from 1; `option` is what asks for it.

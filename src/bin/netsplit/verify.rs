@@ -4,11 +4,12 @@ use super::{Done, Failure, json_line, load, seconds};
 use netsplit::scenario::{Compiled, Report, library, verify, verify_twin};
 use serde::Serialize;
 use std::io::{self, Write};
+use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
-    /// Built-in scenarios or TOML files (default: all built-in scenarios)
-    scenarios: Vec<String>,
+    /// Built-in scenarios, TOML files, or - for standard input (default: all built-in scenarios)
+    scenarios: Vec<PathBuf>,
     /// Verify only scenarios with a broken rule: its property must be violated, and all checks must pass once the rule is fixed
     #[arg(long)]
     mutants: bool,
@@ -33,7 +34,7 @@ struct Row<'a> {
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let mut names = arguments.scenarios.clone();
     if names.is_empty() {
-        names = library::all().iter().map(|scenario| scenario.id.clone()).collect();
+        names = library::all().iter().map(|scenario| PathBuf::from(&scenario.id)).collect();
     }
     let mut passed = true;
     for name in names {
@@ -79,7 +80,7 @@ fn tell(
         fingerprint: report.fingerprint.to_string(),
     };
     if arguments.json {
-        json_line(out, &row)?;
+        json_line(out, "verification", &row)?;
         return Ok(row.passed);
     }
     let state = if row.passed { "ok    " } else { "FAILED" };

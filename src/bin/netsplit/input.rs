@@ -1,0 +1,134 @@
+//! Reads files and standard input (`-`), and refuses those that would not fit in memory.
+
+use super::memory::{self, Gauge, size};
+use super::output::one_line;
+use netsplit::scenario::Diagnostic;
+use netsplit::scenario::foreign::text::{BYTES_MAX, Decoder};
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+use std::sync::LazyLock;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
+
+/// Bytes read at a time. The first piece is the sample by which a large file is refused.
+const PIECE: u64 = 1 << 18;
+
+/// Bytes of memory that no earlier file of this command has claimed.
+static UNCLAIMED: LazyLock<AtomicU64> = LazyLock::new(|| memory::available().into());
+static STDIN_READ: AtomicBool = AtomicBool::new(false);
+
+/// What a file contains, which decides how much memory it takes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    Scenario,
+    Trace,
+    History,
+}
+
+impl Kind {
+    /// Estimated peak address space for a piece of such a file, bytes.
+    fn cost(self, piece: &[u8]) -> u64 {
+        let count = |sign: u8| piece.iter().filter(|byte| **byte == sign).count();
+        // An array may have all its records on one line.
+        let records = match count(b'\n') {
+            0..=2 => count(b'{').max(count(b'\r')),
+            lines => lines,
+        };
+        let (per_byte, per_record) = match self {
+            Kind::Scenario => (150, 0),
+            Kind::Trace => (5, 400),
+            Kind::History => (1, 150),
+        };
+        (piece.len() * per_byte + records * per_record) as u64
+    }
+}
+
+/// Whether a path stands for standard input or output.
+pub(super) fn is_dash(path: &Path) -> bool {
+    path.as_os_str() == "-"
+}
+
+/// A file's name in messages.
+pub(super) fn name(path: &Path) -> String {
+    one_line(&path.to_string_lossy())
+}
+
+/// A whole file.
+pub(super) fn read(path: &Path, kind: Kind) -> Result<Vec<u8>, Diagnostic> {
+    let mut bytes = Vec::new();
+    stream(path, kind, |piece| {
+        bytes.extend_from_slice(piece);
+        Ok(())
+    })?;
+    bytes.shrink_to_fit();
+    Ok(bytes)
+}
+
+/// A whole file in UTF-8 or UTF-16, with `\n` as its line end. Warns of bytes that are neither.
+pub(super) fn text(path: &Path, kind: Kind) -> Result<String, Diagnostic> {
+    let mut decoder = Decoder::default();
+    decoder.push(&read(path, kind)?);
+    let (text, _) = decoder.finish();
+    if let Some(at) = text.as_str().find(char::REPLACEMENT_CHARACTER) {
+        let mut notice = Diagnostic::at("", "notice: an unreadable character was replaced", "save the file as UTF-8");
+        notice.place.file = name(path);
+        (notice.place.line, notice.place.column) = text.place(at as u32);
+        super::output::warn(notice);
+    }
+    Ok(text.as_str().to_owned())
+}
+
+/// Hands a file to `take` in pieces.
+pub(super) fn stream(path: &Path, kind: Kind, mut take: impl FnMut(&[u8]) -> Result<(), Diagnostic>) -> Result<(), Diagnostic> {
+    let name = name(path);
+    if is_dash(path) && STDIN_READ.swap(true, Relaxed) {
+        return Err(Diagnostic::at(name, "standard input can be read only once", "give the other input as a file"));
+    }
+    let unreadable = |error: io::Error| Diagnostic::at(&name, error.to_string(), "check that the file exists and is readable");
+    let (mut source, length) = open(path).map_err(unreadable)?;
+    let (room, mut gauge) = (UNCLAIMED.load(Relaxed), Gauge::new());
+    let (mut piece, mut seen, mut cost) = (Vec::new(), 0, 0);
+    while source.by_ref().take(PIECE).read_to_end(&mut piece).map_err(unreadable)? > 0 {
+        let earlier = seen;
+        seen += piece.len() as u64;
+        cost += kind.cost(&piece);
+        let fits = if gauge.is_low() { earlier } else { (room as f64 / cost as f64 * seen as f64) as u64 };
+        // A history's text is not kept, and its reader has limits of its own.
+        if kind != Kind::History && length.max(seen).min(fits) > BYTES_MAX as u64 {
+            return Err(Diagnostic::at(name, "the file is too large: at most 1 GB fits", "split the file"));
+        }
+        if length.max(seen) > fits {
+            // Free memory varies, so the advice leaves a margin.
+            return Err(too_large(&name, room, &format!("about {} of it would fit", size(fits / 10 * 9))));
+        }
+        take(&piece)?;
+        piece.clear();
+    }
+    UNCLAIMED.store(room.saturating_sub(cost), Relaxed);
+    Ok(())
+}
+
+/// The source and its length in bytes, which is 0 for a pipe.
+fn open(path: &Path) -> io::Result<(Box<dyn Read>, u64)> {
+    if is_dash(path) {
+        return Ok((Box::new(io::stdin().lock()), 0));
+    }
+    let file = File::open(path)?;
+    let length = file.metadata()?.len();
+    Ok((Box::new(file), length))
+}
+
+/// Does work that may outgrow the estimate for its input. The work must stop when its argument returns true.
+pub(super) fn within_memory(name: &str, work: impl FnOnce(&mut dyn FnMut() -> bool)) -> Result<(), Diagnostic> {
+    let (mut gauge, mut stopped) = (Gauge::new(), false);
+    work(&mut || {
+        stopped = gauge.is_low();
+        stopped
+    });
+    if stopped { Err(too_large(name, gauge.initial, "its events and their clocks do not fit")) } else { Ok(()) }
+}
+
+fn too_large(name: &str, room: u64, fits: &str) -> Diagnostic {
+    let message = format!("the file is too large for the available memory ({}): {fits}", size(room));
+    Diagnostic::at(name, message, "use a part of the file, or allow more memory")
+}
