@@ -60,6 +60,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // The log
     ("trace.no-events", "The parser matches nothing in this log."),
     ("trace.no-events.hint", "Compare the parser with this line, character by character."),
+    ("trace.unknown-form", "This file is in none of the known log formats."),
+    (
+        "trace.unknown-form.hint",
+        "The lab reads GoVector, ShiViz, JSON events, Jaeger spans, and lines with a time and a host. Other logs need a parser.",
+    ),
     ("trace.no-lines", "The file contains no events."),
     ("trace.no-lines.hint", "Each line must be a JSON object with host, clock and event."),
     ("trace.passed-over", "{n} non-empty {n|line does|lines do} not match the parser; the first is line {line}."),

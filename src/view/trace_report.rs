@@ -45,6 +45,9 @@ pub struct FindingRow {
     pub code: &'static str,
     /// `error` or `notice`.
     pub weight: &'static str,
+    /// The name of its file, if several were read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
     /// Line from 1; 0 if it concerns the whole file, or a pattern that does not stand in it.
     pub line: u32,
     /// Character from 1; 0 if it concerns the whole line.
@@ -66,6 +69,9 @@ pub struct TraceEventRow {
     pub host: String,
     /// Its number among its host's events, from 1.
     pub host_n: u32,
+    /// The name of its file, if several were read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
     /// Line in the file, from 1.
     pub line: u32,
     /// When, microseconds, if the file says so.
@@ -112,7 +118,16 @@ impl FindingRow {
     pub fn new(lang: Lang, finding: &Finding) -> FindingRow {
         let (message, hint) = findings::finding(lang, finding);
         let Finding { code, weight, line, column, excerpt, .. } = finding;
-        FindingRow { code, weight: weight.name(), line: *line, column: *column, excerpt: excerpt.clone(), message, hint }
+        FindingRow {
+            code,
+            weight: weight.name(),
+            file: finding.file().map(str::to_owned),
+            line: *line,
+            column: *column,
+            excerpt: excerpt.clone(),
+            message,
+            hint,
+        }
     }
 }
 
@@ -121,11 +136,13 @@ impl TraceEventRow {
     pub fn new(trace: &Trace, n: u32) -> Option<TraceEventRow> {
         let event = trace.events.get(n as usize)?;
         let name = |host: u32| trace.hosts[host as usize].name.clone();
+        let (file, line) = trace.source(event);
         Some(TraceEventRow {
             n,
             host: name(event.host),
             host_n: event.n,
-            line: event.line,
+            file: file.map(str::to_owned),
+            line,
             at_us: event.at_us,
             text: trace.message(event).to_owned(),
             clock: trace.clock(event).iter().map(|(host, count)| (name(*host), *count)).collect(),

@@ -666,6 +666,8 @@ export interface TraceText {
 export interface FindingRow {
   code: string;
   weight: "error" | "notice";
+  /** The name of its file, if several were read. */
+  file?: string;
   /** From 1; 0 if the finding concerns the whole file or a pattern that was passed separately. */
   line: number;
   column: number;
@@ -678,6 +680,8 @@ export interface TraceEventRow {
   n: number;
   host: string;
   host_n: number;
+  /** The name of its file, if several were read. */
+  file?: string;
   line: number;
   at_us: Microseconds | null;
   text: string;

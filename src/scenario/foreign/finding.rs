@@ -48,6 +48,16 @@ impl Finding {
         Finding { weight: Weight::Notice, ..Finding::error(code, args) }
     }
 
+    /// The name of its file, if several were read.
+    pub fn file(&self) -> Option<&str> {
+        self.args.iter().find(|(name, _)| *name == "file").map(|(_, file)| file.as_str())
+    }
+
+    pub(super) fn in_file(mut self, file: Option<&str>) -> Finding {
+        self.args.extend(file.map(|file| ("file", file.to_owned())));
+        self
+    }
+
     /// Adds a line and column.
     pub fn at(self, line: u32, column: u32) -> Finding {
         Finding { line, column, ..self }

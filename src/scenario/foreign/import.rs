@@ -1,36 +1,29 @@
 //! From the bytes of a file to traces, in slices.
 
 use super::finding::{Finding, Findings};
-use super::text::{Decoder, Text};
-use super::trace::{Build, Draft, Texts, Trace};
-use super::{jsonl, shiviz};
+use super::form::Reading;
+use super::text::{BYTES_MAX, Decoder, Text};
+use super::trace::{Build, Draft, Executions, Texts, Trace};
 use std::sync::Arc;
 
 /// The format of a trace file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// [`shiviz`].
+    /// [`shiviz`](super::shiviz).
     Shiviz,
-    /// [`jsonl`].
+    /// [`jsonl`](super::jsonl).
     JsonLines,
 }
 
 impl Format {
     /// All formats, by name.
     pub const ALL: [(&'static str, Format); 2] = [("shiviz", Format::Shiviz), ("jsonl", Format::JsonLines)];
-
-    /// Detects the format. A text that starts with an object is JSON Lines, unless that object is a parser pattern.
-    fn of(text: &Text) -> Format {
-        let first = (1..=text.lines()).map(|line| text.line(line).trim_start()).find(|line| !line.is_empty()).unwrap_or_default();
-        let parser = ["(?<host>", "(?<clock>", "(?<event>"].iter().all(|group| first.contains(group));
-        if first.starts_with('{') && !parser { Format::JsonLines } else { Format::Shiviz }
-    }
 }
 
 /// How a file is to be read.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// The format. `None` means ShiViz if a parser is given, and otherwise detects it from the first line.
+    /// The format. `None` means ShiViz if a parser is given, and otherwise detects it for each file.
     pub format: Option<Format>,
     /// The parser, if the file does not begin with it; then it has no delimiter either.
     pub parser: Option<String>,
@@ -76,7 +69,9 @@ pub struct Importer {
     options: Options,
     stage: Stage,
     imported: Imported,
-    format: Format,
+    /// The name of the file that is being taken, and the files before it.
+    name: Option<String>,
+    text: Text,
     events: u64,
     total: u32,
 }
@@ -84,8 +79,7 @@ pub struct Importer {
 #[derive(Debug)]
 enum Stage {
     Taking(Decoder),
-    Shiviz(Box<shiviz::Reader>, Text),
-    Lines(jsonl::Reader, Text),
+    Reading(Box<Reading>),
     Building { waiting: Vec<Draft>, build: Option<Box<Build>>, texts: Arc<Texts> },
     Done,
 }
@@ -94,7 +88,7 @@ impl Importer {
     /// Starts an import with no input yet.
     pub fn new(options: Options) -> Importer {
         let stage = Stage::Taking(Decoder::default());
-        Importer { options, stage, imported: Imported::default(), format: Format::Shiviz, events: 0, total: 0 }
+        Importer { options, stage, imported: Imported::default(), name: None, text: Text::default(), events: 0, total: 0 }
     }
 
     /// Imports a whole file in one call.
@@ -104,6 +98,28 @@ impl Importer {
         importer.close();
         importer.work(&mut || false);
         importer.into_imported()
+    }
+
+    /// Begins one of several files that make up the same executions. Call it before the bytes of each, the first included.
+    pub fn next_file(&mut self, name: &str) {
+        let Stage::Taking(decoder) = &mut self.stage else { return };
+        if let Some(previous) = self.name.replace(name.to_owned()) {
+            let decoder = std::mem::take(decoder);
+            self.end_file(decoder, Some(previous));
+        }
+    }
+
+    /// `name` is `None` for the only file.
+    fn end_file(&mut self, decoder: Decoder, name: Option<String>) {
+        let (text, mut findings) = decoder.finish();
+        match &name {
+            None => self.text = text,
+            Some(_) if self.text.as_str().len() + text.as_str().len() > BYTES_MAX => {
+                findings = vec![Finding::error("file-too-large", &[("max", &(BYTES_MAX >> 20).to_string())])];
+            }
+            Some(name) => self.text.append(name.clone(), text),
+        }
+        findings.into_iter().for_each(|finding| self.imported.findings.add(finding.in_file(name.as_deref())));
     }
 
     /// Takes the next bytes. After [`close`](Importer::close), nothing more.
@@ -123,25 +139,10 @@ impl Importer {
     /// Marks the end of the input.
     pub fn close(&mut self) {
         let Stage::Taking(decoder) = std::mem::replace(&mut self.stage, Stage::Done) else { return };
-        let (text, findings) = decoder.finish();
-        findings.into_iter().for_each(|finding| self.imported.findings.add(finding));
-        self.total = text.as_str().len() as u32;
-        if text.as_str().trim().is_empty() {
-            return self.imported.findings.add(Finding::error("empty", &[]));
-        }
-        let Options { format, parser, delimiter } = &self.options;
-        let told = || if parser.is_some() { Format::Shiviz } else { Format::of(&text) };
-        self.format = format.unwrap_or_else(told);
-        self.stage = match self.format {
-            Format::JsonLines => Stage::Lines(jsonl::Reader::new(), text),
-            Format::Shiviz => match shiviz::Layout::of(&text, parser.as_deref(), delimiter.as_deref()) {
-                Ok(layout) => Stage::Shiviz(Box::new(shiviz::Reader::new(layout, &text)), text),
-                Err(wrong) => {
-                    wrong.into_iter().for_each(|finding| self.imported.findings.add(finding));
-                    Stage::Done
-                }
-            },
-        };
+        let name = self.name.take().filter(|_| self.text.lines() > 0);
+        self.end_file(decoder, name);
+        self.total = self.text.as_str().len() as u32;
+        self.stage = Stage::Reading(Box::new(Reading::new(std::mem::take(&mut self.text))));
     }
 
     /// Continues until it is done, or until `spent` returns true.
@@ -161,8 +162,7 @@ impl Importer {
         let part = |done: u32, total: u32| (u64::from(done) * 500 / u64::from(total.max(1))) as u32;
         let permille = match &self.stage {
             Stage::Taking(_) => 0,
-            Stage::Shiviz(reader, _) => part(reader.position(), self.total),
-            Stage::Lines(reader, text) => part(reader.line(), text.lines()),
+            Stage::Reading(reading) => part(reading.position(), self.total),
             Stage::Building { waiting, build, .. } => {
                 let here = build.as_ref().map_or(0, |build| build.done_permille().into());
                 let done = self.imported.traces.len() as u64;
@@ -188,18 +188,11 @@ impl Importer {
     fn go_on(&mut self, stage: Stage, spent: &mut dyn FnMut() -> bool) -> (Stage, bool) {
         match stage {
             Stage::Taking(_) | Stage::Done => (stage, false),
-            Stage::Shiviz(mut reader, text) => {
-                if !reader.work(&text, spent) {
-                    return (Stage::Shiviz(reader, text), false);
+            Stage::Reading(mut reading) => {
+                if !reading.work(&self.options, spent) {
+                    return (Stage::Reading(reading), false);
                 }
-                (self.build(reader.into_drafts(), text, String::new()), true)
-            }
-            Stage::Lines(mut reader, text) => {
-                if !reader.work(&text, spent) {
-                    return (Stage::Lines(reader, text), false);
-                }
-                let (drafts, made) = reader.into_drafts();
-                (self.build(drafts, text, made), true)
+                (self.build(reading.finish()), true)
             }
             Stage::Building { mut waiting, build, texts } => {
                 let mut build = match build {
@@ -221,15 +214,12 @@ impl Importer {
         }
     }
 
-    fn build(&mut self, mut drafts: Vec<Draft>, text: Text, made: String) -> Stage {
+    fn build(&mut self, executions: Executions) -> Stage {
+        let Executions { mut drafts, texts, findings, .. } = executions;
         self.events = drafts.iter().map(|draft| draft.len() as u64).sum();
-        if self.events == 0 {
-            let code = if self.format == Format::Shiviz { "no-events" } else { "no-lines" };
-            let first = text.line_start(if self.format == Format::Shiviz && self.options.parser.is_none() { 3 } else { 1 });
-            self.imported.findings.add(text.locate(Finding::error(code, &[]), first));
-        }
+        findings.into_iter().for_each(|finding| self.imported.findings.add(finding));
         drafts.reverse();
-        Stage::Building { waiting: drafts, build: None, texts: Arc::new(Texts { file: text, made }) }
+        Stage::Building { waiting: drafts, build: None, texts: Arc::new(texts) }
     }
 
     fn finish(&mut self) {
@@ -237,6 +227,9 @@ impl Importer {
         let (empty, mut full): (Vec<Trace>, Vec<Trace>) =
             std::mem::take(&mut self.imported.traces).into_iter().partition(|trace| trace.events.is_empty());
         empty.into_iter().flat_map(|trace| trace.findings.listed).for_each(|finding| self.imported.findings.add(finding));
+        if full.is_empty() && self.imported.findings.errors == 0 {
+            self.imported.findings.add(Finding::error("no-lines", &[]));
+        }
         full.sort_by_key(|trace| std::cmp::Reverse(trace.events.len()));
         self.imported.traces = full;
     }

@@ -1,20 +1,19 @@
 //! Reads traces as JSON Lines, one event per line. The format is specified in `docs/trace-format.md`.
 
 use super::finding::Finding;
+use super::form::Form;
 use super::json::{Json, Unexpected};
 use super::shiviz::clock_entry;
-use super::text::Text;
-use super::trace::{Draft, Entry, Span, Texts};
-use std::collections::HashMap;
+use super::text::{File, Text};
+use super::trace::{Draft, Entry, Executions, Span};
 
 /// Reads lines, in slices.
 #[derive(Debug)]
 pub struct Reader {
     /// The next line, from 1.
     line: u32,
-    drafts: Vec<Draft>,
-    numbers: HashMap<String, usize>,
-    made: Texts,
+    last: u32,
+    into: Executions,
 }
 
 /// One parsed line.
@@ -52,7 +51,11 @@ impl From<Unexpected> for Wrong {
 impl Reader {
     /// From the beginning of a file.
     pub fn new() -> Reader {
-        Reader { line: 1, drafts: Vec::new(), numbers: HashMap::new(), made: Texts::default() }
+        Reader { line: 1, last: u32::MAX, into: Executions::default() }
+    }
+
+    pub(super) fn of(file: File) -> Reader {
+        Reader { line: file.first, last: file.last, ..Reader::new() }
     }
 
     /// The line that is next.
@@ -62,14 +65,14 @@ impl Reader {
 
     /// The executions that were read, and the texts that had to be made for them.
     pub fn into_drafts(self) -> (Vec<Draft>, String) {
-        (self.drafts, self.made.made)
+        (self.into.drafts, self.into.texts.made)
     }
 
     /// Continues until all is read, or until `spent` returns true. True when all is read.
     pub fn work(&mut self, text: &Text, spent: &mut dyn FnMut() -> bool) -> bool {
-        while self.line <= text.lines() {
+        while self.line <= text.lines().min(self.last) {
             let mut read = 0;
-            while read < SLICE && self.line <= text.lines() {
+            while read < SLICE && self.line <= text.lines().min(self.last) {
                 read += text.line(self.line).len() + 32;
                 self.read(text);
                 self.line += 1;
@@ -78,7 +81,7 @@ impl Reader {
                 break;
             }
         }
-        self.line > text.lines()
+        self.line > text.lines().min(self.last)
     }
 
     fn read(&mut self, text: &Text) {
@@ -92,7 +95,7 @@ impl Reader {
         if let Ok(false) = read {
             return;
         }
-        let draft = self.draft(&line.execution);
+        let draft = self.into.draft(&line.execution);
         if let Some(host) = &line.host {
             draft.begin(host);
         }
@@ -100,18 +103,6 @@ impl Reader {
             let args = [("expected", what), ("key", what), ("example", EXAMPLE)];
             draft.leave_out(text, start + at as u32, Finding::error(code, &args));
         }
-    }
-
-    fn draft(&mut self, execution: &str) -> &mut Draft {
-        let number = match self.numbers.get(execution) {
-            Some(number) => *number,
-            None => {
-                self.numbers.insert(execution.to_owned(), self.drafts.len());
-                self.drafts.push(Draft::named(execution));
-                self.drafts.len() - 1
-            }
-        };
-        &mut self.drafts[number]
     }
 
     /// False if the line is no event: the line that names the format.
@@ -130,7 +121,7 @@ impl Reader {
                 let value = json.string()?;
                 let span = match &value {
                     std::borrow::Cow::Borrowed(_) => (start + at as u32 + 1, start + json.position() as u32 - 1),
-                    std::borrow::Cow::Owned(value) => self.made.make(value),
+                    std::borrow::Cow::Owned(value) => self.into.texts.make(value),
                 };
                 Ok(Some((value.into_owned(), span)))
             };
@@ -172,6 +163,22 @@ impl Reader {
             Some((at, key)) => Err(Wrong("json-text", at, key)),
             None => Ok(event),
         }
+    }
+}
+
+impl Form for Reader {
+    fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
+        self.into = std::mem::take(into);
+        let done = self.work(text, spent);
+        *into = std::mem::take(&mut self.into);
+        if done && into.drafts.iter().all(Draft::is_empty) {
+            into.findings.push(text.locate(Finding::error("no-lines", &[]), 0));
+        }
+        done
+    }
+
+    fn position(&self, text: &Text) -> u32 {
+        text.line_start(self.line)
     }
 }
 

@@ -17,11 +17,13 @@
 
 pub mod compare;
 pub mod finding;
+mod form;
 pub mod import;
 pub mod json;
 pub mod jsonl;
 pub mod pattern;
 pub mod shiviz;
+mod stamp;
 pub mod text;
 pub mod trace;
 pub mod write;

@@ -6,10 +6,11 @@
 //! read as `"` (traces of TLA+ are written so).
 
 use super::finding::Finding;
+use super::form::Form;
 use super::json::{Json, Unexpected};
 use super::pattern::{Found, Outcome, PatternError, Program, Search};
-use super::text::Text;
-use super::trace::{Draft, Entry, Span};
+use super::text::{File, Text};
+use super::trace::{Draft, EXECUTIONS_MAX, Entry, Executions, Span};
 use std::collections::HashMap;
 
 /// The default parser, used if line 1 is empty.
@@ -35,6 +36,8 @@ pub struct Layout {
     delimiter: Option<Delimiter>,
     /// Where the log begins, bytes.
     log_from: u32,
+    /// The line of the delimiter, if the file has it.
+    delimiter_line: Option<u32>,
 }
 
 #[derive(Clone, Debug)]
@@ -67,33 +70,45 @@ pub enum Pattern {
 impl Layout {
     /// Reads the first two lines of a file, or what was given in their place: then all of the file is log.
     pub fn of(text: &Text, parser: Option<&str>, delimiter: Option<&str>) -> Result<Layout, Vec<Finding>> {
-        let in_file = parser.is_none();
-        let mut wrong = Vec::new();
-        let written = parser.unwrap_or_else(|| text.line(1));
-        let parser = check(Pattern::Parser, written).map_err(|found| wrong.extend(found));
-        let written = delimiter.unwrap_or_else(|| if in_file { text.line(2) } else { "" });
-        let delimiter = check(Pattern::Delimiter, written).map_err(|found| {
-            wrong.extend(found.into_iter().map(|finding| Finding { line: 2, ..finding }));
-        });
-        match (parser, delimiter) {
-            (Ok(Some(program)), Ok(delimiter)) => {
-                let name = delimiter.as_ref().and_then(|program| program.group("trace"));
-                Ok(Layout {
-                    parser: Parser::of(program),
-                    delimiter: delimiter.map(|program| Delimiter { program, name }),
-                    log_from: if in_file { text.line_start(3) } else { 0 },
-                })
-            }
-            _ => {
-                let placed = |finding: Finding| {
-                    let line = finding.line.max(1);
-                    let excerpt = if in_file { text.line(line).chars().take(200).collect() } else { String::new() };
-                    if in_file { Finding { line, excerpt, ..finding } } else { Finding { line: 0, ..finding } }
-                };
-                Err(wrong.into_iter().map(placed).collect())
-            }
+        Layout::at(text, text.all(), parser.is_none().then_some(1), parser, delimiter)
+    }
+
+    /// The same for a file whose parser, if it has one, is on the line `head`.
+    pub(super) fn at(
+        text: &Text,
+        file: File,
+        head: Option<u32>,
+        parser: Option<&str>,
+        delimiter: Option<&str>,
+    ) -> Result<Layout, Vec<Finding>> {
+        let program = pattern(Pattern::Parser, parser, text, head);
+        let parser = program.map(|program| program.map(Parser::of));
+        let is_log = |line: u32| matches!(&parser, Ok(Some(parser)) if parser.matches_at(text, line, file.to));
+        let second = head.map(|line| line + 1).filter(|line| *line <= file.last && !is_log(*line));
+        let delimiter_line = second.filter(|_| delimiter.is_none());
+        match (parser, pattern(Pattern::Delimiter, delimiter, text, second)) {
+            (Ok(Some(parser)), Ok(delimiter)) => Ok(Layout {
+                parser,
+                delimiter: delimiter.map(|program| Delimiter { name: program.group("trace"), program }),
+                log_from: second.or(head).map_or(file.from, |line| text.line_start(line + 1).min(file.to)),
+                delimiter_line,
+            }),
+            (parser, delimiter) => Err(parser.err().into_iter().chain(delimiter.err()).flatten().collect()),
         }
     }
+}
+
+/// Reads the pattern that was given, or else the one on a line of the file.
+pub(super) fn pattern(
+    which: Pattern,
+    given: Option<&str>,
+    text: &Text,
+    line: Option<u32>,
+) -> Result<Option<Program>, Vec<Finding>> {
+    let (None, Some(line)) = (given, line) else { return check(which, given.unwrap_or_default()) };
+    let (written, (file, line)) = (text.line(line), text.source(line));
+    let placed = |finding: Finding| Finding { line, excerpt: written.chars().take(200).collect(), ..finding.in_file(file) };
+    check(which, written).map_err(|wrong| wrong.into_iter().map(placed).collect())
 }
 
 /// Validates a pattern as the user types it. Columns refer to the pattern.
@@ -127,10 +142,14 @@ impl Parser {
         let others = (0..program.names().len()).filter(|number| ![host, clock, event].contains(number)).collect();
         Parser { host, clock, event, others, timestamp: program.group("timestamp"), program }
     }
-}
 
-/// Maximum number of executions of a file: each takes a few hundred bytes, whatever is in it.
-const EXECUTIONS_MAX: u32 = 10_000;
+    /// True if an event begins on this line, which therefore is no delimiter.
+    fn matches_at(&self, text: &Text, line: u32, end: u32) -> bool {
+        let (written, from) = (text.line(line), text.line_start(line) as usize);
+        let outcome = Search::new(&self.program, from, end as usize).next(&self.program, text.as_str(), FUEL);
+        !written.contains("(?<") && matches!(outcome, Outcome::Found(found) if found.start < from + written.trim_end().len())
+    }
+}
 
 /// Reads the log of a file, in slices.
 #[derive(Debug)]
@@ -143,12 +162,16 @@ pub struct Reader {
     /// How often the delimiter matches, and where first.
     matches: u32,
     first: u32,
-    /// The first execution with each name.
-    named: HashMap<String, usize>,
+    /// The first execution with each name, and how many have that name.
+    named: HashMap<String, (usize, u32)>,
     reading: Option<Search>,
     /// The execution that is being read.
     part: usize,
-    drafts: Vec<Draft>,
+    into: Executions,
+    /// The position of its draft.
+    draft: Option<usize>,
+    /// The parser has matched at least once.
+    matched: bool,
     /// How far the log has been read, and lines of it that were skipped.
     read_to: u32,
     passed_over: (u64, u32),
@@ -159,7 +182,12 @@ pub struct Reader {
 impl Reader {
     /// Starts reading at the beginning of the log.
     pub fn new(layout: Layout, text: &Text) -> Reader {
-        let (from, end) = (layout.log_from, text.as_str().len() as u32);
+        Reader::until(layout, text.all().to)
+    }
+
+    /// The same for a file that ends at this byte.
+    pub(super) fn until(layout: Layout, end: u32) -> Reader {
+        let from = layout.log_from;
         let splitting = layout.delimiter.as_ref().map(|delimiter| Search::new(&delimiter.program, from as usize, end as usize));
         Reader {
             parts: vec![(String::new(), from, end)],
@@ -171,7 +199,9 @@ impl Reader {
             named: HashMap::new(),
             reading: None,
             part: 0,
-            drafts: Vec::new(),
+            into: Executions::default(),
+            draft: None,
+            matched: false,
             read_to: from,
             passed_over: (0, 0),
             steps: 0,
@@ -186,7 +216,7 @@ impl Reader {
 
     /// The executions that were read.
     pub fn into_drafts(self) -> Vec<Draft> {
-        self.drafts
+        self.into.drafts
     }
 
     /// Continues until all is read, or until `spent` returns true. True when all is read.
@@ -253,7 +283,7 @@ impl Reader {
     fn find(&mut self, finding: Finding) {
         let mut draft = Draft::named("");
         draft.find(finding);
-        self.drafts.push(draft);
+        self.into.drafts.push(draft);
     }
 
     /// A delimiter that leaves nothing between its matches is the likely reason if there are no events. One that matches
@@ -261,9 +291,12 @@ impl Reader {
     fn tell_delimiter(&mut self, text: &Text) {
         if self.layout.delimiter.is_some() && self.matches == 0 && !self.stopped {
             let finding = Finding::notice("delimiter-none", &[("example", DELIMITER)]);
-            self.find(if self.layout.log_from > 0 { text.locate(finding, text.line_start(2)) } else { finding });
+            self.find(match self.layout.delimiter_line {
+                Some(line) => text.locate(finding, text.line_start(line)),
+                None => finding,
+            });
         }
-        if self.matches > 0 && self.drafts.iter().all(Draft::is_empty) {
+        if self.matches > 0 && !self.matched {
             let finding = Finding::notice("delimiter", &[("n", &self.matches.to_string())]);
             self.find(text.locate(finding, self.first));
         }
@@ -271,8 +304,8 @@ impl Reader {
 
     /// The pattern takes too long.
     fn give_up(&mut self, text: &Text, at: u32) {
-        let finding = text.locate(Finding::error("pattern-slow", &[("line", &text.line_of(at).to_string())]), at.min(self.end));
-        match self.drafts.last_mut() {
+        let finding = text.locate(Finding::error("pattern-slow", &[("line", &text.cite(text.line_of(at)))]), at.min(self.end));
+        match self.draft.map(|number| &mut self.into.drafts[number]) {
             Some(draft) => draft.find(finding),
             None => self.find(finding),
         }
@@ -286,14 +319,16 @@ impl Reader {
         let Some((name, from, to)) = self.parts.get(self.part) else { return true };
         let (from, to) = (*from, *to);
         if self.reading.is_none() {
-            let mut draft = Draft::named(name);
-            let first = *self.named.entry(name.clone()).or_insert(self.part);
+            let (first, repeats) = self.named.entry(name.clone()).or_insert((self.part, 0));
+            let (first, number) = (*first, self.into.number(name, *repeats));
+            *repeats += 1;
+            let draft = &mut self.into.drafts[number];
             // Unnamed executions are identified by number.
             if let Some(at) = Some(first).filter(|first| *first < self.part && !name.is_empty()) {
-                let line = text.line_of(self.parts[at].1).to_string();
+                let line = text.cite(text.line_of(self.parts[at].1));
                 draft.find(text.locate(Finding::error("execution-twice", &[("name", name), ("line", &line)]), from));
             }
-            self.drafts.push(draft);
+            self.draft = Some(number);
             self.reading = Some(Search::new(&self.layout.parser.program, from as usize, to as usize));
             self.read_to = from;
         }
@@ -350,14 +385,15 @@ impl Reader {
     fn tell_passed_over(&mut self, text: &Text) {
         let (lines, first) = self.passed_over;
         self.passed_over = (0, 0);
-        if let (1.., Some(draft)) = (lines, self.drafts.first_mut()) {
-            let args = [("n", &*lines.to_string()), ("line", &*first.to_string())];
+        if let (1.., Some(draft)) = (lines, self.into.drafts.first_mut()) {
+            let args = [("n", &*lines.to_string()), ("line", &*text.cite(first))];
             draft.find(text.locate(Finding::notice("passed-over", &args), text.line_start(first)));
         }
     }
 
     fn event(&mut self, text: &Text, found: &Found) {
-        let Some(draft) = self.drafts.last_mut() else { return };
+        let Some(draft) = self.draft.map(|number| &mut self.into.drafts[number]) else { return };
+        self.matched = true;
         let parser = &self.layout.parser;
         let span = |group: usize| found.group(group).map(|(start, end)| (start as u32, end as u32));
         let nothing = (found.start as u32, found.start as u32);
@@ -383,6 +419,22 @@ impl Reader {
             at_us: nanoseconds.and_then(|ns| u64::try_from(ns / 1000).ok()),
         };
         draft.event(entry, text);
+    }
+}
+
+impl Form for Reader {
+    fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
+        self.into = std::mem::take(into);
+        let done = self.work(text, spent);
+        *into = std::mem::take(&mut self.into);
+        if done && !self.matched {
+            into.findings.push(text.locate(Finding::error("no-events", &[]), self.layout.log_from));
+        }
+        done
+    }
+
+    fn position(&self, _: &Text) -> u32 {
+        self.read_to
     }
 }
 

@@ -15,7 +15,21 @@ pub struct Text {
     text: String,
     /// Byte at which each line begins.
     lines: Vec<u32>,
+    /// The name and first line of each file, if it is made of several.
+    files: Vec<(String, u32)>,
 }
+
+/// One file within a text: its first and last line, and its bytes.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct File {
+    pub(super) first: u32,
+    pub(super) last: u32,
+    pub(super) from: u32,
+    pub(super) to: u32,
+}
+
+/// Lines at the start of a file that decide its form.
+const HEAD_LINES: usize = 500;
 
 impl Text {
     /// Indexes the lines of a decoded string.
@@ -70,7 +84,52 @@ impl Text {
     /// A finding with its place, and with the line around it.
     pub fn locate(&self, finding: Finding, at: u32) -> Finding {
         let (line, column) = self.place(at);
-        Finding { excerpt: excerpt(self.line(line), column), ..finding.at(line, column) }
+        let (file, own_line) = self.source(line);
+        Finding { excerpt: excerpt(self.line(line), column), ..finding.at(own_line, column).in_file(file) }
+    }
+
+    /// The name of a line's file, if there are several, and the line's number in that file.
+    pub(crate) fn source(&self, line: u32) -> (Option<&str>, u32) {
+        let begun = &self.files[..self.files.partition_point(|(_, first)| *first <= line)];
+        begun.last().map_or((None, line), |(name, first)| (Some(name), line - first + 1))
+    }
+
+    /// A line as a message refers to it: `7`, or `7 in a.log`.
+    pub(crate) fn cite(&self, line: u32) -> String {
+        match self.source(line) {
+            (Some(path), line) => format!("{line} in {}", path.rsplit(['/', '\\']).next().unwrap_or(path)),
+            (None, line) => line.to_string(),
+        }
+    }
+
+    /// Adds one of several files, on a new line.
+    pub(super) fn append(&mut self, name: String, file: Text) {
+        self.files.push((name, self.lines() + 1));
+        if self.lines.is_empty() {
+            (self.text, self.lines) = (file.text, file.lines);
+            return;
+        }
+        self.text.push('\n');
+        let from = self.text.len() as u32;
+        self.text.push_str(&file.text);
+        self.lines.extend(file.lines.iter().map(|start| from + start));
+    }
+
+    /// The whole text as one file.
+    pub(super) fn all(&self) -> File {
+        File { first: 1, last: self.lines(), from: 0, to: self.text.len() as u32 }
+    }
+
+    /// A file by its number from 0.
+    pub(super) fn file(&self, number: usize) -> Option<File> {
+        let first = if number == 0 { 1 } else { self.files.get(number)?.1 };
+        let last = self.files.get(number + 1).map_or(self.lines(), |(_, next)| next - 1);
+        Some(File { first, last, from: self.line_start(first), to: self.line_start(last) + self.line(last).len() as u32 })
+    }
+
+    /// The nonblank lines at the start of a file, trimmed, with their numbers.
+    pub(super) fn head(&self, file: File) -> impl Iterator<Item = (u32, &str)> {
+        (file.first..=file.last).take(HEAD_LINES).map(|line| (line, self.line(line).trim())).filter(|(_, line)| !line.is_empty())
     }
 }
 
@@ -161,7 +220,7 @@ impl Decoder {
             self.end_lines_at_returns();
         }
         let utf16 = matches!(self.encoding, Some(Encoding::Utf16 { .. }));
-        let text = Text { text: self.text, lines: self.lines };
+        let text = Text { text: self.text, lines: self.lines, files: Vec::new() };
         let mut findings = Vec::new();
         if utf16 {
             findings.push(Finding::notice("utf-16", &[]));

@@ -17,10 +17,12 @@
 
 mod build;
 mod draft;
+mod executions;
 mod walk;
 
 pub use build::Build;
 pub use draft::{Draft, Entry, FIELDS_MAX};
+pub(super) use executions::{EXECUTIONS_MAX, Executions};
 
 use super::finding::Findings;
 use super::text::Text;
@@ -75,7 +77,7 @@ pub struct Event {
     pub n: u32,
     /// Lamport time: 1 more than the highest among the events it knows.
     pub depth: u32,
-    /// Line in the file, from 1; 0 if it comes from no file.
+    /// Line in the file, from 1; 0 if it comes from no file. Several files are numbered through: see [`Trace::source`].
     pub line: u32,
     /// The event's time in microseconds, if the file gives one.
     pub at_us: Option<u64>,
@@ -120,6 +122,11 @@ impl Trace {
     /// An event's description in the file.
     pub fn message(&self, event: &Event) -> &str {
         self.texts.slice(event.message)
+    }
+
+    /// The name of an event's file, if there are several, and its line in that file.
+    pub fn source(&self, event: &Event) -> (Option<&str>, u32) {
+        self.texts.file.source(event.line)
     }
 
     /// Its vector: numbers of hosts, ascending, and counts.

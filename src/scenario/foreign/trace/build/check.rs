@@ -137,7 +137,7 @@ impl Build {
         }
         if let Some(Back { count: n, first, known, .. }) = self.times.back {
             let [raw, known] = [first, known].map(|raw| self.draft.raws[raw as usize]);
-            let (n, line, host) = (n.to_string(), known.line.to_string(), &self.draft.hosts[known.host as usize]);
+            let (n, line, host) = (n.to_string(), self.texts.file.cite(known.line), &self.draft.hosts[known.host as usize]);
             let finding = Finding::notice("time-back", &[("n", &n), ("host", host), ("line", &line)]);
             self.draft.find_at(&self.texts.file, raw.clock_at, finding);
         }
@@ -157,7 +157,7 @@ impl Build {
             }
             let name = |host: u32| self.draft.hosts[host as usize].clone();
             let own = self.draft.raws[raw as usize].host;
-            let (line, count, is) = (known.line.to_string(), count.to_string(), is.to_string());
+            let (line, count, is) = (self.texts.file.cite(known.line), count.to_string(), is.to_string());
             let finding = match relation {
                 Relation::Before => {
                     let args = [("host", &*name(own)), ("was", &count), ("other", &name(host)), ("line", &line), ("is", &is)];

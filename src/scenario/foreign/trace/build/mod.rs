@@ -203,7 +203,7 @@ impl Build {
         let finding = match last {
             Some(last) if last.n == n => {
                 self.draft.left_out += 1;
-                let args = [("host", name.as_str()), ("n", &n.to_string()), ("other", &last.line.to_string())];
+                let args = [("host", name.as_str()), ("n", &n.to_string()), ("other", &self.texts.file.cite(last.line))];
                 Finding::error("clock-twice", &args)
             }
             Some(last) => {
@@ -350,7 +350,8 @@ impl Build {
         let at = (self.grew[raw as usize].0 + looked) as usize;
         let other = std::mem::replace(&mut self.grown[at], NOWHERE);
         let Raw { host: knows, n, line, .. } = self.draft.raws[other as usize];
-        let args = [("n", &*n.to_string()), ("host", &*self.draft.hosts[knows as usize].clone()), ("line", &line.to_string())];
+        let args =
+            [("n", &*n.to_string()), ("host", &*self.draft.hosts[knows as usize].clone()), ("line", &self.texts.file.cite(line))];
         self.find_entry(raw, knows, Finding::error("clock-cycle", &args));
         self.order.ready.push(self.at as u32);
     }

@@ -1,0 +1,168 @@
+//! Time stamps as programs write them, in microseconds. Dates such as 01/02/2024 are ambiguous and are not read.
+
+const SECOND_US: u64 = 1_000_000;
+const DAY_US: u64 = 86_400 * SECOND_US;
+
+/// The unit of a numeric time stamp.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Unit {
+    pub(super) name: &'static str,
+    /// One unit is ten to this power microseconds.
+    power: i32,
+}
+
+impl Unit {
+    pub(super) const S: Unit = Unit { name: "s", power: 6 };
+    pub(super) const MS: Unit = Unit { name: "ms", power: 3 };
+    pub(super) const US: Unit = Unit { name: "µs", power: 0 };
+    pub(super) const NS: Unit = Unit { name: "ns", power: -3 };
+
+    /// The unit in which a number is a Unix time between 2001 and 2096.
+    pub(super) fn of_unix(number: &str) -> Option<Unit> {
+        let recent = |us: u64| (1_000_000_000..4_000_000_000).contains(&(us / SECOND_US));
+        [Unit::S, Unit::MS, Unit::US, Unit::NS].into_iter().find(|unit| unit.read(number).is_some_and(recent))
+    }
+
+    /// A number of this unit, rounded down to microseconds.
+    pub(super) fn read(self, number: &str) -> Option<u64> {
+        scaled(number, self.power).map(|(us, _)| us)
+    }
+}
+
+/// A decimal number times ten to a power, rounded down, and whether that is exact. A float would lose the last digits.
+pub(super) fn scaled(number: &str, power: i32) -> Option<(u64, bool)> {
+    let (mantissa, exponent) = number.split_once(['e', 'E']).unwrap_or((number, "0"));
+    let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
+    let mut places = whole.len() as i64 + i64::from(power) + i64::from(exponent.parse::<i8>().ok()?);
+    let (mut value, mut exact) = (0_u64, true);
+    for digit in whole.chars().chain(fraction.chars()) {
+        let digit = digit.to_digit(10)?;
+        if places > 0 {
+            value = value.checked_mul(10)?.checked_add(digit.into())?;
+            places -= 1;
+        } else {
+            exact &= digit == 0;
+        }
+    }
+    let value = value.checked_mul(10_u64.checked_pow(places.max(0) as u32)?)?;
+    (!whole.is_empty()).then_some((value, exact))
+}
+
+/// The stamp that a line begins with, and its length in bytes: a date and time, a time of day, or a Unix time. It may be in
+/// square brackets. A time of day counts from midnight, the others from 1970.
+pub(super) fn leading(line: &str) -> Option<(u64, usize)> {
+    let mut start = Rest(line.trim_start());
+    let bracket = start.skip("[").is_some();
+    let (us, mut rest) = [Rest::date_time, Rest::time_of_day, Rest::unix].into_iter().find_map(|read| {
+        let mut rest = start;
+        Some((read(&mut rest)?, rest))
+    })?;
+    if bracket {
+        rest.skip("]")?;
+    }
+    (bracket || !rest.0.starts_with(char::is_alphanumeric)).then_some((us, line.len() - rest.0.len()))
+}
+
+/// A text that is one stamp and nothing else.
+pub(super) fn whole(text: &str) -> Option<u64> {
+    leading(text).filter(|(_, length)| *length == text.trim_end().len()).map(|(us, _)| us)
+}
+
+/// Carries times of day past midnight.
+#[derive(Debug, Default)]
+pub(super) struct Days {
+    previous_us: u64,
+}
+
+impl Days {
+    /// Puts a time of day on the day that is closest to the previous one. Stamps with a date stay as they are.
+    pub(super) fn place(&mut self, us: u64) -> u64 {
+        if us >= DAY_US {
+            return us;
+        }
+        self.previous_us = us + (self.previous_us + DAY_US / 2).saturating_sub(us) / DAY_US * DAY_US;
+        self.previous_us
+    }
+}
+
+/// The unread part of a stamp.
+#[derive(Clone, Copy)]
+struct Rest<'a>(&'a str);
+
+impl<'a> Rest<'a> {
+    /// Skips one of these characters.
+    fn skip(&mut self, signs: &str) -> Option<()> {
+        self.0 = self.0.strip_prefix(|sign| signs.contains(sign))?;
+        Some(())
+    }
+
+    fn digits(&mut self, most: usize) -> &'a str {
+        let (digits, rest) = self.0.split_at(self.0.bytes().take(most).take_while(u8::is_ascii_digit).count());
+        self.0 = rest;
+        digits
+    }
+
+    fn number(&mut self, range: std::ops::RangeInclusive<u64>) -> Option<u64> {
+        self.digits(range.end().ilog10() as usize + 1).parse().ok().filter(|number| range.contains(number))
+    }
+
+    /// Reads an optional part, and consumes nothing if it is absent.
+    fn optional<T>(&mut self, read: impl FnOnce(&mut Self) -> Option<T>) -> Option<T> {
+        let mut rest = *self;
+        read(&mut rest).inspect(|_| *self = rest)
+    }
+
+    /// Skips a space and a word.
+    fn word(&mut self, word: &str) -> Option<()> {
+        let (found, rest) = self.0.strip_prefix(' ')?.split_at_checked(word.len())?;
+        (found.eq_ignore_ascii_case(word) && !rest.starts_with(char::is_alphanumeric)).then(|| self.0 = rest)
+    }
+
+    fn unix(&mut self) -> Option<u64> {
+        let (number, rest) = self.0.split_at(self.0.bytes().take_while(|byte| matches!(byte, b'0'..=b'9' | b'.')).count());
+        self.0 = rest;
+        Unit::of_unix(number)?.read(number)
+    }
+
+    fn time_of_day(&mut self) -> Option<u64> {
+        let mut hour = self.number(0..=23)?;
+        self.skip(":")?;
+        let minute = self.number(0..=59)?;
+        self.skip(":")?;
+        let second = self.number(0..=60)?;
+        let fraction = self.optional(|rest| {
+            rest.skip(".,")?;
+            let digits = rest.digits(18);
+            Some(scaled(digits, 6 - digits.len() as i32)?.0)
+        });
+        if let Some(from) = self.word("AM").map(|()| 0).or_else(|| self.word("PM").map(|()| 12)) {
+            hour = hour % 12 + from;
+        }
+        Some(((hour * 60 + minute) * 60 + second) * SECOND_US + fraction.unwrap_or(0))
+    }
+
+    fn date_time(&mut self) -> Option<u64> {
+        let year = self.number(1970..=9999)?;
+        let leap_years = |until: u64| until / 4 - until / 100 + until / 400;
+        let months = [31, 28 + leap_years(year) - leap_years(year - 1), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
+        self.skip("-/.")?;
+        let month = self.number(1..=12)? as usize - 1;
+        self.skip("-/.")?;
+        let day = months[..month].iter().sum::<u64>() + self.number(1..=months[month])? - 1;
+        self.skip("Tt _")?;
+        let days = (year - 1970) * 365 + leap_years(year - 1) - leap_years(1969) + day;
+        let local = days * DAY_US + self.time_of_day()?;
+        let offset = self.optional(Rest::zone_us).unwrap_or(0);
+        self.skip("Zz").or_else(|| self.word("UTC"));
+        local.checked_add_signed(-offset)
+    }
+
+    fn zone_us(&mut self) -> Option<i64> {
+        self.skip(" ");
+        let sign = if self.0.starts_with('-') { -1 } else { 1 };
+        self.skip("+-")?;
+        let hours = self.number(0..=14)?;
+        self.skip(":");
+        Some(sign * ((hours * 60 + self.number(0..=59).unwrap_or(0)) * 60 * SECOND_US) as i64)
+    }
+}
