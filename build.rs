@@ -10,7 +10,7 @@ mod diagnostic;
 #[path = "src/scenario/schema.rs"]
 mod schema;
 #[allow(dead_code, unreachable_pub)]
-#[path = "src/scenario/toml.rs"]
+#[path = "src/scenario/toml/mod.rs"]
 mod toml;
 
 use std::path::{Path, PathBuf};
@@ -19,7 +19,7 @@ use std::{env, fs, process};
 const SYSTEMS: &str = "src/systems";
 
 fn main() {
-    for file in ["build.rs", SYSTEMS, "src/scenario/diagnostic.rs", "src/scenario/schema.rs", "src/scenario/toml.rs"] {
+    for file in ["build.rs", SYSTEMS, "src/scenario/diagnostic.rs", "src/scenario/schema.rs", "src/scenario/toml"] {
         println!("cargo::rerun-if-changed={file}");
     }
     let mut scenarios = Vec::new();

@@ -274,6 +274,22 @@ fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
     }
 }
 
+/// Other people's files need none of this.
+#[test]
+fn built_in_scenarios_are_complete_lessons() {
+    for scenario in library::all() {
+        let Scenario { id, system, title, question, about, looks_for, happened, view, goal, .. } = scenario;
+        assert!(regex_lite::Regex::new(&format!("^{system}/[a-z0-9-]+$")).unwrap().is_match(id), "{id}");
+        assert!(!id.ends_with(title), "{id}: no title");
+        assert!([question, about, looks_for, happened, view, goal].iter().all(|text| !text.trim().is_empty()), "{id}");
+        assert!(title.chars().count() <= scenario::compile::TITLE_MAX, "{id}: title");
+        assert!(happened.split_whitespace().count() <= scenario::compile::HAPPENED_WORDS_MAX, "{id}: happened");
+        assert!((1..=60).contains(&scenario.minutes) && (1..=7).contains(&scenario.steps.len()), "{id}");
+        assert!(!scenario.sources.is_empty() && !scenario.expect.is_empty(), "{id}");
+        assert!(scenario.prediction.iter().all(|prediction| prediction.answers.len() <= 4), "{id}: answers");
+    }
+}
+
 #[test]
 fn texts_are_short_enough_for_their_places() {
     for scenario in library::all() {
@@ -340,12 +356,7 @@ without = ["fig8"]
 "#;
 
 fn read(text: &str) -> Result<Compiled, Vec<Diagnostic>> {
-    let parsed = toml::parse("well.toml", text)?;
-    let info = systems::info(&parsed.system).or(systems::info("raft")).expect("Raft");
-    scenario::compile(&parsed, info).map_err(|mut wrong| {
-        toml::locate("well.toml", text, &mut wrong);
-        wrong
-    })
+    scenario::file::read("well.toml", text).map(|(_, compiled)| compiled)
 }
 
 /// Replaces `part` by `by`, in which `|` marks the place of the mistake, and looks for the mistake there.
@@ -372,15 +383,15 @@ fn nothing_is_wrong_with_what_is_right() {
 fn mistakes_of_form_have_a_place_and_a_hint() {
     check("title = \"Well\"", "title = |Well", "string", "double quotes");
     check("title = \"Well\"", "|titel = \"Well\"", "unknown field `titel`", "did you mean `title`");
-    check("level = \"first\"", "level = |\"frist\"", "unknown variant `frist`", "did you mean `first`");
-    check("minutes = 1", "minutes = |\"1\"", "invalid type", "");
+    check("level = \"first\"", "level = |\"frist\"", "unknown level `frist`", "did you mean `first`");
+    check("minutes = 1", "minutes = |\"1\"", "must be a whole number", "minutes = 3");
     check("end = \"2 s\"", "end = |\"2 parsecs\"", "not a unit of time", "");
     check("end = \"2 s\"", "end = |\"5\"", "not a duration", "");
     check("loss = \"3 %\"", "loss = |\"300 %\"", "too high", "");
     check("\"1 ms to 5 ms\"", "|\"5 ms to 1 ms\"", "is empty", "");
     check("pace = \"25 x slower\"", "pace = |\"slow\"", "not a speed", "");
     check("servers = 3,", "|server = 3,", "unknown field `server`", "did you mean `servers`");
-    check("{ crash = \"leader\" }", "{ |crahs = \"leader\" }", "unknown variant `crahs`", "did you mean `crash`");
+    check("{ crash = \"leader\" }", "{ |crahs = \"leader\" }", "unknown action `crahs`", "did you mean `crash`");
     check("[prediction]", "[|predictoin]", "unknown field `predictoin`", "did you mean `prediction`");
 }
 
@@ -417,10 +428,7 @@ fn bad_figures_of_locks_have_a_place_and_a_hint() {
 
 #[test]
 fn mistakes_of_meaning_have_a_place_and_a_hint() {
-    check("id = \"raft/well\"", "id = |\"Well\"", "not a valid scenario id", "raft/");
-    check("title = \"Well\"", "title = |\"Forty-one characters are one more than fit\"", "characters", "at most 40");
     check("view = \"cluster\"", "view = |\"clutser\"", "no view", "did you mean `cluster`");
-    check("sources = [\"a paper\"]", "sources = |[]", "no source", "paper");
     check("goal = \"time >= 1 s\"", "goal = \"time >= 1 |parsec\"", "expected a unit", "us, ms, s");
     check("until = \"time >= 1 s\"", "until = \"|S9.role = leader\"", "no node is named `S9`", "S1 to S3");
     check("right = 1", "right = |3", "no answer 3", "1 to 2");

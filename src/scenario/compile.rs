@@ -24,9 +24,9 @@ use std::collections::BTreeMap;
 pub const SERVERS_MAX: u16 = MAX_NODES as u16;
 /// Maximum number of clients in a scenario.
 pub const CLIENTS_MAX: u16 = MAX_NODES as u16;
-/// Longest title, in characters.
+/// Longest title of a built-in scenario, in characters.
 pub const TITLE_MAX: usize = 40;
-/// Maximum length of the explanation (`happened`), in words.
+/// Maximum length of a built-in explanation (`happened`), in words.
 pub const HAPPENED_WORDS_MAX: usize = 60;
 
 /// A scenario that can run.
@@ -358,7 +358,7 @@ impl<'a> Compiler<'a> {
     fn planned_operations(&mut self, i: usize, op: &text::PlannedOperation, end: text::Time) -> Vec<PlannedOperation> {
         let path = format!("plan.operations[{i}]");
         self.within(&format!("{path}.at"), op.at, end);
-        let clients: Vec<NodeId> = if op.client == text::EACH_CLIENT {
+        let clients: Vec<NodeId> = if op.client.eq_ignore_ascii_case(text::EACH_CLIENT) {
             (0..self.cluster.clients).map(|n| self.cluster.client(n)).collect()
         } else {
             self.client(&format!("{path}.client"), &op.client).into_iter().collect()
@@ -597,11 +597,14 @@ impl<'a> Compiler<'a> {
 
     fn node(&mut self, path: &str, name: &str) -> Option<NodeId> {
         let found = self.cluster.node(name).or_else(|| {
-            let role = self.roles.iter().find(|(role, _)| *role == name.trim());
+            let role = self.roles.iter().find(|(role, _)| role.eq_ignore_ascii_case(name.trim()));
             role.map(|(_, node)| *node)
         });
         if found.is_none() {
-            let hint = if self.roles.is_empty() {
+            let is_role = self.info.roles.iter().any(|role| role.name().eq_ignore_ascii_case(name.trim()));
+            let hint = if is_role && path.starts_with("plan") {
+                format!("only a step can name a node by its role; {}", names_of(&self.cluster))
+            } else if self.roles.is_empty() {
                 names_of(&self.cluster)
             } else {
                 format!("{}; a node's current role also works", names_of(&self.cluster))
@@ -685,28 +688,22 @@ impl<'a> Compiler<'a> {
     // ---- the lesson
 
     fn lesson(&mut self, scenario: &text::Scenario, plan: &Plan) -> Lesson {
-        self.texts(scenario);
-        if !self.info.views.contains(&scenario.view.as_str()) {
+        let end = scenario.plan.end;
+        let view = self.info.views.iter().find(|view| scenario.view.is_empty() || view.eq_ignore_ascii_case(&scenario.view));
+        if view.is_none() {
             let hint = did_you_mean(&scenario.view, self.info.views.iter().copied());
             self.wrong("view", format!("{} has no view `{}`", self.info.id, scenario.view), hint);
         }
         self.within("start_at", scenario.start_at, scenario.plan.end);
-        if !(1..=7).contains(&scenario.steps.len()) {
-            self.wrong("steps", format!("the scenario has {} steps", scenario.steps.len()), "one to seven");
-        }
         let steps = scenario.steps.iter().enumerate().filter_map(|(i, step)| self.step(i, step)).collect();
-        let goal = self.predicate("goal", &scenario.goal);
+        let goal = if scenario.goal.is_empty() { None } else { self.predicate("goal", &scenario.goal) };
         for (i, property) in scenario.plays_on.iter().enumerate() {
             if !self.info.properties.contains(&property.as_str()) {
                 let hint = did_you_mean(property, self.info.properties.iter().copied());
-                self.wrong(format!("plays_on.{i}"), format!("{} has no property `{property}`", self.info.id), hint);
+                self.wrong(format!("plays_on[{i}]"), format!("{} has no property `{property}`", self.info.id), hint);
             }
         }
         let prediction = scenario.prediction.as_ref().map(|prediction| self.prediction(prediction));
-        if scenario.expect.is_empty() {
-            self.wrong("expect", "the scenario has no expectations", "add an `[[expect]]` that says what must happen");
-        }
-        let end = scenario.plan.end;
         let expect = self.expectations("expect", &scenario.expect, end);
         let twin = scenario.twin.as_ref().map(|twin| self.twin(twin, plan, end));
         Lesson {
@@ -718,12 +715,12 @@ impl<'a> Compiler<'a> {
             looks_for: scenario.looks_for.clone(),
             level: scenario.level,
             minutes: scenario.minutes,
-            view: scenario.view.clone(),
+            view: view.copied().unwrap_or_default().to_owned(),
             pace_us_per_ms: scenario.pace.us_per_ms(),
             start_us: scenario.start_at.us,
             end_us: scenario.plan.end.us,
             steps,
-            goal: goal.unwrap_or(Predicate::Time { at_us: 0 }),
+            goal: goal.unwrap_or(Predicate::Time { at_us: end.us }),
             plays_on: scenario.plays_on.clone(),
             prediction,
             happened: scenario.happened.clone(),
@@ -732,43 +729,6 @@ impl<'a> Compiler<'a> {
             expect,
             twin,
             other_rules: false,
-        }
-    }
-
-    fn texts(&mut self, scenario: &text::Scenario) {
-        let name =
-            |part: &str| !part.is_empty() && part.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-');
-        match scenario.id.split_once('/') {
-            Some((system, rest)) if system == scenario.system && name(rest) => {}
-            _ => {
-                let hint = format!("use `{}/` followed by lowercase letters, digits and hyphens", scenario.system);
-                self.wrong("id", format!("`{}` is not a valid scenario id for {}", scenario.id, scenario.system), hint);
-            }
-        }
-        for (path, text) in [
-            ("title", &scenario.title),
-            ("question", &scenario.question),
-            ("about", &scenario.about),
-            ("looks_for", &scenario.looks_for),
-            ("happened", &scenario.happened),
-        ] {
-            if text.trim().is_empty() {
-                self.wrong(path, format!("`{path}` is empty"), "write it for a reader who is new to the topic");
-            }
-        }
-        let length = scenario.title.chars().count();
-        if length > TITLE_MAX {
-            self.wrong("title", format!("the title has {length} characters"), format!("at most {TITLE_MAX}"));
-        }
-        let words = scenario.happened.split_whitespace().count();
-        if words > HAPPENED_WORDS_MAX {
-            self.wrong("happened", format!("the explanation has {words} words"), format!("at most {HAPPENED_WORDS_MAX}"));
-        }
-        if !(1..=60).contains(&scenario.minutes) {
-            self.wrong("minutes", format!("a scenario cannot take {} minutes", scenario.minutes), "1 to 60");
-        }
-        if scenario.sources.is_empty() {
-            self.wrong("sources", "the scenario cites no source", "cite a paper and its section, or a report");
         }
     }
 
@@ -790,8 +750,8 @@ impl<'a> Compiler<'a> {
 
     fn prediction(&mut self, prediction: &text::Prediction) -> Prediction {
         let answers = prediction.answers.len();
-        if !(2..=4).contains(&answers) {
-            self.wrong("prediction.answers", format!("the prediction has {answers} answers"), "two to four");
+        if answers < 2 {
+            self.wrong("prediction.answers", format!("the prediction has {answers} answers"), "give at least two");
         }
         if !(1..=answers).contains(&(prediction.right as usize)) {
             self.wrong("prediction.right", format!("there is no answer {}", prediction.right), format!("1 to {answers}"));
@@ -805,13 +765,14 @@ impl<'a> Compiler<'a> {
             let path = format!("{path}[{i}]");
             let when = self.when(&format!("{path}.when"), &expect.when, end);
             let that = self.predicate(&format!("{path}.that"), &expect.that);
-            Some(Expectation { when: when?, that: that?, why: expect.why.clone() })
+            let why = if expect.why.is_empty() { format!("expectation {}", i + 1) } else { expect.why.clone() };
+            Some(Expectation { when: when?, that: that?, why })
         };
         texts.iter().enumerate().filter_map(expectation).collect()
     }
 
     fn when(&mut self, path: &str, when: &str, end: text::Time) -> Option<When> {
-        if when.trim() == "end" {
+        if when.is_empty() || when.trim().eq_ignore_ascii_case("end") {
             return Some(When::End);
         }
         if let Ok(time) = when.parse::<text::Time>() {
@@ -835,7 +796,7 @@ impl<'a> Compiler<'a> {
     }
 
     fn predicate(&mut self, path: &str, text: &str) -> Option<Predicate> {
-        let parsed = predicate::parse_for(text, self.cluster, self.info);
+        let parsed = predicate::parse_with(text, self.cluster, Some(self.info));
         if !self.has_second && parsed.as_ref().is_ok_and(Predicate::needs_second) {
             self.wrong(path, "this scenario has no second run", "add `[plan.second]`, or remove `second`");
         }
@@ -843,7 +804,7 @@ impl<'a> Compiler<'a> {
             wrong.place.path = path.to_owned();
             self.wrong.push(wrong);
         };
-        parsed.map_err(in_place).ok()
+        parsed.map_err(|wrong| wrong.into_iter().for_each(in_place)).ok()
     }
 }
 

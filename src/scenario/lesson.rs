@@ -19,7 +19,7 @@ pub struct Lesson {
     pub id: String,
     /// The system it runs.
     pub system: String,
-    /// At most 40 characters.
+    /// The heading.
     pub title: String,
     /// The one question that it asks.
     pub question: String,
@@ -39,7 +39,7 @@ pub struct Lesson {
     pub start_us: u64,
     /// How long it runs without a viewer, microseconds.
     pub end_us: u64,
-    /// One to seven things to do.
+    /// Things to do, in order.
     pub steps: Vec<LessonStep>,
     /// When the question is answered.
     pub goal: Predicate,
@@ -77,7 +77,7 @@ pub struct LessonStep {
 pub struct Prediction {
     /// The question that the reader is asked.
     pub question: String,
-    /// Two to four answers.
+    /// At least two answers.
     pub answers: Vec<String>,
     /// The position of the right one, from 0.
     pub right: u32,

@@ -4,6 +4,7 @@
 //! - [`toml`] (feature `cli`): reads it, and says where it is wrong;
 //! - [`predicate`]: the text of predicates;
 //! - [`compile`](mod@compile): resolves all names and produces a [`Plan`](crate::sim::plan::Plan) and a [`Lesson`];
+//! - [`file`](mod@file): reads and compiles a file, and reports all its errors together;
 //! - [`verify`](mod@verify): runs a scenario and checks that it behaves as expected;
 //! - [`library`]: the scenarios that come with the laboratory;
 //! - [`foreign`]: traces that other programs wrote; [`histories`]: their clients' operations, for the judge;
@@ -14,6 +15,8 @@
 
 pub mod compile;
 pub mod diagnostic;
+#[cfg(feature = "cli")]
+pub mod file;
 pub mod foreign;
 pub mod histories;
 pub mod lesson;

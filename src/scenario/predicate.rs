@@ -33,26 +33,23 @@ use std::fmt;
 
 /// Parses a predicate about this cluster, whatever it names. What is wrong is reported with its column (from 1).
 pub fn parse(text: &str, nodes: impl Into<NodeNames>) -> Result<Predicate, Diagnostic> {
-    parse_with(text, nodes.into(), None)
+    parse_with(text, nodes.into(), None).map_err(|mut wrong| wrong.swap_remove(0))
 }
 
 /// Parses a predicate about a run of this system: events, properties, fields and their values must be some that it can have.
 pub fn parse_for(text: &str, nodes: impl Into<NodeNames>, info: &SystemInfo) -> Result<Predicate, Diagnostic> {
-    parse_with(text, nodes.into(), Some(info))
+    parse_with(text, nodes.into(), Some(info)).map_err(|mut wrong| wrong.swap_remove(0))
 }
 
-fn parse_with(text: &str, cluster: NodeNames, info: Option<&SystemInfo>) -> Result<Predicate, Diagnostic> {
-    let tokens = tokens(text)?;
-    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, end: text.chars().count() as u32 + 1, depth: 0 };
-    if tokens.is_empty() {
-        return Err(parser.wrong("the predicate is empty", "for example `1 server with role = leader`"));
+/// Reports every unknown name, up to the first syntax error.
+pub(super) fn parse_with(text: &str, cluster: NodeNames, info: Option<&SystemInfo>) -> Result<Predicate, Vec<Diagnostic>> {
+    let tokens = tokens(text).map_err(|wrong| vec![wrong])?;
+    let end = text.chars().count() as u32 + 1;
+    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, end, depth: 0, unknown: Vec::new() };
+    match parser.complete() {
+        Ok(predicate) if parser.unknown.is_empty() => Ok(predicate),
+        parsed => Err(parser.unknown.into_iter().chain(parsed.err()).collect()),
     }
-    let predicate = parser.any_of()?;
-    if parser.peek().is_some() {
-        return Err(parser
-            .unexpected("`and`, `or`, or the end", "use commas between conditions on one node, and `and` between predicates"));
-    }
-    Ok(predicate)
 }
 
 /// A predicate with the names of a cluster: parsing its text gives it back.
@@ -140,11 +137,25 @@ struct Parser<'a> {
     /// Column after the last character.
     end: u32,
     depth: u32,
+    /// Errors for the names that the system does not have.
+    unknown: Vec<Diagnostic>,
 }
 
 type Parsed<T> = Result<T, Diagnostic>;
 
 impl Parser<'_> {
+    fn complete(&mut self) -> Parsed<Predicate> {
+        if self.tokens.is_empty() {
+            return Err(self.wrong("the predicate is empty", "for example `1 server with role = leader`"));
+        }
+        let predicate = self.any_of()?;
+        if self.peek().is_some() {
+            let hint = "use commas between conditions on one node, and `and` between predicates";
+            return Err(self.unexpected("`and`, `or`, or the end", hint));
+        }
+        Ok(predicate)
+    }
+
     fn any_of(&mut self) -> Parsed<Predicate> {
         let mut parts = vec![self.all_of()?];
         while self.take("or") {
@@ -188,7 +199,7 @@ impl Parser<'_> {
         if self.take("verdict") {
             let column = self.column();
             let property = self.word("the id of a property", "for example `verdict election-safety = holds`")?;
-            self.known(column, |info| names::property(&property, info))?;
+            self.known(column, |info| names::property(&property, info));
             self.expect("=", "`= holds`, `= violated` or `= unknown`")?;
             return Ok(Predicate::Verdict { property, status: self.one_of(&STATUSES)? });
         }
@@ -270,7 +281,7 @@ impl Parser<'_> {
     fn event(&mut self, times: Count) -> Parsed<Predicate> {
         let column = self.column();
         let key = self.word("the key of an event", "for example `event world.crashed`")?;
-        self.known(column, |info| names::event(&key, info))?;
+        self.known(column, |info| names::event(&key, info));
         let node = if self.take("at") { Some(self.node()?) } else { None };
         Ok(Predicate::Event { key, node, times })
     }
@@ -307,7 +318,7 @@ impl Parser<'_> {
 
     /// The rest of a test whose field stands at this column.
     fn comparison(&mut self, field: String, column: u32) -> Parsed<Test> {
-        self.known(column, |info| names::field(&field, info))?;
+        let exists = self.known(column, |info| names::field(&field, info));
         let compare = COMPARISONS.iter().find(|(_, sign)| self.take(sign)).map(|(compare, _)| *compare);
         let Some(compare) = compare else {
             return Err(self.unexpected("=, !=, <, <=, > or >=", "compare the field with a value"));
@@ -316,7 +327,10 @@ impl Parser<'_> {
         // A node's name may coincide with a field value.
         let nodes = self.info.is_none_or(|info| names::holds_nodes(&field, info));
         let test = Test { field, compare, with: self.operand(nodes)? };
-        self.known(column, |info| names::value(&test, &self.cluster, info))?;
+        if exists {
+            let cluster = self.cluster;
+            self.known(column, |info| names::value(&test, &cluster, info));
+        }
         Ok(test)
     }
 
@@ -432,8 +446,8 @@ impl Parser<'_> {
     }
 
     /// Checks a name at this column, if the system is known.
-    fn known(&self, column: u32, check: impl FnOnce(&SystemInfo) -> Parsed<()>) -> Parsed<()> {
-        self.info.map_or(Ok(()), check).map_err(|wrong| wrong.at_column(column))
+    fn known(&mut self, column: u32, check: impl FnOnce(&SystemInfo) -> Parsed<()>) -> bool {
+        self.info.map_or(Ok(()), check).map_err(|wrong| self.unknown.push(wrong.at_column(column))).is_ok()
     }
 
     fn peek(&self) -> Option<&Token> {

@@ -1,52 +1,64 @@
 //! The text form of a scenario: plain data, as its author writes it.
 //!
 //! This file knows nothing of the rest of the crate. The build script includes it, reads every `src/systems/*/scenarios/*.toml` with
-//! it, and leaves one compact blob for the crate to embed, so that the page needs no TOML parser. Names are texts here;
+//! it, and leaves one compact blob for the crate to embed. Names are texts here;
 //! [`super::compile`](mod@super::compile) gives them their meaning.
 //!
-//! Every struct refuses keys that it does not know, and every enum is written as `{ name = value }`.
+//! Every struct refuses keys that it does not know, and every enum is written as `{ name = value }`. A new key also needs
+//! a line in `toml/grammar.rs`.
 
 use serde::{Deserialize, Serialize, de};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
-/// One scenario: its question, its plan and its expectations.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// One scenario: its question, its plan and its expectations. Only `system` and `plan` are required.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
     /// The scenario's id, e.g. `raft/leader-crash`.
+    #[serde(default)]
     pub id: String,
     /// The system it runs, e.g. `raft`.
     pub system: String,
-    /// At most 40 characters.
+    /// The heading.
+    #[serde(default)]
     pub title: String,
     /// The one question that it asks.
+    #[serde(default)]
     pub question: String,
     /// Two sentences that say what one sees.
+    #[serde(default)]
     pub about: String,
     /// What to look for: one line for lists.
+    #[serde(default)]
     pub looks_for: String,
     /// Phrases that people type to find it: `split brain`.
     #[serde(default)]
     pub keywords: Vec<String>,
     /// The difficulty: beginner, intermediate or advanced.
+    #[serde(default)]
     pub level: Level,
     /// How long it takes a newcomer.
+    #[serde(default)]
     pub minutes: u32,
     /// Its position among the scenarios recommended to newcomers, from 1.
     #[serde(default)]
     pub start: Option<u32>,
     /// The view that the stage opens with: `cluster`, `log`, ...
+    #[serde(default)]
     pub view: String,
     /// How fast it plays.
+    #[serde(default)]
     pub pace: Pace,
     /// Where the page opens.
     #[serde(default)]
     pub start_at: Time,
-    /// One to seven things to do.
+    /// Things to do, in order.
+    #[serde(default)]
     pub steps: Vec<Step>,
     /// The predicate that says when the question is answered.
+    #[serde(default)]
     pub goal: String,
     /// Ids of properties that are violated on the way to the goal. These violations do not pause playback.
     #[serde(default)]
@@ -54,16 +66,19 @@ pub struct Scenario {
     /// A prediction that the reader makes before the run.
     #[serde(default)]
     pub prediction: Option<Prediction>,
-    /// What happened, in at most 60 words.
+    /// The explanation shown once the goal is reached.
+    #[serde(default)]
     pub happened: String,
     /// Ids of scenarios to try next.
     #[serde(default)]
     pub next: Vec<String>,
     /// References: papers, sections, reports.
+    #[serde(default)]
     pub sources: Vec<String>,
     /// The input of the run.
     pub plan: Plan,
     /// The expectations that the run must meet.
+    #[serde(default)]
     pub expect: Vec<Expect>,
     /// The same run with broken rules fixed.
     #[serde(default)]
@@ -71,10 +86,11 @@ pub struct Scenario {
 }
 
 /// The difficulty: beginner, intermediate or advanced.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Level {
     /// Beginner: needs no prior knowledge.
+    #[default]
     First,
     /// Intermediate: assumes that the reader knows how the system works without faults.
     Second,
@@ -101,7 +117,7 @@ pub struct Step {
 pub struct Prediction {
     /// The question that the reader is asked.
     pub question: String,
-    /// Two to four answers.
+    /// At least two answers.
     pub answers: Vec<String>,
     /// The number of the right one, from 1.
     pub right: u32,
@@ -112,10 +128,12 @@ pub struct Prediction {
 #[serde(deny_unknown_fields)]
 pub struct Expect {
     /// When to check: a time, a predicate (the first moment at which it is true), or `end`.
+    #[serde(default)]
     pub when: String,
     /// The predicate that must hold then.
     pub that: String,
     /// What the expectation demonstrates; `netsplit verify` prints it on failure.
+    #[serde(default)]
     pub why: String,
 }
 
@@ -136,6 +154,7 @@ pub struct Twin {
 #[serde(deny_unknown_fields)]
 pub struct Plan {
     /// The seed for all random choices.
+    #[serde(default = "default_seed")]
     pub seed: u64,
     /// The numbers of servers and clients.
     pub cluster: Cluster,
@@ -177,6 +196,33 @@ pub struct Plan {
     /// A second run beside this one.
     #[serde(default)]
     pub second: Option<Second>,
+}
+
+fn default_seed() -> u64 {
+    1
+}
+
+/// Three servers and a client for ten seconds, without faults.
+impl Default for Plan {
+    fn default() -> Plan {
+        Plan {
+            seed: default_seed(),
+            cluster: Cluster { servers: 3, clients: 1 },
+            end: Time { us: 10_000_000 },
+            settings: BTreeMap::new(),
+            choices: BTreeMap::new(),
+            nodes: Vec::new(),
+            pairs: Vec::new(),
+            mutants: Vec::new(),
+            network: Network::default(),
+            clocks: Vec::new(),
+            disk: Disk::default(),
+            operations: Vec::new(),
+            generator: None,
+            faults: Vec::new(),
+            second: None,
+        }
+    }
 }
 
 /// How a second run differs from the first.
@@ -570,6 +616,12 @@ pub enum Pace {
     Faster(u32),
 }
 
+impl Default for Pace {
+    fn default() -> Pace {
+        Pace::Faster(1)
+    }
+}
+
 impl Pace {
     /// Virtual microseconds per real millisecond, at least 1.
     pub fn us_per_ms(self) -> u64 {
@@ -587,15 +639,15 @@ impl FromStr for Time {
 
     fn from_str(text: &str) -> Result<Time, String> {
         let text = text.trim();
-        let unit_at = text.find(|c: char| c.is_ascii_alphabetic()).ok_or_else(|| format!("`{text}` is not {DURATION}"))?;
+        let unit_at = text.find(char::is_alphabetic).ok_or_else(|| format!("`{text}` is not {DURATION}"))?;
         let (number, unit) = text.split_at(unit_at);
-        let unit_us: u64 = match unit.trim() {
-            "us" => 1,
+        let unit_us: u64 = match unit.to_ascii_lowercase().as_str() {
+            "us" | "µs" | "μs" => 1,
             "ms" => 1_000,
-            "s" => 1_000_000,
-            "min" => 60_000_000,
+            "s" | "sec" | "second" | "seconds" => 1_000_000,
+            "min" | "minute" | "minutes" => 60_000_000,
             "h" => 3_600_000_000,
-            other => return Err(format!("`{other}` is not a unit of time: us, ms, s, min or h")),
+            _ => return Err(format!("`{unit}` is not a unit of time: us, ms, s, min or h")),
         };
         scaled(number.trim(), unit_us).map(|us| Time { us }).ok_or_else(|| format!("`{text}` is not {DURATION}"))
     }
@@ -617,7 +669,7 @@ impl FromStr for Shift {
 
     fn from_str(text: &str) -> Result<Shift, String> {
         let text = text.trim();
-        let (sign, rest) = match text.strip_prefix('-') {
+        let (sign, rest) = match text.strip_prefix(['-', '−']) {
             Some(rest) => (-1, rest),
             None => (1, text.strip_prefix('+').unwrap_or(text)),
         };
@@ -636,7 +688,7 @@ impl FromStr for Span {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Span, String> {
-        let (min, max) = match text.split_once(" to ") {
+        let (min, max) = match text.to_ascii_lowercase().split_once(" to ") {
             None => {
                 let both: Time = text.parse()?;
                 (both, both)
@@ -685,10 +737,11 @@ impl FromStr for Pace {
 
     fn from_str(text: &str) -> Result<Pace, String> {
         let wrong = || format!("`{text}` is not a speed such as 30 x slower, real time or 10 x faster");
+        let text = text.to_ascii_lowercase();
         if text.trim() == "real time" {
             return Ok(Pace::Faster(1));
         }
-        let (number, way) = text.split_once('x').ok_or_else(wrong)?;
+        let (number, way) = text.split_once(['x', '×']).ok_or_else(wrong)?;
         match (number.trim().parse::<u32>(), way.trim()) {
             (Ok(times @ 1..=1_000), "slower") => Ok(Pace::Slower(times)),
             (Ok(times @ 1..=1_000_000), "faster") => Ok(Pace::Faster(times)),

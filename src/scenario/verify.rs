@@ -2,7 +2,8 @@
 //!
 //! The reader performs each step's action, at the opening moment or as soon as the previous step is done, and nothing else. All
 //! steps, and then the goal, must be reached before the end. Every expectation must be true when it is due. Each mutant must
-//! violate its property, and without mutants no property may be violated.
+//! violate its property, and without mutants no property may be violated, unless the scenario expects a violation: a fault
+//! outside the system's model, such as a wiped disk, needs no mutant to do harm.
 //!
 //! Some mutants break liveness, which no checker covers, or a consistency model, which is violated only if a client sees the harm.
 //! In their scenarios the goal describes the harm itself, and it must not be reached without the mutant.
@@ -10,7 +11,7 @@
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
 use super::predicate::Shown;
-use crate::base::{Fingerprint, Note};
+use crate::base::{Fingerprint, Note, Which};
 use crate::contract::consistency;
 use crate::contract::inspect::{Status, Verdict};
 use crate::contract::open::OpenError;
@@ -62,8 +63,11 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     reader.read();
     let mut checks = reader.reached();
     checks.extend(reader.expected());
-    checks.extend(properties(&*reader.run, &scenario.plan));
     let plays_on = lesson.plays_on.iter().map(String::as_str).collect::<Vec<_>>();
+    let conditions = lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]).chain(conditions(&lesson.expect));
+    let expected: Vec<&str> =
+        conditions.flat_map(|condition| violations(condition, true)).chain(plays_on.iter().copied()).collect();
+    checks.extend(properties(&*reader.run, &scenario.plan, &expected));
     checks.extend(falls_of(&reader.run.verdicts(), &plays_on));
     Ok(reader.report(checks))
 }
@@ -77,19 +81,45 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     reader.read();
     let mut checks = reader.expected();
     let info = reader.run.info();
-    checks.extend(properties(&*reader.run, &plan));
-    if info.falls_with(&twin.without).iter().all(|property| consistency::model(property).is_some()) {
+    let expected: Vec<&str> = conditions(&twin.expect).flat_map(|condition| violations(condition, true)).collect();
+    checks.extend(properties(&*reader.run, &plan, &expected));
+    let has_goal = scenario.lesson.goal != Predicate::Time { at_us: scenario.lesson.end_us };
+    if has_goal && info.falls_with(&twin.without).iter().all(|property| consistency::model(property).is_some()) {
         checks.push(reader.spared());
     }
     Ok(Some(reader.report(checks)))
 }
 
-/// Checks the properties of each run against its own broken rules.
-fn properties(run: &dyn Run, plan: &Plan) -> Vec<Check> {
+fn conditions(expect: &[Expectation]) -> impl Iterator<Item = &Predicate> {
+    expect.iter().flat_map(|expectation| match &expectation.when {
+        When::First(when) => vec![when, &expectation.that],
+        When::End | When::At(_) => vec![&expectation.that],
+    })
+}
+
+/// The properties whose violation a condition asks for. `wanted` is false under a negation.
+fn violations(condition: &Predicate, wanted: bool) -> Vec<&str> {
+    match condition {
+        Predicate::And(parts) | Predicate::Or(parts) => parts.iter().flat_map(|part| violations(part, wanted)).collect(),
+        Predicate::Not(part) => violations(part, !wanted),
+        Predicate::Verdict { property, status } if status == if wanted { "violated" } else { "holds" } => vec![property.as_str()],
+        _ => Vec::new(),
+    }
+}
+
+/// Checks the properties of each run against its own broken rules and the violations that the scenario expects.
+fn properties(run: &dyn Run, plan: &Plan, expected: &[&str]) -> Vec<Check> {
     let mut checks = Vec::new();
     for &which in plan.runs() {
         let place = if plan.second.is_some() { [" in the first run", " in the second run"][which.index()] } else { "" };
-        let found = fallen(&part(run, which).verdicts(), &run.info().falls_with(&plan.alone(which).mutants));
+        let verdicts = part(run, which).verdicts();
+        let mut falls = run.info().falls_with(&plan.alone(which).mutants);
+        if falls.iter().all(|property| consistency::model(property).is_some()) {
+            let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property);
+            let is_expected = |property: &&str| expected.iter().any(|name| Which::split(name) == (which, *property));
+            falls.extend(violated.filter(is_expected).filter(|property| !falls.contains(property)).collect::<Vec<_>>());
+        }
+        let found = fallen(&verdicts, &falls);
         checks.extend(found.into_iter().map(|check| Check { what: check.what + place, ..check }));
     }
     checks

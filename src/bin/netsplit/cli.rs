@@ -9,6 +9,7 @@ mod diff;
 mod input;
 mod memory;
 mod mutants;
+mod new;
 mod output;
 mod pair;
 mod pictures;
@@ -22,7 +23,7 @@ mod verify;
 use clap::{Args, Parser, Subcommand};
 use netsplit::contract::open::OpenError;
 use netsplit::drawing::words::Lang;
-use netsplit::scenario::{self, Compiled, Diagnostic, Link, LinkError, library, link_text, schema, toml};
+use netsplit::scenario::{self, Compiled, Diagnostic, Link, LinkError, library, link_text, schema};
 use netsplit::systems;
 use output::{Escaping, json_line, warn};
 use std::io::{self, Write};
@@ -45,6 +46,8 @@ enum Command {
     Svg(svg::Arguments),
     /// Draw the key moment of every scenario as SVG files
     Pictures(pictures::Arguments),
+    /// Print a scenario file to start a lesson from
+    New(new::Arguments),
     /// List the built-in scenarios
     Scenarios(scenarios::Arguments),
     /// Run scenarios and check that they behave as expected
@@ -146,6 +149,7 @@ pub(crate) fn main() -> ExitCode {
         Command::Convert(arguments) => convert::run(&arguments, &mut out),
         Command::Diff(arguments) => diff::run(&arguments, &mut out),
         Command::Mutants(arguments) => mutants::run(&arguments, &mut out),
+        Command::New(arguments) => new::run(&arguments, &mut out),
     };
     match done.and_then(|()| Ok(out.flush()?)) {
         Ok(()) => ExitCode::SUCCESS,
@@ -216,12 +220,7 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
         return Err(Diagnostic::at("", format!("unknown scenario `{name}`"), hint).into());
     }
     let text = input::text(path, input::Kind::Scenario)?;
-    let mut parsed = toml::parse(name, &text).map_err(Failure::Unusable)?;
-    change(&mut parsed);
-    compile(&parsed).map_err(|mut diagnostics| {
-        toml::locate(name, &text, &mut diagnostics);
-        Failure::Unusable(diagnostics)
-    })
+    scenario::file::read_changed(name, &text, change).map(|(_, compiled)| compiled).map_err(Failure::Unusable)
 }
 
 fn compile(text: &schema::Scenario) -> Result<Compiled, Vec<Diagnostic>> {

@@ -1,0 +1,369 @@
+//! The keys of a scenario file and the shapes of their values. The reader's messages, the reference in the manual and the JSON
+//! Schema all come from these tables.
+
+use super::schema::{Chance, Pace, Shift, Span, Time};
+use Shape::{List, Map, Nothing, Number, OneOf, Seed, Setting, Switch, Table, Text, Two};
+
+/// The form of a value.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Shape {
+    /// No value: an alternative that is only a name.
+    Nothing,
+    /// `true` or `false`.
+    Switch,
+    /// A whole number within these bounds.
+    Number(i64, i64),
+    /// An unsigned 64-bit number, in quotes if it is too large for TOML.
+    Seed,
+    /// A whole number, a switch, or a time if the setting is in microseconds.
+    Setting,
+    /// A string, with an example.
+    Text(&'static str),
+    /// A string with a number and a unit.
+    Quantity(&'static Quantity),
+    /// Any number of items.
+    List(&'static Shape),
+    /// Exactly two items.
+    Two(&'static Shape),
+    /// A table whose keys depend on the system, with an example of a key.
+    Map(&'static str, &'static Shape),
+    /// A table with these keys.
+    Table(&'static [Key]),
+    /// One of several alternatives, with a noun for them.
+    OneOf(&'static str, &'static [Key]),
+}
+
+/// A kind of number with a unit.
+#[derive(Debug)]
+pub struct Quantity {
+    name: &'static str,
+    pub(super) example: &'static str,
+    pub(super) problem: fn(&str) -> Option<String>,
+}
+
+/// A key of a table, or an alternative.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Key {
+    /// Its spelling in a file.
+    pub name: &'static str,
+    /// The form of its value.
+    pub shape: &'static Shape,
+    /// Whether the table needs it.
+    pub required: bool,
+    /// Its meaning and its default.
+    pub about: &'static str,
+}
+
+impl Shape {
+    /// The keys of a table, or the alternatives.
+    pub fn keys(&self) -> &'static [Key] {
+        if let Table(keys) | OneOf(_, keys) = self { keys } else { &[] }
+    }
+
+    /// Completes "this must be ...".
+    pub(super) fn describe(&self) -> String {
+        match self {
+            Nothing => "empty".into(),
+            Switch => "true or false".into(),
+            Number(i64::MIN, _) | Setting => "a whole number".into(),
+            Number(min, max) => format!("a whole number from {min} to {max}"),
+            Seed => "a whole number, 0 or more".into(),
+            Text(_) => "a string in double quotes".into(),
+            Shape::Quantity(quantity) => format!("{} with its unit, in double quotes", quantity.name),
+            List(_) => "a list".into(),
+            Two(_) => "a list of two".into(),
+            Map(..) | Table(_) => "a table".into(),
+            OneOf(what, _) => format!("exactly one {what}"),
+        }
+    }
+
+    /// A value of this shape, in TOML.
+    pub fn example(&self) -> String {
+        match self {
+            Nothing => "{}".into(),
+            Switch => "true".into(),
+            Number(..) => "3".into(),
+            Seed | Setting => "1".into(),
+            Text(example) | Shape::Quantity(Quantity { example, .. }) => format!("\"{example}\""),
+            List(inner) => format!("[{}]", inner.example()),
+            Two(inner) => format!("[{0}, {0}]", inner.example()),
+            Map(key, inner) => format!("{{ {key} = {} }}", inner.example()),
+            Table(keys) => {
+                let shown = keys.iter().enumerate().filter(|(i, key)| *i == 0 || key.required);
+                format!("{{ {} }}", shown.map(|(_, key)| key.example()).collect::<Vec<_>>().join(", "))
+            }
+            OneOf(_, keys) => keys.first().map(Key::as_choice).unwrap_or_default(),
+        }
+    }
+}
+
+impl Key {
+    /// An example of this key in its table.
+    pub fn example(&self) -> String {
+        format!("{} = {}", self.name, self.shape.example())
+    }
+
+    /// An example of this alternative.
+    pub fn as_choice(&self) -> String {
+        if matches!(self.shape, Nothing) { format!("\"{}\"", self.name) } else { format!("{{ {} }}", self.example()) }
+    }
+}
+
+const fn key(name: &'static str, shape: &'static Shape, about: &'static str) -> Key {
+    Key { name, shape, required: false, about }
+}
+
+const fn required(name: &'static str, shape: &'static Shape, about: &'static str) -> Key {
+    Key { name, shape, required: true, about }
+}
+
+fn problem<T: std::str::FromStr<Err = String>>(text: &str) -> Option<String> {
+    text.parse::<T>().err()
+}
+
+const TIME: Shape = Shape::Quantity(&Quantity { name: "a time", example: "2 s", problem: problem::<Time> });
+const SHIFT: Shape = Shape::Quantity(&Quantity { name: "a time", example: "-400 ms", problem: problem::<Shift> });
+const SPAN: Shape = Shape::Quantity(&Quantity { name: "a time or range", example: "1 ms to 5 ms", problem: problem::<Span> });
+const CHANCE: Shape = Shape::Quantity(&Quantity { name: "a probability", example: "30 %", problem: problem::<Chance> });
+const PACE: Shape = Shape::Quantity(&Quantity { name: "a speed", example: "10 x slower", problem: problem::<Pace> });
+const COUNT: Shape = Number(0, u32::MAX as i64);
+const SIGNED: Shape = Number(i64::MIN, i64::MAX);
+const PROSE: Shape = Text("...");
+const CONDITION: Shape = Text("S1.status = crashed");
+const NODE: Shape = Text("S1");
+const NODES: Shape = List(&NODE);
+const OTHERS: Shape = List(&Text("S2"));
+const LINKS: Shape = List(&Text("S1 -> S2"));
+const MESSAGE: Shape = Text("message 3 from S1 to S2");
+const MUTANTS: Shape = List(&Text("no_persist_vote"));
+
+const SETTINGS: Key = key("settings", &Map("pre_vote", &Setting), "The system's settings, by name.");
+const CHOICES: Key = key("choices", &Map("policy", &Text("latency")), "Settings whose values have names.");
+const AFFECTED: Key = required("node", &NODE, "The affected node.");
+const AT: Key = required("at", &TIME, "Time since the start of the run.");
+const ASK: Key = required("ask", &Text("put x 7"), "A verb, a key and any numbers.");
+const OF: Key = key("of", &NODE, "The server that is asked first.");
+const DELAY: Key = key("delay", &SPAN, "Delay of a message. The network's default is 1 ms to 5 ms.");
+const LOSS: Key = key("loss", &CHANCE, "Probability that a message is lost.");
+const DUPLICATE: Key = key("duplicate", &CHANCE, "Probability that a message arrives twice.");
+const REORDER: Key = key("reorder", &CHANCE, "Probability that a message is reordered. Needs `reorder_by`.");
+const REORDER_BY: Key = key("reorder_by", &TIME, "Longest extra delay of a reordered message.");
+const EXPECT: Key = key("expect", &List(&EXPECTATION), "Assertions that `netsplit verify` checks.");
+
+/// A whole file.
+pub const SCENARIO: Shape = Table(&[
+    required("system", &Text("raft"), "The system to run."),
+    required("plan", &PLAN, "The input of the run."),
+    key("id", &Text("week-3"), "The name in reports. Default: the file's name."),
+    key("title", &PROSE, "The heading. Default: the file's name."),
+    key("question", &PROSE, "The question that the lesson asks."),
+    key("about", &PROSE, "An introduction to what the reader sees."),
+    key("steps", &List(&STEP), "Things for the reader to do, in order."),
+    key("goal", &CONDITION, "The condition that ends the lesson. Default: the end of the plan."),
+    key("happened", &PROSE, "The explanation, shown once the goal is reached."),
+    key("prediction", &PREDICTION, "A question to answer before the run."),
+    key("view", &Text("cluster"), "The view that opens. Default: the system's first."),
+    key("pace", &PACE, "Speed of playback. Default: real time."),
+    key("start_at", &TIME, "The moment at which the page opens. Default: 0 s."),
+    key("plays_on", &List(&Text("election-safety")), "Properties that must be violated, and do not pause playback."),
+    key("next", &List(&Text("raft/split-vote")), "Built-in scenarios to try next."),
+    key("sources", &List(&PROSE), "Papers and reports."),
+    EXPECT,
+    key("twin", &TWIN, "The same run with broken rules fixed."),
+    key("looks_for", &PROSE, "For the catalog: what to look for."),
+    key("keywords", &List(&Text("split brain")), "For the catalog: search phrases."),
+    key("level", &LEVEL, "For the catalog: the difficulty."),
+    key("minutes", &COUNT, "For the catalog: how long a newcomer needs."),
+    key("start", &COUNT, "For the catalog: the position among those for newcomers."),
+]);
+
+const LEVEL: Shape = OneOf(
+    "level",
+    &[key("first", &Nothing, "Beginner."), key("second", &Nothing, "Intermediate."), key("deep", &Nothing, "Advanced.")],
+);
+
+const STEP: Shape = Table(&[
+    required("text", &Text("Crash S1"), "The instruction."),
+    key("do", &ACTION, "The action that a button offers. It may name a node by its role."),
+    required("until", &CONDITION, "The condition that completes the step."),
+]);
+
+const PREDICTION: Shape = Table(&[
+    required("question", &PROSE, "The question."),
+    required("answers", &List(&PROSE), "At least two answers."),
+    required("right", &COUNT, "The number of the right answer, from 1."),
+]);
+
+const EXPECTATION: Shape = Table(&[
+    key("when", &Text("end"), "A time, a condition (the first moment at which it holds), or `end`, the default."),
+    required("that", &CONDITION, "The condition that must hold then."),
+    key("why", &PROSE, "Printed if it does not."),
+]);
+
+const TWIN: Shape = Table(&[key("without", &MUTANTS, "The broken rules to fix. Default: all."), EXPECT]);
+
+pub(super) const PLAN: Shape = Table(&[
+    required("cluster", &CLUSTER, "The numbers of nodes."),
+    required("end", &TIME, "The length of the run."),
+    key("seed", &Seed, "Decides all random choices. In quotes from 2^63 onward. Default: 1."),
+    key("faults", &List(&FAULT), "Actions at fixed times."),
+    key("operations", &List(&OPERATION), "Client operations at fixed times."),
+    key("generator", &GENERATOR, "Random client operations."),
+    SETTINGS,
+    CHOICES,
+    key("mutants", &MUTANTS, "Broken rules."),
+    key("network", &NETWORK, "The behavior of links."),
+    key("clocks", &List(&CLOCK), "Clocks with skew or drift."),
+    key("disk", &DISK, "The behavior of disks."),
+    key("nodes", &List(&OWN_NODE), "Nodes with a name or settings of their own."),
+    key("pairs", &List(&PAIR), "Pairs of nodes with settings of their own."),
+    key("second", &SECOND, "How a second run beside this one differs."),
+]);
+
+pub(super) const CLUSTER: Shape = Table(&[
+    required("servers", &Number(0, u16::MAX as i64), "They are named S1, S2 and so on."),
+    key("clients", &Number(0, u16::MAX as i64), "They are named client 1, client 2 and so on. Default: 0."),
+]);
+
+pub(super) const FAULT: Shape = Table(&[AT, required("do", &ACTION, "The action.")]);
+
+const OPERATION: Shape = Table(&[AT, required("client", &Text("client 1"), "A client, or `each client`."), ASK, OF]);
+
+const GENERATOR: Shape = Table(&[
+    required("from", &TIME, "The time of the first operation."),
+    required("until", &TIME, "No operation starts from this time onward."),
+    required("every", &SPAN, "Time between two operations of one client."),
+    required("keys", &COUNT, "The number of keys."),
+    required("mix", &Map("put", &COUNT), "Verbs and their weights."),
+]);
+
+const NETWORK: Shape =
+    Table(&[DELAY, LOSS, DUPLICATE, REORDER, REORDER_BY, key("rules", &List(&RULE), "Exceptions for some messages, in order.")]);
+
+const RULE: Shape = Table(&[
+    LOSS,
+    DELAY,
+    DUPLICATE,
+    REORDER,
+    REORDER_BY,
+    key("from", &NODES, "Senders. Default: all."),
+    key("to", &OTHERS, "Receivers. Default: all."),
+    key("class", &CLASS, "Only messages of this class."),
+    key("kind", &Text("Heartbeat"), "Only messages of this name."),
+]);
+
+const CLASS: Shape = OneOf(
+    "class",
+    &[
+        key("request", &Nothing, "Asks for a reply."),
+        key("reply", &Nothing, "Answers a request."),
+        key("one-way", &Nothing, "Neither."),
+    ],
+);
+
+const CLOCK: Shape = Table(&[
+    AFFECTED,
+    key("ahead", &SHIFT, "How far its wall clock is ahead."),
+    key("rate_ppm", &SIGNED, "Drift in parts per million; positive is fast."),
+]);
+
+const DISK: Shape = Table(&[
+    key("fsync", &SPAN, "Time until a write is on disk. Default: 500 us to 1 ms."),
+    key("lose_unsynced", &CHANCE, "Probability that a crash loses a write that is not yet on disk."),
+    key("torn_tail", &CHANCE, "Probability that the first lost write leaves a torn record."),
+]);
+
+const OWN_NODE: Shape = Table(&[AFFECTED, key("name", &Text("Ireland"), "Its name everywhere else."), SETTINGS, CHOICES]);
+
+const PAIR: Shape = Table(&[
+    required("from", &NODE, "The source."),
+    required("to", &Text("S2"), "The destination."),
+    key("both", &Switch, "Applies in both directions."),
+    SETTINGS,
+    CHOICES,
+]);
+
+const SECOND: Shape = Table(&[SETTINGS, CHOICES, key("mutants", &MUTANTS, "Its broken rules. It inherits none.")]);
+
+const ACTION: Shape = OneOf(
+    "action",
+    &[
+        key("crash", &NODE, "The process crashes and loses its volatile state."),
+        key("restart", &NODE, "The process restarts with its disk."),
+        key("restart-empty", &NODE, "The process restarts with a wiped disk."),
+        key("pause", &NODE, "The process is paused."),
+        key("resume", &NODE, "The paused process resumes."),
+        key("slow", &SLOW, "The node needs time for each message and has a bounded queue."),
+        key("cut", &CUT, "Partitions the network."),
+        key("heal", &LINKS, "Heals these links; `[]` heals all."),
+        key("channel", &RULE, "Changes the behavior of links."),
+        key("reset-channels", &Nothing, "Resets all such changes."),
+        key(
+            "clog",
+            &Table(&[required("links", &LINKS, "The links."), required("lasts", &TIME, "The duration.")]),
+            "Stalls links.",
+        ),
+        key("swizzle-clog", &SWIZZLE, "Stalls nodes one by one, then frees them in another order."),
+        key("hold", &LINKS, "Holds back the messages on links."),
+        key("release", &LINKS, "Releases held messages."),
+        key("deliver", &MESSAGE, "The message arrives now. Messages count from 1 on each link."),
+        key("drop", &MESSAGE, "The message is lost."),
+        key("duplicate", &MESSAGE, "The message arrives twice."),
+        key("delay", &LATER, "The message arrives later."),
+        key("swap", &Two(&MESSAGE), "Two messages swap their arrival times."),
+        key("clock-jump", &Table(&[AFFECTED, required("by", &SHIFT, "How far forward.")]), "A wall clock jumps."),
+        key(
+            "clock-rate",
+            &Table(&[AFFECTED, required("ppm", &SIGNED, "Parts per million; positive is fast.")]),
+            "A clock drifts.",
+        ),
+        key("disk", &Table(&[AFFECTED, required("act", &DISK_ACT, "The fault.")]), "A disk fails or changes."),
+        key("request", &Table(&[required("client", &Text("client 1"), "The client."), ASK, OF]), "A client starts an operation."),
+        key("choose", &Text("timer election of S2"), "Triggers a timer, a message or a write (`write 2 of S1`) now."),
+    ],
+);
+
+const SLOW: Shape =
+    Table(&[AFFECTED, required("service", &TIME, "Time per message."), required("queue", &COUNT, "How many messages may wait.")]);
+
+const LATER: Shape = Table(&[required("message", &MESSAGE, "The message."), required("by", &TIME, "The extra delay.")]);
+
+const SWIZZLE: Shape = Table(&[
+    required("nodes", &NODES, "The nodes, in the order in which they stall."),
+    required("step", &TIME, "Time between two steps."),
+    required("free", &NODES, "The same nodes, in the order in which they are freed."),
+]);
+
+const CUT: Shape = OneOf(
+    "partition",
+    &[
+        key("islands", &List(&NODES), "Lists the sides. Unlisted nodes form one more side."),
+        key("isolate", &NODE, "One node on its own."),
+        key("bridge", &BRIDGE, "Two sides, and one node that reaches both."),
+        key("ring", &NODES, "Each node reaches only its two neighbors."),
+        key("one-way", &ONE_WAY, "No messages in one direction."),
+        key("links", &LINKS, "Exactly these links."),
+    ],
+);
+
+const ONE_WAY: Shape = Table(&[required("from", &NODES, "Senders."), required("to", &OTHERS, "Receivers.")]);
+
+const BRIDGE: Shape = Table(&[
+    required("bridge", &Text("S3"), "The node in the middle."),
+    required("left", &NODES, "One side."),
+    required("right", &OTHERS, "The other side."),
+]);
+
+const DISK_ACT: Shape = OneOf(
+    "disk fault",
+    &[
+        key("full", &Switch, "Writes fail, or succeed again."),
+        key("fsync", &SPAN, "Sets the time until a write is on disk."),
+        key("lose-unsynced", &CHANCE, "Sets the probability that a crash loses unsynced writes."),
+        key("torn-tail", &CHANCE, "Sets the probability of a torn record."),
+        key("corrupt", &COUNT, "Damages this record; the newest is 0."),
+        key("misdirect", &COUNT, "The next write lands on this record; the newest is 0."),
+    ],
+);

@@ -1,0 +1,199 @@
+//! Checks a TOML document against the grammar. A wrong value is reported and replaced by a placeholder, so reading goes on.
+
+use super::diagnostic::{Diagnostic, did_you_mean, nearest};
+use super::grammar::{self, Key, Shape};
+use super::schema::Shift;
+use super::value::Value;
+use super::{MOST, Source};
+use toml_edit::{Item, TableLike};
+
+pub(super) struct Reader<'a> {
+    source: &'a mut Source,
+    /// Offsets of the values that had a syntax error.
+    reported: Vec<usize>,
+}
+
+impl Reader<'_> {
+    pub(super) fn new(source: &mut Source) -> Reader<'_> {
+        Reader { reported: source.errors.iter().map(|(at, _)| *at).collect(), source }
+    }
+
+    /// `near` is the offset to report if the item has none of its own.
+    pub(super) fn read(&mut self, item: &Item, shape: &Shape, path: &str, near: usize) -> Value {
+        let at = item.span().map_or(near, |span| span.start);
+        self.source.offsets.insert(path.to_owned(), at);
+        if item.is_integer() && self.reported.contains(&at) {
+            return self.placeholder(shape, path);
+        }
+        self.value(item, shape, path, at).unwrap_or_else(|| {
+            let name = last_key(path);
+            let (what, mut hint) = if path.ends_with(']') {
+                (format!("each item of `{name}`"), format!("for example `{}`", shape.example()))
+            } else {
+                (format!("`{name}`"), format!("for example `{name} = {}`", shape.example()))
+            };
+            match shape {
+                Shape::List(Shape::Table(_)) if item.is_table() => hint = format!("use double brackets: `[[{path}]]`"),
+                Shape::Table(_) if item.is_array_of_tables() => hint = format!("use single brackets: `[{path}]`"),
+                Shape::Setting => hint += "; a setting with named values goes in `choices`",
+                _ => {}
+            }
+            self.wrong(at, path, format!("{what} must be {}", shape.describe()), hint);
+            self.placeholder(shape, path)
+        })
+    }
+
+    /// `None` if the item has another shape.
+    fn value(&mut self, item: &Item, shape: &Shape, path: &str, at: usize) -> Option<Value> {
+        Some(match *shape {
+            Shape::Nothing => {
+                let empty = item.as_table_like().map(|table| table.is_empty()).or(item.as_array().map(|list| list.is_empty()));
+                empty.or(item.as_bool())?.then_some(Value::Nothing)?
+            }
+            Shape::Switch => Value::Switch(item.as_bool()?),
+            Shape::Number(min, max) => Value::Number(item.as_integer().filter(|number| (min..=max).contains(number))?),
+            Shape::Seed => Value::Seed(match item.as_str() {
+                Some(digits) => digits.parse().ok()?,
+                None => item.as_integer()?.try_into().ok()?,
+            }),
+            Shape::Setting => Value::Number(match item.as_str() {
+                Some(time) if last_key(path).split('_').any(|word| word == "us") => time.parse::<Shift>().ok()?.us,
+                _ => item.as_integer().or(item.as_bool().map(i64::from))?,
+            }),
+            Shape::Text(_) => Value::Text(item.as_str()?.to_owned()),
+            Shape::Quantity(quantity) => match (quantity.problem)(item.as_str()?) {
+                None => Value::Text(item.as_str()?.to_owned()),
+                Some(problem) => {
+                    self.wrong(at, path, problem, format!("for example `{} = {}`", last_key(path), shape.example()));
+                    self.placeholder(shape, path)
+                }
+            },
+            Shape::List(inner) | Shape::Two(inner) => {
+                let length = item.as_array().map(|list| list.len()).or(item.as_array_of_tables().map(|list| list.len()));
+                let length = length.filter(|length| *length == 2 || matches!(shape, Shape::List(_)))?;
+                Value::List(
+                    (0..length).filter_map(|i| Some(self.read(item.get(i)?, inner, &format!("{path}[{i}]"), at))).collect(),
+                )
+            }
+            Shape::Map(_, inner) => {
+                let entry = |(name, item): (&str, &Item)| (name.to_owned(), self.read(item, inner, &join(path, name), at));
+                Value::Table(item.as_table_like()?.iter().map(entry).collect())
+            }
+            Shape::Table(keys) => self.table(item.as_table_like()?, keys, path, at),
+            Shape::OneOf(what, keys) => {
+                let (name, inner, at) = match item.as_table_like().filter(|table| table.len() == 1) {
+                    Some(table) => table.iter().next().map(|(name, item)| (name, Some(item), key_at(table, name, at)))?,
+                    None => (item.as_str()?, None, at),
+                };
+                self.choice(what, keys, (name, inner), path, at).unwrap_or_else(|| self.placeholder(shape, path))
+            }
+        })
+    }
+
+    fn table(&mut self, table: &dyn TableLike, keys: &[Key], path: &str, at: usize) -> Value {
+        let mut entries: Vec<(String, Value)> = Vec::new();
+        for (name, item) in table.iter() {
+            let at = key_at(table, name, at);
+            let known = find(keys, name);
+            let key = known.or_else(|| {
+                let names = keys.iter().map(|key| key.name);
+                let meant = nearest(name, names.clone());
+                let hint = home(name).filter(|_| meant.is_none()).map_or_else(|| did_you_mean(name, names), str::to_owned);
+                self.wrong(at, &join(path, name), format!("unknown field `{name}`"), hint);
+                find(keys, meant.filter(|meant| !table.contains_key(meant))?)
+            });
+            let Some(key) = key else { continue };
+            let path = join(path, key.name);
+            if entries.iter().all(|(name, _)| name != key.name) {
+                entries.push((key.name.to_owned(), self.read(item, key.shape, &path, at)));
+            } else if known.is_some() {
+                self.wrong(at, &path, format!("`{}` is defined twice", key.name), "keep one".to_owned());
+            }
+        }
+        for key in keys.iter().filter(|key| key.required) {
+            if entries.iter().all(|(name, _)| name != key.name) {
+                let owner = if path.is_empty() { "the file".to_owned() } else { format!("`{path}`") };
+                let (path, hint) = (join(path, key.name), format!("add `{}`", key.example()));
+                self.wrong(at, &path, format!("`{}` is missing from {owner}", key.name), hint);
+                entries.push((key.name.to_owned(), self.placeholder(key.shape, &path)));
+            }
+        }
+        Value::Table(entries)
+    }
+
+    /// One alternative, written `"name"` or `{ name = inner }`. `None` after an error.
+    fn choice(&mut self, what: &str, keys: &[Key], (name, inner): (&str, Option<&Item>), path: &str, at: usize) -> Option<Value> {
+        // `"crash S1"` names the action, too.
+        let key = find(keys, name);
+        let value = match (key.or_else(|| find(keys, name.split(' ').next()?)), inner) {
+            (Some(meant), Some(inner)) if key.is_some() => self.read(inner, meant.shape, &join(path, meant.name), at),
+            (Some(Key { shape: Shape::Nothing, .. }), None) if key.is_some() => Value::Nothing,
+            (Some(meant), _) => {
+                let hint = format!("for example `{} = {}`", last_key(path), meant.as_choice());
+                self.wrong(at, path, format!("the {what} `{}` is written differently", meant.name), hint);
+                return None;
+            }
+            (None, _) => {
+                self.wrong(at, path, format!("unknown {what} `{name}`"), did_you_mean(name, keys.iter().map(|key| key.name)));
+                return None;
+            }
+        };
+        Some(Value::Table(vec![(key?.name.to_owned(), value)]))
+    }
+
+    fn wrong(&mut self, at: usize, path: &str, message: String, hint: String) {
+        if self.source.errors.len() <= MOST {
+            self.source.errors.push((at, Diagnostic::at(path, message, hint)));
+        }
+    }
+
+    fn placeholder(&mut self, shape: &Shape, path: &str) -> Value {
+        self.source.damaged.push(path.to_owned());
+        any_value(shape)
+    }
+}
+
+fn any_value(shape: &Shape) -> Value {
+    let entry = |key: &Key| (key.name.to_owned(), any_value(key.shape));
+    match *shape {
+        Shape::Nothing => Value::Nothing,
+        Shape::Switch => Value::Switch(false),
+        Shape::Number(..) | Shape::Seed | Shape::Setting => Value::Number(1),
+        Shape::Text(example) => Value::Text(example.to_owned()),
+        Shape::Quantity(quantity) => Value::Text(quantity.example.to_owned()),
+        Shape::List(_) => Value::List(Vec::new()),
+        Shape::Two(inner) => Value::List(vec![any_value(inner), any_value(inner)]),
+        Shape::Map(..) => Value::Table(Vec::new()),
+        Shape::Table(keys) => Value::Table(keys.iter().filter(|key| key.required).map(entry).collect()),
+        Shape::OneOf(_, keys) => Value::Table(keys.iter().take(1).map(entry).collect()),
+    }
+}
+
+/// Ignores case, and the difference between `-` and `_`.
+fn find<'a>(keys: &'a [Key], name: &str) -> Option<&'a Key> {
+    let plain = |byte: u8| if byte == b'_' { b'-' } else { byte.to_ascii_lowercase() };
+    keys.iter().find(|key| key.name.bytes().map(plain).eq(name.trim().bytes().map(plain)))
+}
+
+/// A hint for a key that is in the wrong table.
+fn home(name: &str) -> Option<&'static str> {
+    let homes = [
+        (&grammar::SCENARIO, "move it to the top of the file, above the first `[table]`"),
+        (&grammar::PLAN, "move it directly below `[plan]`"),
+        (&grammar::CLUSTER, "it belongs in the plan's cluster: `cluster = { servers = 3, clients = 1 }`"),
+    ];
+    homes.into_iter().find(|(shape, _)| find(shape.keys(), name).is_some()).map(|(_, hint)| hint)
+}
+
+fn key_at(table: &dyn TableLike, name: &str, near: usize) -> usize {
+    table.get_key_value(name).and_then(|(key, _)| key.span()).map_or(near, |span| span.start)
+}
+
+fn join(path: &str, name: &str) -> String {
+    if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") }
+}
+
+/// `faults` of `plan.faults[2]`.
+fn last_key(path: &str) -> &str {
+    path.rsplit('.').next().and_then(|last| last.split('[').next()).unwrap_or(path)
+}
