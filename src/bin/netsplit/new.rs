@@ -2,7 +2,7 @@
 
 use super::{Done, system_named};
 use netsplit::base::NodeId;
-use netsplit::scenario::schema::{Generator, Plan, Time};
+use netsplit::scenario::schema::{Generator, Plan, PlannedOperation, Time};
 use netsplit::scenario::{Diagnostic, library};
 use netsplit::systems;
 use std::collections::BTreeMap;
@@ -26,6 +26,8 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     compiled.plan.nodes.clear();
     let plan = &model.plan;
     let tenths = |n: u64| Time { us: plan.end.us / 10 * n };
+    // At least one operation comes after the crash.
+    let before_last = plan.operations.last().map(|last| Time { us: last.at.us / 2 });
     Ok(write!(
         out,
         include_str!("new.toml.txt"),
@@ -39,7 +41,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         clients = plan.cluster.clients,
         settings = settings(plan),
         workload = workload(plan),
-        crash = tenths(2),
+        crash = before_last.unwrap_or(plan.end).min(tenths(2)),
         restart = tenths(5),
         end = plan.end,
     )?)
@@ -55,12 +57,11 @@ fn workload(plan: &Plan) -> String {
         let mix = table(mix);
         return format!(r#"generator = {{ from = "{from}", until = "{until}", every = "{every}", keys = {keys}, mix = {mix} }}"#);
     }
-    let lines: Vec<String> = plan
-        .operations
-        .iter()
-        .map(|op| format!("    {{ at = \"{}\", client = {:?}, ask = {:?} }},\n", op.at, op.client, op.ask))
-        .collect();
-    format!("operations = [\n{}]", lines.concat())
+    let line = |PlannedOperation { at, client, ask, of }: &PlannedOperation| {
+        let of = of.as_ref().map(|server| format!(", of = {server:?}")).unwrap_or_default();
+        format!("    {{ at = \"{at}\", client = {client:?}, ask = {ask:?}{of} }},\n")
+    };
+    format!("operations = [\n{}]", plan.operations.iter().map(line).collect::<String>())
 }
 
 fn table(entries: &BTreeMap<String, impl Debug>) -> String {

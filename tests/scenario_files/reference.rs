@@ -1,0 +1,111 @@
+//! Generates the reference part of docs/scenario-format.md.
+
+use netsplit::contract::inspect::{FieldKind, NodeStatus, Scope, SystemInfo};
+use netsplit::drawing::words::{self, Lang};
+use netsplit::scenario::toml::grammar::{Key, SCENARIO, Shape};
+use netsplit::sim::{plan::Action, trace::Event};
+use netsplit::systems;
+use std::collections::{BTreeSet, VecDeque};
+
+pub(super) fn reference() -> String {
+    let all = systems::systems();
+    format!(
+        "\n## Keys\n{}\n## All systems\n\n{}\n\nEvery node has a `role` and a `status`: {}.\n\nEvents: {}.\n{}",
+        keys(),
+        all.iter().map(|info| format!("[{0}](#system-{0})", info.id)).collect::<Vec<_>>().join(" · "),
+        list(NodeStatus::ALL.map(NodeStatus::name)),
+        list(Event::KEYS.into_iter().chain(Action::KEYS).collect::<BTreeSet<_>>()),
+        all.iter().map(|info| system(info)).collect::<String>(),
+    )
+}
+
+/// One table for each shape, under the shortest path that has it.
+fn keys() -> String {
+    let (mut text, mut seen) = (String::new(), BTreeSet::new());
+    let mut open = VecDeque::from([(String::new(), &SCENARIO)]);
+    while let Some((path, shape)) = open.pop_front() {
+        let shape = if let Shape::List(inner) = shape { *inner } else { shape };
+        if shape.keys().is_empty() || !seen.insert(format!("{shape:?}")) {
+            continue;
+        }
+        let (path, rows) = if let Shape::OneOf(_, keys) = shape {
+            let rows = keys.iter().map(|key| [format!("`{}`", key.as_choice()), key.about.to_owned()]);
+            (last(&path), table(["One of", "Meaning"], rows))
+        } else {
+            let row =
+                |key: &Key| [format!("`{}`", key.example()), if key.required { "yes" } else { "" }.into(), key.about.into()];
+            (path.as_str(), table(["Key and example", "Required", "Meaning"], shape.keys().iter().map(row)))
+        };
+        text += &if path.is_empty() { rows } else { format!("\n### `{path}`\n{rows}") };
+        open.extend(
+            shape.keys().iter().map(|key| (format!("{path}.{}", key.name).trim_start_matches('.').to_owned(), key.shape)),
+        );
+    }
+    text
+}
+
+fn system(info: &SystemInfo) -> String {
+    let names = [
+        ("Roles", list(info.roles.iter().map(|role| role.name()))),
+        ("Verbs", list(info.verbs.iter().copied())),
+        ("Views", list(info.views.iter().copied())),
+        ("Messages", list(info.messages.iter().map(|kind| kind.name))),
+        ("Timers", list(info.timers.iter().copied())),
+    ];
+    let settings = info.settings.iter().map(|setting| {
+        let (values, default) = match info.choices(setting.name) {
+            [] => (format!("{} to {}", setting.min, setting.max), setting.default.to_string()),
+            choices => (list(choices.iter().copied()), list([choices[setting.default as usize]])),
+        };
+        let scope = info.scope(setting.name);
+        let scope = if scope == Scope::All { String::new() } else { format!(" Also per {}.", scope.name()) };
+        [list([setting.name]), values, default, about_setting(info, setting.name) + &scope]
+    });
+    let properties = info.properties.iter().map(|id| [list([*id]), words::property_about(Lang::En, id).into()]);
+    let mutants =
+        info.mutants.iter().map(|it| [list([it.id]), list([it.falls]), words::mutant_about(Lang::En, info.id, it.id).into()]);
+    let fields = info.fields.iter().map(|(key, kind)| [list([last(key)]), values(*kind), english(key)]);
+    [
+        format!("\n## System {}\n", info.id),
+        table(["Kind", "Names"], names.into_iter().map(|(kind, names)| [kind.into(), names])),
+        table(["Setting", "Values", "Default", "Meaning"], settings),
+        table(["Property", "Meaning"], properties),
+        table(["Broken rule", "Violates", "Meaning"], mutants),
+        table(["Field", "Values", "Label"], fields),
+        table(["Event", "Sentence"], info.notes.iter().map(|kind| [list([kind.key]), english(kind.key)])),
+    ]
+    .concat()
+}
+
+pub(super) fn about_setting(info: &SystemInfo, name: &str) -> String {
+    english(&format!("{}.setting.{name}.about", info.id))
+}
+
+fn values(kind: FieldKind) -> String {
+    match kind {
+        FieldKind::Int => "number".into(),
+        FieldKind::Node => "node or `none`".into(),
+        FieldKind::Nodes => "node or number of nodes".into(),
+        FieldKind::Bool => list(["yes", "no"]),
+        FieldKind::Duration => "time".into(),
+        FieldKind::Word(words) => list(words.iter().map(|word| last(word))),
+        FieldKind::Data => "text".into(),
+    }
+}
+
+fn english(key: &str) -> String {
+    words::text(Lang::En, key).unwrap_or_default().to_owned()
+}
+
+fn last(key: &str) -> &str {
+    key.rsplit('.').next().unwrap_or(key)
+}
+
+fn list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+    names.into_iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
+}
+
+fn table<const N: usize>(head: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
+    let rows: Vec<String> = rows.map(|row| row.map(|cell| cell.replace('|', "\\|")).join(" | ")).collect();
+    format!("\n| {} |\n{}|\n| {} |\n", head.join(" | "), "|---".repeat(N), rows.join(" |\n| "))
+}
