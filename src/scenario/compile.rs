@@ -779,6 +779,10 @@ impl<'a> Compiler<'a> {
             self.within(path, time, end);
             return Some(When::At(time.us));
         }
+        if when.chars().all(|c| c.is_ascii_digit() || c == '.') {
+            self.wrong(path, format!("the time `{when}` has no unit"), format!("for example `{when} s` or `{when} ms`"));
+            return None;
+        }
         self.predicate(path, when).map(When::First)
     }
 

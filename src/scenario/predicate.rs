@@ -323,6 +323,10 @@ impl Parser<'_> {
         let Some(compare) = compare else {
             return Err(self.unexpected("=, !=, <, <=, > or >=", "compare the field with a value"));
         };
+        if compare == Compare::Equal {
+            // Programmers write `==`.
+            self.take("=");
+        }
         let column = self.column();
         // A node's name may coincide with a field value.
         let nodes = self.info.is_none_or(|info| names::holds_nodes(&field, info));

@@ -98,7 +98,7 @@ impl Reader<'_> {
             let key = known.or_else(|| {
                 let names = keys.iter().map(|key| key.name);
                 let meant = nearest(name, names.clone());
-                let hint = home(name).filter(|_| meant.is_none()).map_or_else(|| did_you_mean(name, names), str::to_owned);
+                let hint = home(name).filter(|_| meant.is_none()).unwrap_or_else(|| did_you_mean(name, names));
                 self.wrong(at, &join(path, name), format!("unknown field `{name}`"), hint);
                 find(keys, meant.filter(|meant| !table.contains_key(meant))?)
             });
@@ -129,7 +129,7 @@ impl Reader<'_> {
             (Some(meant), Some(inner)) if key.is_some() => self.read(inner, meant.shape, &join(path, meant.name), at),
             (Some(Key { shape: Shape::Nothing, .. }), None) if key.is_some() => Value::Nothing,
             (Some(meant), _) => {
-                let hint = format!("for example `{} = {}`", last_key(path), meant.as_choice());
+                let hint = format!("for example `{} = {}`. {}", last_key(path), meant.as_choice(), meant.about);
                 self.wrong(at, path, format!("the {what} `{}` is written differently", meant.name), hint);
                 return None;
             }
@@ -176,13 +176,17 @@ fn find<'a>(keys: &'a [Key], name: &str) -> Option<&'a Key> {
 }
 
 /// A hint for a key that is in the wrong table.
-fn home(name: &str) -> Option<&'static str> {
-    let homes = [
-        (&grammar::SCENARIO, "move it to the top of the file, above the first `[table]`"),
-        (&grammar::PLAN, "move it directly below `[plan]`"),
-        (&grammar::CLUSTER, "it belongs in the plan's cluster: `cluster = { servers = 3, clients = 1 }`"),
-    ];
-    homes.into_iter().find(|(shape, _)| find(shape.keys(), name).is_some()).map(|(_, hint)| hint)
+fn home(name: &str) -> Option<String> {
+    let of = |shape: &Shape| find(shape.keys(), name);
+    let in_plan = |key: &Key| match key.shape {
+        Shape::List(Shape::Table(_)) => format!("it belongs in the plan: `[[plan.{}]]`", key.name),
+        Shape::Table(_) | Shape::Map(..) => format!("it belongs in the plan: `[plan.{}]`", key.name),
+        _ => "move it directly below `[plan]`".to_owned(),
+    };
+    of(&grammar::SCENARIO)
+        .map(|_| "move it to the top of the file, above the first `[table]`".to_owned())
+        .or_else(|| of(&grammar::PLAN).map(in_plan))
+        .or_else(|| of(&grammar::CLUSTER).map(|_| "the plan needs `cluster = { servers = 3, clients = 1 }`".to_owned()))
 }
 
 fn key_at(table: &dyn TableLike, name: &str, near: usize) -> usize {

@@ -45,9 +45,9 @@ fn bare_value(text: &str, line: &Range<usize>, at: usize, message: &str) -> Opti
     let quoted = if rest.starts_with(TYPOGRAPHIC) { rest.match_indices(TYPOGRAPHIC).find(closes) } else { None };
     let value = rest[..quoted.map(|(end, quote)| end + quote.len()).or(rest.find(ends)).unwrap_or(rest.len())].trim_end();
     let bare = before.matches('"').count().is_multiple_of(2) && !value.starts_with(['"', '\'', '{', '[']);
-    let two_keys = value.contains('=') && at > start;
+    let more_follows = (value.contains(['=', ';']) || value.contains("//")) && at > start;
     let wrong = !value.is_empty() && value.parse::<i64>().is_err() && (start..=start + value.len()).contains(&at);
-    (bare && wrong && !two_keys).then_some(start..start + value.len())
+    (bare && wrong && !more_follows).then_some(start..start + value.len())
 }
 
 fn unquoted(value: &str) -> Diagnostic {
@@ -69,7 +69,9 @@ fn explain(line: &str, here: Option<char>, message: &str) -> Diagnostic {
         wrong(&format!("unexpected control character U+{:04X}", u32::from(control)), "save the file as plain UTF-8 text")
     } else if message.contains("escape") {
         wrong("a backslash in a string starts an escape sequence", "write two backslashes")
-    } else if line.contains(TYPOGRAPHIC) {
+    } else if line.trim_start().starts_with("```") {
+        wrong("this line marks a Markdown code block", "remove the lines that start with three backticks")
+    } else if line.replace('`', "").contains(TYPOGRAPHIC) {
         wrong("this line has typographic quotes", "use straight double quotes: \"S1\"")
     } else if message.contains("basic string") || message.contains("literal string") {
         wrong("this string is not closed", "add the closing quote; text of several lines goes between `\"\"\"` and `\"\"\"`")
