@@ -10,9 +10,8 @@ use std::sync::Arc;
 pub type Link = (NodeId, NodeId);
 
 /// State of a directed link that has been used.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct LinkState {
-    to: NodeId,
     /// Messages sent on it so far.
     pub sends: u32,
     /// One more than the greatest number that arrived on it.
@@ -23,24 +22,8 @@ pub struct LinkState {
     pub losses: u32,
     /// Arrival of the last message that kept the order, microseconds.
     pub last_due_us: u64,
-    /// Channels by class, as of `version`.
-    channels: [Channel; 3],
-    version: u32,
-}
-
-impl LinkState {
-    fn new(to: NodeId) -> LinkState {
-        LinkState {
-            to,
-            sends: 0,
-            arrived: 0,
-            hand_copies: 0,
-            losses: 0,
-            last_due_us: 0,
-            channels: [Channel::default(); 3],
-            version: u32::MAX,
-        }
-    }
+    /// Channels by class, and the version of the rules that gave them. Boxed, because most runs have no rules.
+    channels: Option<Box<([Channel; 3], u32)>>,
 }
 
 /// A period during which links are stalled.
@@ -84,8 +67,10 @@ pub struct Links {
     planned_rules: usize,
     by_kind: bool,
     version: u32,
-    /// Used links, by sender, sorted by receiver.
-    used: Vec<Vec<LinkState>>,
+    /// Used links, in the order of their first use.
+    used: Vec<LinkState>,
+    /// For each sender, its receivers in order with their positions in `used`. Small entries keep searching and inserting cheap.
+    positions: Vec<Vec<(NodeId, u32)>>,
     cuts: Vec<Cut>,
     cut_links: Arc<Sorted<Link>>,
     clogs: Vec<Clog>,
@@ -103,7 +88,8 @@ impl Links {
             planned_rules: network.rules.len(),
             by_kind: false,
             version: 0,
-            used: vec![Vec::new(); cluster.nodes()],
+            used: Vec::new(),
+            positions: vec![Vec::new(); cluster.nodes()],
             cuts: Vec::new(),
             cut_links: Arc::default(),
             clogs: Vec::new(),
@@ -122,15 +108,13 @@ impl Links {
     /// The state of a link; made when it is first used.
     #[inline]
     pub fn state(&mut self, (from, to): Link) -> &mut LinkState {
-        let list = &mut self.used[from.index()];
-        let place = match list.binary_search_by_key(&to, |state| state.to) {
-            Ok(place) => place,
-            Err(place) => {
-                list.insert(place, LinkState::new(to));
-                place
-            }
-        };
-        &mut list[place]
+        let list = &mut self.positions[from.index()];
+        let place = list.binary_search_by_key(&to, |(to, _)| *to).unwrap_or_else(|place| {
+            list.insert(place, (to, self.used.len() as u32));
+            self.used.push(LinkState::default());
+            place
+        });
+        &mut self.used[list[place].1 as usize]
     }
 
     /// What the link does with a message of this class and kind.
@@ -143,12 +127,12 @@ impl Links {
             return self.resolve(link, class, Some(kind));
         }
         let version = self.version;
-        if self.state(link).version != version {
-            let channels = [Class::Request, Class::Reply, Class::OneWay].map(|class| self.resolve(link, class, None));
-            let state = self.state(link);
-            (state.channels, state.version) = (channels, version);
+        if let Some((channels, _)) = self.state(link).channels.as_deref().filter(|(_, of)| *of == version) {
+            return channels[class as usize];
         }
-        self.state(link).channels[class as usize]
+        let channels = [Class::Request, Class::Reply, Class::OneWay].map(|class| self.resolve(link, class, None));
+        self.state(link).channels = Some(Box::new((channels, version)));
+        channels[class as usize]
     }
 
     fn resolve(&self, link: Link, class: Class, kind: Option<u8>) -> Channel {

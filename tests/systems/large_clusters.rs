@@ -81,6 +81,20 @@ fn a_minority_of_two_hundred_commits_nothing() {
     assert_eq!(run.links_beside_cuts(), [], "a cut in halves is told by its islands");
 }
 
+#[test]
+fn a_large_cluster_commits_as_soon_as_a_majority_has_an_entry() {
+    struct Copies(Vec<u64>);
+    impl Sink for Copies {
+        fn event(&mut self, _: &Event) {}
+        fn note(&mut self, note: &Note) {
+            self.0.extend((note.kind.key == "raft.commits").then_some(note.args[2]));
+        }
+    }
+    let mut copies = Copies(Vec::new());
+    run_until(open(&plan(80, 8)).unwrap().as_mut(), 3 * SECOND, &mut copies);
+    assert!(copies.0.len() > 5 && copies.0.iter().all(|count| *count == 41), "{:?}", copies.0);
+}
+
 /// What painters draw of a node: neither fields nor peers, whether they are told of them or not.
 fn sketch(node: NodeView) -> NodeView {
     NodeView { fields: vec![], peers: vec![], ..node }

@@ -24,16 +24,13 @@ impl Server {
 
     /// Commits the entries that a majority has on disk. The leader's own copy also counts only once saved.
     pub(super) fn advance_commit(&mut self, out: &mut Effects<Node>) {
-        let Role::Leader(leader) = &self.role else { return };
+        let own = if self.commits_unsaved() { self.log.last_index() } else { self.disk.persisted_index() };
+        let Role::Leader(leader) = &mut self.role else { return };
         if self.log.last_index() <= self.commit_index {
             return;
         }
         let rules = self.config.rules;
-        let has = |voter: NodeId| match voter == self.id {
-            true if self.commits_unsaved() => self.log.last_index(),
-            true => self.disk.persisted_index(),
-            false => leader.progress[voter.index()].match_index,
-        };
+        let has = |voter: NodeId| if voter == self.id { own } else { leader.progress[voter.index()].match_index };
         // Small clusters need no allocation.
         let (mut few, mut many) = ([0; FEW], Vec::new());
         let count = self.voters.len();
@@ -48,6 +45,11 @@ impl Server {
         let Some(&index) = matches.iter().rev().nth(rules.position_of_majority(count)) else { return };
         let counts = self.log.term(index).is_some_and(|term| rules.commits_by_counting(term, self.hard.term));
         if index <= self.commit_index || !counts {
+            if count > FEW {
+                // One short of a majority, since the leader's own copy may be the last.
+                let ahead = count - matches.partition_point(|index| *index <= self.commit_index);
+                leader.acks_missing = rules.position_of_majority(count).saturating_sub(ahead);
+            }
             return;
         }
         let copies: NodeSet = self.voters.iter().filter(|voter| has(*voter) >= index).collect();

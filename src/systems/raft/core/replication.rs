@@ -82,8 +82,15 @@ impl Server {
             return;
         }
         let Role::Leader(leader) = &mut self.role else { return };
-        if leader.progress[from.index()].acknowledge(match_index.min(self.log.last_index())) {
-            self.advance_commit(out);
+        let progress = &mut leader.progress[from.index()];
+        let was_behind = progress.match_index <= self.commit_index;
+        if progress.acknowledge(match_index.min(self.log.last_index())) {
+            if was_behind && progress.match_index > self.commit_index {
+                leader.acks_missing = leader.acks_missing.saturating_sub(1);
+            }
+            if leader.acks_missing == 0 {
+                self.advance_commit(out);
+            }
         }
         self.replicate_to(from, &mut None, out);
     }

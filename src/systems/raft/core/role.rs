@@ -53,6 +53,9 @@ pub struct Votes {
 pub struct Leader {
     /// One for each node up to the greatest voter, by id. The leader's own is not used.
     pub(super) progress: Vec<Progress>,
+    /// At least this many more followers must pass the commit index before it can advance. It spares a large cluster a count of
+    /// all copies at every acknowledgment, and is no part of the protocol's state.
+    pub(super) acks_missing: usize,
     /// Whom it has heard from since it last checked its quorum, itself included.
     pub(super) heard: NodeSet,
     /// For each client with requests in the log, the greatest number there; sorted by client.
@@ -62,7 +65,12 @@ pub struct Leader {
 impl Leader {
     pub(super) fn new(id: NodeId, voters: &NodeSet, last_index: Index) -> Leader {
         let nodes = voters.iter().last().map_or(0, |last| last.index() + 1);
-        Leader { progress: vec![Progress::new(last_index); nodes], heard: NodeSet::from_iter([id]), proposed: Vec::new() }
+        Leader {
+            progress: vec![Progress::new(last_index); nodes],
+            acks_missing: 0,
+            heard: NodeSet::from_iter([id]),
+            proposed: Vec::new(),
+        }
     }
 
     /// The greatest request number of `client` that is in the log, if any does.
