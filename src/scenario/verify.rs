@@ -17,7 +17,7 @@ use crate::contract::inspect::{Status, Verdict};
 use crate::contract::open::OpenError;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
-use crate::sim::plan::Plan;
+use crate::sim::plan::{Intervention, Moment, Plan};
 use crate::sim::trace::{Event, Sink};
 use crate::systems;
 use crate::systems::open;
@@ -54,6 +54,13 @@ pub struct Check {
     pub at_us: Option<u64>,
     /// Why the check failed; `None` if it passed.
     pub failure: Option<String>,
+}
+
+/// The scenario's plan with the actions that [`verify`] performs for its steps.
+pub fn with_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
+    let mut reader = Reader::new(scenario, &scenario.plan, &scenario.lesson.expect)?;
+    reader.read();
+    Ok(Plan { interventions: reader.interventions, ..scenario.plan.clone() })
 }
 
 /// Runs a scenario to its end.
@@ -166,7 +173,9 @@ struct Reader<'a> {
     /// That step's action has been carried out, or was refused.
     acted: bool,
     refused: Option<String>,
-    interventions: u32,
+    interventions: Vec<Intervention>,
+    /// The moment after the latest event.
+    latest: Moment,
     expectations: Vec<Watched<'a>>,
 }
 
@@ -199,7 +208,8 @@ impl<'a> Reader<'a> {
             open_at_goal: None,
             acted: false,
             refused: None,
-            interventions: 0,
+            interventions: Vec::new(),
+            latest: Moment::default(),
             expectations: expect.iter().map(watched).collect(),
         })
     }
@@ -266,21 +276,28 @@ impl<'a> Reader<'a> {
             None => return,
             Some(Err(wrong)) => Err(wrong.message),
             Some(Ok(action)) => {
-                let done = self.run.act(self.interventions, &action, &mut heard);
-                done.map(|_| ()).map_err(|refusal| refusal.to_string())
+                let (at, n) = (self.moment(self.run.now_us()), self.interventions.len() as u32);
+                let done = self.run.act(n, &action, &mut heard);
+                done.map(|_| Intervention { at, n, action }).map_err(|refusal| refusal.to_string())
             }
         };
         match done {
-            Ok(()) => {
-                self.interventions += 1;
+            Ok(intervention) => {
+                self.interventions.push(intervention);
                 self.hear(&heard);
             }
             Err(why) => self.refused = Some(format!("step {}: {why}", self.step + 1)),
         }
     }
 
+    fn moment(&self, at_us: u64) -> Moment {
+        if self.latest.at_us == at_us { self.latest } else { Moment { at_us, executed: 0 } }
+    }
+
     fn hear(&mut self, heard: &Heard) {
         let Some(event) = &heard.event else { return };
+        self.latest = self.moment(event.at_us);
+        self.latest.executed += 1;
         let key = event.class().key;
         for watch in self.watches() {
             watch.event(event, key);

@@ -709,6 +709,13 @@ impl Speech {
         }
     }
 
+    /// Every sentence of an event with its key: the event's own, then those of its notes.
+    pub fn sentences(&self, event: &Event, about: About<'_>) -> Vec<(&'static str, String)> {
+        let own = words::event_sentence(self.lang, event, Context { action: about.action, before: about.before }, &self.names);
+        let notes = about.notes.iter().map(|note| (note.kind.key, words::sentence(self.lang, note, event.node(), &self.names)));
+        [(event.class().key, own)].into_iter().chain(notes).collect()
+    }
+
     /// The row of a node.
     pub fn node(&self, node: &NodeView) -> NodeRow {
         let LogParts { log, peers, timers } = LogParts::of(node, self.lang);

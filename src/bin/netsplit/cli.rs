@@ -4,6 +4,7 @@
 //! failed check and 3 for an undecided one.
 
 mod check;
+mod completions;
 mod convert;
 mod diff;
 mod input;
@@ -60,6 +61,8 @@ enum Command {
     Diff(diff::Arguments),
     /// List a system's broken rules and the property that each one violates
     Mutants(mutants::Arguments),
+    /// Print a completion script for a shell
+    Completions(completions::Arguments),
 }
 
 /// Arguments that select a run.
@@ -150,6 +153,7 @@ pub(crate) fn main() -> ExitCode {
         Command::Diff(arguments) => diff::run(&arguments, &mut out),
         Command::Mutants(arguments) => mutants::run(&arguments, &mut out),
         Command::New(arguments) => new::run(&arguments, &mut out),
+        Command::Completions(arguments) => completions::run(&arguments, &mut out),
     };
     match done.and_then(|()| Ok(out.flush()?)) {
         Ok(()) => ExitCode::SUCCESS,

@@ -1,6 +1,7 @@
 //! `netsplit run`: what happened, the verdicts, the fingerprint.
 
 use super::convert::To;
+use super::memory::{self, Gauge};
 use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
 use netsplit::base::{EventId, Level, Note, Which};
 use netsplit::contract::inspect::NodeBefore;
@@ -8,13 +9,14 @@ use netsplit::contract::run::Run;
 use netsplit::drawing::words::{Lang, Names};
 use netsplit::judge::Model;
 use netsplit::scenario::foreign::Trace;
+use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, Diagnostic, Link};
 use netsplit::sim::plan::Plan;
 use netsplit::sim::trace::{Event, Sink};
 use netsplit::timeline::Session;
 use netsplit::view::history::{HistoryView, StandingRow};
 use netsplit::view::playback::{DifferenceRow, Goals, Playback};
-use netsplit::view::report::{About, EventRow, Speech, VerdictRow, is_action};
+use netsplit::view::report::{About, Speech, VerdictRow, is_action};
 use netsplit::view::trace_report::Recorder;
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};
@@ -45,6 +47,9 @@ pub(super) struct Arguments {
     /// Run the scenario's twin: the same run with the broken rule fixed
     #[arg(long, conflicts_with = "link")]
     twin: bool,
+    /// Perform the actions of the lesson's steps, as `verify` does
+    #[arg(long, conflicts_with_all = ["link", "runs"])]
+    steps: bool,
     /// Of two runs, play only this one: first or second
     #[arg(long, value_name = "RUN", value_parser = which, conflicts_with = "link")]
     only: Option<Which>,
@@ -86,6 +91,16 @@ impl Arguments {
             let twin = scenario.lesson.twin.as_ref();
             let twin = twin.ok_or_else(|| Diagnostic::at("twin", "this scenario has no twin", hint))?;
             scenario.plan.fix(&twin.without);
+        }
+        let actions = scenario.lesson.steps.iter().filter(|step| step.action.is_some()).count();
+        if self.steps {
+            scenario.plan = with_steps(&scenario)?;
+            let done = scenario.plan.interventions.len();
+            if done < actions {
+                warn(format_args!("notice: only {done} of the lesson's {actions} actions became possible in this run"));
+            }
+        } else if actions > 0 && !self.json && self.to.is_none() && self.runs.is_none() {
+            warn("notice: this lesson asks the reader to act; add --steps to perform its steps");
         }
         if let Some(which) = self.only {
             if !scenario.plan.runs().contains(&which) {
@@ -130,7 +145,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         }
         return Ok(());
     }
-    if scenario.plan.second.is_some() {
+    if scenario.plan.second.is_some() || !scenario.plan.interventions.is_empty() {
         let mut playback = arguments.open(scenario.plan)?;
         playback.seek_time(end_us);
         return report(&mut playback, &scenario.lesson.id, arguments, out);
@@ -138,7 +153,11 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let level = arguments.level.unwrap_or(if arguments.json { Level::Everything } else { Level::Story });
     let mut run = netsplit::systems::open(&scenario.plan)?;
     let mut teller = Teller::new(arguments.lang.lang, &*run, &scenario.plan);
+    let mut gauge = Gauge::new();
     while run.next_due_us().is_some_and(|due| due <= end_us) {
+        if run.executed().is_multiple_of(64) && gauge.is_low() {
+            return Err(too_long(&gauge, run.now_us()));
+        }
         teller.step(&mut *run);
         teller.tell(&*run, level, arguments.json, out)?;
     }
@@ -177,7 +196,7 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
             playback
         }
     };
-    playback.work(&mut |_| false);
+    finish_seek(&mut playback)?;
     let mut recorder = Recorder::new(&playback);
     recorder.work(&mut playback, &mut || false);
     let traces: Vec<&Trace> = recorder.trace().into_iter().collect();
@@ -207,7 +226,7 @@ fn follow(link: &Link, arguments: &Arguments, out: &mut impl Write) -> Done {
 
 /// Finishes the seek that is under way, and prints the run up to the cursor.
 fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &mut impl Write) -> Done {
-    playback.work(&mut |_| false);
+    finish_seek(playback)?;
     let level = arguments.level.unwrap_or(if arguments.json { Level::Everything } else { Level::Story });
     let cursor = playback.cursor();
     let mut from = 0;
@@ -218,7 +237,13 @@ fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &
         }
         from += rows.len() as u64;
         for row in rows.iter().filter(|row| row.level <= level) {
-            if arguments.json { json_line(out, "event", row)? } else { write_event(row, out)? }
+            match level {
+                _ if arguments.json => json_line(out, "event", row)?,
+                Level::Everything => {
+                    playback.sentences(row.n).iter().try_for_each(|text| write_sentence(row.at_us, text, out))?
+                }
+                _ => write_sentence(row.at_us, &row.text, out)?,
+            }
         }
     }
     let (plan, both) = (playback.session().plan(), playback.pair());
@@ -252,8 +277,22 @@ fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &
     Ok(())
 }
 
-fn write_event(row: &EventRow, out: &mut impl Write) -> std::io::Result<()> {
-    writeln!(out, "{:>9}  {}", seconds(row.at_us), row.text)
+fn finish_seek(playback: &mut Playback) -> Done {
+    let (mut gauge, mut stopped) = (Gauge::new(), false);
+    playback.work(&mut |_| {
+        stopped = gauge.is_low();
+        stopped
+    });
+    if stopped { Err(too_long(&gauge, playback.cursor().at_us)) } else { Ok(()) }
+}
+
+fn too_long(gauge: &Gauge, reached_us: u64) -> Failure {
+    let message = format!("the run outgrows the available memory ({}) at {}", memory::size(gauge.initial), seconds(reached_us));
+    Diagnostic::at("", message, "stop earlier with --until, use fewer nodes, or allow more memory").into()
+}
+
+fn write_sentence(at_us: u64, text: &str, out: &mut impl Write) -> std::io::Result<()> {
+    writeln!(out, "{:>9}  {text}", seconds(at_us))
 }
 
 pub(super) fn write_verdict(row: &VerdictRow, out: &mut impl Write) -> std::io::Result<()> {
@@ -315,7 +354,7 @@ fn level(text: &str) -> Result<Level, String> {
 /// Puts events into words, one by one.
 struct Teller {
     speech: Speech,
-    /// The index of every event so far, for causes and evidence.
+    /// The index of every event so far, for causes and evidence, which only JSON has.
     indexes: HashMap<EventId, u64>,
     told: u64,
     event: Option<Event>,
@@ -350,7 +389,12 @@ impl Teller {
         let Some(event) = self.event else { return Ok(()) };
         let n = self.told;
         self.told += 1;
-        self.indexes.insert(event.id, n);
+        if json {
+            self.indexes.insert(event.id, n);
+        }
+        if event.class().level > level && self.notes.iter().all(|note| note.kind.level > level) {
+            return Ok(());
+        }
         let action = if is_action(&event) { run.planned_action(event.item.n()) } else { None };
         let about = About {
             notes: &self.notes,
@@ -358,11 +402,11 @@ impl Teller {
             before: self.before.as_ref(),
             cause_n: event.cause.some().and_then(|cause| self.indexes.get(&cause).copied()),
         };
-        let row = self.speech.event(n, &event, about);
-        if row.level > level {
-            return Ok(());
+        if level == Level::Everything && !json {
+            return self.speech.sentences(&event, about).iter().try_for_each(|(_, text)| write_sentence(event.at_us, text, out));
         }
-        if json { json_line(out, "event", &row) } else { write_event(&row, out) }
+        let row = self.speech.event(n, &event, about);
+        if json { json_line(out, "event", &row) } else { write_sentence(row.at_us, &row.text, out) }
     }
 }
 

@@ -54,6 +54,17 @@ impl Playback {
         Some(words::headline(self.speech.lang, &event, context, &self.session.notes(n), &self.speech.names).text)
     }
 
+    /// Every sentence of the event with this index, where its row has only the most important one.
+    pub fn sentences(&self, n: u64) -> Vec<String> {
+        let Some(event) = self.session.event(n) else { return Vec::new() };
+        let (notes, action) = (self.session.notes(n), self.action_of(&event));
+        let before = self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node);
+        let all = self.speech.sentences(&event, About { notes: &notes, action: action.as_ref(), before, cause_n: None });
+        let difference = self.session.difference().filter(|difference| difference.position == n);
+        let attributed = all.into_iter().map(|(key, text)| self.attributed(&event, key, text));
+        attributed.chain(difference.map(|difference| self.difference_row(difference).text)).collect()
+    }
+
     /// The rows of a range of indexes, as far as they exist; at most ten thousand.
     pub fn events(&mut self, range: Range<u64>) -> Vec<EventRow> {
         let end = range.end.min(self.session.event_count()).min(range.start.saturating_add(ROWS_MAX));

@@ -37,11 +37,11 @@ pub(super) fn of_executions(traces: &[&Trace], written: fn(&str) -> String) -> V
     each_its_own(&traces.iter().enumerate().map(wish).collect::<Vec<_>>(), ' ')
 }
 
-/// Names of a trace's hosts without white space.
+/// Names of a trace's hosts without white space and control characters.
 pub(super) fn of_hosts(trace: &Trace) -> Vec<String> {
     let space = spaces();
     let wish = |name: &String| {
-        let plain: String = name.chars().map(|letter| if space(letter) { '-' } else { letter }).collect();
+        let plain: String = name.chars().map(|letter| if space(letter) || letter.is_control() { '-' } else { letter }).collect();
         (if plain.is_empty() { "-".to_owned() } else { plain.clone() }, plain == *name && !plain.is_empty())
     };
     each_its_own(&trace.hosts.iter().map(|host| wish(&host.name)).collect::<Vec<_>>(), '-')
