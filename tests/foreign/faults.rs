@@ -233,8 +233,8 @@ fn lines_that_are_no_events_are_told() {
         "{\"host\":\"a\",\"clock\":{\"a\":1},\"event\":\"x\"}\n",
         "{\"host\":\"a\" \"clock\":{}}\n",
         "{\"clock\":{\"a\":2}}\n",
-        "{\"host\":7,\"clock\":{\"a\":2}}\n",
-        "{\"host\":\"a\",\"clock\":{\"a\":\"2\"}}\n",
+        "{\"host\":[7],\"clock\":{\"a\":2}}\n",
+        "{\"host\":\"a\",\"clock\":{\"a\":\"two\"}}\n",
         "[1]\n",
     ));
     check(&imported, &[("json", 2, 13), ("json-missing", 3, 1), ("json-text", 4, 9), ("json", 5, 26), ("json", 6, 1)]);

@@ -63,7 +63,7 @@ fn the_line_that_names_the_format_gives_nothing_to_the_first_event() {
     let trace = only(&imported);
     assert_eq!((found(&imported), trace.details(&trace.events[0]).count(), trace.fields.len()), (vec![], 0, 0));
     // Nor does a line that cannot be used.
-    let imported = jsonl("{\"host\":7,\"size\":1}\n{\"size\":2}\n{\"host\":\"a\",\"event\":\"e\"}\n");
+    let imported = jsonl("{\"host\":[7],\"size\":1}\n{\"size\":2}\n{\"host\":\"a\",\"event\":\"e\"}\n");
     let trace = only(&imported);
     assert_eq!((trace.left_out, trace.details(&trace.events[0]).count()), (2, 0));
 }
@@ -72,7 +72,7 @@ fn the_line_that_names_the_format_gives_nothing_to_the_first_event() {
 fn a_line_that_is_left_out_keeps_its_place_among_those_of_its_host() {
     for broken in [
         "{\"host\":\"a\",\"event\":\"2\",\"after\":{\"x\":\"y\"}}",
-        "{\"host\":\"a\",\"event\":2}",
+        "{\"host\":\"a\",\"event\":[2]}",
         "{\"host\":\"a\",\"event\":\"2\",}",
         "{\"host\":\"a\",\"clock\":{\"b\":1}}",
     ] {
@@ -86,7 +86,7 @@ fn a_line_that_is_left_out_keeps_its_place_among_those_of_its_host() {
         let imported = jsonl(&lines.join("\n"));
         let heard = heard(only(&imported));
         let of = |event: &str| heard.iter().find(|(name, _)| name == event).map(|(_, heard)| heard.clone());
-        assert_eq!((of("a3"), of("b1")), (Some(vec![]), Some(vec![])), "{broken}: nobody heard of what is not there");
+        assert_eq!((of("a3"), of("b1")), (Some(vec![]), Some(vec!["a1".to_owned()])), "{broken}: the gap keeps the order");
         assert_eq!(of("c1"), Some(vec!["a3".to_owned()]), "{broken}");
         assert!(found(&imported).contains(&("no-such-event", 4, 49)), "{broken}: {:?}", found(&imported));
     }
@@ -94,7 +94,7 @@ fn a_line_that_is_left_out_keeps_its_place_among_those_of_its_host() {
 
 #[test]
 fn a_time_that_is_none_is_a_field_and_the_event_stays() {
-    for written in ["12.5", "-3", "\"noon\"", "1e3", "99999999999999999999"] {
+    for written in ["-3", "\"noon\"", "true", "99999999999999999999"] {
         let imported = jsonl(&format!("{{\"host\":\"a\",\"event\":\"e\",\"at_us\":{written},\"size\":1}}\n"));
         assert_eq!((found(&imported), imported.partial()), (vec![("json-time", 1, 33)], false), "{written}");
         let trace = only(&imported);

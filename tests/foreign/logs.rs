@@ -37,12 +37,10 @@ const LOGS: [Log; 6] = [
 
 /// The log's bytes, if the logs are there.
 fn bytes(log: &Log) -> Option<Vec<u8>> {
-    let folder = std::env::var_os("NETSPLIT_SHIVIZ_LOGS")
-        .map_or_else(|| PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../shared/data/shiviz-logs")), PathBuf::from);
-    if !folder.is_dir() {
-        eprintln!("skipped: {} is not there; NETSPLIT_SHIVIZ_LOGS names the folder of the logs", folder.display());
+    let Some(folder) = std::env::var_os("NETSPLIT_SHIVIZ_LOGS").map(PathBuf::from) else {
+        eprintln!("skipped: NETSPLIT_SHIVIZ_LOGS does not name the folder of the logs");
         return None;
-    }
+    };
     Some(std::fs::read(folder.join(log.file)).unwrap_or_else(|error| panic!("{}: {error}", log.file)))
 }
 
@@ -99,6 +97,26 @@ fn a_log_with_its_patterns_in_the_first_two_lines_is_the_same() {
         let expected = import(log, &bytes);
         let all = |imported: &Imported| imported.traces.iter().map(told).collect::<Vec<_>>();
         assert_eq!(all(&imported), all(&expected), "{}", log.file);
+    }
+}
+
+#[test]
+fn every_log_opens_without_its_parser_and_each_text_stays_with_its_event() {
+    for log in &LOGS {
+        let Some(bytes) = bytes(log) else { return };
+        let (bare, expected) =
+            (Importer::read(Options { format: None, parser: None, delimiter: None }, &bytes), import(log, &bytes));
+        assert_eq!((counts(&bare), bare.partial()), (counts(&expected), false), "{}: {:?}", log.file, found(&bare));
+        for (bare, expected) in bare.traces.iter().zip(&expected.traces) {
+            for (a, b) in bare.events.iter().zip(&expected.events) {
+                assert!(
+                    bare.clock(a) == expected.clock(b) && bare.message(a).ends_with(expected.message(b)),
+                    "{}:{}",
+                    log.file,
+                    a.line
+                );
+            }
+        }
     }
 }
 

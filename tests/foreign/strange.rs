@@ -45,7 +45,7 @@ fn clocks_that_are_none() {
         ("{\"a\":4294967295}", 8),
         ("{\"a\":-1}", 8),
         ("{\"a\":1.5}", 9),
-        ("{\"a\":1e0}", 9),
+        ("{\"a\":1e-1}", 8),
         ("{\"a\":\u{ff11}}", 8),
         ("{\"a\":null}", 8),
         ("{a:1}", 4),
@@ -148,6 +148,6 @@ fn encodings_and_ends_of_lines() {
     told(&read(Format::Shiviz, &[b"\xef\xbb\xbf", file.as_bytes()].concat()), &[], 2);
     told(&read(Format::Shiviz, file.replace("x\n", "x\r\n").replacen('\n', "\r\n", 1).as_bytes()), &[("crlf", 0, 0)], 2);
     let latin = [file.as_bytes(), b"c {\"c\":1}\nf\xe4llt\n"].concat();
-    told(&read(Format::Shiviz, &latin), &[("not-utf-8", 8, 2)], 3);
+    told(&read(Format::Shiviz, &latin), &[("windows-1252", 8, 2)], 3);
     told(&read(Format::Shiviz, &file.as_bytes()[..file.len() - 4]), &[("passed-over", 5, 1)], 1);
 }

@@ -21,8 +21,9 @@ pub(super) struct Arguments {
     /// Convert only this execution, given by name or number (1 is the largest)
     #[arg(long)]
     execution: Option<String>,
-    /// Trace file, or - for standard input
-    file: PathBuf,
+    /// Trace file, or - for standard input; several files are read as one execution
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<PathBuf>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -44,7 +45,7 @@ enum Output {
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
-    let imported = arguments.reading.import(&arguments.file)?;
+    let imported = arguments.reading.import_all(&arguments.files)?;
     let traces = match &arguments.execution {
         Some(wanted) => vec![named(&imported.traces, wanted, "--execution")?],
         None => imported.traces.iter().collect(),

@@ -11,10 +11,10 @@ use std::path::Path;
 /// How a file is to be read.
 #[derive(clap::Args)]
 pub(super) struct Reading {
-    /// Input format (default: detected from the first line)
+    /// Input format (default: detected for each file)
     #[arg(long, value_enum)]
     from: Option<From>,
-    /// Regular expression with the groups host, clock and event, for a log that has no parser on its first line
+    /// Regular expression with the groups host, clock and event, for a log in none of the known formats
     #[arg(long)]
     parser: Option<String>,
     /// Regular expression that separates executions; its group `trace` names them
@@ -26,23 +26,32 @@ pub(super) struct Reading {
 
 #[derive(Clone, Copy, clap::ValueEnum)]
 enum From {
-    /// ShiViz or GoVector: line 1 is the parser, line 2 the delimiter or empty, then the log
+    /// ShiViz or GoVector, with or without a parser on line 1
     Shiviz,
-    /// One JSON object per line
+    /// JSON events (one per line, pretty-printed or in an array) or Jaeger spans
     Jsonl,
 }
 
 impl Reading {
     /// Imports a file and prints its findings. Fails if the file has no readable event.
     pub(super) fn import(&self, path: &Path) -> Result<Imported, Failure> {
-        let file = &input::name(path);
+        self.import_all(&[path])
+    }
+
+    /// The same for several files that make up the same executions.
+    pub(super) fn import_all(&self, paths: &[impl AsRef<Path>]) -> Result<Imported, Failure> {
+        let names: Vec<String> = paths.iter().map(|path| input::name(path.as_ref())).collect();
+        let file = &names.join(", ");
         let format = self.from.map(|from| match from {
             From::Shiviz => Format::Shiviz,
             From::Jsonl => Format::JsonLines,
         });
         let (parser, delimiter) = (self.parser.clone(), self.delimiter.clone());
         let mut importer = Importer::new(Options { format, parser, delimiter });
-        importer.push(&input::read(path, Kind::Trace)?);
+        for (path, name) in paths.iter().zip(&names) {
+            importer.next_file(name);
+            importer.push(&input::read(path.as_ref(), Kind::Trace)?);
+        }
         importer.close();
         input::within_memory(file, |spent| {
             importer.work(spent);
@@ -66,7 +75,7 @@ impl Reading {
         let line = if finding.excerpt.is_empty() { String::new() } else { format!("\n    {}", finding.excerpt) };
         let weight = if finding.weight == Weight::Notice { "notice: " } else { "" };
         let mut diagnostic = Diagnostic::at("", format!("{weight}{message}{line}"), hint);
-        diagnostic.place.file = file.to_owned();
+        diagnostic.place.file = finding.file().unwrap_or(file).to_owned();
         match finding.line {
             // A pattern of the command line.
             0 if finding.column > 0 => {

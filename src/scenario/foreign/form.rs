@@ -1,10 +1,11 @@
-//! Detects the form of each file and reads all files into the same executions.
+//! Reads all files, each in its own form, into the same executions.
 
 use super::finding::Finding;
-use super::import::{Format, Options};
+use super::import::Options;
 use super::text::{File, Text};
 use super::trace::Executions;
-use super::{jsonl, shiviz};
+use super::{detect, timed};
+use std::collections::VecDeque;
 use std::fmt::Debug;
 
 /// The reader of one form of log.
@@ -16,6 +17,58 @@ pub(super) trait Form: Debug + Send + Sync {
     fn position(&self, text: &Text) -> u32;
 }
 
+/// Bytes read between checks of the time budget.
+pub(super) const SLICE: usize = 4_096;
+
+/// Goes through the lines of a file, in slices.
+#[derive(Debug)]
+pub(super) struct Lines {
+    left: std::ops::Range<u32>,
+    /// Work since the last check of the time budget, in bytes.
+    cost: usize,
+}
+
+impl Lines {
+    pub(super) fn of(file: File) -> Lines {
+        Lines { left: file.first..file.last + 1, cost: 0 }
+    }
+
+    pub(super) fn next(&mut self, text: &Text) -> Option<u32> {
+        self.left.next().inspect(|line| self.cost += text.line(*line).len() + 8)
+    }
+
+    /// True if a slice is complete and the time is spent.
+    pub(super) fn pause(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
+        if self.cost < SLICE {
+            return false;
+        }
+        self.cost = 0;
+        spent()
+    }
+
+    pub(super) fn position(&self, text: &Text) -> u32 {
+        text.line_start(self.left.start)
+    }
+}
+
+/// Nonblank lines that belong to no event.
+#[derive(Debug, Default)]
+pub(super) struct Skipped {
+    count: u32,
+    first: Option<u32>,
+}
+
+impl Skipped {
+    pub(super) fn add(&mut self, line: u32) {
+        self.count += 1;
+        self.first.get_or_insert(line);
+    }
+
+    pub(super) fn finding(&self, text: &Text) -> Option<Finding> {
+        Some(text.locate(Finding::notice("skipped", &[("n", &self.count.to_string())]), text.line_start(self.first?)))
+    }
+}
+
 /// Reads the files of a text one after the other, in slices.
 #[derive(Debug, Default)]
 pub(super) struct Reading {
@@ -24,9 +77,9 @@ pub(super) struct Reading {
     form: Option<Box<dyn Form>>,
     /// The number of files begun.
     begun: usize,
-    /// Files without a parser, JSON or vector clocks, and whether there is any other.
-    unknown: Vec<File>,
-    any_known: bool,
+    /// Files without a parser, JSON or vector clocks, and whether the text can no longer be read as one log.
+    unknown: VecDeque<File>,
+    file_by_file: bool,
     position: u32,
 }
 
@@ -53,10 +106,10 @@ impl Reading {
             } else if let Some(file) = self.text.file(self.begun) {
                 self.begun += 1;
                 self.begin(file, options);
-            } else if self.unknown.is_empty() {
-                return true;
+            } else if let Some(file) = self.unknown.pop_front() {
+                self.begin_unknown(file);
             } else {
-                self.begin_unknown();
+                return true;
             }
             if spent() {
                 return false;
@@ -76,44 +129,26 @@ impl Reading {
             let finding = if self.text.as_str().trim().is_empty() { Finding::error } else { Finding::notice };
             return self.executions.findings.push(finding("empty", &[]).in_file(self.text.source(file.first).0));
         }
-        match detect(&self.text, file, options) {
-            Ok(None) => return self.unknown.push(file),
+        match detect::form(&self.text, file, options, &mut self.executions.findings) {
+            Ok(None) => return self.unknown.push_back(file),
             Ok(form) => self.form = form,
             Err(wrong) => self.executions.findings.extend(wrong),
         }
-        self.any_known = true;
+        self.file_by_file = true;
     }
 
-    fn begin_unknown(&mut self) {
-        let unknown = std::mem::take(&mut self.unknown);
-        if !self.any_known {
-            self.form = without_clocks(&self.text);
+    fn begin_unknown(&mut self, file: File) {
+        if !std::mem::replace(&mut self.file_by_file, true)
+            && let Some(form) = without_clocks(&self.text)
+        {
+            self.form = Some(form);
+            self.unknown.clear();
+        } else if let Some(reader) = timed::Reader::detect(&self.text, file) {
+            self.form = Some(Box::new(reader));
+        } else {
+            self.executions.findings.push(self.text.locate(Finding::error("unknown-form", &[]), file.from));
         }
-        if self.form.is_none() {
-            let refusal = |file: &File| self.text.locate(Finding::error("unknown-form", &[]), file.from);
-            self.executions.findings.extend(unknown.iter().map(refusal));
-        }
     }
-}
-
-/// The reader for a file that has a parser, JSON or vector clocks.
-fn detect(text: &Text, file: File, options: &Options) -> Result<Option<Box<dyn Form>>, Vec<Finding>> {
-    let first = text.head(file).next().map_or("", |(_, line)| line);
-    let parser = options.parser.is_some() || ["(?<host>", "(?<clock>", "(?<event>"].iter().all(|group| first.contains(group));
-    if options.format.map_or(first.starts_with('{') && !parser, |format| format == Format::JsonLines) {
-        return Ok(Some(Box::new(jsonl::Reader::of(file))));
-    }
-    if options.format.is_none() && !parser && !first.contains("(?") && !text.line(file.first).is_empty() {
-        return Ok(None);
-    }
-    let layout = shiviz::Layout::at(
-        text,
-        file,
-        options.parser.is_none().then_some(file.first),
-        options.parser.as_deref(),
-        options.delimiter.as_deref(),
-    )?;
-    Ok(Some(Box::new(shiviz::Reader::until(layout, file.to))))
 }
 
 // Logs without clocks are read all at once, because a message is sent in one file and received in another.

@@ -87,7 +87,7 @@ enum Stage {
 impl Importer {
     /// Starts an import with no input yet.
     pub fn new(options: Options) -> Importer {
-        let stage = Stage::Taking(Decoder::default());
+        let stage = Stage::Taking(Decoder::with_fallback());
         Importer { options, stage, imported: Imported::default(), name: None, text: Text::default(), events: 0, total: 0 }
     }
 
@@ -104,7 +104,7 @@ impl Importer {
     pub fn next_file(&mut self, name: &str) {
         let Stage::Taking(decoder) = &mut self.stage else { return };
         if let Some(previous) = self.name.replace(name.to_owned()) {
-            let decoder = std::mem::take(decoder);
+            let decoder = std::mem::replace(decoder, Decoder::with_fallback());
             self.end_file(decoder, Some(previous));
         }
     }

@@ -47,12 +47,15 @@ impl<'a> Json<'a> {
         bytes.get(self.at).copied()
     }
 
+    /// Consumes this byte if it is next.
+    pub(super) fn take(&mut self, byte: u8) -> bool {
+        let found = self.peek() == Some(byte);
+        self.at += usize::from(found);
+        found
+    }
+
     fn expect(&mut self, byte: u8, expected: &'static str) -> Read<()> {
-        if self.peek() == Some(byte) {
-            self.at += 1;
-            return Ok(());
-        }
-        Err(self.wrong(expected))
+        if self.take(byte) { Ok(()) } else { Err(self.wrong(expected)) }
     }
 
     fn wrong(&self, expected: &'static str) -> Unexpected {

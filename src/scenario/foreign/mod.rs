@@ -3,7 +3,8 @@
 //! - [`text`](mod@text): a file's bytes as text, whatever their encoding, with its lines;
 //! - [`pattern`]: regular expressions in the dialect of JavaScript, in linear time;
 //! - [`shiviz`]: the format of ShiViz and GoVector; [`jsonl`]: one JSON object per line (docs/trace-format.md);
-//! - [`trace`]: what both become: hosts, events, vectors, and who knew of whom; checked strictly on the way;
+//! - `bare`: vector clocks without a parser; `timed`: times without clocks; `jaeger`: spans; `detect` tells them apart;
+//! - [`trace`]: what they become: hosts, events, vectors, and who knew of whom; checked strictly on the way;
 //! - [`import`]: from bytes to traces, in slices;
 //! - [`compare`]: two executions, and where they differ;
 //! - [`write`](mod@write): traces as text again.
@@ -15,16 +16,21 @@
 //! Nothing here panics or gives up on a file. Each problem becomes a [`Finding`] with line and column, everything readable is
 //! read, and an incomplete trace is marked as partial.
 
+mod bare;
+mod clock;
 pub mod compare;
+mod detect;
 pub mod finding;
 mod form;
 pub mod import;
+mod jaeger;
 pub mod json;
 pub mod jsonl;
 pub mod pattern;
 pub mod shiviz;
 mod stamp;
 pub mod text;
+mod timed;
 pub mod trace;
 pub mod write;
 

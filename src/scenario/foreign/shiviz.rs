@@ -5,12 +5,14 @@
 //! The parser may match anywhere, the delimiter whole lines. Text that the parser does not match is skipped. A clock is a JSON object from hosts to counts; if it is none, `\"` is
 //! read as `"` (traces of TLA+ are written so).
 
+use super::bare::ClockLine;
+use super::clock;
 use super::finding::Finding;
 use super::form::Form;
-use super::json::{Json, Unexpected};
 use super::pattern::{Found, Outcome, PatternError, Program, Search};
+use super::stamp::{self, Unit};
 use super::text::{File, Text};
-use super::trace::{Draft, EXECUTIONS_MAX, Entry, Executions, Span};
+use super::trace::{Draft, EXECUTIONS_MAX, Entry, Executions};
 use std::collections::HashMap;
 
 /// The default parser, used if line 1 is empty.
@@ -23,7 +25,7 @@ pub const PARSER_TIMES: &str = r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n
 pub const DELIMITER: &str = r"^=== (?<trace>.*) ===$";
 
 /// Steps that a search may take for each byte of the log. Parsers of real logs take fewer than ten.
-const STEPS_MAX: u64 = 32;
+pub(super) const STEPS_MAX: u64 = 32;
 /// Steps that a search may take in any case.
 const STEPS_FREE: u64 = 1 << 20;
 /// Steps between checks of the time budget.
@@ -44,12 +46,12 @@ pub struct Layout {
 struct Parser {
     program: Program,
     host: usize,
-    clock: usize,
+    clock: Option<usize>,
     event: usize,
     /// Groups that become fields.
     others: Vec<usize>,
-    /// The group whose value is a time stamp in nanoseconds.
-    timestamp: Option<usize>,
+    /// The group whose value is a time stamp, and the unit that its name gives.
+    timestamp: Option<(usize, Option<Unit>)>,
 }
 
 #[derive(Clone, Debug)]
@@ -122,13 +124,20 @@ pub fn check(which: Pattern, written: &str) -> Result<Option<Program>, Vec<Findi
     // A delimiter in the middle of a line is part of what the line says.
     let read = if which == Pattern::Parser { Program::anywhere } else { Program::lines };
     let program = read(written).map_err(|error| vec![pattern_finding(&error)])?;
-    let missing = |group: &&str| which == Pattern::Parser && program.group(group).is_none();
+    let optional = |group: &str| group == "clock" && time_group(&program).is_some();
+    let missing = |group: &&str| which == Pattern::Parser && !optional(group) && program.group(group).is_none();
     let wrong: Vec<Finding> = ["host", "clock", "event"]
         .iter()
         .filter(|group| missing(group))
         .map(|group| Finding::error("missing-group", &[("group", group), ("example", &format!("(?<{group}>..)"))]).at(0, 1))
         .collect();
     if wrong.is_empty() { Ok(Some(program)) } else { Err(wrong) }
+}
+
+/// The group `timestamp`, or one that names its unit, as `time_ms` does.
+fn time_group(program: &Program) -> Option<(usize, Option<Unit>)> {
+    let with_unit = |(suffix, unit): (&str, Option<Unit>)| Some((program.group(&format!("time_{suffix}"))?, Some(unit?)));
+    program.group("timestamp").map(|group| (group, None)).or_else(|| Unit::SUFFIXES.into_iter().find_map(with_unit))
 }
 
 fn pattern_finding(error: &PatternError) -> Finding {
@@ -138,9 +147,26 @@ fn pattern_finding(error: &PatternError) -> Finding {
 impl Parser {
     fn of(program: Program) -> Parser {
         let group = |name| program.group(name).unwrap_or_default();
-        let (host, clock, event) = (group("host"), group("clock"), group("event"));
-        let others = (0..program.names().len()).filter(|number| ![host, clock, event].contains(number)).collect();
-        Parser { host, clock, event, others, timestamp: program.group("timestamp"), program }
+        let (host, clock, event) = (group("host"), program.group("clock"), group("event"));
+        let others =
+            (0..program.names().len()).filter(|number| ![Some(host), clock, Some(event)].contains(&Some(*number))).collect();
+        Parser { host, clock, event, others, timestamp: time_group(&program), program }
+    }
+
+    /// The unit of the first time stamps, if they are evidently not TSViz's nanoseconds. The lab's own nanoseconds can look like
+    /// Unix seconds, but they all end in 000.
+    fn other_unit(&self, text: &Text, from: u32, end: u32) -> Option<Unit> {
+        let (group, None) = self.timestamp? else { return None };
+        let mut search = Search::new(&self.program, from as usize, end as usize);
+        let next = |_| match search.next(&self.program, text.as_str(), FUEL) {
+            Outcome::Found(found) => found.group(group).map(|(from, to)| &text.as_str()[from..to]),
+            _ => None,
+        };
+        let stamps: Vec<&str> = (0..16).filter_map(next).collect();
+        let unit = |stamp: &&str| Unit::of_unix(stamp).or(Unit::S.read(stamp).filter(|_| stamp.contains('.')).and(Some(Unit::S)));
+        let first = unit(stamps.first()?).filter(|first| *first != Unit::NS)?;
+        let own = stamps.iter().all(|stamp| stamp.ends_with("000") && !stamp.contains('.'));
+        (!own && stamps.iter().all(|stamp| unit(stamp) == Some(first))).then_some(first)
     }
 
     /// True if an event begins on this line, which therefore is no delimiter.
@@ -172,6 +198,8 @@ pub struct Reader {
     draft: Option<usize>,
     /// The parser has matched at least once.
     matched: bool,
+    /// The unit assumed for time stamps in place of nanoseconds.
+    unit: Option<Unit>,
     /// How far the log has been read, and lines of it that were skipped.
     read_to: u32,
     passed_over: (u64, u32),
@@ -182,14 +210,15 @@ pub struct Reader {
 impl Reader {
     /// Starts reading at the beginning of the log.
     pub fn new(layout: Layout, text: &Text) -> Reader {
-        Reader::until(layout, text.all().to)
+        Reader::until(layout, text, text.all().to)
     }
 
     /// The same for a file that ends at this byte.
-    pub(super) fn until(layout: Layout, end: u32) -> Reader {
+    pub(super) fn until(layout: Layout, text: &Text, end: u32) -> Reader {
         let from = layout.log_from;
         let splitting = layout.delimiter.as_ref().map(|delimiter| Search::new(&delimiter.program, from as usize, end as usize));
         Reader {
+            unit: layout.parser.other_unit(text, from, end),
             parts: vec![(String::new(), from, end)],
             layout,
             end,
@@ -393,12 +422,17 @@ impl Reader {
 
     fn event(&mut self, text: &Text, found: &Found) {
         let Some(draft) = self.draft.map(|number| &mut self.into.drafts[number]) else { return };
-        self.matched = true;
+        if let (false, Some(unit)) = (std::mem::replace(&mut self.matched, true), self.unit) {
+            draft.find_at(text, found.start as u32, Finding::notice("time-unit", &[("key", "timestamp"), ("as", unit.name)]));
+        }
         let parser = &self.layout.parser;
         let span = |group: usize| found.group(group).map(|(start, end)| (start as u32, end as u32));
         let nothing = (found.start as u32, found.start as u32);
         let host = text.slice(span(parser.host).unwrap_or(nothing));
-        let clock = span(parser.clock).unwrap_or(nothing);
+        let clock = parser.clock.and_then(span).unwrap_or(nothing);
+        if clock::skip_initial(draft, text, clock) {
+            return;
+        }
         draft.begin(host);
         for group in &parser.others {
             // Skip empty groups.
@@ -406,19 +440,16 @@ impl Reader {
                 draft.detail(text, &parser.program.names()[*group], value, value.0);
             }
         }
-        if let Err(wrong) = read_clock(draft, text, clock) {
-            let args = [("expected", wrong.expected), ("example", r#"{"a":1, "b":2}"#)];
-            return draft.leave_out(text, clock.0 + wrong.at as u32, Finding::error("clock-json", &args));
+        let message = span(parser.event).unwrap_or(nothing);
+        if ClockLine::of(text.slice(message)).is_some_and(|line| line.is_plain()) {
+            draft.find_at(text, message.0, Finding::notice("text-is-clock", &[]));
         }
-        let nanoseconds = parser.timestamp.and_then(span).and_then(|span| text.slice(span).parse::<u128>().ok());
-        let entry = Entry {
-            host,
-            line: text.line_of(found.start as u32),
-            clock_at: clock.0,
-            message: span(parser.event).unwrap_or(nothing),
-            at_us: nanoseconds.and_then(|ns| u64::try_from(ns / 1000).ok()),
-        };
-        draft.event(entry, text);
+        let at_us = parser.timestamp.and_then(|(group, named)| {
+            let written = text.slice(span(group)?);
+            named.or(self.unit).unwrap_or(Unit::NS).read(written).or_else(|| Some(self.into.days.place(stamp::whole(written)?)))
+        });
+        let entry = Entry { host, line: text.line_of(found.start as u32), clock_at: clock.0, message, at_us };
+        if parser.clock.is_some() { clock::add_event(draft, text, clock, entry) } else { draft.event_after(entry) }
     }
 }
 
@@ -436,40 +467,4 @@ impl Form for Reader {
     fn position(&self, _: &Text) -> u32 {
         self.read_to
     }
-}
-
-/// Reads a clock into a draft; as it stands or, if that fails, with `\"` read as `"`.
-fn read_clock(draft: &mut Draft, text: &Text, clock: Span) -> Result<(), Unexpected> {
-    let written = text.slice(clock);
-    let first = clock_entries(draft, written);
-    let replaced = match first {
-        Err(wrong) if written.contains("\\\"") => {
-            draft.clear_clock();
-            clock_entries(draft, &written.replace("\\\"", "\"")).map_err(|_| wrong)?.map(|_| 0)
-        }
-        first => first?,
-    };
-    if let Some(at) = replaced {
-        draft.find_at(text, clock.0 + at as u32, Finding::notice("json-surrogate", &[]));
-    }
-    Ok(())
-}
-
-/// Reads a clock into a draft. Returns the position of an unpaired surrogate, if any.
-fn clock_entries(draft: &mut Draft, written: &str) -> Result<Option<usize>, Unexpected> {
-    let mut json = Json::new(written);
-    json.object(|json, host, _| clock_entry(draft, json, &host))?;
-    json.end().map_err(|wrong| Unexpected { expected: "}", ..wrong })?;
-    Ok(json.replaced())
-}
-
-pub(super) fn clock_entry(draft: &mut Draft, json: &mut Json<'_>, host: &str) -> Result<(), Unexpected> {
-    let digit = json.peek().is_some_and(|byte| byte.is_ascii_digit());
-    let at = json.position();
-    let too_large = Unexpected { at, expected: "0-4294967294" };
-    // Where digits begin, it is their number that is wrong, or a fraction after them.
-    let whole = json.whole().map_err(|wrong| if digit && wrong.at == at { too_large } else { wrong })?;
-    let count = u32::try_from(whole).ok().filter(|count| *count < u32::MAX);
-    draft.clock(host, count.ok_or(too_large)?);
-    Ok(())
 }

@@ -16,6 +16,9 @@ impl Unit {
     pub(super) const MS: Unit = Unit { name: "ms", power: 3 };
     pub(super) const US: Unit = Unit { name: "µs", power: 0 };
     pub(super) const NS: Unit = Unit { name: "ns", power: -3 };
+    /// Endings of names such as `time_ms`. No ending comes before `s`, because `ts` names no unit.
+    pub(super) const SUFFIXES: [(&'static str, Option<Unit>); 5] =
+        [("us", Some(Unit::US)), ("ns", Some(Unit::NS)), ("ms", Some(Unit::MS)), ("", None), ("s", Some(Unit::S))];
 
     /// The unit in which a number is a Unix time between 2001 and 2096.
     pub(super) fn of_unix(number: &str) -> Option<Unit> {

@@ -1,7 +1,8 @@
 //! A file's bytes as text.
 //!
 //! UTF-8 with or without a byte order mark, and UTF-16 with one, or evidently so (every other byte of the beginning is zero).
-//! Bytes that are no UTF-8 become U+FFFD, and are reported. `\r\n` becomes `\n`: patterns that name `\n` then match files
+//! A log whose first byte beyond ASCII is not UTF-8 is read as Windows-1252.
+//! Other invalid bytes become U+FFFD, and are reported. `\r\n` becomes `\n`: patterns that name `\n` then match files
 //! from Windows, too. In a text without any `\n`, so does `\r`: it ended the lines of old Macs. Elsewhere a single `\r` stays.
 
 use super::finding::Finding;
@@ -48,6 +49,12 @@ impl Text {
     /// Bytes of a range; empty if there is no such range.
     pub fn slice(&self, (start, end): (u32, u32)) -> &str {
         self.text.get(start as usize..end as usize).unwrap_or_default()
+    }
+
+    /// The byte range of a slice of this text.
+    pub(super) fn span(&self, part: &str) -> (u32, u32) {
+        let start = part.as_ptr().addr() - self.text.as_ptr().addr();
+        (start as u32, (start + part.len()) as u32)
     }
 
     /// Number of lines.
@@ -167,11 +174,22 @@ pub struct Decoder {
     lost_count: u64,
     /// The input exceeded the size limit.
     cut: bool,
+    /// The file may still turn out to be Windows-1252, and the byte at which it did.
+    fallback: bool,
+    windows_at: Option<u32>,
 }
 
 const LOST_MAX: usize = 200;
 
+/// The bytes 0x80 to 0x9f of Windows-1252. The others are as in Unicode.
+const WINDOWS: &str = "€\u{fffd}‚ƒ„…†‡ˆ‰Š‹Œ\u{fffd}Ž\u{fffd}\u{fffd}‘’“”•–—˜™š›œ\u{fffd}žŸ";
+
 impl Decoder {
+    /// A decoder that also reads Windows-1252.
+    pub(super) fn with_fallback() -> Decoder {
+        Decoder { fallback: true, ..Decoder::default() }
+    }
+
     /// Takes the next bytes of the file.
     pub fn push(&mut self, bytes: &[u8]) {
         if self.encoding.is_none() {
@@ -205,8 +223,10 @@ impl Decoder {
             self.begin(&begin);
         }
         if !self.rest.is_empty() {
-            self.rest.clear();
-            self.lose();
+            // A character that is cut off says nothing about the encoding.
+            self.fallback = false;
+            let rest = std::mem::take(&mut self.rest);
+            self.invalid(&rest);
         }
         self.put("");
         if self.held_return {
@@ -231,6 +251,7 @@ impl Decoder {
         if returns_only {
             findings.push(Finding::notice("cr", &[]));
         }
+        findings.extend(self.windows_at.map(|at| text.locate(Finding::notice("windows-1252", &[]), at)));
         if self.cut {
             findings.push(Finding::error("file-too-large", &[("max", &(BYTES_MAX >> 20).to_string())]));
         }
@@ -285,7 +306,7 @@ impl Decoder {
                                 self.rest = bad.to_vec();
                                 return;
                             };
-                            self.lose();
+                            self.invalid(&bad[..length]);
                             left = &bad[length..];
                         }
                     }
@@ -321,6 +342,20 @@ impl Decoder {
         }
         self.put(&text);
         self.rest = bytes[at..].to_vec();
+    }
+
+    /// Takes bytes that are not valid in the detected encoding.
+    fn invalid(&mut self, bytes: &[u8]) {
+        if std::mem::take(&mut self.fallback) && self.text.is_ascii() {
+            self.windows_at = Some(self.text.len() as u32);
+        }
+        if self.windows_at.is_none() {
+            return self.lose();
+        }
+        for byte in bytes {
+            let letter = WINDOWS.chars().nth(usize::from(byte & 0x7f)).unwrap_or(char::from(*byte));
+            self.put(letter.encode_utf8(&mut [0; 4]));
+        }
     }
 
     /// Records input that cannot be decoded.

@@ -123,6 +123,12 @@ impl Draft {
         self.pending.push((host, count));
     }
 
+    /// The event that is being read comes after the latest event of this host.
+    pub(crate) fn hear_latest(&mut self, host: &str) {
+        let host = self.number(host);
+        self.pending.push((host, self.begun[host as usize]));
+    }
+
     /// Forgets the clock of the event that is being read.
     pub fn clear_clock(&mut self) {
         self.pending.clear();

@@ -12,7 +12,8 @@
 //!    that is greater than before is some host's own count.
 //! 4. Its *parents* are the events that it grew from, without those of which another parent knew already.
 //!
-//! Duplicate events, events with unreadable clocks and dangling references are dropped. Contradictory vectors are kept as
+//! A reference to a missing event leads to that host's latest event before it.
+//! Duplicate events and events with unreadable clocks are dropped. Contradictory vectors are kept as
 //! written. Each case is reported and makes the trace *partial*.
 
 mod build;

@@ -284,10 +284,11 @@ impl Build {
         self.grew.push((from, self.grown.len() as u32 - from));
     }
 
-    /// An event's clock refers to an event that is not there.
+    /// An event's clock refers to an event that is not there. It still comes after the earlier events of that host.
     fn miss(&mut self, raw: u32, host: u32, n: u32) {
         let own = &self.draft.own[host as usize];
         let count = |raw: Option<&u32>| raw.map_or(0, |raw| self.draft.raws[*raw as usize].n);
+        self.grown.extend(own[..own.partition_point(|raw| count(Some(raw)) < n)].last());
         let (first, last) = (count(own.first()), count(own.last()));
         let name = self.draft.hosts[host as usize].clone();
         let (n, first, last, out) = (n.to_string(), first.to_string(), last.to_string(), n > last || n < first);

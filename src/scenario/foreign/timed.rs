@@ -1,0 +1,108 @@
+//! Reads lines that have a time, a host and a text, but no clock. If each host has its own file, the lines need not name it.
+
+use super::bare::is_separator;
+use super::finding::Finding;
+use super::form::{Form, Lines, Skipped};
+use super::stamp;
+use super::text::{File, Text};
+use super::trace::{Entry, Executions};
+use std::collections::BTreeSet;
+
+const LEVELS: [&str; 9] = ["trace", "debug", "info", "notice", "warn", "warning", "error", "fatal", "critical"];
+
+#[derive(Debug)]
+pub(super) struct Reader {
+    lines: Lines,
+    /// The host of all events, if the file's name gives it.
+    host: Option<String>,
+    notice: Option<Finding>,
+    skipped: Skipped,
+}
+
+struct Line<'a> {
+    at_us: u64,
+    level: Option<&'a str>,
+    /// Everything after the time and the level.
+    rest: &'a str,
+}
+
+impl<'a> Line<'a> {
+    fn of(line: &'a str) -> Option<Line<'a>> {
+        let (at_us, length) = stamp::leading(line)?;
+        let rest = trim(&line[length..]);
+        let (word, after) = split(rest);
+        let level = Some(name(word)).filter(|word| LEVELS.iter().any(|level| word.eq_ignore_ascii_case(level)));
+        Some(Line { at_us, level, rest: if level.is_some() { after } else { rest } }).filter(|line| !line.rest.is_empty())
+    }
+}
+
+fn trim(text: &str) -> &str {
+    let text = text.trim_start_matches(is_separator).trim_end();
+    text.strip_prefix("- ").unwrap_or(text)
+}
+
+/// The first word and the rest.
+fn split(text: &str) -> (&str, &str) {
+    let bracket = text.strip_prefix('[').and_then(|inside| inside.find(']')).map(|at| at + 2);
+    let (word, rest) =
+        text.split_at(bracket.or_else(|| text.find(|sign| sign != ':' && is_separator(sign))).unwrap_or(text.len()));
+    (word, trim(rest))
+}
+
+fn name(word: &str) -> &str {
+    word.trim_matches(['[', ']', ':', '"', ' '])
+}
+
+impl Reader {
+    /// `None` unless many of the first lines begin with a time, and their hosts can be told.
+    pub(super) fn detect(text: &Text, file: File) -> Option<Reader> {
+        let words: Vec<&str> = text.head(file).filter_map(|(_, line)| Some(split(Line::of(line)?.rest).0)).collect();
+        let first = name(words.first().filter(|_| words.len() * 3 >= text.head(file).count())?);
+        // The first word of a sentence is no host. A host is set apart, has a number, or recurs.
+        let marked = words.iter().all(|word| name(word) != *word || word.contains(|sign: char| sign.is_ascii_digit()));
+        let distinct = words.iter().collect::<BTreeSet<_>>().len();
+        let path = text.source(file.first).0;
+        let host = match path {
+            Some(path) if !marked && (distinct > 1 || !path.contains(first)) => {
+                Some(path.trim_end_matches(".log").trim_end_matches(".txt"))
+            }
+            None if !marked && distinct * 4 > words.len() * 3 => return None,
+            _ => None,
+        };
+        let code = if host.is_some() { "host-is-file" } else { "host-is-word" };
+        let notice = Some(Finding::notice(code, &[("host", host.unwrap_or(first))]).in_file(path));
+        Some(Reader { lines: Lines::of(file), host: host.map(str::to_owned), notice, skipped: Skipped::default() })
+    }
+
+    fn event(&mut self, text: &Text, into: &mut Executions, line: u32) {
+        let Some(Line { at_us, level, rest }) = Line::of(text.line(line)) else { return self.skipped.add(line) };
+        let (word, after) = split(rest);
+        let (host, message) = self.host.as_deref().map_or((name(word), after), |host| (host, rest));
+        let (at_us, clock_at) = (Some(into.days.place(at_us)), text.line_start(line));
+        let draft = into.draft("");
+        draft.begin(host);
+        if let Some(level) = level {
+            draft.detail(text, "level", text.span(level), clock_at);
+        }
+        draft.event_after(Entry { host, line, clock_at, message: text.span(message), at_us });
+    }
+}
+
+impl Form for Reader {
+    fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
+        while !self.lines.pause(spent) {
+            let Some(line) = self.lines.next(text) else {
+                into.findings.extend(self.notice.take().into_iter().chain(self.skipped.finding(text)));
+                return true;
+            };
+            if !text.line(line).trim().is_empty() {
+                self.event(text, into, line);
+            }
+        }
+        false
+    }
+
+    fn position(&self, text: &Text) -> u32 {
+        self.lines.position(text)
+    }
+}
