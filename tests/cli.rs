@@ -298,6 +298,18 @@ fn a_trace_that_contradicts_itself_is_written_and_fails_with_status_1() {
 }
 
 #[test]
+fn several_logs_are_converted_as_one_execution() {
+    let [a, b] = [("a", r#"{"a":1}"#), ("b", r#"{"a":1, "b":1}"#)].map(|(host, clock)| {
+        let path = format!("{}/{host}-Log.txt", env!("CARGO_TARGET_TMPDIR"));
+        std::fs::write(&path, format!("{host} {clock}\nstarts\n")).unwrap();
+        path
+    });
+    let output = netsplit(&["convert", "--to", "jsonl", &a, &b]);
+    let told = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success() && told.contains("2 events, 2 hosts") && told.contains("a-Log.txt: notice"), "{told}");
+}
+
+#[test]
 fn a_trace_that_cannot_be_read_is_told_with_its_place() {
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("no-trace.log");
     std::fs::write(&file, "(?<host>a)(?=b)\n\nx\n").unwrap();

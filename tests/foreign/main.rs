@@ -2,6 +2,7 @@
 
 mod compare;
 mod faults;
+mod forms;
 mod hostile;
 mod lines;
 mod logs;

@@ -1,0 +1,211 @@
+//! Logs open as programs left them, and every assumption is reported.
+
+use netsplit::drawing::words::Lang;
+use netsplit::scenario::foreign::shiviz::{PARSER, PARSER_GO, PARSER_TIMES};
+use netsplit::scenario::foreign::{Event, Imported, Importer, Options};
+use netsplit::view::findings;
+
+const DETECT: Options = Options { format: None, parser: None, delimiter: None };
+const A: &str = r#"a {"a":1}"#;
+const B: &str = r#"b {"a":1, "b":1}"#;
+const BOTH: &str = "a1 asks; b1 hears <a1";
+
+fn open(text: &str) -> Imported {
+    Importer::read(DETECT, text.as_bytes())
+}
+
+fn open_all(files: &[(&str, &str)]) -> Imported {
+    let mut importer = Importer::new(DETECT);
+    for (name, text) in files {
+        importer.next_file(name);
+        importer.push(text.as_bytes());
+    }
+    importer.close();
+    while !importer.work(&mut || true).done {}
+    importer.into_imported()
+}
+
+/// Compares the first execution (each event with its text and its parents) and the codes of all findings.
+#[track_caller]
+fn check(imported: &Imported, events: &str, codes: &[&str]) {
+    let all = imported.traces.iter().take(1).flat_map(|trace| {
+        let name = |event: &Event| format!("{}{}", trace.host(event), event.n);
+        trace.events.iter().map(move |event| {
+            let parents: String =
+                trace.parents(event).iter().map(|at| format!(" <{}", name(&trace.events[*at as usize]))).collect();
+            format!("{} {}{parents}", name(event), trace.message(event))
+        })
+    });
+    let found: Vec<_> = imported.all_findings().map(|finding| finding.code).collect();
+    assert_eq!((&*all.collect::<Vec<_>>().join("; "), &*found), (events, codes));
+    for finding in imported.all_findings() {
+        assert_ne!(findings::finding(Lang::En, finding).0, findings::finding(Lang::De, finding).0, "{}", finding.code);
+    }
+}
+
+fn times(imported: &Imported) -> Vec<u64> {
+    imported.traces[0].events.iter().filter_map(|event| event.at_us).collect()
+}
+
+#[test]
+fn a_text_stays_with_its_event_whatever_comes_first() {
+    for (log, parser, code) in [
+        (format!("{A}\nasks\n{B}\nhears\n"), PARSER_GO, "text-next-line"),
+        (format!("asks\n{A}\nhears\n{B}\n"), PARSER, "text-previous-line"),
+        (format!("{A} asks\n{B} hears\n"), r"(?<host>\w) (?<clock>{.*}) (?<event>.*)", "text-same-line"),
+    ] {
+        for blank in ["", "\n", "\n\n", " \n\n\n"] {
+            check(&open(&format!("{blank}{log}")), BOTH, &[code]);
+            check(&open(&format!("{blank}{parser}\n{blank}{log}")), BOTH, &[]);
+        }
+        check(&open(&format!("Run 7\n\n{log}")), BOTH, &[code, "skipped"]);
+        check(&open(&format!("Run 7\n{parser}\n\n{log}")), BOTH, &["skipped"]);
+        check(&open(&log.replace('\n', "\r\n\r\n")), BOTH, &["crlf", code]);
+        check(&open(&log.replace(" {", "\t{").replace('"', "'")), BOTH, &[code]);
+    }
+}
+
+#[test]
+fn a_doubtful_or_missing_text_is_not_misread_silently() {
+    check(&open(&format!("Run 7\n{A}\nasks\n{B}\nhears\n")), BOTH, &["text-next-line", "text-unsure", "skipped"]);
+    check(&open(&format!("{A}\n{B}\nput x {{\"x\":1}}\n")), "a1 ; b1 put x {\"x\":1} <a1", &["text-next-line"]);
+    check(&open(&format!("{PARSER_GO}\n\n{A}\n{B}\n")), &format!("a1 {B}"), &["text-is-clock"]);
+    check(&open("Dear reader,\nthis is no log.\n"), "", &["unknown-form"]);
+}
+
+#[test]
+fn files_of_any_form_make_one_execution() {
+    let a = format!("{PARSER_GO}\n\n{A}\nasks");
+    check(&open_all(&[("b", &format!("{PARSER}\n\nhears\n{B}")), ("a", &a)]), BOTH, &[]);
+    check(&open_all(&[("c", ""), ("a", &a), ("b", r#"{"host":"b","event":"hears","after":{"a":1}}"#)]), BOTH, &["empty"]);
+    let appended = |time: &str, event: String| format!(" \n=== Execution #{time} ===\n{event}\n").repeat(2);
+    let twice = open_all(&[("a", &appended("17:01", format!("{A}\nasks"))), ("b", &appended("17:02", format!("{B}\nhears")))]);
+    check(&twice, BOTH, &["text-next-line"; 2]);
+    assert_eq!(twice.traces.len(), 2);
+}
+
+#[test]
+fn findings_and_events_name_their_file_if_there_are_several() {
+    let a = format!("{PARSER_GO}\n\n{A}\nasks\n");
+    let imported = open_all(&[("x.md", "notes\n"), ("a.log", &a), ("b.log", &format!("\n{a}"))]);
+    let all: Vec<_> = imported.all_findings().collect();
+    assert_eq!(all.iter().map(|each| (each.file(), each.line)).collect::<Vec<_>>(), [(Some("x.md"), 1), (Some("b.log"), 4)]);
+    assert!(findings::finding(Lang::En, all[1]).0.contains("line 3 in a.log"));
+    assert_eq!(imported.traces[0].source(&imported.traces[0].events[0]), (Some("a.log"), 3));
+    assert_eq!(open_all(&[("x.md", "notes")]).findings.listed[0].file(), None);
+}
+
+#[test]
+fn an_initial_state_is_skipped_and_a_bad_clock_is_not_blamed_on_the_parser() {
+    let tlc = open(&format!("{PARSER_GO}\n\n-- {{\\\"a\\\":0,\\\"b\\\":0}}\ninit\n{A}\nasks\n{B}\nhears\n"));
+    check(&tlc, BOTH, &["clock-zero"]);
+    assert_eq!((tlc.partial(), tlc.traces[0].hosts.len()), (false, 2));
+    check(&open(&format!("{PARSER_GO}\n\na {{a=1}}\nasks\n")), "", &["clock-json"]);
+}
+
+#[test]
+fn json_opens_in_any_layout_and_spelling() {
+    let (a, b) =
+        (r#"{"host":"a","clock":{"a":1.0},"event":"asks"}"#, r#"{"host":"b","clock":{"a":"1","b":1e0},"event":"hears"}"#);
+    let pretty = |json: &str| format!("{:#}\n", json.parse::<serde_json::Value>().unwrap());
+    let (array, wrapped) = (format!("[{a},{b}]"), format!(r#"{{"events":[{a},{b}],"version":2}}"#));
+    for json in [pretty(a) + &pretty(b), pretty(&array), pretty(&wrapped), array, wrapped, format!("[\n{a},\n{b},\n")] {
+        check(&open(&format!("\n{json}")), BOTH, &[]);
+        check(&open(&format!("Run 7\n{json}")), BOTH, &["skipped"]);
+    }
+    check(&open(&format!("{{\"clock\":\n{a}\n{b}")), BOTH, &["json"]);
+    check(&open(&format!("{a}\n{b}").replace("host", "Host").replace("event", "msg")), BOTH, &["json-key"; 2]);
+    check(&open(r#"{"host":0,"clock":{"0":1},"event":"x"} {"host":1.0,"clock":[1,1],"event":7}"#), "01 x; 11 7 <01", &[]);
+}
+
+#[test]
+fn time_stamps_are_read_in_their_unit() {
+    const LEAP_DAY_US: u64 = 1_709_208_000_250_000;
+    for stamp in [
+        "1709208000.25",
+        "1709208000250",
+        "1709208000250000.4",
+        "1709208000250000999",
+        "2024-02-29T12:00:00.25Z",
+        "2024-02-29T13:30:00,250+01:30",
+        "2024/02/29 12:00:00.250000",
+    ] {
+        let parser = PARSER_TIMES.replace(r"\d", ".");
+        for log in [
+            format!(r#"{{"host":"a","time":"{stamp}"}}"#),
+            format!("{stamp} {A}\nx"),
+            format!("{parser}\n\n{stamp} {A}\nx"),
+            format!("[{stamp}] a: x"),
+        ] {
+            assert_eq!(times(&open(&log)), [LEAP_DAY_US], "{log}");
+        }
+    }
+    assert_eq!(times(&open(r#"{"host":"a","at_us":12.5} {"host":"a","timeMs":2} {"host":"a","ts":3}"#)), [12, 2_000, 3_000_000]);
+    assert_eq!(times(&open(&format!("{PARSER_TIMES}\n\n1500000000 {A}\nx"))), [1_500_000], "the lab's own nanoseconds");
+    assert!(times(&open(r#"{"host":"a","time":"2023-02-29T12:00:00Z"}"#)).is_empty());
+}
+
+#[test]
+fn times_order_events_that_have_no_clocks() {
+    let midnight = open("23:59:59 INFO [a] asks\n00:00:01 WARN [b] hears\n");
+    check(&midnight, "a1 asks; b1 hears", &["host-is-word"]);
+    assert_eq!(times(&midnight), [86_399_000_000, 86_401_000_000]);
+    check(&open_all(&[("b.log", "10:00:02 hears"), ("a.log", "10:00:01 asks")]), "a1 asks; b1 hears", &["host-is-file"; 2]);
+    check(&open("(?<host>\\w)@(?<time_ms>\\d+) (?<event>.*)\n\nb@9 hears\na@4 asks"), "a1 asks; b1 hears", &[]);
+    check(&open("10:00:01 Starting up\n10:00:02 Shutting down\n"), "", &["unknown-form"]);
+}
+
+#[test]
+fn an_event_that_knows_lost_events_comes_after_the_captured_ones() {
+    let log = format!("b {{\"a\":5, \"b\":1}}\nhears\n{A}\nasks\na {{\"a\":2}}\nwaits\n");
+    check(&open(&log), "a1 asks; a2 waits; b1 hears <a2", &["text-next-line", "out-of-range"]);
+}
+
+#[test]
+fn windows_1252_is_read() {
+    check(&Importer::read(DETECT, b"{\"host\":\"K\xf6ln\",\"event\":\"5 \x80\"}"), "Köln1 5 €", &["windows-1252"]);
+}
+
+/// A Jaeger trace. Each span has an id, perhaps a parent, a service and a start.
+fn jaeger(spans: &[(&str, Option<&str>, &str, u64)]) -> String {
+    let span = |(id, parent, process, start): &(&str, Option<&str>, &str, u64)| {
+        let references = parent.map(|id| [serde_json::json!({ "spanID": id })]);
+        serde_json::json!({ "spanID": id, "operationName": id, "references": references, "processID": process, "startTime": start, "duration": 9 })
+    };
+    let spans: serde_json::Value = spans.iter().map(span).collect();
+    format!(r#"{{"data":[{{"spans":{spans:#},"processes":{{"p":{{"serviceName":"a"}},"q":{{"serviceName":"b"}}}}}}]}}"#)
+}
+
+#[test]
+fn each_reference_between_services_is_an_arrow() {
+    let calls = open(&jaeger(&[("z", Some("x"), "q", 3), ("x", None, "p", 1), ("y", Some("x"), "q", 2)]));
+    check(&calls, "a1 start x; a2 call y; b1 start y <a2; a3 call z; b2 start z <a3; a4 end x; b3 end y; b4 end z", &["spans"]);
+    assert_eq!(times(&calls), [1, 2, 2, 3, 3, 10, 11, 12]);
+    let broken = open(&jaeger(&[("x", Some("lost"), "p", 1), ("y", Some("y"), "q", 2)]));
+    check(&broken, "a1 start x; a2 end x", &["spans", "span-missing", "span-cycle"]);
+}
+
+#[test]
+fn a_file_that_is_cut_anywhere_gives_events_or_a_reason() {
+    let json = r#"{"events":[{"host":"ä","clock":[1]}, {"node":1}]}"#.to_owned();
+    for log in [jaeger(&[("x", None, "p", 1)]), json, format!("\n^=$\n{A}\nä\n=\n{B} x"), "[10:00:00] [ä] x\n10:00:01 b:".into()]
+    {
+        for end in 0..log.len() {
+            let imported = Importer::read(DETECT, &log.as_bytes()[..end]);
+            assert!(!imported.traces.is_empty() || imported.partial(), "{end} bytes of {log}");
+        }
+    }
+}
+
+#[test]
+fn every_form_is_read_in_slices() {
+    let bare = (1..3_000).map(|n| format!("a {{\"a\":{n}}}\nx\n")).collect();
+    let array = format!("[{}]", [r#"{"host":"a","event":"x"}"#].repeat(3_000).join(","));
+    for log in [bare, array, "10:00:00 a: x\n".repeat(3_000), jaeger(&[("x", None, "p", 1)].repeat(500))] {
+        let mut importer = Importer::new(DETECT);
+        importer.push(log.as_bytes());
+        importer.close();
+        let slices = (0..).take_while(|_| importer.work(&mut || true).permille < 500).count();
+        assert!((10..200).contains(&slices), "{slices} slices for {}", &log[..20]);
+    }
+}
