@@ -4,6 +4,7 @@
 use crate::drawing::words::render::{Arg, fill};
 use crate::drawing::words::{Lang, lang};
 use crate::scenario::foreign::Finding;
+use std::borrow::Cow;
 
 /// `trace.<code>` is a finding's message and `trace.<code>.hint` its hint. `diff.` keys compare two executions.
 pub(crate) static TEXTS: &[(&str, &str)] = &[
@@ -271,6 +272,48 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("trace.check-unlisted", "{n} earlier {n|operation is|operations are} not listed."),
     ("trace.check-not-minimal", "Fewer operations may be enough; a larger --budget can shorten the evidence."),
     ("trace.check-exhausted", "A --budget above {steps} may decide it."),
+    // The order of two events
+    ("order.same", "Both are the same event."),
+    ("order.before", "“{a}” happened before “{b}”."),
+    ("order.after", "“{a}” happened after “{b}”."),
+    ("order.concurrent", "“{a}” and “{b}” are concurrent: neither could have caused the other."),
+    ("order.unknown", "“{a}” and “{b}” are concurrent as far as the log shows. It may lack messages."),
+    ("order.apart", "“{a}” and “{b}” belong to different executions and have no order."),
+    // Raft logs
+    ("trace.raft-log", "This is read as a Raft log, with one cluster per test and one clock."),
+    ("trace.raft-log.hint", "Arrows are inferred from the wording. The checks (netsplit check --model raft) do not use them."),
+    ("trace.raft-ticks", "Times without a unit are read as tenths of a millisecond."),
+    ("trace.raft-ticks.hint", "For another unit, write it after the number: 825ms."),
+    ("trace.raft-skipped", "{n} {n|line lacks|lines lack} a time or a server and {n|is|are} skipped, starting here."),
+    ("trace.raft-skipped.hint", "Expected a line like: 001250 VOTE S1 votes for S2 in term 3"),
+    ("trace.raft-again", "A server's log starts over here, so a new execution begins."),
+    ("trace.raft-again.hint", "The time goes back, or the server has lines in a previous file."),
+    ("log-check.passes", "No conflict in {n} {n|line|lines}."),
+    ("log-check.suspect", "This is no proof: a restart, another test or imprecise logging could explain it."),
+    ("log-check.election-safety", "Election safety"),
+    ("log-check.election-safety.conflict", "Two servers lead the same term."),
+    ("log-check.election-safety.needs", "The check needs lines like “becomes leader in term 3”."),
+    ("log-check.one-vote", "One vote per term"),
+    ("log-check.one-vote.conflict", "A server votes for two candidates in one term."),
+    ("log-check.one-vote.needs", "The check needs lines like “votes for S2 in term 3”."),
+    ("log-check.log-matching", "Log matching"),
+    ("log-check.log-matching.conflict", "Entries with the same index and term have different commands."),
+    ("log-check.log-matching.needs", "The check needs lines like “appends index=4 term=3 cmd=17”."),
+    ("log-check.leader-completeness", "Leader completeness"),
+    ("log-check.leader-completeness.conflict", "A new leader's log ends before a committed entry."),
+    (
+        "log-check.leader-completeness.needs",
+        "The check needs lines like “commitIndex=4 T2”, then “becomes leader T3, lastLogIndex=4”.",
+    ),
+    ("log-check.state-machine-safety", "State machine safety"),
+    ("log-check.state-machine-safety.conflict", "Different commands are applied at the same index."),
+    ("log-check.state-machine-safety.needs", "The check needs lines like “applies index=4 cmd=17”."),
+    ("log-check.terms-rise", "Terms never decrease"),
+    ("log-check.terms-rise.conflict", "A server's term decreases."),
+    ("log-check.terms-rise.needs", "The check needs lines like “becomes follower in term 3”."),
+    ("log-check.commits-rise", "Commit indexes never decrease"),
+    ("log-check.commits-rise.conflict", "A server's commit index decreases."),
+    ("log-check.commits-rise.needs", "The check needs lines like “commitIndex=4”."),
     // Two executions compared
     ("diff.none", "No difference: both executions have the same events and messages at every host."),
     ("diff.first", "First difference, 1 of {n}: {what}"),
@@ -298,11 +341,23 @@ pub fn finding(language: Lang, finding: &Finding) -> (String, String) {
     (text(&format!("trace.{}", finding.code)), text(&format!("trace.{}.hint", finding.code)))
 }
 
+/// Wraps a text with right-to-left letters in a Unicode isolate, so that it cannot reorder the words and numbers around it.
+pub fn isolated(text: &str) -> Cow<'_, str> {
+    let right_to_left = [0x590..=0x8ff, 0xfb1d..=0xfdff, 0xfe70..=0xfefc, 0x10800..=0x10fff, 0x1e800..=0x1efff];
+    if !text.chars().any(|letter| right_to_left.iter().any(|block| block.contains(&u32::from(letter)))) {
+        return text.into();
+    }
+    // Shortening may have cut off the end of an inner isolate.
+    let open = text.matches('\u{2068}').count().saturating_sub(text.matches('\u{2069}').count());
+    format!("\u{2068}{text}{}", "\u{2069}".repeat(open + 1)).into()
+}
+
 /// Fills a template from this table. Returns an empty string for an unknown key.
 pub fn of_trace<'a>(language: Lang, key: &str, args: &[(&'a str, &'a str)]) -> String {
     let number = |value: &str| value.parse().map_or_else(|_| Arg::from(value), Arg::Number);
     // Only `n` is treated as a number, because a host may be named 1.
-    let arg = |&(name, value): &(&'a str, &'a str)| (name, if name == "n" { number(value) } else { Arg::from(value) });
+    let arg =
+        |&(name, value): &(&'a str, &'a str)| (name, if name == "n" { number(value) } else { Arg::from(&*isolated(value)) });
     let args: Vec<(&str, Arg)> = args.iter().map(arg).collect();
     let english = || TEXTS.iter().find(|(known, _)| *known == key).map(|(_, text)| *text);
     lang::text(language, key).or_else(english).map_or(String::new(), |template| fill(template, &args))

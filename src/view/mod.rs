@@ -16,6 +16,7 @@ pub mod playback;
 pub mod problem;
 pub mod report;
 pub mod space_time;
+pub mod trace_checks;
 pub mod trace_diff;
 pub mod trace_report;
 

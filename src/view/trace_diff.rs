@@ -172,7 +172,8 @@ impl Sentences<'_> {
     /// An event's direct predecessors at other hosts.
     fn heard(&self, trace: &Trace, event: u32) -> String {
         let Some(event) = trace.events.get(event as usize) else { return String::new() };
-        let of: Vec<String> = heard(trace, event).take(3).map(|(host, n)| format!("{} {n}", shortened(host))).collect();
+        let of: Vec<String> =
+            heard(trace, event).take(3).map(|(host, n)| format!("{} {n}", findings::isolated(&shortened(host)))).collect();
         let more = trace.parents(event).len() - of.len();
         match of.is_empty() {
             true => self.say("diff.nobody", &[]),
@@ -188,7 +189,7 @@ fn host<'a>(traces: [&'a Trace; 2], difference: &Difference) -> &'a str {
 }
 
 /// As much of a text as a sentence can hold.
-fn shortened(text: &str) -> String {
+pub(super) fn shortened(text: &str) -> String {
     let mut short: String = text.chars().take(TEXT_MAX).map(|letter| if letter.is_control() { ' ' } else { letter }).collect();
     if text.chars().nth(TEXT_MAX).is_some() {
         short.push('\u{2026}');

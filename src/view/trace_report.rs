@@ -76,6 +76,8 @@ pub struct TraceEventRow {
     pub line: u32,
     /// When, microseconds, if the file says so.
     pub at_us: Option<u64>,
+    /// Microseconds since the first event; negative if the hosts' clocks disagree.
+    pub since_us: Option<i64>,
     /// What the file calls it.
     pub text: String,
     /// Its vector, by the names of hosts.
@@ -144,6 +146,10 @@ impl TraceEventRow {
             file: file.map(str::to_owned),
             line,
             at_us: event.at_us,
+            since_us: event.at_us.and_then(|at_us| {
+                let start_us = trace.events.iter().find_map(|first| first.at_us)?;
+                i64::try_from(i128::from(at_us) - i128::from(start_us)).ok()
+            }),
             text: trace.message(event).to_owned(),
             clock: trace.clock(event).iter().map(|(host, count)| (name(*host), *count)).collect(),
             fields: trace.details(event).map(|(field, value)| (field.to_owned(), value.to_owned())).collect(),

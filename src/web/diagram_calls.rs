@@ -127,6 +127,7 @@ struct BetweenRow {
     relation: &'static str,
     chain: Vec<u32>,
     messages: usize,
+    text: String,
 }
 
 #[derive(Serialize)]
@@ -376,7 +377,7 @@ macro_rules! diagram_calls {
                 #[wasm_bindgen(unchecked_param_type = "number")] a: JsValue,
                 #[wasm_bindgen(unchecked_param_type = "number")] b: JsValue,
             ) -> JsValue {
-                answer(self.diagram(|read, graph, _, _, _| {
+                answer(self.diagram(|read, graph, diagram, _, texts| {
                     let a = read.whole(&a, "a", NONE.into())? as u32;
                     let b = read.whole(&b, "b", NONE.into())? as u32;
                     Ok({
@@ -389,7 +390,8 @@ macro_rules! diagram_calls {
                         };
                         let chain = chain::shortest(graph, a.min(b), a.max(b)).unwrap_or_default();
                         let messages = chain.iter().filter(|link| link.message.is_some()).count();
-                        row(&BetweenRow { relation, chain: chain.iter().map(|link| link.event).collect(), messages })
+                        let text = diagram.order(graph, [a, b], texts, read.lang);
+                        row(&BetweenRow { relation, chain: chain.iter().map(|link| link.event).collect(), messages, text })
                     })
                 }))
             }

@@ -6,6 +6,7 @@ use super::panic;
 use super::promises::{promise, stopwatch};
 use crate::drawing::words::Lang;
 use crate::scenario::foreign::{Format, Imported, Importer, Options, Trace, shiviz, write};
+use crate::view::trace_checks::checks;
 use crate::view::trace_report::{FileRow, FindingRow, TraceEventRow, search};
 use js_sys::{Promise, Uint8Array};
 use serde::Serialize;
@@ -84,6 +85,18 @@ impl TraceFile {
         let mut importer = Importer::new(Options { format, parser, delimiter });
         importer.reserve(size as usize);
         Ok(TraceFile { state: Rc::new(RefCell::new(Some(FileState::Importing(Box::new(importer))))) })
+    }
+
+    /// Begins the next of several files that belong together. Call it before each file's bytes.
+    #[wasm_bindgen(js_name = nextFile, unchecked_return_type = "Result<null>")]
+    pub fn next_file(&self, #[wasm_bindgen(unchecked_param_type = "string")] name: JsValue) -> JsValue {
+        answer(self.with(|state, read| {
+            let name = read.text(&name, "name")?;
+            if let FileState::Importing(importer) = state {
+                importer.next_file(&name);
+            }
+            Ok(JsValue::NULL)
+        }))
     }
 
     /// Takes the next bytes of the file, 4 MB at most.
@@ -178,6 +191,16 @@ impl TraceFile {
             Ok(SearchRow { found, next: next.min(trace.events.len() as u32) })
         });
         row(&found.unwrap_or(SearchRow { found: Vec::new(), next: u32::MAX }))
+    }
+
+    /// The verdicts on an execution of a Raft log, most serious first. Empty for other traces.
+    #[wasm_bindgen(unchecked_return_type = "TraceCheckRow[]")]
+    pub fn checks(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "number")] execution: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue,
+    ) -> JsValue {
+        row(&self.trace(&execution, |trace, read| Ok(checks(read.lang(&lang, "lang")?, trace))).unwrap_or_default())
     }
 
     /// Exports all executions in the given format.

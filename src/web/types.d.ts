@@ -685,11 +685,22 @@ export interface TraceEventRow {
   line: number;
   at_us: Microseconds | null;
   text: string;
+  /** Time since the first event; negative if the hosts' clocks disagree. */
+  since_us: number | null;
   clock: [string, number][];
   fields: [string, string][];
   /** Its direct causes on other hosts. */
   parents: number[];
   before: number | null;
+}
+
+/** What the lines of a log show about one property. */
+export interface TraceCheckRow {
+  property: string;
+  status: "passes" | "violated" | "unknown";
+  title: string;
+  text: string;
+  evidence: TraceEventRow[];
 }
 
 /** The execution that a diagram event belongs to (0 is the first, 1 the compared one), and its index in that trace. */
@@ -793,6 +804,8 @@ export interface SpaceTimeBetween {
   relation: "same" | "before" | "after" | "concurrent";
   chain: number[];
   messages: number;
+  /** The relation in a sentence. */
+  text: string;
 }
 /** A pattern: for each event its lane, in order; messages from one event of the list to a later one. */
 export type SpaceTimeSought = { words: string } | { lanes: number[]; messages: [number, number][] };

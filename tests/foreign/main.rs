@@ -8,7 +8,9 @@ mod lines;
 mod logs;
 mod own_runs;
 mod patterns;
+mod raft_logs;
 mod round_trips;
+mod shown;
 mod strange;
 #[allow(unreachable_pub, reason = "it is a program of its own")]
 #[path = "../../examples/trace_writer.rs"]

@@ -109,7 +109,7 @@ test("what contradicts itself is opened and marked partial, with lines and what 
 test("a file that cannot be read is refused with its place, and can be read with another parser", async (t) => {
   const visit = await lab.visit(t, calm);
   const { page } = visit;
-  await drop(page, "plain.log", LOG);
+  await drop(page, "plain.log", `(?<node>.*)\n\n${LOG}`);
   const refused = page.getByRole("dialog", { name: "This file cannot be opened" });
   await refused.waitFor();
   assert.match(await refused.innerText(), /Line 1, column 1:\s+The parser has no group called host\./);

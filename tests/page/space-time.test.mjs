@@ -55,9 +55,9 @@ test("with the keyboard: along a lane, along a message, and to the event", async
   const { event } = await cursor(page);
   await page.keyboard.press("Enter");
   await cursorWhere(page, (at) => at.event !== event);
-  await diagram(page).getByRole("button", { name: "Chain to…" }).waitFor();
+  await diagram(page).getByRole("button", { name: "Before or after…" }).waitFor();
   await page.keyboard.press("Escape");
-  await diagram(page).getByRole("button", { name: "Chain to…" }).waitFor({ state: "detached" });
+  await diagram(page).getByRole("button", { name: "Before or after…" }).waitFor({ state: "detached" });
 });
 
 test("a selected event dims what is concurrent with it; two have a chain between them", async (t) => {
@@ -70,11 +70,11 @@ test("a selected event dims what is concurrent with it; two have a chain between
   const box = await events(page).nth(5).boundingBox();
   assert.ok(box);
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-  await diagram(page).getByRole("button", { name: "Chain to…" }).waitFor();
+  await diagram(page).getByRole("button", { name: "Before or after…" }).waitFor();
   const status = diagram(page).locator("p[role=status]");
   await status.filter({ hasText: /events before it, [\d,]+ after it/ }).waitFor({ state: "attached" });
   assert.notDeepEqual(await pixels(page), before);
-  await diagram(page).getByRole("button", { name: "Chain to…" }).click();
+  await diagram(page).getByRole("button", { name: "Before or after…" }).click();
   await diagram(page).getByRole("listbox").focus();
   for (let n = 0; n < 9; n++) await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Shift+Enter");

@@ -19,7 +19,6 @@ export type OpenTrace = {
   /** A serial number, because names need not be unique. */
   n: number;
   file: TraceFile;
-  source: Blob;
   name: string;
   execution: number;
   /** The selected event. It belongs to the compared execution if `side` is 1. */

@@ -83,7 +83,8 @@ class Panel extends Part {
 
   #show(tab: Tab) {
     const foreign =
-      this.app.runs.trace && (tab === "inspect" || tab === "events" ? `netsplit-foreign-${tab}` : "netsplit-foreign-none");
+      this.app.runs.trace &&
+      (["inspect", "events", "properties"].includes(tab) ? `netsplit-foreign-${tab}` : "netsplit-foreign-none");
     const element = foreign ?? `netsplit-${tab}`;
     // The list of events has both runs of a pair.
     const shown = tab === "events" ? element : `${element} ${this.app.run.focus}`;

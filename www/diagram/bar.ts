@@ -53,7 +53,7 @@ export class Bar {
       button(t("All"), () => handlers.all(), { key: "all", title: t("Show the whole run") }),
       button(t("Find…"), () => handlers.find(), { key: "find", "aria-expanded": String(finding) }),
       button(t("More…"), (event) => this.#more(event.currentTarget as Element), { key: "more" }),
-      chosen && button(t("Chain to…"), () => handlers.chainTo(), { key: "chain", "aria-pressed": String(chaining) }),
+      chosen && button(t("Before or after…"), () => handlers.chainTo(), { key: "chain", "aria-pressed": String(chaining) }),
     ]);
   }
 

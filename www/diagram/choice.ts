@@ -1,6 +1,6 @@
 /**
- * A diagram's selection and hover. Selecting an event highlights its causal past and future. Selecting a second one shows the
- * shortest chain between them.
+ * A diagram's selection and hover. Selecting an event highlights its causal past and future. Selecting a second one tells their
+ * order and shows the shortest chain between them.
  */
 
 import type { SpaceTimeHit as Hit, SpaceTimeLook } from "../netsplit.js";
@@ -36,16 +36,24 @@ export class Choice {
   /** Clears a stale selection. */
   forget() {
     this.selected = this.other = this.hover = null;
+    this.chaining = false;
+    this.#tell("");
   }
 
   /** Mirrors a selection made in another view. */
   follow(event: number | null) {
+    if (this.chaining && event !== null && this.selected !== null) {
+      this.select(event);
+      return this.#of.subject()?.select(this.selected, null);
+    }
+    this.#tell("");
     this.selected = event;
     this.other = null;
     this.#of.changed();
   }
 
   nothing() {
+    this.#tell("");
     this.selected = this.other = null;
     this.chaining = false;
     this.#of.subject()?.unselect();
@@ -58,7 +66,7 @@ export class Choice {
     const subject = this.#of.subject();
     const source = subject?.source;
     if (!source) return;
-    if (second && this.selected !== null && event !== this.selected) {
+    if ((second || this.chaining) && this.selected !== null && event !== this.selected) {
       this.other = event;
       this.chaining = false;
       this.#of.changed();
@@ -67,6 +75,8 @@ export class Choice {
     }
     this.selected = event;
     this.other = null;
+    this.chaining = false;
+    this.#tell("");
     const row = source.spaceTimeEvent(event, this.#of.look());
     if (row)
       this.#of
@@ -83,22 +93,24 @@ export class Choice {
   chainTo() {
     this.chaining = !this.chaining;
     this.#of.changed();
-    this.#of.telling().tell(this.chaining ? t("Choose a second event to see the shortest causal chain between the two.") : "");
+    this.#tell(this.chaining ? t("Choose a second event: is the first one before it, after it or concurrent?") : "");
   }
 
   #tellChain(subject: Subject, a: number, b: number) {
     const between = subject.source?.spaceTimeBetween(a, b);
     if (!between?.ok) return;
-    const { relation, chain, messages } = between.value;
-    const text =
-      relation === "concurrent"
-        ? t("Neither happened before the other: they are concurrent.")
-        : t("The shortest chain has {messages} {messages|message|messages} and {events} events.", {
-            messages,
-            events: count(chain.length),
-          });
+    const { text, chain, messages } = between.value;
+    const path = t("The shortest chain has {messages} {messages|message|messages} and {events} events.", {
+      messages,
+      events: count(chain.length),
+    });
+    this.#tell(messages > 0 ? `${text} ${path}` : text);
+  }
+
+  /** Shows the question or its answer. An empty text withdraws it. */
+  #tell(text: string) {
     this.#of.telling().say(text);
-    if (!subject.tell(text)) this.#of.telling().tell(text);
+    this.#of.subject()?.tell(text);
   }
 
   /** Previews the hovered item in all views. */

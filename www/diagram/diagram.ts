@@ -2,7 +2,7 @@
  * `<netsplit-space-time>`: the space-time diagram. The lab draws it, and this element handles input.
  *
  * Dragging and the wheel pan and zoom. Clicking an event seeks to it and highlights its causal past and future. Shift-click or
- * "Chain to…" shows the shortest chain to a second event. Left and Right move along a lane, or along messages with Shift. Up and
+ * "Before or after…" compares it with a second event. Left and Right move along a lane, or along messages with Shift. Up and
  * Down change lanes.
  */
 
@@ -119,7 +119,7 @@ class SpaceTime extends Part {
   #place = "";
 
   setUp() {
-    this.#subject = this.closest("netsplit-foreign") ? new Trace(this.app) : new Run(this.app);
+    this.#subject = this.closest("netsplit-foreign") ? new Trace(this.app, this) : new Run(this.app);
     this.#window = this.#windowOf("time");
     this.append(this.#bar.element, this.#find.element, this.#differences.element, this.#plot);
     this.#bar.draw();
@@ -322,7 +322,7 @@ class SpaceTime extends Part {
   }
 
   #choose(hit: Hit, second: boolean) {
-    if (hit.event !== null) return this.#choice.select(hit.event, second || this.#choice.chaining);
+    if (hit.event !== null) return this.#choice.select(hit.event, second);
     if (hit.kind === "lane" && hit.lane !== null) return this.#subject?.chooseLane(hit.lane);
     if (hit.place === null) return;
     if (hit.kind === "minimap") {

@@ -74,8 +74,7 @@ export class Run implements Subject {
   }
 
   tell(text: string) {
-    this.#app.caption.say(text);
-    return true;
+    if (text !== "") this.#app.caption.say(text);
   }
 
   timeOf(event: number) {

@@ -23,8 +23,8 @@ export type Subject = {
   /** `event` is the number of events before it. */
   choosePlace: (axis: "time" | "order", place: number, event: number) => void;
   hover: (lane: number | null) => void;
-  /** Returns false if there is no caption to show the text in. */
-  tell: (text: string) => boolean;
+  /** Shows a sentence below the diagram. An empty text withdraws it. */
+  tell: (text: string) => void;
   timeOf: (event: number) => number | undefined;
   /** The candidates for comparison. */
   others: () => { id: number; name: string }[];

@@ -12,9 +12,11 @@ import { FIRST } from "./window.ts";
 
 export class Trace implements Subject {
   #app;
+  #element;
   #made: { of: unknown[]; diagram: TraceDiagram } | null = null;
 
-  constructor(app: App) {
+  constructor(app: App, element: Element) {
+    this.#element = element;
     this.#app = app;
   }
 
@@ -97,8 +99,8 @@ export class Trace implements Subject {
 
   hover() {}
 
-  tell() {
-    return false;
+  tell(text: string) {
+    this.#element.dispatchEvent(new CustomEvent("told", { bubbles: true, detail: text }));
   }
 
   timeOf() {

@@ -10,7 +10,9 @@ import { language, t } from "../ui/language.ts";
 import { count, refusal } from "../ui/words.ts";
 import { showTraces } from "./trace.ts";
 
-type Patterns = { parser: string; delimiter: string };
+type Patterns = { parser?: string; delimiter?: string };
+/** One log, or the logs of one execution. */
+type Logs = Blob | File[];
 
 /** Chunk size in bytes. */
 const PIECE = 1 << 20;
@@ -28,7 +30,7 @@ const presets: () => [string, string][] = () => [
 ];
 
 /** @param patterns if the file does not begin with them */
-export async function openTrace(app: App, file: Blob, name: string, patterns: Patterns | null = null) {
+export async function openTrace(app: App, file: Logs, name: string, patterns: Patterns | null = null) {
   const stop = new AbortController();
   const bar = h("progress", { max: 1000, value: 0, "aria-label": t("Reading {file}", { file: name }) });
   const said = h("p", { role: "status" }, t("Reading {file}", { file: name }));
@@ -50,10 +52,9 @@ export async function openTrace(app: App, file: Blob, name: string, patterns: Pa
     return;
   }
   const about = trace.about(language());
-  if (about.executions.length > 0)
-    return addTrace(app, { n: (opened += 1), file: trace, source: file, name, execution: 0, event: null });
+  if (about.executions.length > 0) return addTrace(app, { n: (opened += 1), file: trace, name, execution: 0, event: null });
   trace.free();
-  if (!(await isBinary(file))) return refuse(app, file, name, about.findings, patterns);
+  if (!(await isBinary(new Blob([file].flat())))) return refuse(app, file, name, about.findings, patterns);
   const why = t("{file} is not a text file. The lab opens saved runs (JSON) and text logs.", { file: name });
   openDialog(t("This file cannot be opened"), () => [h("p", null, why)]);
 }
@@ -92,21 +93,26 @@ let opened = 0;
 /** Returns the trace, or an error message. */
 async function read(
   app: App,
-  file: Blob,
+  logs: Logs,
   patterns: Patterns | null,
   signal: AbortSignal,
   tell: (trace: TraceFile) => void,
 ): Promise<TraceFile | string> {
-  if (file.size > SIZE_MAX) return t("The file is too large. The limit is 1 GB.");
+  const files = [logs].flat();
+  const size = files.reduce((sum, file) => sum + file.size, 0);
+  if (size > SIZE_MAX) return t("The file is too large. The limit is 1 GB.");
   if (!app.wasm.core) throw new Stopped("no lab is loaded");
-  const begun = app.wasm.core.beginTrace({ size: file.size, ...patterns });
+  const begun = app.wasm.core.beginTrace({ size, ...patterns });
   if (!begun.ok) return refusal(begun.error);
   const trace = begun.value;
   const timer = setInterval(() => tell(trace), PROGRESS_MS);
   try {
-    for (let at = 0; at < file.size && !signal.aborted; at += PIECE) {
-      const pushed = trace.push(new Uint8Array(await file.slice(at, at + PIECE).arrayBuffer()));
-      if (!pushed.ok) return refusal(pushed.error);
+    for (const file of files) {
+      if (file instanceof File) trace.nextFile(file.name);
+      for (let at = 0; at < file.size && !signal.aborted; at += PIECE) {
+        const pushed = trace.push(new Uint8Array(await file.slice(at, at + PIECE).arrayBuffer()));
+        if (!pushed.ok) return refusal(pushed.error);
+      }
     }
     const done = await trace.read({ signal });
     if (done.ok) return trace;
@@ -121,7 +127,7 @@ async function read(
   }
 }
 
-function refuse(app: App, file: Blob, name: string, found: FindingRow[], patterns: Patterns | null) {
+function refuse(app: App, file: Logs, name: string, found: FindingRow[], patterns: Patterns | null) {
   const again = (close: () => void) => () => {
     close();
     openPatterns(app, { file, name }, patterns);
@@ -146,6 +152,7 @@ export function findings(found: FindingRow[]) {
         h(
           "p",
           null,
+          each.file ? [h("bdi", null, each.file), ": "] : null,
           each.line > 0 &&
             h("strong", null, t("Line {line}, column {column}:", { line: count(each.line), column: Math.max(1, each.column) })),
           each.line > 0 && " ",
@@ -159,11 +166,12 @@ export function findings(found: FindingRow[]) {
 }
 
 /** Asks for the patterns, and for the log text if there is no file. Validates patterns as the user types. */
-export function openPatterns(app: App, source: { file: Blob; name: string } | null, patterns: Patterns | null = null) {
+export function openPatterns(app: App, source: { file: Logs; name: string } | null, patterns: Patterns | null = null) {
   const all = presets();
   const log = h("textarea", { rows: 8, spellcheck: "false", required: true });
   const parser = h("input", {
-    value: patterns?.parser ?? all[0]?.[1] ?? "",
+    value: patterns?.parser ?? (source ? (all[0]?.[1] ?? "") : ""),
+    placeholder: t("Detect the format"),
     spellcheck: "false",
     autocapitalize: "off",
     autocomplete: "off",
@@ -198,7 +206,10 @@ export function openPatterns(app: App, source: { file: Blob; name: string } | nu
           event.preventDefault();
           close();
           const { file, name } = source ?? { file: new Blob([log.value]), name: t("Pasted trace") };
-          void openTrace(app, file, name, { parser: parser.value, delimiter: delimiter.value });
+          void openTrace(app, file, name, {
+            ...(parser.value && { parser: parser.value }),
+            ...(delimiter.value && { delimiter: delimiter.value }),
+          });
         },
       },
       !source && h("label", { class: "field" }, t("Log"), log),
@@ -220,7 +231,7 @@ export function openPatterns(app: App, source: { file: Blob; name: string } | nu
 }
 
 function tellPattern(app: App, which: "parser" | "delimiter", input: HTMLInputElement, said: HTMLElement) {
-  const found = app.wasm.core?.checkPattern(which, input.value) ?? [];
+  const found = input.value === "" ? [] : (app.wasm.core?.checkPattern(which, input.value) ?? []);
   input.setAttribute("aria-invalid", String(found.length > 0));
   redraw(said, found, () =>
     found.map((each) =>

@@ -12,7 +12,8 @@ import { h, redraw, setText } from "../ui/dom.ts";
 import { language, t } from "../ui/language.ts";
 import { Part, TabPart } from "../ui/part.ts";
 import { button, fieldList, fragment, table } from "../ui/templates.ts";
-import { count, time } from "../ui/words.ts";
+import { count, exactTime } from "../ui/words.ts";
+import { checks } from "./checks.ts";
 import { executionName, others, selectEvent, selectedOf } from "./names.ts";
 import { findings, showTrace } from "./open.ts";
 import "../diagram/diagram.ts";
@@ -48,10 +49,12 @@ class Foreign extends Part {
   #head = h("div", { class: "foreign-head" });
   #diagram = h("div", { class: "foreign-diagram" });
   #differences = h("section", { class: "foreign-differences", hidden: true });
+  #order = h("p", { class: "foreign-order", hidden: true });
   #about = h("div", { class: "foreign-about" });
   #body = h(
     "div",
     { class: "foreign-body", tabindex: 0, role: "region", "aria-label": t("Trace") },
+    this.#order,
     this.#differences,
     this.#about,
   );
@@ -64,6 +67,12 @@ class Foreign extends Part {
     this.addEventListener("compared", () => {
       this.#listed = LISTED;
       this.#drawDifferences();
+    });
+    this.addEventListener("told", (event) => {
+      const text = (event as CustomEvent<string>).detail;
+      setText(this.#order, text);
+      this.#order.hidden = text === "";
+      if (text !== "") this.#body.scrollTop = 0;
     });
     this.on(["open", "look", "panel"], () => this.#draw());
     this.#draw();
@@ -108,6 +117,7 @@ class Foreign extends Part {
     ]);
     const hosts = execution.hosts.filter(([, events]) => events > 0);
     redraw(this.#about, [trace.n, trace.execution, about, language()], () => [
+      checks(this.app, trace),
       h("p", null, t("Another program recorded this trace, so you cannot play or change it.")),
       h(
         "p",
@@ -296,9 +306,15 @@ class ForeignEvents extends TabPart {
       h(
         "button",
         { type: "button", key: String(row.n), onclick: () => selectEvent(this.app, row.n) },
-        h("span", { class: "muted" }, row.at_us === null ? `${row.host} ${row.host_n}` : `${time(row.at_us)} ${row.host}`),
+        h(
+          "span",
+          { class: "muted" },
+          row.since_us !== null && `${exactTime(row.since_us)} `,
+          h("bdi", null, row.host),
+          row.since_us === null && ` ${row.host_n}`,
+        ),
         " ",
-        row.text,
+        h("bdi", null, row.text),
       ),
     );
   }
@@ -345,8 +361,9 @@ class ForeignInspect extends TabPart {
         : []),
       [t("Host"), row.host],
       [t("Event"), t("{n} on this host", { n: row.host_n })],
-      ...(row.line > 0 ? [[t("Line"), count(row.line)]] : []),
-      ...(row.at_us === null ? [] : [[t("Time"), time(row.at_us)]]),
+      ...(row.line > 0 ? [[t("Line"), row.file ? `${row.file}:${row.line}` : count(row.line)]] : []),
+      ...(row.since_us === null ? [] : [[t("Time"), exactTime(row.since_us)]]),
+      ...(row.at_us === null || row.at_us === row.since_us ? [] : [[t("Logged time"), exactTime(row.at_us)]]),
       ...row.fields,
     ];
     const others = [...(row.before === null ? [] : [row.before]), ...row.parents].flatMap((n) =>
@@ -355,7 +372,7 @@ class ForeignInspect extends TabPart {
     const clock = row.clock.map(([host, n]) => [host, count(n)]);
     const item = ({ n, host, host_n, text }: TraceEventRow) => html`
       <li><button type="button" data-key="to ${n}"
-        @click=${() => selectEvent(this.app, n)}><span class="muted">${host} ${host_n}</span> ${text}</button></li>`;
+        @click=${() => selectEvent(this.app, n)}><span class="muted"><bdi>${host}</bdi> ${host_n}</span> <bdi>${text}</bdi></button></li>`;
     return html`
       <h3>${row.text || t("Event with no text")}</h3>
       ${fieldList(fields)}
@@ -365,6 +382,19 @@ class ForeignInspect extends TabPart {
   }
 }
 customElements.define("netsplit-foreign-inspect", ForeignInspect);
+
+class ForeignProperties extends TabPart {
+  setUp() {
+    this.keep(["look"], () => {
+      const { trace } = this.app.runs;
+      if (!trace) return;
+      redraw(this, [trace.n, trace.execution, language()], () => [
+        checks(this.app, trace) ?? document.createElement("netsplit-foreign-none"),
+      ]);
+    });
+  }
+}
+customElements.define("netsplit-foreign-properties", ForeignProperties);
 
 class ForeignNone extends TabPart {
   setUp() {

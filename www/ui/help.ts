@@ -40,7 +40,7 @@ const keys: () => [string[], string][] = () => [
   [[t("Ctrl + arrows")], t("In the cluster or logs: pan the view")],
   [[t("Left"), t("Right"), t("Up"), t("Down")], t("In the space-time diagram: move along or between lanes")],
   [[t("Shift + Left"), t("Shift + Right")], t("In the space-time diagram: follow a message to its cause or effect")],
-  [[t("Enter"), t("Shift + Enter")], t("In the space-time diagram: select an event, show the causal chain to another")],
+  [[t("Enter"), t("Shift + Enter")], t("In the space-time diagram: select an event, ask whether it happened before another")],
   [[t("Home"), t("End")], t("In the space-time diagram: scroll back or forward")],
   [["+", "-", "0"], t("On the time bar or in the space-time diagram: zoom in, zoom out, show all")],
   [["/"], t("In the space-time diagram: find events")],

@@ -20,6 +20,12 @@ export function duration(us: number) {
   return `${figure(whole >= 100 ? whole : whole + tenths / 10, 0, 1)} ${name}`;
 }
 
+/** A time with all its digits, in the unit that suits it: `170 µs`, `1.25 ms`, `3.000004 s`. */
+export function exactTime(us: number) {
+  const [unit, name] = Math.abs(us) < 1e3 ? [1, "µs"] : Math.abs(us) < 1e6 ? [1e3, "ms"] : [1e6, "s"];
+  return `${figure(us / unit, 0, 6)} ${name}`;
+}
+
 const trimmed = (value: number) => figure(value, 0, value < 10 ? 2 : 1);
 
 /** A number with thousands separators. */

@@ -22,9 +22,10 @@ const PICTURE_WIDTH: f64 = 960.0;
 #[command(after_help = "Exit status: 0 passes, 1 violated, 2 unusable input, 3 unknown.")]
 pub(super) struct Arguments {
     /// Linearizability of a register, cas-register, kv, counter, queue, set or lock; or, with the data type inferred:
-    /// linearizable, sequential, causal, read-your-writes, monotonic-reads, monotonic-writes, writes-follow-reads
+    /// linearizable, sequential, causal, read-your-writes, monotonic-reads, monotonic-writes, writes-follow-reads; or raft, for the
+    /// debug log of a Raft implementation
     #[arg(long, short, value_name = "NAME", default_value = "linearizable", value_parser = question)]
-    model: Question,
+    model: Model,
     /// Content of every key at the start, such as 0, '[1 2]' or held (default: nil, zero, empty or free)
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
     initial: Option<String>,
@@ -48,6 +49,14 @@ pub(super) struct Arguments {
     /// History as Jepsen's EDN, Jepsen's log or JSON Lines, or - for standard input
     #[arg(required_unless_present = "svg")]
     file: Option<PathBuf>,
+    /// Further logs, with --model raft
+    more: Vec<PathBuf>,
+}
+
+#[derive(Clone, Copy)]
+enum Model {
+    History(Question),
+    Raft,
 }
 
 #[derive(serde::Serialize)]
@@ -61,9 +70,21 @@ struct Summary {
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
+    let Model::History(question) = arguments.model else {
+        if arguments.svg.is_some() || arguments.initial.is_some() || arguments.keyed || arguments.by_time {
+            return Err(
+                Diagnostic::at("--model", "raft takes only --json and --lang", "draw the log with convert --to svg").into()
+            );
+        }
+        let files: Vec<PathBuf> = arguments.file.iter().chain(&arguments.more).cloned().collect();
+        return super::check_raft::run(&files, arguments.json, arguments.lang.lang, out);
+    };
+    if let Some(file) = arguments.more.first() {
+        return Err(Diagnostic::at(input::name(file), "a history is one file", "check each history separately").into());
+    }
     arguments.check_outputs()?;
-    let Loaded { history, labels, data_type, mut notices } = arguments.read()?;
-    let (model, lang) = (arguments.model.model, arguments.lang.lang);
+    let Loaded { history, labels, data_type, mut notices } = arguments.read(question)?;
+    let (model, lang) = (question.model, arguments.lang.lang);
     let judgment = judge(&history, model, Budget { steps: arguments.budget });
     if arguments.initial.is_none() && reads_unwritten_zero(&history, &judgment) {
         notices.push(Finding::notice("history-starts-empty", &[]));
@@ -117,8 +138,8 @@ impl Arguments {
         Err(Diagnostic::at("--svg", message, "give it a file of its own: --svg history.svg"))
     }
 
-    fn read(&self) -> Result<Loaded, Diagnostic> {
-        let Question { data_type, keyed, .. } = self.model;
+    fn read(&self, question: Question) -> Result<Loaded, Diagnostic> {
+        let Question { data_type, keyed, .. } = question;
         let keyed = keyed || self.keyed;
         let options = Options { data_type, keyed, initial: self.initial.clone(), by_time: self.by_time, ..Options::default() };
         let mut reader = Reader::new(options);
@@ -166,8 +187,11 @@ fn reads_unwritten_zero(history: &History, judgment: &Judgment) -> bool {
         && matches!(evidence.operations[..], [only] if history.operations[only as usize].call == Call::Read(Value(0)))
 }
 
-fn question(name: &str) -> Result<Question, String> {
-    Question::from_name(name).ok_or_else(|| format!("unknown model; {}", did_you_mean(name, Question::names())))
+fn question(name: &str) -> Result<Model, String> {
+    Question::from_name(name)
+        .map(Model::History)
+        .or((name == "raft").then_some(Model::Raft))
+        .ok_or_else(|| format!("unknown model; {}", did_you_mean(name, Question::names())))
 }
 
 fn steps(text: &str) -> Result<u64, &'static str> {

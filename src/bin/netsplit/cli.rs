@@ -4,6 +4,7 @@
 //! failed check and 3 for an undecided one.
 
 mod check;
+mod check_raft;
 mod completions;
 mod convert;
 mod diff;

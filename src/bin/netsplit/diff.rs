@@ -5,9 +5,11 @@ use super::traces::{Reading, named};
 use super::{Done, Failure, input, json_line};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
+use netsplit::drawing::words::exact_time;
 use netsplit::scenario::Diagnostic;
 use netsplit::scenario::foreign::Trace;
 use netsplit::scenario::foreign::compare::{Comparison, Side};
+use netsplit::view::findings::isolated;
 use netsplit::view::space_time::beside::picture;
 use netsplit::view::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
 use std::io::Write;
@@ -91,7 +93,10 @@ fn tell(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>, 
             let events = difference.events_of(traces, side);
             for event in events.iter().take(LISTED_MAX).filter_map(|event| traces[side as usize].events.get(*event as usize)) {
                 let message = one_line(traces[side as usize].message(event));
-                writeln!(out, "  {sign} {} {} {message}", one_line(traces[side as usize].host(event)), event.n)?;
+                let host = one_line(traces[side as usize].host(event));
+                let since_us = traces[side as usize].events[0].at_us.and_then(|start_us| event.at_us?.checked_sub(start_us));
+                let time = since_us.map_or_else(String::new, |us| format!(" ({})", exact_time(sentences.lang, us)));
+                writeln!(out, "  {sign} {} {} {}{time}", isolated(&host), event.n, isolated(&message))?;
             }
             if events.len() > LISTED_MAX {
                 writeln!(out, "  {sign} … {} more", events.len() - LISTED_MAX)?;

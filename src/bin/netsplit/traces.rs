@@ -70,6 +70,11 @@ impl Reading {
         Ok(imported)
     }
 
+    /// Detects the format.
+    pub(super) fn detecting(lang: Language) -> Reading {
+        Reading { from: None, parser: None, delimiter: None, lang }
+    }
+
     fn diagnostic(&self, file: &str, finding: &Finding) -> Diagnostic {
         let (message, hint) = findings::finding(self.lang.lang, finding);
         let line = if finding.excerpt.is_empty() { String::new() } else { format!("\n    {}", finding.excerpt) };

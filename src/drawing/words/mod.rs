@@ -28,6 +28,7 @@ use crate::systems::entry;
 use render::{Arg, capital, fill};
 
 pub use lang::{Lang, learn};
+pub use render::exact_time;
 pub use world::{action_sentence, action_title, cut_label, event_sentence};
 
 /// The names that a run's sentences need.

@@ -121,6 +121,19 @@ pub(crate) fn time(lang: Lang, at_us: u64) -> String {
     format!("{}{}{:03} s", at_us / 1_000_000, point(lang), at_us / 1_000 % 1_000)
 }
 
+/// A time with all its digits, in the unit that suits it: `170 µs`, `1.25 ms`, `3.000004 s`.
+pub fn exact_time(lang: Lang, us: u64) -> String {
+    let (unit, digits, name) = match us {
+        0..1_000 => (1, 0, "µs"),
+        1_000..1_000_000 => (1_000, 3, "ms"),
+        _ => (1_000_000, 6, "s"),
+    };
+    match format!("{:0digits$}", us % unit).trim_end_matches('0') {
+        "" => format!("{} {name}", us / unit),
+        fraction => format!("{}{}{fraction} {name}", us / unit, point(lang)),
+    }
+}
+
 /// The decimal separator.
 fn point(lang: Lang) -> &'static str {
     text(lang, "number.point").unwrap_or(".")

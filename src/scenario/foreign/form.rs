@@ -154,6 +154,6 @@ impl Reading {
 // Logs without clocks are read all at once, because a message is sent in one file and received in another.
 
 /// The reader for a text whose lines tell of messages but have no clocks.
-fn without_clocks(_text: &Text) -> Option<Box<dyn Form>> {
-    None
+fn without_clocks(text: &Text) -> Option<Box<dyn Form>> {
+    super::raft_log::recognizes(text).then(|| Box::new(super::raft_log::Reader::default()) as Box<dyn Form>)
 }

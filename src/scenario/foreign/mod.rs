@@ -27,6 +27,7 @@ mod jaeger;
 pub mod json;
 pub mod jsonl;
 pub mod pattern;
+pub(crate) mod raft_log;
 pub mod shiviz;
 mod stamp;
 pub mod text;

@@ -1,7 +1,8 @@
 //! Graphs of imported traces: events in any order, with any number of parents.
 
 use super::building::Building;
-use super::{CausalGraph, EVENTS_MAX, LANES_MAX, NONE};
+use super::{CausalGraph, EVENTS_MAX, LANES_MAX, LaneState, NONE};
+use std::collections::BTreeMap;
 
 /// Where an event of a graph came from: its number as it was given to [`Foreign::event`].
 pub type Origin = u32;
@@ -30,6 +31,7 @@ pub struct Foreign {
     seats: Vec<u32>,
     /// For each event, the partner to align it with; empty if there are no pairs.
     pub(super) beside: Vec<u32>,
+    pub(super) states: BTreeMap<Origin, LaneState>,
 }
 
 impl Foreign {
@@ -70,6 +72,11 @@ impl Foreign {
     /// Adds a parent to an existing event, for messages that are discovered later.
     pub fn parent(&mut self, event: Origin, parent: Origin) {
         self.parents.push((event, parent));
+    }
+
+    /// Sets the state of an event's lane from that event onward.
+    pub fn set_state(&mut self, event: Origin, state: LaneState) {
+        self.states.insert(event, state);
     }
 
     /// Aligns two existing events in one column if the causal order allows it. An event has at most one partner.

@@ -303,6 +303,9 @@ impl Building {
         let Built { graph, origins, numbers } = &mut self.built;
         numbers[event as usize] = graph.push(NewEvent { lane, at_us, kind: Kind::Foreign, label, level: Level::Protocol });
         origins.push(event);
+        if let Some(state) = self.given.states.get(&event) {
+            graph.set_state(*state);
+        }
         if !graph.timed {
             graph.rank.push(depth);
         }

@@ -272,6 +272,10 @@ impl Texts for BesideTexts<'_> {
         String::new()
     }
 
+    fn lacks_messages(&self) -> bool {
+        self.traces.into_iter().any(super::foreign::lacks_messages)
+    }
+
     fn labels(&self) -> Vec<String> {
         let lang = self.sentences.lang;
         let partial = self.traces.iter().any(|trace| trace.partial());

@@ -1,11 +1,13 @@
 //! The diagram of a trace of another program.
 
 use super::{Diagram, Look, Texts};
+use crate::base::Fill;
 use crate::drawing::scene::Scene;
 use crate::drawing::words;
 use crate::drawing::words::Lang;
-use crate::scenario::foreign::{Host, Trace};
-use crate::timeline::causal_graph::{Building, Built, CausalGraph, Foreign, LaneKind, NONE};
+use crate::scenario::foreign::{Event, Host, Trace, raft_log};
+use crate::timeline::causal_graph::{Building, Built, CausalGraph, Foreign, LaneKind, LaneState, NONE};
+use crate::view::findings::isolated;
 
 /// The graph of a trace: a lane for each host that has events. It is built in slices: see [`work`](TraceGraph::work).
 #[derive(Clone, Debug)]
@@ -57,9 +59,15 @@ impl TraceGraph {
         match &mut self.stage {
             Stage::Collecting { foreign, lanes, .. } => {
                 let from = foreign.len();
+                let start_us = trace.events.first().and_then(|first| first.at_us).unwrap_or(0);
+                let has_roles = raft_log::has_facts(trace);
                 for event in trace.events[from..].iter().take(budget.max(1) as usize) {
                     let lane = lanes.get(event.host as usize).copied().flatten().ok_or(NoGraph)?;
-                    foreign.event(lane, trace.parents(event), event.at_us.filter(|_| trace.timed), 0).ok_or(NoGraph)?;
+                    let at_us = event.at_us.filter(|_| trace.timed).map(|at_us| at_us.saturating_sub(start_us));
+                    let origin = foreign.event(lane, trace.parents(event), at_us, 0).ok_or(NoGraph)?;
+                    if has_roles && let Some(state) = state(trace, event) {
+                        foreign.set_state(origin, state);
+                    }
                 }
                 if foreign.len() == trace.events.len() {
                     self.stage = Stage::Building(Box::new(std::mem::take(&mut **foreign).build()));
@@ -112,6 +120,24 @@ impl TraceGraph {
     }
 }
 
+/// The band that begins at a line of a Raft log.
+fn state(trace: &Trace, event: &Event) -> Option<LaneState> {
+    let field = |name| raft_log::field(trace, event, name);
+    let follows = field(raft_log::VOTE).is_some_and(|vote| vote != trace.host(event));
+    let (role, fill) = match field(raft_log::ROLE).or(follows.then_some("follower"))? {
+        "leader" => ('L', Fill::Solid),
+        "candidate" => ('C', Fill::Half),
+        _ => ('F', Fill::Outline),
+    };
+    let epoch = field(raft_log::TERM).and_then(|term| term.parse().ok()).unwrap_or(0);
+    Some(LaneState { role, fill, epoch, ..LaneState::default() })
+}
+
+/// Whether a trace is partial, has inferred messages, or has none.
+pub(super) fn lacks_messages(trace: &Trace) -> bool {
+    trace.partial() || raft_log::has_facts(trace) || trace.events.iter().all(|event| trace.parents(event).is_empty())
+}
+
 /// What a trace calls its events.
 #[derive(Clone, Copy, Debug)]
 pub struct TraceTexts<'a> {
@@ -130,12 +156,18 @@ impl<'a> TraceTexts<'a> {
 impl Texts for TraceTexts<'_> {
     fn event(&self, event: u32) -> String {
         let event = self.graph.origin(event).and_then(|place| self.trace.events.get(place as usize));
-        event.map_or_else(String::new, |event| format!("{}: {}", self.trace.host(event), self.trace.message(event)))
+        event.map_or_else(String::new, |event| {
+            format!("{}: {}", isolated(self.trace.host(event)), isolated(self.trace.message(event)))
+        })
     }
 
     /// Messages have no names in such traces: they follow from the clocks.
     fn message(&self, _: u16) -> String {
         String::new()
+    }
+
+    fn lacks_messages(&self) -> bool {
+        lacks_messages(self.trace)
     }
 
     fn labels(&self) -> Vec<String> {

@@ -13,6 +13,7 @@ mod draw;
 pub mod foreign;
 mod hiding;
 pub mod live;
+mod order;
 mod pointing;
 mod roles;
 pub mod search;
@@ -129,6 +130,10 @@ pub trait Texts {
     fn event(&self, event: u32) -> String;
     /// The name of a message's kind.
     fn message(&self, label: u16) -> String;
+    /// Whether the graph may lack messages, so that events only seem concurrent.
+    fn lacks_messages(&self) -> bool {
+        false
+    }
     /// The mandatory chips of a run: a broken rule, or a mismatch with its link.
     fn chips(&self) -> Vec<Chip> {
         Vec::new()

@@ -6,7 +6,11 @@ use crate::drawing::geometry::Point;
 use crate::drawing::layout::STRIP;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
 use crate::drawing::words;
+use crate::timeline::causal_graph::LaneKind;
 use crate::view::cluster::draw_chips;
+
+/// Units above the second, in microseconds.
+const LONG_UNITS: [(f64, &str); 3] = [(86_400e6, "d"), (3_600e6, "h"), (60e6, "min")];
 
 impl Drawing<'_> {
     /// Masks anything that overflows the plot on either side.
@@ -28,7 +32,12 @@ impl Drawing<'_> {
         let axis = self.metrics.axis;
         let by_time = self.diagram.projection.by_time(self.graph);
         let span = self.metrics.to - self.metrics.from;
-        let step = round_step(span / ((self.metrics.right - self.metrics.left) / 110.0).max(2.0), 1.0);
+        // A run's ticks read like its time bar. An imported trace can have any scale.
+        let imported = by_time && self.graph.lanes().first().is_some_and(|lane| lane.kind == LaneKind::Process);
+        let least = span / ((self.metrics.right - self.metrics.left) / if imported { 85.0 } else { 110.0 }).max(2.0);
+        let long = LONG_UNITS.into_iter().find(|(unit, _)| imported && least >= unit / 2.0);
+        let unit = long.map_or(1.0, |(unit, _)| unit);
+        let step = round_step(least / unit, 1.0) * unit;
         // There is nothing before the beginning, nor after the last event or the cursor.
         let (first, last) = self.diagram.projection.span(self.graph);
         let last = now.map_or(last, |now| last.max(self.now_place(now))).min(self.metrics.to);
@@ -37,8 +46,13 @@ impl Drawing<'_> {
         while tick <= last && count < 40 {
             let x = self.metrics.x(tick);
             self.scene.push(Shape::line(Point::new(x, axis + 16.0), Point::new(x, axis + 20.0)).outlined(Role::Line, 1.0));
-            let text = if by_time { words::time(self.look.lang, tick as u64) } else { format!("{}", tick as u64) };
-            if x > self.metrics.left + 10.0 && x < self.metrics.right - 20.0 {
+            let text = match long {
+                _ if !by_time || (imported && tick < 1.0) => (tick as u64).to_string(),
+                Some((_, name)) => format!("{} {name}", (tick / unit).round() as u64),
+                None if imported || step < 1_000.0 => words::exact_time(self.look.lang, tick as u64),
+                None => words::time(self.look.lang, tick as u64),
+            };
+            if (x > self.metrics.left + 10.0 || (imported && tick < 1.0)) && x < self.metrics.right - 20.0 {
                 self.scene.push(Shape::text(Point::new(x, axis + 8.0), text, 12.0).filled(Role::Muted));
             }
             tick += step;

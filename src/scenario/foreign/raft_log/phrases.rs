@@ -1,0 +1,272 @@
+//! What the free text of a line states. An ambiguous phrase states nothing, because verdicts rest on these facts.
+
+use super::messages::{End, Rpc};
+use super::prefix::{SERVER, is_topic};
+use Token::{Break, Number, Peer, Word};
+
+/// Bytes of a line that are interpreted. Longer lines are dumps of whole logs.
+const READ_MAX: usize = 400;
+/// With one of these words, a line may describe something that did not happen, or happened in another Raft group.
+const DOUBT: &str = "not no never cannot can cant couldn didn doesn don isn wont unable fail fails failed false if whether \
+    would should will may might try tries trying want wants wait waiting ignore ignores ignored ignoring reject rejects rejected \
+    rejecting deny denies denied denying refuse refuses refused refusing already stale outdated skip skipping but pre prevote \
+    prevotes need needs before until ? g gid group";
+const BECOME: &str = "become becomes became becoming convert converts converted converting turn turns turned turning change \
+    changes changed changing switch switches switched switching transition transitions transitioned transitioning elected";
+/// Words before a verb that leave the logging server as its subject.
+const OWN: &str = "i and so then now has have is was am been state role candidate follower leader timeout majority successfully";
+const RECEIVE: &str = "<- got get gets receive receives received receiving recv handle handles handling";
+const SEND: &str = "-> send sends sending sent broadcast broadcasts broadcasting ask asks asking requesting requests";
+const GRANT: &str = "grant grants granted granting";
+const TERM: &str = "t term currentterm curterm newterm";
+
+#[derive(Clone, Copy, PartialEq)]
+enum Token<'a> {
+    Word(&'a str),
+    Number(u64),
+    Peer(u64),
+    Break,
+}
+
+impl Token<'_> {
+    fn is(self, words: &str) -> bool {
+        matches!(self, Word(word) if words.contains(word) && words.split_ascii_whitespace().any(|each| each == word))
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Facts {
+    /// Names and values of the event's fields.
+    pub(super) fields: Vec<(&'static str, String)>,
+    pub(super) received: Option<End>,
+    pub(super) sent: Option<End>,
+}
+
+impl Facts {
+    pub(super) fn read(server: u64, topic: &str, text: &str) -> Facts {
+        let end = (0..=text.len().min(READ_MAX)).rfind(|at| *at == text.len() || text.as_bytes()[*at] == b' ');
+        let lower = text[..end.unwrap_or(0)].to_ascii_lowercase();
+        // A printed ApplyMsg ends with its unused snapshot fields.
+        let mut phrase = Phrase(tokens(lower.split("snapshotvalid:false").next().unwrap_or_default()));
+        if topic.is_empty() && text.split(' ').next().is_some_and(|first| is_topic(first.trim_matches(['[', ']', ':']))) {
+            phrase.0.insert(phrase.0.len().min(1), Break);
+        }
+        let (term, sure) = (phrase.number(TERM), !phrase.has(DOUBT));
+        let role = phrase.role(server).filter(|role| sure || *role != "leader");
+        let vote = phrase.vote(server).filter(|_| sure);
+        let (received, sent) = phrase.ends(server, term, vote, role);
+        let mut fields = Vec::from_iter(role.map(|role| (super::ROLE, role.to_owned())));
+        fields.extend(vote.map(|peer| (super::VOTE, format!("S{peer}"))));
+        let mut numbers = vec![(super::TERM, term)];
+        if role == Some("leader") {
+            numbers.push((super::LAST_INDEX, phrase.number("lli lastlogindex lastindex")));
+        }
+        if sure && sent.is_none() && received.is_none() && !phrase.has("snapshot") {
+            let index = phrase.number("index idx commandindex cmdindex cmdidx cmdind entry log");
+            let commits =
+                phrase.has("committed") || (topic.eq_ignore_ascii_case("cmit") && phrase.has("commit commits committing"));
+            let commit = phrase.number("commitindex commitidx cmtidx ci commit committed");
+            numbers.push((super::COMMIT, commit.or(index.filter(|_| commits))));
+            let applies = commits || phrase.has("apply applies applied applying");
+            if index.is_some() && applies != phrase.has("append appends appended appending") {
+                numbers.push((if applies { super::APPLIED } else { super::APPENDED }, index));
+                let range = phrase.0.windows(3).any(|three| matches!(three, [Number(_), Word("->" | "to"), Number(_)]));
+                fields.extend(command(text, &lower).filter(|_| !range).map(|command| (super::COMMAND, command.to_owned())));
+            }
+        }
+        fields.extend(numbers.into_iter().filter_map(|(name, number)| Some((name, number?.to_string()))));
+        Facts { fields, received, sent }
+    }
+}
+
+fn tokens(mut text: &str) -> Vec<Token<'_>> {
+    let mut tokens = Vec::new();
+    let mut negative = false;
+    while let Some(first) = text.chars().next() {
+        let run = |within: fn(char) -> bool| text.find(|letter| !within(letter)).unwrap_or(text.len());
+        let mut length = first.len_utf8();
+        if first.is_ascii_digit() {
+            length = run(|letter| letter.is_ascii_digit());
+            match (text[..length].parse().ok().filter(|_| !negative), tokens.last_mut()) {
+                (None, _) => tokens.push(Word("-")),
+                (Some(n), Some(last)) if SERVER.iter().any(|name| *last == Word(name)) => *last = Peer(n),
+                (Some(n), _) => tokens.push(Number(n)),
+            }
+        } else if first.is_alphabetic() {
+            length = run(char::is_alphabetic);
+            tokens.push(Word(&text[..length]));
+        } else if text.starts_with("->") || text.starts_with("=>") || first == '→' {
+            tokens.push(Word("->"));
+        } else if text.starts_with("<-") || first == '←' {
+            tokens.push(Word("<-"));
+        } else if first == '?' {
+            tokens.push(Word("?"));
+        } else if ",;!".contains(first) || text.starts_with(". ") {
+            tokens.push(Break);
+        }
+        negative = (negative && first == '-') || (!first.is_alphabetic() && first != '<' && text[length..].starts_with('-'));
+        text = &text[length..];
+    }
+    tokens
+}
+
+/// The value after `cmd` or `command`: one word, or a group in quotes or brackets.
+fn command<'a>(text: &'a str, lower: &str) -> Option<&'a str> {
+    let mut keys = ["cmd", "command"].into_iter().flat_map(|key| lower.match_indices(key));
+    keys.find_map(|(at, key)| {
+        let after = &text[at + key.len()..];
+        if after.starts_with(char::is_alphabetic) || lower[..at].ends_with(char::is_alphabetic) {
+            return None;
+        }
+        let value = after.strip_prefix('-').unwrap_or(after).trim_start_matches([' ', ':', '=']);
+        let value = match value.chars().next()? {
+            quote @ ('"' | '\'') => value[1..].split_once(quote)?.0,
+            '{' => &value[..=value.find('}')?],
+            '[' | '(' => value[1..].split_once([']', ')'])?.0,
+            _ => value.split([' ', '\t', ',', ';', ')', ']', '}']).next()?.trim_end_matches(['.', '!']),
+        };
+        let word = value.len() > 1 && value.chars().all(char::is_alphabetic);
+        let prose = word && !after.starts_with([':', '=']) && !after.contains(['"', '\'']);
+        let other_key = ["ind", "idx", "term", "_"].iter().any(|key| value.to_ascii_lowercase().starts_with(key));
+        // Addresses differ between servers even if the commands are equal.
+        (!prose && !other_key && !value.is_empty() && !value.contains("0x")).then_some(value)
+    })
+}
+
+/// The value that all items agree on.
+fn only(mut values: impl Iterator<Item = u64>) -> Option<u64> {
+    values.next().filter(|first| values.all(|value| value == *first))
+}
+
+struct Phrase<'a>(Vec<Token<'a>>);
+
+impl Phrase<'_> {
+    fn has(&self, words: &str) -> bool {
+        self.0.iter().any(|token| token.is(words))
+    }
+
+    fn positions(&self, words: &str) -> impl Iterator<Item = usize> {
+        (0..self.0.len()).filter(move |at| self.0[*at].is(words))
+    }
+
+    /// The number after one of the keys. Of `1 -> 2` and `from 1 to 2`, the new value.
+    fn number(&self, keys: &str) -> Option<u64> {
+        let others = if keys == TERM { "last prev previous old log conflict" } else { "last prev previous old next match" };
+        let own = self.positions(keys).filter(|at| *at == 0 || !self.0[at - 1].is(others));
+        only(own.filter_map(|at| {
+            let fillers =
+                self.0[at + 1..].iter().take_while(|token| token.is("is from up to -> entries advanced updated set")).count();
+            match self.0[at + 1 + fillers..] {
+                [Number(_), Word("-"), ..] => None,
+                [Number(_), Word("->" | "to"), key, Number(n), ..] if key.is(keys) => Some(n),
+                [Number(_), Word("->" | "to"), Number(n), ..] | [Number(n), ..] => Some(n),
+                _ => None,
+            }
+        }))
+    }
+
+    /// Whether the logging server is the subject of the verb at this position.
+    fn is_own(&self, server: u64, verb: usize) -> bool {
+        let other = |at: usize| matches!(self.0[at], Peer(peer) if peer != server) && (at == 0 || !self.0[at - 1].is("from <-"));
+        let fillers = self.0[..verb].iter().rev().take_while(|token| token.is(OWN)).count();
+        let (before, fillers) = self.0[..verb].split_at(verb - fillers);
+        let begins = match before {
+            [] | [.., Break] => true,
+            [.., key, Number(_)] if key.is(TERM) => true,
+            [.., Peer(peer)] if *peer == server => true,
+            _ => fillers.iter().any(|token| token.is("and so then timeout majority")),
+        };
+        begins && !(0..verb).any(other)
+    }
+
+    /// The role that the server takes.
+    fn role(&self, server: u64) -> Option<&'static str> {
+        let takes = |at: usize| {
+            let fillers = "a the new to as into now from state role back candidate follower leader";
+            let verb = self.0[..at].iter().rposition(|token| !token.is(fillers));
+            let next = self.0.get(at + 1).copied().unwrap_or(Break);
+            let ends = next == Break || next.is(TERM) || next.is("in at for of on with now and because after state");
+            let names_peer = self.0.iter().any(|token| matches!(token, Peer(peer) if *peer != server));
+            // "Switches to the new leader" and "is leader" may speak of the peer.
+            let of_peer = names_peer && self.0[at] == Word("leader") && !self.has("vote votes majority");
+            let weak = |verb: usize| self.0[verb].is("-> is am") && !names_peer && !self.has("reply send sending");
+            ends && !of_peer
+                && !self.0[..at].ends_with(&[Word("from")])
+                && verb.is_some_and(|verb| (self.0[verb].is(BECOME) || weak(verb)) && self.is_own(server, verb))
+        };
+        let does = |verbs: &str, object: &str| {
+            let acts =
+                |at: usize| self.0[at + 1..].iter().find(|token| !token.is("a an the new")).is_some_and(|next| next.is(object));
+            self.positions(verbs).any(|at| acts(at) && self.is_own(server, at))
+        };
+        let named = ["follower", "candidate", "leader"].into_iter().find(|role| self.positions(role).any(takes));
+        let announces = matches!(self.0[..], [Word("leader"), Word("for" | "of"), key, Number(_)] if key.is(TERM));
+        let catches_up = self.has("term") && self.has("higher") && self.has("updating") && !self.has(DOUBT);
+        named
+            .or(announces.then_some("leader"))
+            .or(catches_up.then_some("follower"))
+            .or_else(|| does("won wins win", "election").then_some("leader"))
+            .or_else(|| (does("start starts started starting begins", "election") && !self.has("timer")).then_some("candidate"))
+            .or_else(|| (does("step steps stepped stepping", "down") || does("started restarted", "at")).then_some("follower"))
+    }
+
+    /// The server that gets this server's vote.
+    fn vote(&self, server: u64) -> Option<u64> {
+        let verbs = self.positions(GRANT).chain(self.positions("vote votes voted voting"));
+        only(verbs.filter(|at| self.is_own(server, *at)).filter_map(|at| {
+            let fillers = self.0[at + 1..].iter().take_while(|token| token.is("a its my vote granted")).count();
+            // "Vote to S1" alone may be a request.
+            let grants = self.has(GRANT) || self.0[at] != Word("vote");
+            match self.0[at + 1 + fillers..] {
+                [Word("to"), ..] if !grants => None,
+                [Word("for" | "to"), Peer(peer) | Number(peer), ..] | [Word("for" | "to"), Word("candidate"), Peer(peer), ..] => {
+                    Some(peer)
+                }
+                [Word("for"), Word("self" | "itself" | "myself"), ..] => Some(server),
+                _ => None,
+            }
+        }))
+    }
+
+    /// The message that the line receives, and the one that it sends.
+    fn ends(&self, server: u64, term: Option<u64>, vote: Option<u64>, role: Option<&str>) -> (Option<End>, Option<End>) {
+        let peers = (0..self.0.len()).filter_map(|at| match self.0[..=at] {
+            [.., Peer(peer)] | [.., Word(_), Word("to" | "from"), Number(peer)] | [Word("->" | "<-"), Number(peer)] => Some(peer),
+            _ => None,
+        });
+        let peer = only(peers.filter(|peer| *peer != server));
+        let names = [
+            (Rpc::Vote, "vote votes requestvote requestvotes requestvotereply rv"),
+            (Rpc::Snapshot, "snapshot installsnapshot"),
+            (Rpc::Append, "append appendentries appendentry appendentriesreply appent ae heartbeat heartbeats hb entries pli"),
+        ];
+        let rpc = names.into_iter().find(|(_, words)| self.has(words)).map(|(rpc, _)| rpc);
+        // In "S2 asks for a vote", the peer is the sender. Candidates are also written as C2.
+        if let [Peer(from), verb, ..] | [Word("c"), Number(from), verb, ..] = self.0[..]
+            && from != server
+            && verb.is(SEND)
+            && vote.is_none()
+        {
+            return (Some(End { peer: Some(from), rpc, reply: self.has("reply"), term }), None);
+        }
+        let receives = self.has(RECEIVE);
+        let refuses = self.has("reject rejects rejected rejecting deny denies denied denying refuse refuses refused");
+        let answers = self.has("reply replies replying response ack ok success requestvotereply appendentriesreply");
+        let asks = self.has("request requests requesting requestvote requestvotes rv ask asks asking");
+        let reply = answers || refuses || (rpc == Some(Rpc::Vote) && !asks);
+        let end = End { peer, rpc, reply, term };
+        let ballot = |peer, reply| Some(End { peer, rpc: Some(Rpc::Vote), reply, term });
+        match vote
+            .filter(|vote| *vote != server)
+            .or(peer.filter(|_| refuses && rpc == Some(Rpc::Vote) && !receives && !self.has("by")))
+        {
+            Some(peer) => (ballot(Some(peer), false), ballot(Some(peer), true)),
+            None if role == Some("candidate") => (None, ballot(None, false)),
+            None if self.has("no not didn without lost dropped") || (peer.is_none() && rpc.is_none()) => (None, None),
+            None if receives => (Some(end), None),
+            None if rpc.is_none() && !self.0.iter().any(|token| matches!(token, Peer(_))) => (None, None),
+            None if self.has(SEND) || ((asks || answers) && !self.has("from")) => (None, Some(end)),
+            None => ((rpc.is_some() && self.has("from")).then_some(end), None),
+        }
+    }
+}

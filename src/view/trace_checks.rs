@@ -1,0 +1,48 @@
+//! The verdicts on a Raft log, as rows for the page and the command line.
+
+use super::findings::of_trace;
+use super::trace_report::TraceEventRow;
+use crate::drawing::words::Lang;
+use crate::scenario::foreign::Trace;
+use crate::scenario::foreign::raft_log::check::{Outcome, Verdict, check};
+use crate::scenario::foreign::raft_log::has_facts;
+use serde::Serialize;
+
+/// What the lines of a log show about one property.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct TraceCheckRow {
+    /// For programs: `election-safety`.
+    pub property: &'static str,
+    /// `passes`, `violated` or `unknown`.
+    pub status: &'static str,
+    /// The property and its status in words.
+    pub title: String,
+    /// The reason for the status.
+    pub text: String,
+    /// The events that violate the property or leave it in doubt.
+    pub evidence: Vec<TraceEventRow>,
+}
+
+/// The verdicts, most serious first. Empty unless the trace has the fields of a Raft log.
+pub fn checks(lang: Lang, trace: &Trace) -> Vec<TraceCheckRow> {
+    if !has_facts(trace) {
+        return Vec::new();
+    }
+    let mut verdicts = check(trace);
+    verdicts.sort_by_key(|(_, verdict)| std::cmp::Reverse(verdict.outcome));
+    let row = |(property, verdict): (&'static str, Verdict)| {
+        let say = |key: &str| of_trace(lang, &format!("log-check.{key}"), &[("n", &verdict.lines.to_string())]);
+        let own = |part: &str| say(&format!("{property}.{part}"));
+        let (status, text) = match verdict.outcome {
+            Outcome::Untold | Outcome::Incomplete => ("unknown", own("needs")),
+            Outcome::Passes => ("passes", say("passes")),
+            Outcome::Suspect => ("unknown", format!("{} {}", own("conflict"), say("suspect"))),
+            Outcome::Violated => ("violated", own("conflict")),
+        };
+        let title = format!("{}: {}", say(property), of_trace(lang, &format!("trace.check-{status}"), &[]));
+        let evidence = verdict.evidence.iter().filter_map(|n| TraceEventRow::new(trace, *n)).collect();
+        TraceCheckRow { property, status, title, text, evidence }
+    };
+    verdicts.into_iter().map(row).collect()
+}

@@ -1,0 +1,116 @@
+//! Raft homework: what its lines state, and what they do and do not prove.
+
+use netsplit::drawing::words::Lang;
+use netsplit::scenario::foreign::{Importer, Options, Trace};
+use netsplit::view::trace_checks::checks;
+
+const EXAMPLE: &str = include_str!("../../examples/traces/raft-homework.log");
+
+fn open(files: &[&str]) -> Vec<Trace> {
+    let mut importer = Importer::new(Options { format: None, parser: None, delimiter: None });
+    for (n, file) in files.iter().enumerate() {
+        importer.next_file(&n.to_string());
+        importer.push(file.as_bytes());
+    }
+    importer.close();
+    while !importer.work(&mut || true).done {}
+    importer.into_imported().traces
+}
+
+/// The verdicts that have evidence, with its lines.
+fn conflicts(log: &str) -> String {
+    let rows = open(&[log]).into_iter().flat_map(|trace| checks(Lang::En, &trace)).filter(|row| !row.evidence.is_empty());
+    let told = rows
+        .map(|row| format!("{} {} {:?}", row.property, row.status, Vec::from_iter(row.evidence.iter().map(|event| event.line))));
+    Vec::from_iter(told).join("; ")
+}
+
+fn arrows(trace: &Trace) -> Vec<(u32, u32)> {
+    trace.events.iter().flat_map(|to| trace.parents(to).iter().map(|from| (trace.events[*from as usize].line, to.line))).collect()
+}
+
+#[test]
+fn the_example_has_its_messages_and_two_leaders() {
+    assert_eq!(arrows(&open(&[EXAMPLE])[0]), [(3, 5), (5, 6), (9, 10), (11, 12), (16, 17), (17, 18), (20, 21)]);
+    assert_eq!(conflicts(EXAMPLE), "election-safety violated [7, 19]; one-vote violated [5, 17]");
+}
+
+#[test]
+fn files_of_servers_are_merged_and_files_of_runs_are_not() {
+    let of = |host| Vec::from_iter(EXAMPLE.lines().filter(|line| line.get(12..14) == Some(host))).join("\n");
+    assert_eq!(arrows(&open(&[&of("S2"), &of("S1"), &of("S0")])[0]).len(), 7);
+    assert_eq!(open(&["000100 TIMR S0 idle", "000200 TIMR S0 idle"]).len(), 2);
+}
+
+#[test]
+fn an_unlogged_reply_leaves_where_its_request_arrived() {
+    let log = "000100 LOG1 S0 sends heartbeat to S1\n000110 LOG2 S1 got a heartbeat\n000120 LOG1 S0 <- S1 ok";
+    assert_eq!(arrows(&open(&[log])[0]), [(1, 2), (2, 3)]);
+}
+
+#[test]
+fn common_prefixes_name_the_server() {
+    for prefix in [
+        "000120 LEAD S1",
+        "\u{1b}[31m000120 lead s1\u{1b}[0m",
+        "2026/03/01 12:00:00 000120 LEAD S1",
+        "2026/03/01 12:00:00.000120 raft.go:88: [Server 1]",
+        "12:00:00.120 [INFO] node-1:",
+        "[12ms] [1]",
+        "0.012\tS1",
+    ] {
+        let traces = open(&[&format!("{prefix} becomes leader in term 2\r\n")]);
+        let read = traces.first().map(|trace| (trace.host(&trace.events[0]), trace.message(&trace.events[0])));
+        assert_eq!(read, Some(("S1", "becomes leader in term 2")), "{prefix}");
+    }
+}
+
+#[test]
+fn only_a_servers_own_victory_makes_it_leader() {
+    let with = |text| conflicts(&format!("000100 LEAD S0 became leader at T2\n000200 LEAD S1 {text}"));
+    for text in ["has a majority for T2 (2), converting to Leader", "T2 Candidate -> Leader", "won the election of term=2"] {
+        assert_eq!(with(text), "election-safety violated [1, 2]", "{text}");
+    }
+    for text in [
+        "cannot become leader in T2",
+        "sees S0 become leader in T2",
+        "T2 elected leader: S0",
+        "T2 changes from leader to follower",
+        "is leader: false, T2",
+        "won the pre-vote election T2",
+        "T2 leader changed",
+        "T2 turns to the new leader, S0",
+        "became leader T3, last log term 2",
+    ] {
+        assert_eq!(with(text), "", "{text}");
+    }
+}
+
+#[test]
+fn only_a_granted_vote_counts() {
+    let with = |text| conflicts(&format!("000100 VOTE S1 votes for S0 at T2\n000200 VOTE S1 {text}"));
+    assert_eq!(with("grants its vote to S2, term 2"), "one-vote violated [1, 2]");
+    for text in ["denies vote for S2 T2", "sends request vote to S2 T2", "grants pre-vote to S2 T2", "voted for -1 T2"] {
+        assert_eq!(with(text), "", "{text}");
+    }
+}
+
+#[test]
+fn entries_are_compared() {
+    let both = |a, b| conflicts(&format!("000100 LEAD S0 becomes leader T2\n000200 INFO S0 {a}\n000300 INFO S1 {b}"));
+    assert_eq!(both("applies index=3 cmd=7", "applied command 8 at index 3"), "state-machine-safety violated [2, 3]");
+    assert_eq!(both("applies index=3 cmd=0xc01", "applies index=3 cmd=0xc02"), "");
+    assert_eq!(both("appends index=3 T2 cmd=7", "appends index=3 T2 cmd=8"), "log-matching violated [2, 3]");
+    assert_eq!(both("appends index=3 T2 cmd=7", "appends index=3 T3 cmd=8"), "");
+    assert_eq!(both("commitIndex=4 T2", "becomes leader T3, lastLogIndex=3"), "leader-completeness violated [2, 3]");
+    assert_eq!(both("commitIndex=4 T2", "becomes leader T3, lastLogIndex=4"), "");
+}
+
+#[test]
+fn two_tests_or_a_missing_term_prove_nothing() {
+    let (a, b) = ("003000 LEAD S0 becomes leader T1", "043000 LEAD S1 becomes leader T1");
+    assert_eq!(conflicts(&format!("Test (3A): x ...\n{a}\nTest (3A): x ...\n{b}")), "");
+    assert_eq!(conflicts(&format!("{a}\n{b}")), "election-safety unknown [1, 2]");
+    assert_eq!(conflicts(&format!("{a}\n003100 LEAD S1 becomes leader")), "election-safety unknown [2]");
+    assert_eq!(Vec::from_iter(checks(Lang::En, &open(&["000100 TIMR S0 idle"])[0]).iter().map(|row| row.status)), ["unknown"; 7]);
+}
