@@ -129,3 +129,10 @@ fn endless_input_is_refused_with_a_size_that_fits() {
     }
     assert!(sh("ulimit -v 200000; yes | netsplit run -", 2).1.contains("too large for the available memory"));
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_run_that_outgrows_the_memory_says_how_far_it_got() {
+    let (_, refusal) = sh("ulimit -d 16000; netsplit run raft/leader-crash --steps --until 100000s", 2);
+    assert!(refusal.contains("outgrows the available memory") && !refusal.contains(" 0.000 s"), "{refusal}");
+}

@@ -198,7 +198,10 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
     };
     finish_seek(&mut playback)?;
     let mut recorder = Recorder::new(&playback);
-    recorder.work(&mut playback, &mut || false);
+    let mut gauge = Gauge::new();
+    if !recorder.work(&mut playback, &mut || gauge.is_low()) {
+        return Err(too_long(&gauge, playback.cursor().at_us));
+    }
     let traces: Vec<&Trace> = recorder.trace().into_iter().collect();
     to.write(&traces, out)
 }
@@ -283,11 +286,11 @@ fn finish_seek(playback: &mut Playback) -> Done {
         stopped = gauge.is_low();
         stopped
     });
-    if stopped { Err(too_long(&gauge, playback.cursor().at_us)) } else { Ok(()) }
+    if stopped { Err(too_long(&gauge, playback.cursor().end_us)) } else { Ok(()) }
 }
 
 fn too_long(gauge: &Gauge, reached_us: u64) -> Failure {
-    let message = format!("the run outgrows the available memory ({}) at {}", memory::size(gauge.initial), seconds(reached_us));
+    let message = format!("the run outgrows the available memory ({}) by {}", memory::size(gauge.initial), seconds(reached_us));
     Diagnostic::at("", message, "stop earlier with --until, use fewer nodes, or allow more memory").into()
 }
 
