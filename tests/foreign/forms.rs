@@ -69,7 +69,8 @@ fn a_text_stays_with_its_event_whatever_comes_first() {
 fn a_doubtful_or_missing_text_is_not_misread_silently() {
     check(&open(&format!("Run 7\n{A}\nasks\n{B}\nhears\n")), BOTH, &["text-next-line", "text-unsure", "skipped"]);
     check(&open(&format!("{A}\n{B}\nput x {{\"x\":1}}\n")), "a1 ; b1 put x {\"x\":1} <a1", &["text-next-line"]);
-    check(&open(&format!("{PARSER_GO}\n\n{A}\n{B}\n")), &format!("a1 {B}"), &["text-is-clock"]);
+    check(&open(&format!("{PARSER_GO}\n\n{A}\n{B}\nhears")), &format!("a1 {B}"), &["text-is-clock", "passed-over"]);
+    check(&open(&format!("{PARSER_GO} \n \n{A} \nasks\n{B}\t\nhears")), BOTH, &[]);
     check(&open("Dear reader,\nthis is no log.\n"), "", &["unknown-form"]);
 }
 
@@ -112,10 +113,15 @@ fn json_opens_in_any_layout_and_spelling() {
     for json in [pretty(a) + &pretty(b), pretty(&array), pretty(&wrapped), array, wrapped, format!("[\n{a},\n{b},\n")] {
         check(&open(&format!("\n{json}")), BOTH, &[]);
         check(&open(&format!("Run 7\n{json}")), BOTH, &["skipped"]);
+        assert!(!open(&format!("```json\n{json}\n```")).partial());
     }
     check(&open(&format!("{{\"clock\":\n{a}\n{b}")), BOTH, &["json"]);
     check(&open(&format!("{a}\n{b}").replace("host", "Host").replace("event", "msg")), BOTH, &["json-key"; 2]);
-    check(&open(r#"{"host":0,"clock":{"0":1},"event":"x"} {"host":1.0,"clock":[1,1],"event":7}"#), "01 x; 11 7 <01", &[]);
+    check(
+        &open(r#"{"host":0,"clock":{"0":1},"event":"x"} {"host":1.0,"clock":[1,1],"event":7,"load":NaN}"#),
+        "01 x; 11 7 <01",
+        &[],
+    );
 }
 
 #[test]

@@ -110,7 +110,7 @@ fn every_log_opens_without_its_parser_and_each_text_stays_with_its_event() {
         for (bare, expected) in bare.traces.iter().zip(&expected.traces) {
             for (a, b) in bare.events.iter().zip(&expected.events) {
                 assert!(
-                    bare.clock(a) == expected.clock(b) && bare.message(a).ends_with(expected.message(b)),
+                    bare.clock(a) == expected.clock(b) && bare.message(a).ends_with(expected.message(b).trim_end()),
                     "{}:{}",
                     log.file,
                     a.line

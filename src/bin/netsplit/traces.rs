@@ -50,7 +50,10 @@ impl Reading {
         let mut importer = Importer::new(Options { format, parser, delimiter });
         for (path, name) in paths.iter().zip(&names) {
             importer.next_file(name);
-            importer.push(&input::read(path.as_ref(), Kind::Trace)?);
+            input::stream(path.as_ref(), Kind::Trace, |piece| {
+                importer.push(piece);
+                Ok(())
+            })?;
         }
         importer.close();
         input::within_memory(file, |spent| {

@@ -266,7 +266,7 @@ impl Reader {
             host: parts.host,
             line: message.unwrap_or(line).min(line),
             clock_at: span.0,
-            message: text.span(message.map_or(parts.message, |line| text.line(line))),
+            message: text.span(message.map_or(parts.message, |line| text.line(line).trim_end())),
             at_us: stamp::leading(parts.prefix).map(|(us, _)| into.days.place(us)),
         };
         clock::add_event(draft, text, span, entry);

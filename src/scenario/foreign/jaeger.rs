@@ -107,7 +107,7 @@ impl Form for Reader {
                         into.drafts.push(std::mem::take(&mut self.trace).finish(text));
                         self.complete = false;
                     }
-                } else if self.depth == 0 && json.peek().is_none() {
+                } else if self.depth == 0 && matches!(json.peek(), None | Some(b'`')) {
                     into.findings.push(Finding::notice("spans", &[]).in_file(text.source(text.line_of(self.end)).0));
                     return true;
                 } else if let Err(wrong) = self.token(&mut json) {
@@ -153,7 +153,7 @@ impl Span {
 
 /// A string without its quotes, or any other value as written.
 fn value(json: &mut Json<'_>) -> Result<String, Unexpected> {
-    if json.peek() == Some(b'"') { json.string().map(String::from) } else { json.any().map(String::from) }
+    if json.peek() == Some(b'"') { json.string().map(String::from) } else { json.any_or_nan().map(String::from) }
 }
 
 /// The values of some keys of an object.

@@ -202,6 +202,15 @@ impl<'a> Json<'a> {
         Ok(&self.text[begin..self.at])
     }
 
+    /// The same, or one of the words that Python writes for a float that JSON lacks.
+    pub(super) fn any_or_nan(&mut self) -> Read<&'a str> {
+        self.peek();
+        let rest = &self.text[self.at..];
+        let Some(word) = ["NaN", "Infinity"].into_iter().find(|word| rest.starts_with(word)) else { return self.any() };
+        self.at += word.len();
+        Ok(&rest[..word.len()])
+    }
+
     /// Passes over a value, however deep it is.
     fn skip(&mut self) -> Read<()> {
         // The brackets that are open.

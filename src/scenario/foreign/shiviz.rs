@@ -119,6 +119,8 @@ pub fn check(which: Pattern, written: &str) -> Result<Option<Program>, Vec<Findi
     let written = match which {
         Pattern::Parser if written.is_empty() => PARSER,
         Pattern::Delimiter if written.is_empty() => return Ok(None),
+        // Lines copied from a terminal end in spaces.
+        Pattern::Parser if [PARSER_GO, PARSER_TIMES].contains(&written) => &written.replace(r"\n", r"[ \t]*\n"),
         _ => written,
     };
     // A delimiter in the middle of a line is part of what the line says.
@@ -198,6 +200,8 @@ pub struct Reader {
     draft: Option<usize>,
     /// The parser has matched at least once.
     matched: bool,
+    /// The latest event's text.
+    message: (u32, u32),
     /// The unit assumed for time stamps in place of nanoseconds.
     unit: Option<Unit>,
     /// How far the log has been read, and lines of it that were skipped.
@@ -231,6 +235,7 @@ impl Reader {
             into: Executions::default(),
             draft: None,
             matched: false,
+            message: (0, 0),
             read_to: from,
             passed_over: (0, 0),
             steps: 0,
@@ -399,6 +404,13 @@ impl Reader {
         if between.trim().is_empty() {
             return;
         }
+        // An event without a text line takes the next clock line for its text, and that event's text is left over.
+        let message = std::mem::take(&mut self.message);
+        if let Some(draft) = self.draft
+            && ClockLine::of(text.slice(message)).is_some_and(|line| line.is_plain())
+        {
+            self.into.drafts[draft].find_at(text, message.0, Finding::notice("text-is-clock", &[]));
+        }
         let mut at = from;
         for line in between.split_inclusive('\n') {
             if !line.trim().is_empty() {
@@ -441,9 +453,7 @@ impl Reader {
             }
         }
         let message = span(parser.event).unwrap_or(nothing);
-        if ClockLine::of(text.slice(message)).is_some_and(|line| line.is_plain()) {
-            draft.find_at(text, message.0, Finding::notice("text-is-clock", &[]));
-        }
+        self.message = message;
         let at_us = parser.timestamp.and_then(|(group, named)| {
             let written = text.slice(span(group)?);
             named.or(self.unit).unwrap_or(Unit::NS).read(written).or_else(|| Some(self.into.days.place(stamp::whole(written)?)))

@@ -84,7 +84,7 @@ impl Reader {
                 }
                 self.record(text, self.limit)
             }
-            Some(sign) if sign == '#' || rest.starts_with("//") => {
+            Some(sign) if matches!(sign, '#' | '`') || rest.starts_with("//") => {
                 self.comments.add(text.line_of(self.at));
                 line_end()
             }

@@ -78,7 +78,7 @@ impl<'a> Record<'a> {
         let mut members = Vec::with_capacity(8);
         let read = json.object(|json, key, _| {
             let (first, at) = (json.peek().unwrap_or_default(), start + json.position() as u32);
-            let value = if first == b'"' { json.string()? } else { json.any()?.into() };
+            let value = if first == b'"' { json.string()? } else { json.any_or_nan()?.into() };
             let span = match &value {
                 Cow::Borrowed(part) => text.span(part),
                 Cow::Owned(unescaped) => texts.make(unescaped),
