@@ -111,7 +111,7 @@ fn messages_and_hosts_that_look_like_the_layout_do_not_part_it() {
     assert_eq!((found(&again), events(&again), names(&again)), (vec![], vec![2, 1], vec!["r", "s"]));
     let trace = &again.traces[0];
     assert_eq!((trace.message(&trace.events[0]), trace.hosts[0].name.as_str()), (" === boom ===", "-a"));
-    assert_eq!(again.traces[1].hosts[0].name, "a\u{85}b");
+    assert_eq!(again.traces[1].hosts[0].name, "a-b");
 }
 
 #[test]
