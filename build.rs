@@ -1,5 +1,5 @@
 //! Gathers the data files of each system in `src/systems/`: its scenarios, as one compact blob for `scenario::library`, so that
-//! the page needs no TOML parser, and its texts in other languages. A broken scenario breaks the build, with file, line, column and a
+//! the page parses no TOML to start, and its texts in other languages. A broken scenario breaks the build, with file, line, column and a
 //! hint.
 
 // Modules shared with the crate. The build script uses only part of them.

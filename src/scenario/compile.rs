@@ -557,6 +557,7 @@ impl<'a> Compiler<'a> {
                 let node = self.node(path, item.rsplit_once(" of ")?.1)?;
                 Some(EventId::new(Place::of_node(PlaceKind::Disk, node), self.ordinal(path, number)?))
             }
+            [id] if id.contains('#') => self.message(path, id),
             ["message", ..] => self.message(path, item),
             _ => {
                 let hint = "write `timer election of S2`, `message 3 from S1 to S2` or `write 2 of S1`";
@@ -566,8 +567,11 @@ impl<'a> Compiler<'a> {
         }
     }
 
-    /// `message 3 from S1 to S2`, counted from 1
+    /// `message 3 from S1 to S2`, counted from 1, or an event id
     fn message(&mut self, path: &str, message: &str) -> Option<EventId> {
+        if let Some(id) = message.parse().ok().and_then(EventId::some) {
+            return Some(id);
+        }
         let parts = message.trim().strip_prefix("message ").and_then(|rest| {
             let (number, rest) = rest.split_once(" from ")?;
             let (from, to) = rest.split_once(" to ")?;

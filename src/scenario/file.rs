@@ -3,7 +3,7 @@
 use super::compile::{Compiled, compile};
 use super::diagnostic::{Diagnostic, did_you_mean};
 use super::schema::Scenario;
-use super::toml;
+use super::{recorded, toml};
 use crate::systems;
 
 /// The scenario as it is written and as it runs. `name` is the file's name.
@@ -13,7 +13,7 @@ pub fn read(name: &str, text: &str) -> Result<(Scenario, Compiled), Vec<Diagnost
 
 /// Like [`read`], but applies `change` to the scenario before compiling it.
 pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) -> Result<(Scenario, Compiled), Vec<Diagnostic>> {
-    let (scenario, source) = toml::draft(name, text);
+    let (scenario, mut source) = toml::draft(name, text);
     let Some(mut scenario) = scenario.filter(|_| !source.is_damaged("system")) else { return Err(source.report(Vec::new())) };
     change(&mut scenario);
     let Some(info) = systems::info(&scenario.system) else {
@@ -27,7 +27,11 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
     if source.is_damaged("plan.end") {
         scenario.plan.end.us = u64::MAX;
     }
-    let found = match compile(&scenario, info) {
+    let compiled = compile(&scenario, info).and_then(|mut compiled| {
+        compiled.plan.interventions = recorded::interventions(&source.actions()?, &compiled.plan, info)?;
+        Ok(compiled)
+    });
+    let found = match compiled {
         Ok(compiled) if source.is_sound() => match systems::open(&compiled.plan) {
             Ok(_) => return Ok((scenario, compiled)),
             Err(error) => vec![Diagnostic::at(format!("plan.{}", error.place), error.message, error.hint)],

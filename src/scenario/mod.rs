@@ -1,21 +1,20 @@
 //! The text form of a run: scenarios.
 //!
 //! - [`schema`]: what is written down, as plain data;
-//! - [`toml`] (feature `cli`): reads it, and says where it is wrong;
+//! - [`toml`]: reads it, and says where it is wrong;
 //! - [`predicate`]: the text of predicates;
 //! - [`compile`](mod@compile): resolves all names and produces a [`Plan`](crate::sim::plan::Plan) and a [`Lesson`];
 //! - [`file`](mod@file): reads and compiles a file, and reports all its errors together;
 //! - [`verify`](mod@verify): runs a scenario and checks that it behaves as expected;
 //! - [`library`]: the scenarios that come with the laboratory;
 //! - [`foreign`]: traces that other programs wrote; [`histories`]: their clients' operations, for the judge;
-//! - [`saved`]: a run as a file;
+//! - [`saved`]: a run as JSON; [`write`](mod@write): a run as a scenario file;
 //! - [`link`]: a whole run in a few hundred bytes; [`link_text`] (feature `cli`): its text, natively.
 //!
 //! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
 
 pub mod compile;
 pub mod diagnostic;
-#[cfg(feature = "cli")]
 pub mod file;
 pub mod foreign;
 pub mod histories;
@@ -26,11 +25,12 @@ pub mod link;
 pub mod link_text;
 mod names;
 pub mod predicate;
+mod recorded;
 pub mod saved;
 pub mod schema;
-#[cfg(feature = "cli")]
 pub mod toml;
 pub mod verify;
+pub mod write;
 
 pub use compile::{Compiled, compile};
 pub use diagnostic::{Diagnostic, Place};

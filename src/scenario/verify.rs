@@ -220,7 +220,9 @@ impl<'a> Reader<'a> {
             self.look();
             let now = self.run.now_us();
             let stop = self.next_look_us(now).min(end_us);
-            if self.run.next_due_us().is_some_and(|due| due <= stop) {
+            if let Some(recorded) = self.next_recorded().filter(|recorded| recorded.at.at_us <= stop) {
+                self.replay(recorded);
+            } else if self.run.next_due_us().is_some_and(|due| due <= stop) {
                 let mut heard = Heard::default();
                 self.run.step(&mut heard);
                 self.hear(&heard);
@@ -238,7 +240,8 @@ impl<'a> Reader<'a> {
     /// Evaluates everything that is due and performs the reader's next action.
     fn look(&mut self) {
         let now = self.run.now_us();
-        let settled = self.run.next_due_us().is_none_or(|due| due > now);
+        let settled =
+            self.run.next_due_us().is_none_or(|due| due > now) && self.next_recorded().is_none_or(|next| next.at.at_us > now);
         for watched in self.expectations.iter_mut().filter(|watched| watched.found.is_none()) {
             let due = match (&watched.expectation.when, &mut watched.when) {
                 (When::At(at_us), _) => now >= *at_us && settled,
@@ -267,8 +270,27 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// The next action of a saved run, unless an event comes first.
+    fn next_recorded(&self) -> Option<&'a Intervention> {
+        let next = self.scenario.plan.interventions.get(self.interventions.len())?;
+        self.run.next_due_us().is_none_or(|due| self.moment(due.max(self.run.now_us())) >= next.at).then_some(next)
+    }
+
+    fn replay(&mut self, recorded: &Intervention) {
+        if recorded.at.at_us > self.run.now_us() {
+            self.run.advance_to(recorded.at.at_us);
+        }
+        let mut heard = Heard::default();
+        // As in the page, an action whose target is missing is skipped.
+        if self.run.act(recorded.n, &recorded.action, &mut heard).is_ok() {
+            self.hear(&heard);
+        }
+        self.interventions.push(recorded.clone());
+    }
+
+    /// Performs the step's action once. In a saved run the recorded actions take its place.
     fn act(&mut self) {
-        if std::mem::replace(&mut self.acted, true) {
+        if std::mem::replace(&mut self.acted, true) || !self.scenario.plan.interventions.is_empty() {
             return;
         }
         let mut heard = Heard::default();

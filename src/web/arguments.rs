@@ -114,8 +114,11 @@ impl Arguments {
     }
 
     /// A plan, as [`SavedRun`] has it: it gives the same run as when it was made.
-    pub(super) fn run(self, value: &JsValue, place: &str) -> Fallible<Plan> {
-        SavedRun::read(&self.plain(value, place)?).and_then(SavedRun::today).map_err(|wrong| self.bad_data(place, &wrong))
+    /// Also returns the text of its lesson, if it carries one.
+    pub(super) fn run(self, value: &JsValue, place: &str) -> Fallible<(Plan, Option<String>)> {
+        let plain = self.plain(value, place)?;
+        let plan = SavedRun::read(&plain).and_then(SavedRun::today).map_err(|wrong| self.bad_data(place, &wrong))?;
+        Ok((plan, plain.get("lesson").and_then(|lesson| lesson.read().ok())))
     }
 
     fn bad_data(self, place: &str, wrong: &Wrong) -> Problem {

@@ -3,12 +3,13 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::entropy;
+use super::lab_files::OwnLesson;
 use super::lab_search::Searching;
 use super::panic::{self, PanicContext};
 use crate::contract::open::MAX_NODES;
 use crate::drawing::words;
 use crate::drawing::words::Lang;
-use crate::scenario::{self, Lesson, Link, SavedRun, library};
+use crate::scenario::{self, Lesson, Link, library};
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
 use crate::systems;
@@ -75,6 +76,8 @@ pub struct Lab {
 pub(super) struct OpenLab {
     pub(super) playback: Playback,
     pub(super) lesson: Option<Lesson>,
+    /// The source of `lesson`, unless that is built in.
+    pub(super) own: Option<Rc<OwnLesson>>,
     pub(super) panic_context: Rc<PanicContext>,
 }
 
@@ -102,27 +105,28 @@ impl Lab {
         let link = read.property(source, "link", "source")?;
         if !is_absent(&link) {
             let packed = read.bytes(&link, "source.link")?;
-            let link = Link::unpack(&packed).map_err(|error| Problem::of_link("source.link", &error))?;
-            return OpenLab::open_link(read, link).map(Lab::from);
+            let (link, lesson) = Link::unpack_with_lesson(&packed).map_err(|error| Problem::of_link("source.link", &error))?;
+            let own = lesson.map(|text| OwnLesson::read(text, "source.link")).transpose()?;
+            return OpenLab::open_link(read, link, own).map(Lab::from);
         }
         let id = read.text_or_none(&read.property(source, "scenario", "source")?, "source.scenario")?;
         let plan = read.property(source, "plan", "source")?;
         let seed = read.property(source, "seed", "source")?;
-        let plan = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) };
+        let (plan, text) = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) }.unzip();
+        let own = text.flatten().filter(|_| id.is_none()).map(|text| OwnLesson::read(text, "source.plan")).transpose()?;
         let (plan, lesson) = match (plan, id) {
             (None, None) => (empty_cluster(read, source)?, None),
-            (Some(plan), None) => (plan, None),
             (None, Some(id)) => {
                 let compiled = built_in(read, &id)?;
                 (compiled.plan, Some(compiled.lesson))
             }
-            (Some(plan), Some(id)) => {
-                let lesson = built_in(read, &id)?.lesson_of(&plan);
-                (plan, Some(lesson))
+            (Some(plan), id) => {
+                let lesson = lesson_for(read, &plan, id.as_deref(), own.as_deref())?;
+                (plan, lesson)
             }
         };
         let seed = if is_absent(&seed) { plan.seed } else { read.seed(&seed, "source.seed")? };
-        OpenLab::open(lang, Plan { seed, ..plan }, lesson).map(Lab::from)
+        OpenLab::open(lang, Plan { seed, ..plan }, lesson, own).map(Lab::from)
     }
 
     /// Frees the lab's memory. Later calls return the error `freed`.
@@ -149,7 +153,16 @@ fn empty_cluster(read: Arguments, source: &JsValue) -> Fallible<Plan> {
     system.and_then(library::empty_cluster).ok_or_else(|| read.problem("bad-source", "source", &[]))
 }
 
-pub(super) fn built_in(read: Arguments, id: &str) -> Fallible<scenario::Compiled> {
+/// The run's own lesson or the built-in one with this id, adapted to the plan.
+pub(super) fn lesson_for(read: Arguments, plan: &Plan, id: Option<&str>, own: Option<&OwnLesson>) -> Fallible<Option<Lesson>> {
+    let compiled = match own {
+        Some(own) => Some(own.compiled.clone()),
+        None => id.map(|id| built_in(read, id)).transpose()?,
+    };
+    Ok(compiled.map(|compiled| compiled.lesson_of(plan)))
+}
+
+fn built_in(read: Arguments, id: &str) -> Fallible<scenario::Compiled> {
     let unknown = || read.problem("unknown-scenario", "source.scenario", &[("scenario", id)]);
     library::compiled(id).ok_or_else(unknown)?.map_err(|wrong| match wrong.first() {
         Some(wrong) => Problem::of_text("bad-scenario", "source.scenario", wrong),
@@ -158,22 +171,21 @@ pub(super) fn built_in(read: Arguments, id: &str) -> Fallible<scenario::Compiled
 }
 
 impl OpenLab {
-    fn open_link(read: Arguments, link: Link) -> Fallible<OpenLab> {
-        let lesson =
-            link.scenario.as_deref().map(|id| built_in(read, id)).transpose()?.map(|compiled| compiled.lesson_of(&link.plan));
-        let mut opened = OpenLab::open_at(read.lang, link.plan.clone(), lesson, 0)?;
+    fn open_link(read: Arguments, link: Link, own: Option<Rc<OwnLesson>>) -> Fallible<OpenLab> {
+        let lesson = lesson_for(read, &link.plan, link.scenario.as_deref(), own.as_deref())?;
+        let mut opened = OpenLab::open_at(read.lang, link.plan.clone(), lesson, own, 0)?;
         opened.playback.follow(&link);
         opened.playback.set_out();
         opened.remember_moment();
         Ok(opened)
     }
 
-    pub(super) fn open(lang: Lang, plan: Plan, lesson: Option<Lesson>) -> Fallible<OpenLab> {
+    pub(super) fn open(lang: Lang, plan: Plan, lesson: Option<Lesson>, own: Option<Rc<OwnLesson>>) -> Fallible<OpenLab> {
         let start_us = lesson.as_ref().map_or(0, |lesson| lesson.start_us);
-        OpenLab::open_at(lang, plan, lesson, start_us)
+        OpenLab::open_at(lang, plan, lesson, own, start_us)
     }
 
-    fn open_at(lang: Lang, plan: Plan, lesson: Option<Lesson>, start_us: u64) -> Fallible<OpenLab> {
+    fn open_at(lang: Lang, plan: Plan, lesson: Option<Lesson>, own: Option<Rc<OwnLesson>>, start_us: u64) -> Fallible<OpenLab> {
         let seed = plan.seed.to_string();
         let session =
             Session::open(plan, timeline::Config::default(), systems::open).map_err(|error| Problem::of_plan(lang, error))?;
@@ -187,7 +199,7 @@ impl OpenLab {
         }
         let scenario = lesson.as_ref().map(|lesson| lesson.id.clone()).unwrap_or_default();
         let opened =
-            OpenLab { playback, lesson, panic_context: Rc::new(PanicContext { scenario, seed, ..PanicContext::default() }) };
+            OpenLab { playback, lesson, own, panic_context: Rc::new(PanicContext { scenario, seed, ..PanicContext::default() }) };
         opened.remember_plan();
         opened.remember_moment();
         Ok(opened)
@@ -195,7 +207,7 @@ impl OpenLab {
 
     /// Saves the plan for the panic report. Call it after every change to the interventions.
     pub(super) fn remember_plan(&self) {
-        self.panic_context.plan.replace(row(&SavedRun::new(self.playback.session().plan())));
+        self.panic_context.plan.replace(row(&self.saved(self.playback.session().plan())));
     }
 
     fn remember_moment(&self) {
@@ -244,8 +256,8 @@ pub(super) fn with<T>(
 }
 
 /// A link's bytes, as JavaScript has them.
-pub(super) fn packed(link: &Link) -> Fallible<JsValue> {
-    let packed = link.pack().map_err(|error| Problem::of_link("link", &error))?;
+pub(super) fn packed(link: &Link, lesson: Option<&str>) -> Fallible<JsValue> {
+    let packed = link.pack_with(lesson).map_err(|error| Problem::of_link("link", &error))?;
     Ok(js_sys::Uint8Array::from(packed.as_slice()).into())
 }
 
@@ -329,7 +341,7 @@ impl Lab {
             let [servers, clients] =
                 [("servers", &servers), ("clients", &clients)].map(|(name, n)| read.whole(n, name, MAX_NODES as u64));
             let cluster = Cluster { servers: servers? as u16, clients: clients? as u16 };
-            Ok(row(&SavedRun::new(resized(&opened.playback.session().plan(), cluster))))
+            Ok(row(&opened.saved(resized(&opened.playback.session().plan(), cluster))))
         });
         plan.unwrap_or(JsValue::NULL)
     }
@@ -352,10 +364,10 @@ impl Lab {
 
     /// The whole input of the run, including your actions on this branch. `open({plan})` reproduces the run, even in later
     /// versions, because `behaviour` records the version of the rules. A plan without that field uses the rules of the first
-    /// release; `behaviour: "latest"` selects the current ones.
+    /// release; `behaviour: "latest"` selects the current ones. A lesson from a file is included as `lesson`.
     #[wasm_bindgen(unchecked_return_type = "object")]
     pub fn plan(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| SavedRun::new(opened.playback.session().plan()))
+        self.get(JsValue::NULL, |opened| opened.saved(opened.playback.session().plan()))
     }
 
     /// Packs this run and the cursor. `open({link})` replays it to that point and checks that it matches. URLs carry it
@@ -363,8 +375,9 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "Result<Uint8Array>")]
     pub fn link(&self) -> JsValue {
         answer(self.with(|opened, _| {
-            let link = opened.playback.link(opened.lesson.as_ref().map(|lesson| lesson.id.as_str()));
-            packed(&link)
+            let scenario = opened.built_in_id().map(str::to_owned);
+            let link = opened.playback.link(scenario.as_deref());
+            packed(&link, opened.own_text())
         }))
     }
 

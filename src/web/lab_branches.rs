@@ -1,7 +1,7 @@
 //! Lab calls that change a run: branches, interventions, undo and broken rules.
 
 use super::answers::{Fallible, answer, row};
-use super::lab::{Lab, OpenLab, built_in, empty_list};
+use super::lab::{Lab, OpenLab, empty_list, lesson_for};
 use crate::base::NodeId;
 use crate::sim::plan::{Action, Operation};
 use crate::view::compare::ActedInBoth;
@@ -133,9 +133,8 @@ impl Lab {
             }
             plan.set_rules(focus, &own);
             let (cursor, pauses) = (opened.playback.cursor(), opened.playback.pause_on());
-            let told = opened.lesson.as_ref().map(|lesson| built_in(read, &lesson.id)).transpose()?;
-            let lesson = told.map(|compiled| compiled.lesson_of(&plan));
-            let mut fresh = OpenLab::open(read.lang, plan, lesson)?;
+            let lesson = lesson_for(read, &plan, opened.built_in_id(), opened.own.as_deref())?;
+            let mut fresh = OpenLab::open(read.lang, plan, lesson, opened.own.clone())?;
             fresh.playback.set_focus(focus);
             fresh.playback.set_playing(cursor.playing);
             fresh.playback.set_speed(cursor.speed);

@@ -53,8 +53,8 @@ impl Lab {
     #[wasm_bindgen(js_name = linkThere, unchecked_return_type = "Uint8Array | null")]
     pub fn link_there(&self) -> JsValue {
         let link = self.with(|opened, _| {
-            let scenario = opened.lesson.as_ref().map(|lesson| lesson.id.clone());
-            opened.playback.on_other(|lab| lab.link(scenario.as_deref())).map(|link| packed(&link)).transpose()
+            let scenario = opened.built_in_id().map(str::to_owned);
+            opened.playback.on_other(|lab| lab.link(scenario.as_deref())).map(|link| packed(&link, opened.own_text())).transpose()
         });
         link.ok().flatten().unwrap_or(JsValue::NULL)
     }

@@ -23,6 +23,7 @@ pub mod lab;
 mod lab_branches;
 mod lab_compare;
 mod lab_drawing;
+pub mod lab_files;
 mod lab_history;
 mod lab_pair;
 mod lab_reading;

@@ -69,7 +69,13 @@ export interface ScenarioCard {
 }
 /** A section of the catalog, with the ids of its scenarios in order. */
 export interface Shelf { id: string; name: string; scenarios: string[] }
+/** `plan` is null if the file has errors. Lines and columns count from 1. */
+export interface ScenarioFile {
+  plan: object | null;
+  diagnostics: { place: { file: string; path: string; line: number; column: number }; message: string; hint: string }[];
+}
 export interface ScenarioText {
+  /** Empty for a lesson from a file. */
   id: string;
   system: string;
   system_name: string;

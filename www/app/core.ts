@@ -76,6 +76,11 @@ export class Core {
     return opened.ok ? { ok: true, value: this.#guarded(opened.value) } : opened;
   }
 
+  /** Reads a scenario file into a plan that carries its lesson. */
+  readScenario(name: string, text: string) {
+    return this.#guard(() => this.#glue.readScenario(name, text));
+  }
+
   /** Starts importing a trace file. */
   beginTrace(options: TraceOptions): Result<TraceFile> {
     const begun = this.#guard(() => this.#glue.TraceFile.begin(options));

@@ -106,7 +106,7 @@ export class Runs {
   }
 
   /**
-   * Opens a plan file saved by Share.
+   * Opens the plan of a saved run or a scenario file.
    * @param name the file name
    * @returns an error message, or null
    */
@@ -139,9 +139,10 @@ export class Runs {
     const opened = this.caption.accept((this.wasm.core as Core).open(source));
     if (!opened || !scenario) return false;
     if (this.run.isPair) opened.value.setFocus(this.run.focus);
+    const hadLesson = this.run.need().scenario() !== null;
     this.#leave(true);
     // The scenario's texts depend on the rules.
-    this.#adopt(opened.value, opened.value.scenario() ?? (scenario.id ? toldOf(opened.value) : scenario));
+    this.#adopt(opened.value, lessonOf(opened.value) ?? (hadLesson ? untold(opened.value) : scenario));
     this.run.hasNoAddress = true;
     void this.look.setView(view);
     opened.value.setSpeed(speed);
@@ -233,6 +234,7 @@ export class Runs {
 
   /** Names a saved run after its scenario, or after its rules if the user changed them. */
   #nameOf(scenario: ScenarioText, { broken }: SystemText) {
+    if (!scenario.id && scenario.steps.length > 0 && !scenario.other_rules) return scenario.title;
     const original = this.wasm.catalogue.find(({ id }) => id === scenario.id)?.mutants ?? [];
     if (broken.length === original.length && broken.every(({ id }) => original.includes(id))) return scenario.title;
     if (broken.length > 1) return t("the run with {n} broken rules", { n: broken.length });
@@ -252,7 +254,7 @@ export class Runs {
     this.#leave(hash === null);
     lab.setLanguage(language());
     // A rebuilt run has new branch ids, so it gets a new serial number.
-    this.#adopt(lab, lab.scenario() ?? run.scenario, run.lab ? run.n : undefined);
+    this.#adopt(lab, lessonOf(lab) ?? run.scenario, run.lab ? run.n : undefined);
     if (run.lab && this.run.kept) this.run.kept.branches = kept.branches;
     else void this.regrow(kept);
     this.address.enterLink(hash ?? run.hash, hash === null && run.hash !== location.hash ? { state: null, push: true } : {});
@@ -302,7 +304,16 @@ const distinct = (title: string, n: number, others: Run[]) =>
   others.some(({ name }) => name === title) ? `${title} (${n})` : title;
 
 /** The scenario's texts, or generic ones. */
-export const toldOf = (lab: Lab): ScenarioText => lab.scenario() ?? untold(lab);
+export const toldOf = (lab: Lab): ScenarioText => lessonOf(lab) ?? untold(lab);
+
+/** The scenario's texts. A scenario file may have no question and no introduction. */
+function lessonOf(lab: Lab): ScenarioText | null {
+  const lesson = lab.scenario();
+  if (!lesson) return null;
+  const invitation =
+    lesson.steps.length > 0 ? "" : t("Press Play to watch the run. You can add faults and requests at any time.");
+  return { ...lesson, question: lesson.question || t("What happens in this run?"), sentences: lesson.sentences || invitation };
+}
 
 /** Texts for a run that belongs to no scenario. */
 function untold(lab: Lab): ScenarioText {

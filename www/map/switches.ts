@@ -26,7 +26,7 @@ export async function flip(app: App, { change, command }: Switch) {
 async function replay(app: App, changes: object, change: string) {
   const before = app.run.need();
   const { at_us, playing } = before.cursor();
-  if (!app.runs.openBeside({ plan: { ...before.plan(), ...changes } })) return;
+  if (!app.runs.openBeside({ plan: { ...before.plan(), ...changes, lesson: undefined } })) return;
   const lab = app.run.need();
   await app.time.seekTime(at_us);
   if (app.lab !== lab) return;

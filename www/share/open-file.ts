@@ -1,4 +1,4 @@
-/** Opens saved runs, imported traces and histories. Errors include line and column. */
+/** Opens scenario files, saved runs, imported traces and histories. Errors include line and column. */
 
 import type { App } from "../app/app.ts";
 import { isHistory, openExampleHistory, openHistory } from "../history/file.ts";
@@ -6,7 +6,8 @@ import { openPatterns, openTrace } from "../traces/open.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
-import { SIZE_MAX } from "./run-file.ts";
+import { SIZE_MAX, textIn } from "./run-file.ts";
+import { isScenario, openScenario } from "./scenario-file.ts";
 
 /** Bytes read to detect the file type. */
 const HEAD = 1 << 16;
@@ -15,25 +16,15 @@ export function openFile(app: App, close: () => void) {
   const said = h("p", { role: "status" });
   const input = h("input", {
     type: "file",
-    accept: ".json,.jsonl,.edn,.log,.txt,application/json,text/plain",
+    multiple: true,
+    accept: ".toml,.json,.jsonl,.edn,.log,.txt,application/json,text/plain",
     class: "hidden",
     tabindex: -1,
-    "aria-label": t("A saved run (JSON), or a trace or history from another program"),
+    "aria-label": t("A scenario (TOML), a saved run (JSON), or a trace or history from another program"),
     onchange: async () => {
-      const file = input.files?.[0];
+      const files = [...(input.files ?? [])];
       input.value = "";
-      if (!file) return;
-      if (await isHistory(app, file)) {
-        close();
-        return openHistory(file, file.name);
-      }
-      if (!(await isRun(file))) {
-        close();
-        return void openTrace(app, file, file.name);
-      }
-      const wrong = await openRun(app, file);
-      if (wrong === null) close();
-      else said.replaceChildren(...wrong);
+      said.replaceChildren(...((await openFiles(app, files, close)) ?? []));
     },
   });
   const paste = () => {
@@ -55,36 +46,59 @@ export function openFile(app: App, close: () => void) {
   );
 }
 
-/** Opens a file that was dropped on the page. */
-export async function openDropped(app: App, file: File) {
+async function openDropped(app: App, files: File[]) {
   for (const dialog of document.querySelectorAll("dialog")) dialog.close();
-  if (await isHistory(app, file)) return openHistory(file, file.name);
-  if (!(await isRun(file))) return void openTrace(app, file, file.name);
-  const wrong = await openRun(app, file);
+  const wrong = await openFiles(app, files, () => {});
   if (wrong !== null) openDialog(t("This file cannot be opened"), () => [h("p", null, ...wrong)]);
 }
 
-/** A run is one JSON object in UTF-8; traces begin with a pattern, or have an object in each line. */
-async function isRun(file: File) {
-  const head = (await file.slice(0, HEAD).text()).trimStart();
-  if (!head.startsWith("{") || head.includes("(?<") || head.includes("\0")) return false;
-  const [line = ""] = head.split(/[\r\n]/, 1);
-  return !/^\{.*"(host|netsplit-trace)"\s*:/.test(line);
+/**
+ * Opens one file of any kind, or several logs of one execution.
+ * @param close closes the caller's dialog; not called if there is a message for it to show
+ * @returns that message, or null
+ */
+async function openFiles(app: App, files: File[], close: () => void): Promise<(Node | string)[] | null> {
+  const [file] = files;
+  if (!file) return null;
+  const kinds = await Promise.all(files.map((each) => kindOf(app, each)));
+  const single = files.find((_, n) => kinds[n] !== "trace");
+  if (single && files.length > 1) return [t("Only logs can be opened together. Open {file} by itself.", { file: single.name })];
+  const [kind] = kinds;
+  const wrong = kind === "run" ? await openRun(app, file) : null;
+  if (wrong !== null) return wrong;
+  close();
+  if (kind === "scenario") await openScenario(app, file);
+  if (kind === "history") openHistory(file, file.name);
+  if (kind === "trace") void openTrace(app, files, files.map(({ name }) => name).join(", "));
+  return null;
+}
+
+async function kindOf(app: App, file: File) {
+  // This also waits for the lab to load.
+  const history = await isHistory(app, file);
+  const head = await textIn(file.slice(0, HEAD));
+  if (isScenario(file.name, head)) return "scenario";
+  if (history) return "history";
+  return isRun(head) ? "run" : "trace";
+}
+
+/** A run is a single JSON object with keys of a plan and no keys of a trace. It may be damaged, so it is not parsed here. */
+function isRun(head: string) {
+  const isOneObject = /^\s*\{/.test(head) && !/\}\s*\{\s*"/.test(head);
+  return isOneObject && /"(system|seed|behaviour)"\s*:/.test(head) && !/"(host|spans|netsplit-trace)"\s*:/.test(head);
 }
 
 /** Returns the error message, if any. */
 async function openRun(app: App, file: File): Promise<(Node | string)[] | null> {
   if (file.size > SIZE_MAX)
     return [t("{file} is too large for a run. The limit is {n} MB.", { file: file.name, n: SIZE_MAX >> 20 })];
-  const text = await file.text();
-  let plan: unknown;
+  const text = await textIn(file);
+  let plan: object;
   try {
     plan = JSON.parse(text);
   } catch (error) {
     return [...place(file.name, text, error)];
   }
-  if (typeof plan !== "object" || plan === null || Array.isArray(plan))
-    return [t("{file} is not a saved run: expected a JSON object.", { file: file.name })];
   const wrong = await app.runs.openPlan(plan, file.name);
   return wrong === null ? null : [`${file.name}: ${wrong}`];
 }
@@ -111,9 +125,9 @@ export function listenToDrops(app: App) {
     event.dataTransfer.dropEffect = "copy";
   });
   addEventListener("drop", (event) => {
-    const file = event.dataTransfer?.files[0];
-    if (!file) return;
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
     event.preventDefault();
-    void openDropped(app, file);
+    void openDropped(app, files);
   });
 }

@@ -11,7 +11,7 @@ import { h } from "../ui/dom.ts";
 import { copy, copyable, lineToCopy } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
-import { count } from "../ui/words.ts";
+import { count, refusal } from "../ui/words.ts";
 import { embedOptions } from "./embed-code.ts";
 import { fileName, runText, save } from "./run-file.ts";
 
@@ -36,6 +36,7 @@ export async function openShare(app: App) {
       <h3>${t("File")}</h3>
       <div class="row">
         ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText(lab.plan())))}
+        ${scenarioFile(lab, name)}
         ${traces(lab, name)}
       </div>`,
   );
@@ -69,6 +70,15 @@ function embed(app: App, link: string) {
     if (!place.firstChild) place.append(embedOptions(app, link));
   };
   return h("details", { ontoggle: fill }, h("summary", null, t("Embed")), place);
+}
+
+/** Saves the run with the user's actions in the format that authors edit. */
+function scenarioFile(lab: Lab, name: string) {
+  return button(t("Save as a scenario (TOML)"), () => {
+    const written = lab.scenarioFile();
+    if (written.ok) save(`${name}.toml`, "application/toml", written.value);
+    else openDialog(t("Save as a scenario (TOML)"), () => [h("p", null, refusal(written.error))]);
+  });
 }
 
 /** Exports the events up to the cursor for other tools. */

@@ -41,7 +41,7 @@ class Story extends Part {
     this.querySelector(".opening-story")?.remove();
     // After following a link in the previous story, focus the new story's heading.
     const focused = this.contains(document.activeElement);
-    const other = redraw(this.#head, [scenario.id, scenario.other_rules], () => [
+    const other = redraw(this.#head, [scenario.question, scenario.sentences, scenario.other_rules], () => [
       h(
         "h2",
         { tabindex: -1 },
@@ -84,7 +84,7 @@ class Story extends Part {
     const focused = this.contains(document.activeElement);
     const pressed = document.activeElement?.matches("[data-key=step]");
     const watched = this.app.run.playing && this.app.time.watched !== null;
-    redraw(this.#steps, [scenario.id, done, goal, acts, watched], () =>
+    redraw(this.#steps, [scenario.steps, done, goal, acts, watched], () =>
       steps.map((step, n) => {
         if (done[n])
           return h(
@@ -144,8 +144,8 @@ class Story extends Part {
 
   /** @param told whether the answer is revealed */
   #drawGuess(scenario: ScenarioText, told: boolean) {
-    const { id, prediction } = scenario;
-    redraw(this.#guess, [id, this.#answer, told, scenario.other_rules], () => {
+    const { prediction } = scenario;
+    redraw(this.#guess, [prediction, this.#answer, told, scenario.other_rules], () => {
       if (!prediction || scenario.other_rules || (told && this.#answer === null)) return [];
       if (told && this.#answer !== null) {
         const right = this.#answer === prediction.right;
@@ -195,14 +195,14 @@ class Story extends Part {
   }
 
   /** The check results, for a run that the scenario's explanation does not cover. */
-  #checks() {
+  #checks({ happened }: ScenarioText) {
     const verdicts = this.app.run.verdicts();
     const failed = verdicts.filter(({ status }) => status === "violated");
     const all = verdicts.length;
     const found = failed.length
       ? t("{n} of {all} checks failed: {names}.", { n: failed.length, all, names: list(failed.map(({ name }) => name)) })
       : t("None of the {all} checks failed.", { all });
-    return `${found} ${t("The scenario's explanation applies only to its original rules.")}`;
+    return happened ? `${found} ${t("The scenario's explanation applies only to its original rules.")}` : found;
   }
 
   #drawEnd(scenario: ScenarioText, told: boolean, begun: boolean) {
@@ -211,8 +211,8 @@ class Story extends Part {
       this.#asked = true;
       this.#draw();
     };
-    const happened = told && scenario.other_rules ? this.#checks() : scenario.happened;
-    const drawn = redraw(this.#end, [scenario.id, told ? catalogue.length : begun, told && happened], () => {
+    const happened = told && (scenario.other_rules || !scenario.happened) ? this.#checks(scenario) : scenario.happened;
+    const drawn = redraw(this.#end, [scenario.next, scenario.sources, told ? catalogue.length : begun, told && happened], () => {
       if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
       const [next, ...others] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
       return [

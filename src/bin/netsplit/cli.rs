@@ -9,6 +9,7 @@ mod completions;
 mod convert;
 mod diff;
 mod input;
+mod link;
 mod memory;
 mod mutants;
 mod new;
@@ -25,7 +26,7 @@ mod verify;
 use clap::{Args, Parser, Subcommand};
 use netsplit::contract::open::OpenError;
 use netsplit::drawing::words::Lang;
-use netsplit::scenario::{self, Compiled, Diagnostic, Link, LinkError, library, link_text, schema};
+use netsplit::scenario::{self, Compiled, Diagnostic, Link, LinkError, library, schema};
 use netsplit::systems;
 use output::{Escaping, json_line, warn};
 use std::io::{self, Write};
@@ -44,6 +45,8 @@ struct Cli {
 enum Command {
     /// Run a scenario and print what happened, the verdicts, and the run's fingerprint
     Run(run::Arguments),
+    /// Print a link that opens a scenario file, with its lesson, in the page
+    Link(link::Arguments),
     /// Draw one moment of a run as SVG
     Svg(svg::Arguments),
     /// Draw the key moment of every scenario as SVG files
@@ -145,6 +148,7 @@ pub(crate) fn main() -> ExitCode {
     let mut out = Escaping(io::BufWriter::new(io::stdout().lock()));
     let done = match cli.command {
         Command::Run(arguments) => run::run(&arguments, &mut out),
+        Command::Link(arguments) => link::run(&arguments, &mut out),
         Command::Svg(arguments) => svg::run(&arguments, &mut out),
         Command::Pictures(arguments) => pictures::run(&arguments),
         Command::Scenarios(arguments) => scenarios::run(&arguments, &mut out),
@@ -193,12 +197,12 @@ impl Source {
         Ok(compiled)
     }
 
-    /// The link, if one was given.
-    fn link(&self) -> Result<Option<Link>, Failure> {
-        Ok(match self.link.as_deref() {
-            Some("-") => Some(link_text::read(input::text(Path::new("-"), input::Kind::Scenario)?.trim())?),
-            text => text.map(link_text::read).transpose()?,
-        })
+    /// The link, if one was given, and the lesson that it carries.
+    fn link(&self) -> Result<Option<(Link, Option<schema::Scenario>)>, Failure> {
+        match self.link.as_deref() {
+            Some("-") => link::read(&input::text(Path::new("-"), input::Kind::Scenario)?).map(Some),
+            text => text.map(link::read).transpose(),
+        }
     }
 }
 

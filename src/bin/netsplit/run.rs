@@ -9,8 +9,9 @@ use netsplit::contract::run::Run;
 use netsplit::drawing::words::{Lang, Names};
 use netsplit::judge::Model;
 use netsplit::scenario::foreign::Trace;
+use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, Diagnostic, Link};
+use netsplit::scenario::{Compiled, Diagnostic, Link, library, write};
 use netsplit::sim::plan::Plan;
 use netsplit::sim::trace::{Event, Sink};
 use netsplit::timeline::Session;
@@ -21,6 +22,7 @@ use netsplit::view::trace_report::Recorder;
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};
 use std::io::Write;
+use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
@@ -56,6 +58,9 @@ pub(super) struct Arguments {
     /// Run N times with consecutive seeds and print the mean results
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with_all = ["link", "json", "to", "level"])]
     runs: Option<u32>,
+    /// Also save the run, with its actions, as a scenario file
+    #[arg(long, value_name = "FILE", conflicts_with = "runs")]
+    save: Option<PathBuf>,
     #[command(flatten)]
     lang: Language,
 }
@@ -66,9 +71,39 @@ impl Arguments {
         Ok(Playback::new(session, self.lang.lang, Goals::default(), 1.0))
     }
 
-    /// Loads the scenario and applies the command-line overrides.
+    /// Opens a link and begins to seek to `--until` or the link's moment. From the start of a lesson file it goes on to the end.
+    fn open_link(&self, link: &Link, lesson: Option<&Scenario>) -> Result<Playback, Failure> {
+        let mut playback = self.open(link.plan.clone())?;
+        self.save(&link.plan, lesson.or_else(|| library::find(link.scenario.as_deref()?)), link.cursor.at_us)?;
+        if let Some(until_us) = self.until {
+            playback.seek_time(until_us);
+            return Ok(playback);
+        }
+        playback.follow(link);
+        if let Some(lesson) = lesson.filter(|lesson| lesson.start_at.us == link.cursor.at_us) {
+            playback.work(&mut |_| false);
+            playback.seek_time(lesson.plan.end.us);
+        }
+        Ok(playback)
+    }
+
+    /// Writes the file that `--save` names, if any.
+    fn save(&self, plan: &Plan, story: Option<&Scenario>, end_us: u64) -> Done {
+        let Some(path) = &self.save else { return Ok(()) };
+        let unwritable =
+            |why: &str| Diagnostic::at("--save", format!("{}: {why}", path.display()), "name a file in a writable folder");
+        if super::input::is_dash(path) {
+            return Err(unwritable("the run's events go to standard output").into());
+        }
+        let text = write::run(plan, story, self.until.unwrap_or(end_us))?;
+        Ok(std::fs::write(path, text).map_err(|error| unwritable(&error.to_string()))?)
+    }
+
+    /// Loads the scenario, applies the command-line overrides, and saves the result if asked to.
     fn load(&self) -> Result<Compiled, Failure> {
+        let mut story = None;
         let mut scenario = self.source.load_changed(|text| {
+            story = Some(text.clone());
             text.plan.cluster.clients = self.clients.unwrap_or(text.plan.cluster.clients);
             for (name, value) in &self.set {
                 let (name, numbers, choices) = match name.strip_prefix("second.") {
@@ -99,7 +134,8 @@ impl Arguments {
             if done < actions {
                 warn(format_args!("notice: only {done} of the lesson's {actions} actions became possible in this run"));
             }
-        } else if actions > 0 && !self.json && self.to.is_none() && self.runs.is_none() {
+        } else if actions > 0 && scenario.plan.interventions.is_empty() && !self.json && self.to.is_none() && self.runs.is_none()
+        {
             warn("notice: this lesson asks the reader to act; add --steps to perform its steps");
         }
         if let Some(which) = self.only {
@@ -108,6 +144,7 @@ impl Arguments {
             }
             scenario.plan = scenario.plan.alone(which);
         }
+        self.save(&scenario.plan, story.as_ref(), scenario.lesson.end_us)?;
         Ok(scenario)
     }
 }
@@ -131,12 +168,17 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     if let Some(to) = arguments.to {
         return trace(to, arguments, out);
     }
-    if let Some(link) = arguments.source.link()? {
-        return follow(&link, arguments, out);
+    if let Some((link, lesson)) = arguments.source.link()? {
+        return follow(&link, lesson.as_ref(), arguments, out);
     }
     let scenario = arguments.load()?;
     let end_us = arguments.until.unwrap_or(scenario.lesson.end_us);
     if let Some(runs) = arguments.runs {
+        if !scenario.plan.interventions.is_empty() {
+            return Err(
+                Diagnostic::at("plan.actions", "recorded actions belong to one seed", "move them to `plan.faults`").into()
+            );
+        }
         for &which in scenario.plan.runs() {
             if scenario.plan.second.is_some() {
                 writeln!(out, "{}", ["first:", "second:"][which.index()])?;
@@ -181,14 +223,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 /// Plays a run up to its end, its moment or `--until`, and writes its events as a trace.
 fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
     let mut playback = match arguments.source.link()? {
-        Some(link) => {
-            let mut playback = arguments.open(link.plan.clone())?;
-            match arguments.until {
-                None => playback.follow(&link),
-                Some(until_us) => playback.seek_time(until_us),
-            };
-            playback
-        }
+        Some((link, lesson)) => arguments.open_link(&link, lesson.as_ref())?,
         None => {
             let scenario = arguments.load()?;
             let mut playback = arguments.open(scenario.plan)?;
@@ -207,13 +242,10 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
 }
 
 /// Plays a link's run up to its moment (or `--until`) and checks that it matches the sender's run.
-fn follow(link: &Link, arguments: &Arguments, out: &mut impl Write) -> Done {
-    let mut playback = arguments.open(link.plan.clone())?;
-    match arguments.until {
-        None => playback.follow(link),
-        Some(until_us) => playback.seek_time(until_us),
-    };
-    report(&mut playback, link.scenario.as_deref().unwrap_or_default(), arguments, out)?;
+fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &mut impl Write) -> Done {
+    let mut playback = arguments.open_link(link, lesson)?;
+    let id = link.scenario.as_deref().or(lesson.map(|lesson| lesson.id.as_str()));
+    report(&mut playback, id.unwrap_or_default(), arguments, out)?;
     let provenance = playback.provenance();
     if let Some(keeps) = provenance.as_ref().and_then(|found| found.keeps.as_ref()) {
         warn(keeps);

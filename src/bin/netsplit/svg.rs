@@ -38,7 +38,7 @@ pub(super) struct Arguments {
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let (plan, start, own_view, pace) = match arguments.source.link()? {
-        Some(link) => (link.plan, Err(link.cursor), None, PACE),
+        Some((link, lesson)) => (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), PACE),
         None => {
             let Compiled { plan, lesson, .. } = arguments.source.load()?;
             (plan, Ok(lesson.start_us), Some(lesson.view), lesson.pace_us_per_ms)

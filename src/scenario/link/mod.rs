@@ -6,7 +6,7 @@
 //! |---|---|
 //! | 1 | version of the format: 3 |
 //! | 3 | length of the link's text in characters, least byte first; 0 if it is not known. The text encoder fills it in, so that a reader can tell how much of a link is missing |
-//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario that tells its story, the branch's name, the cursor, its fingerprint, and [`Marks`] on the way there. [Phrases](phrases) that many runs have are written as codes |
+//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario that tells its story, the branch's name, the cursor, its fingerprint, and [`Marks`] on the way there. A lesson that is not built in follows as `lesson`, in TOML. [Phrases](phrases) that many runs have are written as codes |
 //!
 //! The text is `#v1.` and base64url(deflate-raw(packed)): that `1` is of the text, and the same for all versions. The page makes it with what the browser has
 //! (`www/app/link.ts`), the command line with [`link_text`](super::link_text).
@@ -166,18 +166,26 @@ struct Content {
     link: Place,
     #[serde(flatten)]
     run: SavedRun,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    lesson: Option<String>,
 }
 
 impl Content {
     fn read(from: &Plain) -> Result<Content, Wrong> {
         let place = from.get("link").unwrap_or(&Plain::Null).read().map_err(|wrong| wrong.below("link"))?;
-        Ok(Content { link: place, run: SavedRun::read(from)? })
+        let lesson = from.get("lesson").unwrap_or(&Plain::Null).read().map_err(|wrong| wrong.below("lesson"))?;
+        Ok(Content { link: place, run: SavedRun::read(from)?, lesson })
     }
 }
 
 impl Link {
     /// The packed form. Fails with `link-too-long` if it exceeds the size limit.
     pub fn pack(&self) -> Result<Vec<u8>, LinkError> {
+        self.pack_with(None)
+    }
+
+    /// Like [`pack`](Link::pack), with the [text of a lesson](super::write::lesson) that is not built in.
+    pub fn pack_with(&self, lesson: Option<&str>) -> Result<Vec<u8>, LinkError> {
         let place = Place {
             scenario: self.scenario.clone(),
             branch: self.branch.as_ref().map(|name| name.chars().take(NAME_MAX).collect()),
@@ -187,7 +195,7 @@ impl Link {
             prints: self.marks.prints.iter().map(|print| format!("{print:08x}")).collect(),
         };
         let run = SavedRun { behaviour: self.behaviour, plan: self.plan.clone() };
-        let json = to_json(&Content { link: place, run });
+        let json = to_json(&Content { link: place, run, lesson: lesson.map(str::to_owned) });
         let mut packed = vec![VERSION, 0, 0, 0];
         phrases::fold(&json, &mut packed);
         if packed.len() > PACKED_MAX || json.len() > JSON_MAX {
@@ -199,6 +207,11 @@ impl Link {
 
     /// Reads the packed form. Any input gives a link or an error, never a panic.
     pub fn unpack(bytes: &[u8]) -> Result<Link, LinkError> {
+        Link::unpack_with_lesson(bytes).map(|(link, _)| link)
+    }
+
+    /// Like [`unpack`](Link::unpack), with the text of the lesson if the link carries one.
+    pub fn unpack_with_lesson(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
         let Some(version) = bytes.first() else {
             return Err(LinkError::ask_again("link-empty", "byte 0", "This link is empty."));
         };
@@ -206,15 +219,15 @@ impl Link {
             let message = format!("This link has {} bytes; the limit is {PACKED_MAX}.", bytes.len());
             return Err(too_long(message));
         }
-        let link = match version {
-            1 | 2 => old::unpack(*version, bytes)?,
+        let (link, lesson) = match version {
+            1 | 2 => (old::unpack(*version, bytes)?, None),
             &VERSION => unpack(bytes)?,
             _ => {
                 let message = format!("This link uses format version {version}; this lab reads versions 1 to {VERSION}.");
                 return Err(newer("byte 0", message));
             }
         };
-        link.checked()
+        Ok((link.checked()?, lesson))
     }
 
     fn checked(self) -> Result<Link, LinkError> {
@@ -237,7 +250,7 @@ impl Link {
 }
 
 /// Reads the packed form of this version.
-fn unpack(bytes: &[u8]) -> Result<Link, LinkError> {
+fn unpack(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
     let damaged = |at: usize| LinkError::damaged(at, bytes.len());
     let json = phrases::unfold(bytes.get(HEAD..).unwrap_or_default(), JSON_MAX);
     if json.len() > JSON_MAX {
@@ -260,7 +273,7 @@ fn unpack(bytes: &[u8]) -> Result<Link, LinkError> {
     if let Some(place) = told.missing_in(&read) {
         return Err(unknown(Wrong { place, why: "unknown field or value".into() }));
     }
-    let Content { link: Place { scenario, branch, cursor, events, fingerprint, prints }, run } = content;
+    let Content { link: Place { scenario, branch, cursor, events, fingerprint, prints }, run, lesson } = content;
     let digits = |digits: &str| u32::from_str_radix(digits, 16).ok();
     let prints = prints.as_bytes().chunks(8).map(|print| digits(str::from_utf8(print).ok()?)).collect::<Option<_>>();
     let (Some(prints), Ok(fingerprint)) = (prints, fingerprint.parse()) else {
@@ -268,7 +281,7 @@ fn unpack(bytes: &[u8]) -> Result<Link, LinkError> {
     };
     let SavedRun { behaviour, plan } = run;
     let plan = as_of(plan, behaviour);
-    Ok(Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints } })
+    Ok((Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints } }, lesson))
 }
 
 fn newer(place: &str, message: String) -> LinkError {

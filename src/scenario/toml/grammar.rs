@@ -220,6 +220,15 @@ pub(super) const PLAN: Shape = Table(&[
     key("nodes", &List(&OWN_NODE), "Nodes with a name or settings of their own."),
     key("pairs", &List(&PAIR), "Pairs of nodes with settings of their own."),
     key("second", &SECOND, "How a second run beside this one differs."),
+    key("actions", &List(&RECORDED), "The user's actions in a saved run, in order of time."),
+]);
+
+const RECORDED: Shape = Table(&[
+    key("do", &ACTION, "The action."),
+    AT,
+    key("redraw", &COUNT, "In place of `do`: reseeds all later random choices."),
+    key("after", &COUNT, "How many events of the same microsecond come first. Default: 0."),
+    key("n", &COUNT, "The number in its event id. Default: its position, from 0."),
 ]);
 
 pub(super) const CLUSTER: Shape = Table(&[

@@ -21,6 +21,10 @@ const MOST: usize = 100;
 /// Parses one scenario. `file` names it in error messages, and supplies the id and the title if the text has none.
 pub fn parse(file: &str, text: &str) -> Result<Scenario, Vec<Diagnostic>> {
     match draft(file, text) {
+        (_, source) if source.actions.is_some() => {
+            let hint = "move them to `plan.faults`, or read the file with `scenario::file::read`";
+            Err(source.report(vec![Diagnostic::at("plan.actions", "recorded actions are not supported here", hint)]))
+        }
         (Some(scenario), source) if source.is_sound() => Ok(scenario),
         (_, source) => Err(source.report(Vec::new())),
     }
@@ -63,6 +67,8 @@ pub(super) struct Source {
     offsets: BTreeMap<String, usize>,
     /// Paths of the values that could not be read.
     damaged: Vec<String>,
+    /// `plan.actions`, for which a [`Scenario`] has no field.
+    actions: Option<value::Value>,
 }
 
 impl Source {
@@ -74,6 +80,12 @@ impl Source {
         let value = Reader::new(&mut source).read(document.as_item(), shape, "", 0);
         let typed = T::deserialize(value).map_err(|error| source.errors.push((0, Diagnostic::at("", error.to_string(), ""))));
         (typed.ok(), source)
+    }
+
+    /// Takes the items of `plan.actions`.
+    pub(super) fn actions<T: DeserializeOwned>(&mut self) -> Result<Vec<T>, Vec<Diagnostic>> {
+        let read = self.actions.take().map_or(Ok(Vec::new()), serde::Deserialize::deserialize);
+        read.map_err(|error| vec![Diagnostic::at("plan.actions", error.to_string(), "")])
     }
 
     pub(super) fn is_sound(&self) -> bool {

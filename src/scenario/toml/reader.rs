@@ -118,6 +118,9 @@ impl Reader<'_> {
                 entries.push((key.name.to_owned(), self.placeholder(key.shape, &path)));
             }
         }
+        if path == "plan" {
+            self.source.actions = entries.iter().position(|(name, _)| name == "actions").map(|at| entries.remove(at).1);
+        }
         Value::Table(entries)
     }
 

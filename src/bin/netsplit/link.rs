@@ -1,0 +1,47 @@
+//! `netsplit link`: a link that opens a scenario, with its lesson, in any copy of the page.
+
+use super::{Done, Failure, duration, load_changed};
+use netsplit::drawing::words::Lang;
+use netsplit::scenario::schema::Scenario;
+use netsplit::scenario::{Compiled, Link, file, library, link_text, write};
+use netsplit::timeline::Session;
+use netsplit::view::playback::{Goals, Playback};
+use std::io::Write;
+use std::path::PathBuf;
+
+#[derive(clap::Args)]
+pub(super) struct Arguments {
+    /// A TOML file, `-` for standard input, or a built-in scenario
+    scenario: PathBuf,
+    /// URL of the page that should open it (default: print only the `#v1.…` part)
+    #[arg(long, value_name = "URL", alias = "base-url")]
+    base: Option<String>,
+    /// Simulated time at which the link opens, such as `3.2s` (default: the scenario's start)
+    #[arg(long, value_parser = duration)]
+    at: Option<u64>,
+}
+
+pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
+    let mut story = Scenario::default();
+    let Compiled { plan, lesson } = load_changed(&arguments.scenario, |text| story = text.clone())?;
+    let session = Session::open(plan, Default::default(), netsplit::systems::open)?;
+    let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
+    let at_us = arguments.at.unwrap_or(lesson.start_us);
+    if at_us > 0 {
+        playback.seek_time(at_us);
+        playback.work(&mut |_| false);
+    }
+    let packed = match arguments.scenario.to_str().and_then(library::find) {
+        Some(built_in) => playback.link(Some(&built_in.id)).pack()?,
+        None => playback.link(None).pack_with(Some(&write::lesson(&story)))?,
+    };
+    let page = arguments.base.as_deref().and_then(|base| base.split('#').next()).unwrap_or_default();
+    Ok(writeln!(out, "{page}{}", link_text::text_of(&packed))?)
+}
+
+/// Reads a link, and the lesson that it carries if that is not built in.
+pub(super) fn read(text: &str) -> Result<(Link, Option<Scenario>), Failure> {
+    let (link, lesson) = Link::unpack_with_lesson(&link_text::packed_of(text)?)?;
+    let lesson = lesson.map(|text| file::read("the link's lesson", &text)).transpose().map_err(Failure::Unusable)?;
+    Ok((link, lesson.map(|(scenario, _)| scenario)))
+}

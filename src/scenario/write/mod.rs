@@ -1,0 +1,72 @@
+//! Writes scenario files: a lesson for a link to carry, or a run with the user's actions.
+
+mod layout;
+mod plan;
+
+use super::diagnostic::Diagnostic;
+use super::schema::{Scenario, Time};
+use super::{compile, file, library};
+use crate::sim::plan::Plan;
+use crate::systems;
+use crate::timeline::Session;
+use plan::Writer;
+
+/// A scenario as TOML. Links and saved runs carry this text, so the author's comments stay private.
+pub fn lesson(scenario: &Scenario) -> String {
+    layout::document(scenario, &[])
+}
+
+/// A scenario file that replays a run with the same fingerprint. It lasts at least until `until_us`.
+///
+/// It has the texts and steps of `story` unless the run has other broken rules or lacks a node that they name. It has the
+/// expectations only if the run is unchanged. Fails if the format cannot express the plan.
+pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<String, Diagnostic> {
+    let info = systems::info(&plan.system).ok_or_else(|| unwritable(&format!("unknown system `{}`", plan.system)))?;
+    let usual = story.or_else(|| library::find(systems::entry(&plan.system)?.template));
+    let writer = Writer { plan, info };
+    let end_us = last_us(plan).max(until_us).max(usual.map_or(0, |usual| usual.plan.end.us));
+    let (written, actions) = (writer.plan(Time { us: end_us }), writer.actions());
+    let readable = |scenario: &Scenario| {
+        let text = layout::document(scenario, &actions);
+        file::read("run.toml", &text).map(|(_, compiled)| (text, compiled.plan))
+    };
+    let told = story.and_then(|story| {
+        let original = compile(story, info).ok()?;
+        if original.plan == *plan && original.lesson.end_us == end_us {
+            return Some(story.clone());
+        }
+        let applies = !original.lesson_of(plan).other_rules;
+        applies.then(|| Scenario { plan: written.clone(), expect: Vec::new(), twin: None, ..story.clone() })
+    });
+    let bare = Scenario { system: plan.system.clone(), plan: written, ..Scenario::default() };
+    let bare = Scenario { pace: usual.map_or(bare.pace, |usual| usual.pace), ..bare };
+    let saved = told.and_then(|told| readable(&told).ok()).map_or_else(|| readable(&bare), Ok);
+    let (text, read) = saved.map_err(|wrong| unwritable(wrong.first().map_or("", |wrong| &wrong.message)))?;
+    if is_same_run([plan.clone(), read], end_us) { Ok(text) } else { Err(unwritable("it would replay differently")) }
+}
+
+/// A file sorts links and verbs and spells out a second run's defaults. Only a replay shows whether that matters.
+fn is_same_run(mut plans: [Plan; 2], end_us: u64) -> bool {
+    plans.iter_mut().for_each(|plan| plan.settings.sort_by(|a, b| a.name.cmp(&b.name)));
+    if plans[0] == plans[1] {
+        return true;
+    }
+    let [original, saved] = plans.map(|plan| {
+        let mut session = Session::open(plan, Default::default(), systems::open).ok()?;
+        session.seek_time_begin(end_us);
+        session.finish();
+        Some(session.fingerprint())
+    });
+    original == saved
+}
+
+/// The time of the last fault, operation or action.
+fn last_us(plan: &Plan) -> u64 {
+    let faults = plan.faults.iter().map(|fault| fault.at_us);
+    let operations = plan.workload.operations.iter().map(|planned| planned.at_us);
+    faults.chain(operations).chain(plan.interventions.iter().map(|done| done.at.at_us)).max().unwrap_or(0)
+}
+
+fn unwritable(why: &str) -> Diagnostic {
+    Diagnostic::at("", format!("A scenario file cannot hold this run: {why}."), "Keep it as a link or as JSON.")
+}

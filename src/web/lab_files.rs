@@ -1,0 +1,94 @@
+//! Reads and writes scenario files, and keeps their lessons with the run.
+
+use super::answers::{Fallible, answer, row};
+use super::arguments::Arguments;
+use super::lab::{Lab, OpenLab};
+use crate::drawing::words::Lang;
+use crate::scenario::schema::Scenario;
+use crate::scenario::{Compiled, Diagnostic, SavedRun, file, library, write};
+use crate::sim::plan::Plan;
+use crate::view::problem::Problem;
+use serde::Serialize;
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// A lesson that is not built in. Links and saved runs carry its text.
+pub(super) struct OwnLesson {
+    text: String,
+    scenario: Scenario,
+    pub(super) compiled: Compiled,
+}
+
+impl OwnLesson {
+    pub(super) fn read(text: String, place: &str) -> Fallible<Rc<OwnLesson>> {
+        let (scenario, mut compiled) = file::read("lesson", &text).map_err(|wrong| {
+            let first = wrong.into_iter().next().unwrap_or_else(|| Diagnostic::at("", "this is not a scenario", ""));
+            Problem::of_text("bad-scenario", place, &first)
+        })?;
+        // An id selects the address and the translations of a built-in scenario, and an edited copy must have neither.
+        compiled.lesson.id.clear();
+        Ok(Rc::new(OwnLesson { text, scenario, compiled }))
+    }
+}
+
+/// A saved run with the text of its lesson, unless that is built in.
+#[derive(Serialize)]
+pub(super) struct RunWithLesson {
+    #[serde(flatten)]
+    run: SavedRun,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    lesson: Option<String>,
+}
+
+#[derive(Serialize)]
+struct ScenarioFile {
+    plan: Option<RunWithLesson>,
+    diagnostics: Vec<Diagnostic>,
+}
+
+/// Reads a scenario file (TOML). Returns either a plan with its lesson for `Lab.open({plan})`, or all errors in the file.
+#[wasm_bindgen(js_name = readScenario, unchecked_return_type = "Result<ScenarioFile>")]
+pub fn read_scenario(
+    #[wasm_bindgen(unchecked_param_type = "string")] name: JsValue,
+    #[wasm_bindgen(unchecked_param_type = "string")] text: JsValue,
+) -> JsValue {
+    let read = Arguments { lang: Lang::En };
+    answer(read.text(&name, "name").and_then(|name| {
+        Ok(row(&match file::read(&name, &read.data::<String>(&text, "text")?) {
+            Ok((scenario, compiled)) => {
+                let plan = RunWithLesson { run: SavedRun::new(compiled.plan), lesson: Some(write::lesson(&scenario)) };
+                ScenarioFile { plan: Some(plan), diagnostics: Vec::new() }
+            }
+            Err(diagnostics) => ScenarioFile { plan: None, diagnostics },
+        }))
+    }))
+}
+
+#[wasm_bindgen]
+impl Lab {
+    /// This branch, with your actions, as a scenario file (TOML) that replays it. Fails if the format cannot express the plan.
+    #[wasm_bindgen(js_name = scenarioFile, unchecked_return_type = "Result<string>")]
+    pub fn scenario_file(&self) -> JsValue {
+        answer(self.with(|opened, _| {
+            let story = opened.own.as_ref().map(|own| &own.scenario).or_else(|| library::find(opened.built_in_id()?));
+            let session = opened.playback.session();
+            let text = write::run(&session.plan(), story, session.cursor().moment.at_us);
+            text.map(JsValue::from).map_err(|wrong| Problem::of_text("bad-scenario", "", &wrong))
+        }))
+    }
+}
+
+impl OpenLab {
+    pub(super) fn built_in_id(&self) -> Option<&str> {
+        self.lesson.as_ref().filter(|_| self.own.is_none()).map(|lesson| lesson.id.as_str())
+    }
+
+    pub(super) fn own_text(&self) -> Option<&str> {
+        self.own.as_ref().map(|own| own.text.as_str())
+    }
+
+    pub(super) fn saved(&self, plan: Plan) -> RunWithLesson {
+        RunWithLesson { run: SavedRun::new(plan), lesson: self.own_text().map(str::to_owned) }
+    }
+}
