@@ -14,11 +14,12 @@ import type { Kept, OpenRun } from "./run.ts";
 import type { Time } from "./time.ts";
 import type { Wasm } from "./wasm.ts";
 
-/** An imported trace and its source file. */
+/** An imported trace and its source files. */
 export type OpenTrace = {
   /** A serial number, because names need not be unique. */
   n: number;
   file: TraceFile;
+  sources: Blob[];
   name: string;
   execution: number;
   /** The selected event. It belongs to the compared execution if `side` is 1. */

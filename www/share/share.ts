@@ -97,12 +97,15 @@ function traces(lab: Lab, name: string) {
 }
 
 /** An imported trace can be shared only as a picture or a file. */
-function shownTrace(app: App, { name, source }: OpenTrace) {
+function shownTrace(app: App, { name, sources }: OpenTrace) {
+  const saveAll = () => {
+    for (const source of sources) save(source instanceof File ? source.name : name, "text/plain", source);
+  };
   return html`
     <p>${t("Another program recorded this trace, so you cannot play or change it.")}</p>
     ${picture(app, name.replace(/\.\w+$/, ""))}
     <h3>${t("File")}</h3>
-    <div class="row">${button(t("Save the file"), () => save(name, "text/plain", source))}</div>`;
+    <div class="row">${button(t("Save the file"), saveAll)}</div>`;
 }
 
 /** A picture is drawn on demand. */

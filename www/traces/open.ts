@@ -52,7 +52,8 @@ export async function openTrace(app: App, file: Logs, name: string, patterns: Pa
     return;
   }
   const about = trace.about(language());
-  if (about.executions.length > 0) return addTrace(app, { n: (opened += 1), file: trace, name, execution: 0, event: null });
+  if (about.executions.length > 0)
+    return addTrace(app, { n: (opened += 1), file: trace, sources: [file].flat(), name, execution: 0, event: null });
   trace.free();
   if (!(await isBinary(new Blob([file].flat())))) return refuse(app, file, name, about.findings, patterns);
   const why = t("{file} is not a text file. The lab opens saved runs (JSON) and text logs.", { file: name });
