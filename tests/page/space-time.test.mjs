@@ -78,7 +78,7 @@ test("a selected event dims what is concurrent with it; two have a chain between
   await diagram(page).getByRole("listbox").focus();
   for (let n = 0; n < 9; n++) await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Shift+Enter");
-  await status.filter({ hasText: /shortest chain has \d+ message|concurrent/ }).waitFor({ state: "attached" });
+  await status.filter({ hasText: /“.+” happened before “.+”/ }).waitFor({ state: "attached" });
 });
 
 const isBeside = (at, box) => at.x < box.x || at.x > box.x + box.width || at.y < box.y || at.y > box.y + box.height;
