@@ -79,6 +79,7 @@ fn only_a_servers_own_victory_makes_it_leader() {
         "is leader: false, T2",
         "won the pre-vote election T2",
         "T2 leader changed",
+        "got heartbeat from 0, is leader for term 2",
         "T2 turns to the new leader, S0",
         "became leader T3, last log term 2",
     ] {
@@ -90,7 +91,16 @@ fn only_a_servers_own_victory_makes_it_leader() {
 fn only_a_granted_vote_counts() {
     let with = |text| conflicts(&format!("000100 VOTE S1 votes for S0 at T2\n000200 VOTE S1 {text}"));
     assert_eq!(with("grants its vote to S2, term 2"), "one-vote violated [1, 2]");
-    for text in ["denies vote for S2 T2", "sends request vote to S2 T2", "grants pre-vote to S2 T2", "voted for -1 T2"] {
+    assert_eq!(with("got a request from S2, votes for S2 T2"), "one-vote violated [1, 2]");
+    assert_eq!(with("T2 timeout, votes for itself"), "one-vote unknown [1, 2]");
+    for text in [
+        "<- S2 reply T2, voted for S3",
+        "T2 vote for S2: granted=0",
+        "denies vote for S2 T2",
+        "sends request vote to S2 T2",
+        "grants pre-vote to S2 T2",
+        "voted for -1 T2",
+    ] {
         assert_eq!(with(text), "", "{text}");
     }
 }
@@ -100,6 +110,15 @@ fn entries_are_compared() {
     let both = |a, b| conflicts(&format!("000100 LEAD S0 becomes leader T2\n000200 INFO S0 {a}\n000300 INFO S1 {b}"));
     assert_eq!(both("applies index=3 cmd=7", "applied command 8 at index 3"), "state-machine-safety violated [2, 3]");
     assert_eq!(both("applies index=3 cmd=0xc01", "applies index=3 cmd=0xc02"), "");
+    for text in [
+        "command 7 to be committed at index 3",
+        "Start cmd=7 index=3, last applied is 0",
+        "new entry index=3 cmd=7 committed=1 applied=1",
+        "committed index 3, next cmd=7",
+        "applies index=3 cmd=81...",
+    ] {
+        assert_eq!(both(text, "applies index=3 cmd=8123"), "", "{text}");
+    }
     assert_eq!(both("appends index=3 T2 cmd=7", "appends index=3 T2 cmd=8"), "log-matching violated [2, 3]");
     assert_eq!(both("appends index=3 T2 cmd=7", "appends index=3 T3 cmd=8"), "");
     assert_eq!(both("commitIndex=4 T2", "becomes leader T3, lastLogIndex=3"), "leader-completeness violated [2, 3]");

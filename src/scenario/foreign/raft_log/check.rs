@@ -148,7 +148,10 @@ impl<'a> Checker<'a> {
         if let Some(vote) = text(VOTE) {
             // A voter may log its old term, so a vote for a candidate that is past that term is uncertain.
             let ahead = self.terms.last.get(vote).is_some_and(|(own, _)| Some(*own) > term);
-            self.votes.claim(term.map(|term| (term, event.host.into())), vote, Source { sure: !ahead, ..source });
+            let key = term.map(|term| (term, u64::from(event.host)));
+            // A new candidate may log its own vote before it increments the term.
+            let early = vote == host && key.is_some_and(|key| self.votes.seen.contains_key(&key));
+            self.votes.claim(key, vote, Source { sure: !ahead && !early, ..source });
         }
         if let Some((index, command)) = number(APPENDED).zip(text(COMMAND)) {
             self.appended.claim(term.map(|term| (term, index)), command, source);

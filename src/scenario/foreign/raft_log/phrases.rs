@@ -53,7 +53,9 @@ impl Facts {
         }
         let (term, sure) = (phrase.number(TERM), !phrase.has(DOUBT));
         let role = phrase.role(server).filter(|role| sure || *role != "leader");
-        let vote = phrase.vote(server).filter(|_| sure);
+        let denied = phrase.number("granted votegranted") == Some(0);
+        // In "reply from S2, voted for S0", the voter may be S2.
+        let vote = phrase.vote(server).filter(|vote| sure && !denied && phrase.senders().all(|sender| sender == *vote));
         let (received, sent) = phrase.ends(server, term, vote, role);
         let mut fields = Vec::from_iter(role.map(|role| (super::ROLE, role.to_owned())));
         fields.extend(vote.map(|peer| (super::VOTE, format!("S{peer}"))));
@@ -64,10 +66,10 @@ impl Facts {
         if sure && sent.is_none() && received.is_none() && !phrase.has("snapshot") {
             let index = phrase.number("index idx commandindex cmdindex cmdidx cmdind entry log");
             let commits =
-                phrase.has("committed") || (topic.eq_ignore_ascii_case("cmit") && phrase.has("commit commits committing"));
+                phrase.has_verb("committed") || (topic.eq_ignore_ascii_case("cmit") && phrase.has("commit commits committing"));
             let commit = phrase.number("commitindex commitidx cmtidx ci commit committed");
             numbers.push((super::COMMIT, commit.or(index.filter(|_| commits))));
-            let applies = commits || phrase.has("apply applies applied applying");
+            let applies = commits || phrase.has_verb("apply applies applied applying");
             if index.is_some() && applies != phrase.has("append appends appended appending") {
                 numbers.push((if applies { super::APPLIED } else { super::APPENDED }, index));
                 let range = phrase.0.windows(3).any(|three| matches!(three, [Number(_), Word("->" | "to"), Number(_)]));
@@ -110,7 +112,7 @@ fn tokens(mut text: &str) -> Vec<Token<'_>> {
     tokens
 }
 
-/// The value after `cmd` or `command`: one word, or a group in quotes or brackets.
+/// The value after `cmd` or `command`: one word, or a group in quotes or brackets. A word cut short with dots is no value.
 fn command<'a>(text: &'a str, lower: &str) -> Option<&'a str> {
     let mut keys = ["cmd", "command"].into_iter().flat_map(|key| lower.match_indices(key));
     keys.find_map(|(at, key)| {
@@ -123,8 +125,15 @@ fn command<'a>(text: &'a str, lower: &str) -> Option<&'a str> {
             quote @ ('"' | '\'') => value[1..].split_once(quote)?.0,
             '{' => &value[..=value.find('}')?],
             '[' | '(' => value[1..].split_once([']', ')'])?.0,
-            _ => value.split([' ', '\t', ',', ';', ')', ']', '}']).next()?.trim_end_matches(['.', '!']),
+            _ => value
+                .split([' ', '\t', ',', ';', ')', ']', '}'])
+                .next()
+                .filter(|word| !word.ends_with(".."))?
+                .trim_end_matches(['.', '!']),
         };
+        if lower[..at].ends_with("next ") {
+            return None;
+        }
         let word = value.len() > 1 && value.chars().all(char::is_alphabetic);
         let prose = word && !after.starts_with([':', '=']) && !after.contains(['"', '\'']);
         let other_key = ["ind", "idx", "term", "_"].iter().any(|key| value.to_ascii_lowercase().starts_with(key));
@@ -143,6 +152,23 @@ struct Phrase<'a>(Vec<Token<'a>>);
 impl Phrase<'_> {
     fn has(&self, words: &str) -> bool {
         self.0.iter().any(|token| token.is(words))
+    }
+
+    /// Whether one of the words reports an action, unlike `applied=3`, `last applied` and `to be applied`.
+    fn has_verb(&self, words: &str) -> bool {
+        self.positions(words).any(|at| {
+            let counter = matches!(self.0[at..], [Word("applied" | "committed"), Number(_), ..]);
+            !counter && !matches!(self.0[..at], [.., Word("last" | "be")])
+        })
+    }
+
+    /// The servers named after `from` or `<-`.
+    fn senders(&self) -> impl Iterator<Item = u64> {
+        self.positions("from <-").filter_map(|at| match self.0[at + 1..] {
+            [Number(_), Word("to" | "->"), ..] => None,
+            [Peer(peer) | Number(peer), ..] => Some(peer),
+            _ => None,
+        })
     }
 
     fn positions(&self, words: &str) -> impl Iterator<Item = usize> {
@@ -189,7 +215,7 @@ impl Phrase<'_> {
             let names_peer = self.0.iter().any(|token| matches!(token, Peer(peer) if *peer != server));
             // "Switches to the new leader" and "is leader" may speak of the peer.
             let of_peer = names_peer && self.0[at] == Word("leader") && !self.has("vote votes majority");
-            let weak = |verb: usize| self.0[verb].is("-> is am") && !names_peer && !self.has("reply send sending");
+            let weak = |verb: usize| self.0[verb].is("-> is am") && !names_peer && !self.has("reply send sending heartbeat");
             ends && !of_peer
                 && !self.0[..at].ends_with(&[Word("from")])
                 && verb.is_some_and(|verb| (self.0[verb].is(BECOME) || weak(verb)) && self.is_own(server, verb))
