@@ -162,6 +162,19 @@ fn times_order_events_that_have_no_clocks() {
 }
 
 #[test]
+fn source_lines_and_threads_are_not_hosts() {
+    let both = |a, b| open_all(&[("a.log", a), ("b.log", b)]);
+    check(&both("10:00:01 main.go:12: asks", "10:00:02 main.go:12: hears"), "a1 asks; b1 hears", &["host-is-file"; 2]);
+    check(&both("10:00:01 [main] asks", "10:00:02 [main] hears"), "a1 [main] asks; b1 [main] hears", &["host-is-file"; 2]);
+    check(&open("10:00:01 x.go:1: INFO [a] asks\n10:00:02 INFO x.py:2 [b] hears"), "a1 asks; b1 hears", &["host-is-word"]);
+}
+
+#[test]
+fn a_number_after_node_is_part_of_the_host() {
+    check(&open("10:00:01 Node 7 asks\n10:00:02 Node 8: hears"), "Node 71 asks; Node 81 hears", &["host-is-word"]);
+}
+
+#[test]
 fn an_event_that_knows_lost_events_comes_after_the_captured_ones() {
     let log = format!("b {{\"a\":5, \"b\":1}}\nhears\n{A}\nasks\na {{\"a\":2}}\nwaits\n");
     check(&open(&log), "a1 asks; a2 waits; b1 hears <a2", &["text-next-line", "out-of-range"]);

@@ -9,6 +9,11 @@ use super::trace::{Entry, Executions};
 use std::collections::BTreeSet;
 
 const LEVELS: [&str; 9] = ["trace", "debug", "info", "notice", "warn", "warning", "error", "fatal", "critical"];
+/// Words that name a host together with the number after them.
+const NUMBERED: [&str; 8] = ["node", "server", "client", "process", "peer", "replica", "worker", "rank"];
+/// Default names of threads and loggers, which are the same in every process.
+const THREADS: [&str; 4] = ["main", "MainThread", "root", "__main__"];
+const SOURCE_FILES: [&str; 7] = [".go:", ".py:", ".rs:", ".java:", ".c:", ".cc:", ".cpp:"];
 
 #[derive(Debug)]
 pub(super) struct Reader {
@@ -22,17 +27,28 @@ pub(super) struct Reader {
 struct Line<'a> {
     at_us: u64,
     level: Option<&'a str>,
-    /// Everything after the time and the level.
+    /// The place in the program, such as `main.go:12`.
+    source: Option<&'a str>,
+    /// Everything after the time, the level and the source.
     rest: &'a str,
 }
 
 impl<'a> Line<'a> {
     fn of(line: &'a str) -> Option<Line<'a>> {
         let (at_us, length) = stamp::leading(line)?;
-        let rest = trim(&line[length..]);
-        let (word, after) = split(rest);
-        let level = Some(name(word)).filter(|word| LEVELS.iter().any(|level| word.eq_ignore_ascii_case(level)));
-        Some(Line { at_us, level, rest: if level.is_some() { after } else { rest } }).filter(|line| !line.rest.is_empty())
+        let (mut level, mut source, mut rest) = (None, None, trim(&line[length..]));
+        loop {
+            let (word, after) = split(rest);
+            let word = name(word);
+            if level.is_none() && LEVELS.iter().any(|level| word.eq_ignore_ascii_case(level)) {
+                level = Some(word);
+            } else if source.is_none() && SOURCE_FILES.iter().any(|ending| word.contains(ending)) {
+                source = Some(word);
+            } else {
+                return (!rest.is_empty()).then_some(Line { at_us, level, source, rest });
+            }
+            rest = after;
+        }
     }
 }
 
@@ -41,11 +57,16 @@ fn trim(text: &str) -> &str {
     text.strip_prefix("- ").unwrap_or(text)
 }
 
-/// The first word and the rest.
+/// The first word and the rest. `Node 1` is one word.
 fn split(text: &str) -> (&str, &str) {
     let bracket = text.strip_prefix('[').and_then(|inside| inside.find(']')).map(|at| at + 2);
-    let (word, rest) =
-        text.split_at(bracket.or_else(|| text.find(|sign| sign != ':' && is_separator(sign))).unwrap_or(text.len()));
+    let word_end = |text: &str| text.find(|sign| sign != ':' && is_separator(sign)).unwrap_or(text.len());
+    let numbered = text.split_once(' ').and_then(|(noun, rest)| {
+        let number = &rest[..word_end(rest)];
+        let is_host = NUMBERED.iter().any(|each| noun.eq_ignore_ascii_case(each)) && name(number).parse::<u32>().is_ok();
+        is_host.then_some(noun.len() + 1 + number.len())
+    });
+    let (word, rest) = text.split_at(bracket.or(numbered).unwrap_or_else(|| word_end(text)));
     (word, trim(rest))
 }
 
@@ -63,7 +84,7 @@ impl Reader {
         let distinct = words.iter().collect::<BTreeSet<_>>().len();
         let path = text.source(file.first).0;
         let host = match path {
-            Some(path) if !marked && (distinct > 1 || !path.contains(first)) => {
+            Some(path) if THREADS.contains(&first) || (!marked && (distinct > 1 || !path.contains(first))) => {
                 Some(path.trim_end_matches(".log").trim_end_matches(".txt"))
             }
             None if !marked && distinct * 4 > words.len() * 3 => return None,
@@ -75,7 +96,7 @@ impl Reader {
     }
 
     fn event(&mut self, text: &Text, into: &mut Executions, line: u32) {
-        let Some(Line { at_us, level, rest }) = Line::of(text.line(line)) else { return self.skipped.add(line) };
+        let Some(Line { at_us, level, source, rest }) = Line::of(text.line(line)) else { return self.skipped.add(line) };
         let (word, after) = split(rest);
         let (host, message) = self.host.as_deref().map_or((name(word), after), |host| (host, rest));
         let (at_us, clock_at) = (Some(into.days.place(at_us)), text.line_start(line));
@@ -83,6 +104,9 @@ impl Reader {
         draft.begin(host);
         if let Some(level) = level {
             draft.detail(text, "level", text.span(level), clock_at);
+        }
+        if let Some(source) = source {
+            draft.detail(text, "source", text.span(source), clock_at);
         }
         draft.event_after(Entry { host, line, clock_at, message: text.span(message), at_us });
     }
