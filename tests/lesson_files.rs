@@ -95,6 +95,15 @@ fn a_run_that_would_replay_differently_is_refused() {
 }
 
 #[test]
+fn a_step_ends_before_a_recorded_action_of_the_same_time() {
+    let text = r#"system = "raft"
+        steps = [{ text = "Wait", until = "S1.status = running and time >= 20 ms" }]
+        plan = { cluster = { servers = 3 }, end = "30 ms", actions = [{ at = "20 ms", do = { crash = "S1" } }] }"#;
+    let report = verify(&file::read("drill.toml", text).unwrap().1).unwrap();
+    assert!(report.passed(), "{:?}", report.checks);
+}
+
+#[test]
 fn recorded_actions_are_checked_and_verify_replays_them() {
     let with = |actions: &str| file::read("drill.toml", &format!("{LESSON}actions = [\n{actions}]"));
     let wrong = with("{ at = \"9 ms\", do = { crash = \"S9\" } },\n{ at = \"1 ms\", n = 0 }").unwrap_err();

@@ -279,6 +279,8 @@ impl<'a> Reader<'a> {
     fn replay(&mut self, recorded: &Intervention) {
         if recorded.at.at_us > self.run.now_us() {
             self.run.advance_to(recorded.at.at_us);
+            // A step that waits for this time is done before the next step's action.
+            self.look();
         }
         let mut heard = Heard::default();
         // As in the page, an action whose target is missing is skipped.
