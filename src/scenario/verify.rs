@@ -253,7 +253,9 @@ impl<'a> Reader<'a> {
             }
         }
         let steps = self.untils.len() - 1;
-        while now >= self.scenario.lesson.start_us && self.step < steps {
+        // The nodes start at time 0, and a reader cannot act before that.
+        let started = now > 0 || self.run.next_due_us() != Some(0);
+        while started && now >= self.scenario.lesson.start_us && self.step < steps {
             self.act();
             let (until, reached) = &mut self.untils[self.step];
             if !until.holds(&*self.run, now) {

@@ -174,3 +174,17 @@ fn the_reference_and_the_json_schema_are_current() {
         assert!(fs::read_to_string(path).unwrap() == text, "{path} is outdated: run this test with NETSPLIT_REWRITE=1");
     }
 }
+
+#[test]
+fn the_first_step_may_crash_a_node_at_once() {
+    let step = "[[steps]]\ntext = 'Crash S2'\ndo = { crash = 'S2' }\nuntil = 'event world.crashed'";
+    assert_eq!(failures(&format!("{PLAN}{step}")), [""; 0]);
+}
+
+#[test]
+fn saving_a_run_does_not_overwrite_its_own_file() {
+    let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/own-file.toml");
+    fs::write(path, PLAN).unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_netsplit")).args(["run", path, "--save", path]).output().unwrap();
+    assert_eq!((output.status.code(), fs::read_to_string(path).unwrap().as_str()), (Some(2), PLAN));
+}

@@ -95,6 +95,12 @@ impl Arguments {
         if super::input::is_dash(path) {
             return Err(unwritable("the run's events go to standard output").into());
         }
+        let source = self.source.scenario.as_ref().and_then(|source| source.canonicalize().ok());
+        if source.is_some() && source == path.canonicalize().ok() {
+            return Err(
+                Diagnostic::at("--save", "this would overwrite the scenario and its comments", "name another file").into()
+            );
+        }
         let text = write::run(plan, story, self.until.unwrap_or(end_us))?;
         Ok(std::fs::write(path, text).map_err(|error| unwritable(&error.to_string()))?)
     }
