@@ -28,6 +28,8 @@ test("Help, Share and the trace dialog link to published pages of the manual", a
     "javascript",
     "performance",
     "trace-format",
+    "scenario-format",
+    "histories",
     "translating",
     "adding-a-system",
   ]);

@@ -14,6 +14,8 @@ const manual = () => [
   manualLink("javascript", t("JavaScript API")),
   manualLink("performance", t("Performance")),
   manualLink("trace-format", t("Trace format")),
+  manualLink("scenario-format", t("Scenario format")),
+  manualLink("histories", t("History formats and models")),
   manualLink("translating", t("Translating")),
   manualLink("adding-a-system", t("Adding a system")),
 ];
