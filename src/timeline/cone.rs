@@ -266,10 +266,16 @@ fn turned_away(original: &[Event], changed: &[Event]) -> Vec<(NodeId, u64)> {
 
 /// The time of the first delivery on a link that only one of two futures has.
 fn first_difference(link: (NodeId, NodeId), original: &[Event], changed: &[Event]) -> Option<u64> {
-    // With the event's own id: a message may arrive at the same time, but after another that it came before.
-    let deliveries = |events: &[Event]| -> Vec<(EventId, EventId, u64)> {
-        let on_link = |event: &&Event| event.kind == EventKind::Delivered && link_of(event.item) == Some(link);
-        events.iter().filter(on_link).map(|event| (event.item, event.id, event.at_us)).collect()
+    // A message may arrive at the same time, yet change places with another message or with a planned action. The event's own id
+    // and the number of planned actions before it tell.
+    let deliveries = |events: &[Event]| -> Vec<(EventId, (EventId, usize), u64)> {
+        let on_link = |event: &Event| event.kind == EventKind::Delivered && link_of(event.item) == Some(link);
+        let mut planned = 0;
+        let delivery = |event: &Event| {
+            planned += usize::from(event.id.place().kind() == PlaceKind::Plan);
+            on_link(event).then_some((event.item, (event.id, planned), event.at_us))
+        };
+        events.iter().filter_map(delivery).collect()
     };
     let (ours, theirs) = (deliveries(original), deliveries(changed));
     let at = ours.iter().zip(&theirs).take_while(|(a, b)| a == b).count();

@@ -67,6 +67,9 @@ fn generated() -> impl Strategy<Value = Plan> {
     )
 }
 
+/// Its cases include a stalled message that changes places with a planned action.
+const SEED: proptest::test_runner::RngSeed = proptest::test_runner::RngSeed::Fixed(21);
+
 const KINDS: u8 = 33;
 
 /// An intervention of some kind on what is there at the cursor; `None` if nothing of the kind is.
@@ -160,7 +163,7 @@ fn future(session: &Session, from: u64) -> (Vec<Event>, Vec<Vec<Note>>) {
 /// Every event outside the intervention's causal cone is identical in id, time and content; and every kind was really done.
 #[test]
 fn an_intervention_changes_nothing_outside_its_cone() {
-    let config = ProptestConfig { cases: 900, failure_persistence: None, ..ProptestConfig::default() };
+    let config = ProptestConfig { cases: 900, rng_seed: SEED, failure_persistence: None, ..ProptestConfig::default() };
     let done = std::cell::RefCell::new([0; KINDS as usize]);
     let cases = (plans(), 1_000u64..2_500_000, 0..KINDS, any::<u64>());
     let outcome = TestRunner::new(config).run(&cases, |(mut plan, at_us, kind, draw)| {
@@ -205,7 +208,7 @@ fn change_stays_in_its_cone(plan: &Plan, at_us: u64, kind: u8, draw: u64) -> Res
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 600, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 600, rng_seed: SEED, failure_persistence: None, ..ProptestConfig::default() })]
 
     /// A fork without an intervention has the original's fingerprints at every later event, wherever it is made.
     #[test]
