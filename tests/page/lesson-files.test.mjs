@@ -79,3 +79,11 @@ test("all errors of a file are listed, and the open run stays", async (t) => {
   await page.getByText("Open plan.toml by itself.").waitFor();
   assert.deepEqual(await planOf(page), before);
 });
+
+test("the first step can crash a node in a lesson that opens at 0 s", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  await drop(page, { "drill.toml": LESSON.replace('start_at = "500 ms"\n', "") });
+  await page.getByRole("button", { name: "Crash <i>S3</i>" }).click();
+  await page.locator(".steps li.done").waitFor({ state: "attached" });
+  assert.equal((await planOf(page)).interventions.length, 1);
+});

@@ -23,6 +23,9 @@ export class Actions {
   /** Performs a step's action once and plays until the step is done. A run that was playing keeps playing. */
   async doStep(n: number) {
     const lab = this.run.need();
+    // The nodes start at time 0, and a step cannot act on them before that.
+    if (lab.cursor().event === 0 && this.isDue(n)) await this.time.seekTime(0);
+    if (lab !== this.run.lab) return;
     const action = lab.steps()[n]?.action;
     if (action && this.isDue(n)) {
       const before = this.#timesDone(action);
