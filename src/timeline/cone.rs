@@ -178,7 +178,7 @@ impl Change {
         let missed = misses.map(|event| event.id).collect();
         let mut change = Change { at_us, hand, missed, nodes: aim.nodes.iter().map(|node| (*node, at_us)).collect(), aim };
         for link in change.aim.links.clone() {
-            if let Some(at_us) = first_difference(link, original, changed) {
+            if let Some(at_us) = first_difference(link, change.aim.messages.is_empty(), original, changed) {
                 change.touch(link.1, at_us);
             }
         }
@@ -265,14 +265,14 @@ fn turned_away(original: &[Event], changed: &[Event]) -> Vec<(NodeId, u64)> {
 }
 
 /// The time of the first delivery on a link that only one of two futures has.
-fn first_difference(link: (NodeId, NodeId), original: &[Event], changed: &[Event]) -> Option<u64> {
-    // A message may arrive at the same time, yet change places with another message or with a planned action. The event's own id
-    // and the number of planned actions before it tell.
+fn first_difference(link: (NodeId, NodeId), whole_link: bool, original: &[Event], changed: &[Event]) -> Option<u64> {
+    // A message may arrive at the same time, yet change places with another message or, if the whole link was acted on,
+    // with a planned action. The event's own id and the number of planned actions before it tell.
     let deliveries = |events: &[Event]| -> Vec<(EventId, (EventId, usize), u64)> {
         let on_link = |event: &Event| event.kind == EventKind::Delivered && link_of(event.item) == Some(link);
         let mut planned = 0;
         let delivery = |event: &Event| {
-            planned += usize::from(event.id.place().kind() == PlaceKind::Plan);
+            planned += usize::from(whole_link && event.id.place().kind() == PlaceKind::Plan);
             on_link(event).then_some((event.item, (event.id, planned), event.at_us))
         };
         events.iter().filter_map(delivery).collect()
