@@ -312,6 +312,20 @@ test("an embed whose lab cannot be fetched says so, and tries again", async (t) 
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
 });
 
+test("while the wasm loads, a narrow embed offers only the poster's Play, and that press is kept", async (t) => {
+  const { page } = await course(t, ({ lab }) => frame(`${lab}embed.html?actions=1`, 'width="320" height="280"'));
+  const embed = page.frameLocator("iframe");
+  let hold;
+  const held = new Promise((resolve) => (hold = resolve));
+  await page.route(/\.wasm/, hold);
+  await embed.getByRole("button", { name: "Play" }).click();
+  const wasm = await held;
+  await embed.locator("netsplit-time .play").waitFor({ state: "attached" });
+  assert.deepEqual(await embed.getByRole("button").allInnerTexts(), ["Play"]);
+  await wasm.continue();
+  await embed.getByRole("button", { name: "Pause", exact: true }).and(embed.locator(":focus")).waitFor();
+});
+
 test("messages of another origin, or of another frame of the right one, are not heard", async (t) => {
   const strange = await course(t, ({ lab }) => frame(`${lab}embed.html?parent=https://course.example`));
   const play = () => frames[0]?.postMessage({ netsplit: 1, type: "play", id: 1 }, "*");
