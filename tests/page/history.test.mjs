@@ -83,6 +83,7 @@ test("a hard history is unknown at first, and a longer search decides it", async
   const additions = (type) => many(14, (n) => line(n, type, "add", 2 << n));
   await drop(page, additions("invoke") + done(99, "read", (2 << 14) - 3) + additions("ok"));
   await verdict(page, "Linearizability: unknown.");
+  await page.getByText("The page does not respond during this search").waitFor();
   await page.getByRole("button", { name: "Search longer" }).click();
   await verdict(page, "Not linearizable.");
 });

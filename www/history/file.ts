@@ -41,6 +41,8 @@ const typeNames = (): Record<DataType | "keyed", string> => ({
   lock: t("Lock"),
 });
 
+const searchBlocks = () => t("The page does not respond during this search, which takes several seconds.");
+
 const chunkAt = async (file: Blob, at: number) => new Uint8Array(await file.slice(at, at + CHUNK).arrayBuffer());
 
 /** Resolves after the browser has shown pending changes. */
@@ -71,7 +73,12 @@ class FileHistory extends Part {
   #initial = h("input", { spellcheck: "false", autocapitalize: "off", autocomplete: "off", onchange: () => void this.#load() });
   #verdict = h("p", { class: "history-verdict", role: "status", tabindex: -1 });
   #progress = h("progress", { "aria-label": t("Reading the file…") });
-  #longer = h("button", { type: "button", hidden: true, onclick: () => this.#searchLonger() }, t("Search longer"));
+  #longer = h(
+    "div",
+    { class: "history-longer", hidden: true },
+    h("button", { type: "button", "aria-describedby": "search-blocks", onclick: () => this.#searchLonger() }, t("Search longer")),
+    h("p", { id: "search-blocks", class: "muted" }, searchBlocks()),
+  );
   #lanes = new Lanes();
   #evidence = h("ul", { class: "history-evidence" });
   #findings = h("div");
@@ -154,7 +161,7 @@ class FileHistory extends Part {
     const history = this.#history;
     if (!history || !this.#usable) return;
     this.#longer.hidden = true;
-    drawVerdict(this.#verdict, t("Checking…"));
+    drawVerdict(this.#verdict, steps === STEPS.longer ? `${t("Checking…")} ${searchBlocks()}` : t("Checking…"));
     await painted();
     if (history !== this.#history) return;
     const report = unwrap(history.judge({ model: this.#model.value as ConsistencyModel, steps }));
