@@ -69,6 +69,8 @@ export function openRequest(app: App, client?: number) {
         onsubmit: (event: SubmitEvent) => {
           event.preventDefault();
           const args = [...numbers.querySelectorAll("input")].map((input) => Number(input.value));
+          // An optional 0 that was left alone would read like a second value: "put x 7 0".
+          if (args.length > chosen().least && args.at(-1) === 0 && chosen().numbers.at(-1)?.usual === 0) args.pop();
           nextValue = Math.max(nextValue, ...args) + 1;
           close();
           app.actions.request(Number(from.value), {
