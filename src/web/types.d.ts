@@ -267,7 +267,7 @@ export interface TickResult {
   paused_there: boolean;
   /** This tick ran out of time before the cursor reached its target. */
   behind: boolean;
-  /** The newest story event before the cursor, if it changed since the last tick. */
+  /** The newest story event, if it changed since the last tick. In stores and pairs, the end of a user's request takes priority. */
   story: EventRow | null;
 }
 

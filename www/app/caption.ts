@@ -59,13 +59,15 @@ export class Captions {
             .need()
             .recentEvents("story", FRAME_EVENTS_MAX)
             .filter(({ n }) => n > Math.min(this.#played, event.n - 1));
-      const next = missed.findLast((each) => this.#weighs(each)) ?? event;
+      const next = [...missed, event].findLast((each) => this.#weighs(each)) ?? event;
       if (now || !this.#weighs(this.#waiting) || this.#weighs(next)) this.#waiting = next;
     }
     const { event: told } = this.current;
     const outweighs = told && !this.#weighs(told) && this.#weighs(this.#waiting);
     const atOnce = now && (!this.isUnread || this.#weighs(this.#waiting));
-    if (this.#waiting && (atOnce || this.#stood || outweighs)) this.tell(this.#waiting);
+    // The results repeat the request, so they need not wait until it has been read.
+    const answers = told === this.#lastAction && this.#waiting?.key === "pair.results";
+    if (this.#waiting && (atOnce || answers || this.#stood || outweighs)) this.tell(this.#waiting);
     this.#played = event?.n ?? this.#played;
   }
 

@@ -333,6 +333,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("pair.run", "Run {n}"),
     ("pair.first-difference", "First difference"),
     ("pair.differs", "{client} sent \"{request}\": {first}, but {second}."),
+    ("pair.results", "{client} sent \"{request}\": {first}, and {second}."),
+    ("pair.stale", "{result} (stale)"),
     ("pair.answers", "{run} answers \"{answer}\""),
     ("pair.acknowledges", "{run} acknowledges it"),
     ("pair.finds-nothing", "{run} finds no value"),

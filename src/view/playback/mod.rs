@@ -252,8 +252,8 @@ impl Playback {
 
     /// Continues for one frame: with the job if there is one, otherwise by `elapsed_ms` of real time if playing.
     pub fn tick(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
+        let position = self.session.cursor().position;
         let mut row = if self.job.is_some() {
-            let position = self.session.cursor().position;
             self.work(spent);
             TickRow { moved: self.session.cursor().position != position || self.job.is_none(), ..TickRow::default() }
         } else if self.playing && elapsed_ms > 0.0 {
@@ -262,7 +262,8 @@ impl Playback {
             TickRow::default()
         };
         self.bring_along(&mut row, spent);
-        row.story = self.news();
+        row.story =
+            self.news().map(|newest| if row.events > 0 { self.outcome_since(position).unwrap_or(newest) } else { newest });
         row
     }
 

@@ -1,13 +1,17 @@
 //! Two runs with one cursor: the focus, their names, their tallies and their first difference.
 
 use super::Playback;
-use crate::base::{Note, Which};
-use crate::contract::inspect::SettingInfo;
+use crate::base::{Level, Note, Which};
+use crate::contract::inspect::{OperationView, SettingInfo};
 use crate::contract::pair::Difference;
 use crate::drawing::words;
+use crate::sim::plan::Action;
 use crate::sim::trace::Event;
-use crate::view::report::is_action;
+use crate::view::report::{EventRow, is_action};
 use serde::Serialize;
+
+/// How many story events of one tick are searched for the end of a request.
+const OUTCOME_SEARCH_MAX: usize = 32;
 
 /// Both runs at the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -174,9 +178,45 @@ impl Playback {
     }
 
     pub(super) fn difference_row(&self, difference: &Difference) -> DifferenceRow {
+        let text = self.both_results(&difference.operations, [false; 2]);
+        DifferenceRow { at_us: difference.at_us, event: difference.position, text }
+    }
+
+    /// The newest event from index `from` on that ended a request of the user. In a pair, its text gives both results.
+    pub(super) fn outcome_since(&self, from: u64) -> Option<EventRow> {
+        if !self.is_pair() && self.session.run().label().is_none() {
+            return None;
+        }
+        let recent = self.session.recent(Level::Story, OUTCOME_SEARCH_MAX);
+        recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| self.outcome(n))
+    }
+
+    fn outcome(&self, n: u64) -> Option<EventRow> {
+        let event = self.session.event(n)?;
+        let latest = self.session.part(event.id.which()).latest_operations(event.node()?);
+        let ended = latest.iter().find(|operation| operation.returned_us == Some(event.at_us) && self.user_sent(operation))?;
+        let row = EventRow { weighty: true, ..self.event(n)? };
+        if !self.is_pair() {
+            return Some(row);
+        }
+        let runs = Which::BOTH.map(|which| self.session.part(which));
+        let [first, second] = runs.map(|run| run.counterpart(ended).filter(|operation| operation.returned_us.is_some()));
+        let operations = [first?, second?];
+        let stale = [0, 1].map(|at| runs[at].is_stale(&operations[at]));
+        Some(EventRow { key: "pair.results", text: self.both_results(&operations, stale), ..row })
+    }
+
+    fn user_sent(&self, operation: &OperationView) -> bool {
+        self.interventions.iter().any(|done| {
+            done.at.at_us == operation.invoked_us
+                && matches!(done.action, Action::Request { client, .. } if client == operation.client)
+        })
+    }
+
+    fn both_results(&self, operations: &[OperationView; 2], stale: [bool; 2]) -> String {
         let lang = self.speech.lang;
         let [first, second] = Which::BOTH.map(|which| {
-            let operation = &difference.operations[which.index()];
+            let operation = &operations[which.index()];
             let key = match operation.outcome {
                 "ok" if operation.response.as_deref() == Some("done") => "pair.acknowledges",
                 "ok" if operation.response.as_deref() == Some("nothing") => "pair.finds-nothing",
@@ -184,16 +224,18 @@ impl Playback {
                 "fail" => "pair.refuses",
                 _ => "pair.unknown",
             };
-            words::filled(
+            let result = words::filled(
                 lang,
                 key,
                 &[("run", &self.run_name(which)), ("answer", operation.response.as_deref().unwrap_or_default())],
-            )
+            );
+            if stale[which.index()] { words::filled(lang, "pair.stale", &[("result", &result)]) } else { result }
         });
-        let operation = &difference.operations[0];
+        let [operation, other] = operations;
+        let same = (operation.outcome, &operation.response) == (other.outcome, &other.response);
         let client = words::node_name(lang, operation.client, self.speech.names.nodes);
         let args = [("client", &*client), ("request", &*operation.request), ("first", &*first), ("second", &*second)];
-        DifferenceRow { at_us: difference.at_us, event: difference.position, text: words::told(lang, "pair.differs", &args) }
+        words::told(lang, if same { "pair.results" } else { "pair.differs" }, &args)
     }
 
     /// Starts a text about an event with the name of its run, unless the event is an action that reached both.

@@ -51,7 +51,8 @@ pub struct TickRow {
     pub paused_there: bool,
     /// The time for this tick was spent before the cursor got where it should be.
     pub behind: bool,
-    /// The newest story event before the cursor, if it is another one than after the last tick.
+    /// The newest story event before the cursor, if it is another one than after the last tick. In stores and pairs, the end of
+    /// a request of the user takes priority.
     pub story: Option<EventRow>,
 }
 
