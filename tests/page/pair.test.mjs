@@ -16,6 +16,7 @@ const counts = (page, run, id, n) =>
     .waitFor();
 const stage = (page, run) => page.getByRole("listbox", { name: `${run}. Cluster` });
 const shows = (page, run, name) => stage(page, run).getByRole("option", { name }).first().waitFor();
+const says = (page, hasText) => page.locator(".caption-text", { hasText }).waitFor();
 const seek = (page, us) => page.evaluate((us) => document.querySelector("netsplit-lab").app.time.seekTime(us), us);
 const plan = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
@@ -62,6 +63,9 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   await shows(page, "AP", /^R1.*x = (2\D+3|3\D+2)/);
   await page.locator(".steps li.done").nth(6).waitFor();
   assert.equal((await plan(page)).interventions.length, 7);
+
+  await button(page, "CRDT").press("Enter");
+  await page.locator(".story-choices [aria-pressed=true]:focus", { hasText: "CRDT" }).waitFor();
 
   await page.getByRole("link", { name: /^Next:/ }).click();
   await page.getByRole("heading", { name: /^Nothing fails/ }).waitFor();
@@ -148,4 +152,64 @@ test("a saved picture has both runs, a single store keeps its table, and other s
   await figure(page, "CP", "served").waitFor();
   await page.evaluate(() => void (location.hash = "#raft/leader-crash"));
   await page.locator("netsplit-results").waitFor({ state: "hidden" });
+});
+
+test("the caption gives both results of each request", async (t) => {
+  const { page } = await lab.visit(t, pair);
+  await steps(page, 3);
+  await says(page, 'Client 2 sent "get x": CP answers "1", and AP answers "1" (stale).');
+  await steps(page, 5);
+  await says(page, 'Client 1 sent "get x": CP refuses it, but AP answers "2" (stale).');
+});
+
+test("a request from the form leaves out the quorum that was not chosen", async (t) => {
+  const { page } = await lab.visit(t, pair);
+  await button(page, "Send a request…").click();
+  await button(page, "Send").click();
+  await says(page, 'You sent "put x 1001" from');
+});
+
+test("an extra write does not tick the step that reads", async (t) => {
+  const { page } = await lab.visit(t, pair);
+  await button(page, "Send a request…").click();
+  await button(page, "Send").click();
+  await seek(page, 2_000_000);
+  await steps(page, 2);
+  assert.equal(await page.locator(".steps li.done").count(), 2);
+});
+
+test("the explanation offers the conflict rules, and a phone shows the run that changes", async (t) => {
+  const visit = await lab.visit(t, { ...pair, size: sizes.phone, touch: true });
+  const { page } = visit;
+  await steps(page, 7);
+  await button(page, "What happened").tap();
+  await visit.assertAccessible();
+  await button(page.getByRole("group", { name: "AP: Conflict rule" }), "siblings").tap();
+  await shows(page, "AP", /^R1.*x = (2\D+3|3\D+2)/);
+  await page.locator("netsplit-titles").getByText("Conflict rule").waitFor();
+});
+
+test("trying a conflict rule leaves no copy of the run behind", async (t) => {
+  const { page } = await lab.visit(t, pair);
+  await steps(page, 1);
+  await page.getByRole("combobox", { name: "AP: Conflict rule" }).selectOption({ label: "siblings" });
+  await says(page, "Conflict rule: siblings.");
+  assert.equal(await page.getByText(/^Back to/).count(), 0);
+});
+
+test("a laptop keeps the history strip and the next step in view", async (t) => {
+  const { page } = await lab.visit(t, { ...pair, size: { width: 1280, height: 700 } });
+  await results(page, "AP").locator("canvas").waitFor();
+  await steps(page, 5);
+  await button(page.locator("netsplit-actions"), "Heal the network").click();
+  await seek(page, 7_000_000);
+  const step = await button(page, "Read again: all copies agree").boundingBox();
+  const story = await page.locator("netsplit-story").boundingBox();
+  assert.ok(step.y + step.height <= story.y + story.height);
+});
+
+test("a German verdict keeps the client's number apart from the time", async (t) => {
+  const { page } = await lab.visit(t, { ...pair, locale: "de-DE" });
+  await steps(page, 3);
+  await page.locator(".run-verdict", { hasText: /Client 1 schon \d/ }).waitFor();
 });

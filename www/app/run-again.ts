@@ -30,7 +30,10 @@ function restart(app: App, plan: object, said: string): boolean {
 export async function replayWith(app: App, plan: object, change: string) {
   const { at_us, playing } = app.run.need().cursor();
   const said = t("{change}. Your actions were replayed with this setting.", { change });
+  const hasBranches = app.run.need().branches().length > 1;
   if (!restart(app, plan, said)) return false;
+  // Changing the setting back restores the previous run, except for its other branches.
+  if (!hasBranches) app.runs.saved.pop()?.lab?.free();
   const { lab } = app;
   await app.time.seekTime(at_us);
   if (app.lab === lab) {

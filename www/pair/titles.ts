@@ -3,13 +3,12 @@
  * fit. Elsewhere the names switch between the runs.
  */
 
-import { replayWith } from "../app/run-again.ts";
 import type { FeaturedSetting, RunSummary } from "../netsplit.js";
 import { addStage } from "../stage/split.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
-import { withSetting } from "./plan.ts";
+import { choose } from "./featured.ts";
 import { runButton } from "./switch.ts";
 
 /** The least width for two stages, in logical pixels. */
@@ -57,10 +56,10 @@ class Titles extends Part {
     );
   }
 
-  #choice({ run, name: title }: RunSummary, { name, label, value, choices }: FeaturedSetting) {
+  #choice({ run, name: title }: RunSummary, setting: FeaturedSetting) {
+    const { name, label, value, choices } = setting;
     const onchange = async () => {
-      const plan = withSetting(this.app.run.need().plan(), run, { name, value: select.selectedIndex });
-      if (!(await replayWith(this.app, plan, `${label}: ${select.value}`))) select.selectedIndex = value;
+      if (!(await choose(this.app, run, setting, select.selectedIndex))) select.selectedIndex = value;
     };
     const select = h(
       "select",

@@ -5,6 +5,7 @@
 
 import { HOME, isLink, linkTo, parseAddress } from "../app/address.ts";
 import type { Action, ScenarioText } from "../netsplit.js";
+import { drawChoices } from "../pair/featured.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { language, t } from "../ui/language.ts";
@@ -16,6 +17,7 @@ class Story extends Part {
   #guess = h("div", { class: "story-guess" });
   #steps = h("ol", { class: "steps" });
   #end = h("div", { class: "story-end" });
+  #choices = h("div", { class: "story-choices" });
   /** Tells screen readers that the goal is met. */
   #said = h("p", { role: "status", class: "hidden" });
   /** Index of the chosen answer. */
@@ -84,7 +86,7 @@ class Story extends Part {
     const focused = this.contains(document.activeElement);
     const pressed = document.activeElement?.matches("[data-key=step]");
     const watched = this.app.run.playing && this.app.time.watched !== null;
-    redraw(this.#steps, [scenario.steps, done, goal, acts, watched], () =>
+    const advanced = redraw(this.#steps, [scenario.steps, done, goal, acts, watched], () =>
       steps.map((step, n) => {
         if (done[n])
           return h(
@@ -117,6 +119,7 @@ class Story extends Part {
     // The explanation replaces the introduction.
     this.#head.querySelector("p")?.toggleAttribute("hidden", told);
     this.#drawGuess(scenario, told);
+    if (told) drawChoices(this.app, this.#choices, () => this.#focusChoice());
     this.#drawEnd(scenario, told, done.includes(true));
     // This is the primary button only when no step is left.
     for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", goal);
@@ -126,6 +129,22 @@ class Story extends Part {
     const lost = pressed ? !step : focused && document.activeElement === document.body;
     if (lost && told) this.#toEnd();
     else if (lost) step?.focus();
+    if (advanced && step && open > 0 && !told) this.#reveal(step);
+  }
+
+  /** Scrolls down to a step. `scrollIntoView` would also scroll the page around the story. */
+  #reveal(step: HTMLElement) {
+    const { bottom, height } = step.getBoundingClientRect();
+    const hidden = bottom - this.getBoundingClientRect().bottom;
+    if (hidden > 0) this.scrollTop += hidden + height;
+  }
+
+  /** The choices leave the page during a replay, and lose the focus. */
+  #focusChoice() {
+    this.#draw();
+    const chosen = this.#choices.querySelector<HTMLElement>("[aria-pressed=true]");
+    if (chosen?.checkVisibility()) chosen.focus();
+    else this.#toEnd();
   }
 
   #toEnd() {
@@ -220,6 +239,7 @@ class Story extends Part {
         h("button", { type: "button", class: "told", onclick: () => this.#unfold() }, t("What happened")),
         h("h3", { tabindex: -1 }, t("What happened")),
         h("p", null, happened),
+        this.#choices,
         next && h("a", { class: "next", href: linkTo(next.id) }, t("Next:"), " ", next.title),
         others.length > 0 &&
           h(

@@ -1,0 +1,43 @@
+/** The settings that a system offers outside the Settings tab, such as the conflict rule. */
+
+import type { App } from "../app/app.ts";
+import { replayWith } from "../app/run-again.ts";
+import type { FeaturedSetting, RunSummary, Which } from "../netsplit.js";
+import { h, redraw } from "../ui/dom.ts";
+import { withSetting } from "./plan.ts";
+
+/** @returns false after reporting an error */
+export const choose = (app: App, run: Which, { name, label, choices }: FeaturedSetting, value: number) =>
+  replayWith(app, withSetting(app.run.need().plan(), run, { name, value }), `${label}: ${choices[value]}`);
+
+/** Offers every choice as a button, if one run of a pair has had a conflict for the setting to decide. */
+export function drawChoices(app: App, element: HTMLElement, replayed: () => void) {
+  const runs = (app.run.isPair && app.lab?.summaries()) || [];
+  const [first, second] = runs.filter(({ tally }) => tally.some(({ id, value }) => id === "conflicts" && value));
+  const row = second ? undefined : first;
+  redraw(
+    element,
+    [row?.run, row?.name, row?.featured],
+    () => row?.featured.map((setting) => buttons(app, row, setting, replayed)) ?? [],
+  );
+}
+
+function buttons(app: App, { run, name }: RunSummary, setting: FeaturedSetting, replayed: () => void) {
+  const press = (value: number) => () => {
+    // A single stage must show the run that changes.
+    app.look.focusOn(run);
+    void choose(app, run, setting, value).then(replayed);
+  };
+  return h(
+    "fieldset",
+    null,
+    h("legend", { class: "muted" }, `${name}: ${setting.label}`),
+    setting.choices.map((choice, n) =>
+      h(
+        "button",
+        { type: "button", key: `${setting.name}:${n}`, "aria-pressed": String(n === setting.value), onclick: press(n) },
+        choice,
+      ),
+    ),
+  );
+}
