@@ -109,6 +109,14 @@ fn whole_records_are_read_in_their_common_shapes() {
         (":op :put :value 1 :return 2 :type :return :status ?", ":op :get :value nil", ":error", ":ok"),
         (":op :put :value 1 :return 2 :ok false :error ?", ":op :get :value 1", ":timeout", ":denied"),
         (":input {:op :put :key :x :value 1} :output {} :return 2", ":op :get :input {:key :x} :output {:value ?}", "1", "nil"),
+        (":op :put :value 1 :return 2", ":op :get :output {:value 1 :found ?}", "true", "false"),
+        (":op ? :value 1 :return 2", ":op :get :value 0 :exists false", ":delete", ":put"),
+        (":op :put :value 1 :return 2", ":op :get :output {:Value ? :Err OK}", "1", "2"),
+        (":op :put :value 1 :return 2", ":op :get :error ?", ":leader-not-found", "ErrNoKey"),
+        (":op :put :value 1 :return 2 :err ?", ":op :get :value nil", ":timeout", "nil"),
+        (":op :put :value 1 :return 2 :output {:unknown ?}", ":op :get :value nil", "true", "false"),
+        (":op :put :value 1 :return 2", ":op :get :value nil :response ?", "1", "2"),
+        (":op :put :value 1 :return 2", ":op :get :value nil :read_value ?", "1", "2"),
         (":op :put :value 1 :return 2", ":op :cas :from 1 :to 2 :output {:ok ?}", "true", "false"),
     ] {
         let text = format!("{{:client 0 :call 0 {first}}} {{:client 0 :call 5 :return 6 {second}}}");

@@ -178,7 +178,7 @@ impl Pairing {
         if self.by_time && times[returned as usize] < times[entry.invoked as usize] {
             return Err(self.conflict("history-early-answer", record, index));
         }
-        if outcome == Outcome::Ok {
+        if outcome == Outcome::Ok && !(entry.function.fetches() && record.found_nothing()) {
             let answer = record.answer(self.whole);
             if entry.function.fetches() && answer.is_none() {
                 record.require(Field::Value, "value")?;

@@ -36,6 +36,12 @@ pub(super) enum Field {
     Start,
     End,
     Error,
+    /// Whether a read found its key.
+    Found,
+    /// True if the outcome is unknown.
+    Unknown,
+    /// The answer, unless the record has a value or lacks the time of its answer.
+    Response,
     /// The two values of a `cas`.
     From,
     To,
@@ -70,6 +76,8 @@ impl Field {
                 b"val" | b"v" => (Field::Value, 2),
                 b"output" => OUTPUT,
                 b"result" => (Field::Output, 1),
+                b"out" | b"outputvalue" | b"returnvalue" | b"readvalue" => (Field::Output, 2),
+                b"response" => (Field::Response, 0),
                 b"time" => (Field::Time, 0),
                 b"timestamp" => (Field::Time, 1),
                 b"call" | b"calltime" | b"invoke" | b"invoketime" => (Field::Start, 0),
@@ -77,6 +85,11 @@ impl Field {
                 b"return" | b"returntime" | b"complete" | b"completetime" => (Field::End, 0),
                 b"end" | b"endtime" => (Field::End, 1),
                 b"error" => (Field::Error, 0),
+                b"err" => (Field::Error, 1),
+                b"found" => (Field::Found, 0),
+                b"exists" => (Field::Found, 1),
+                b"unknown" => (Field::Unknown, 0),
+                b"timedout" => (Field::Unknown, 1),
                 b"from" => (Field::From, 0),
                 b"to" => (Field::To, 0),
                 b"history" | b"operations" | b"ops" => (Field::History, 0),
@@ -140,6 +153,9 @@ impl<'a> Record<'a> {
         if named(OUTPUT) {
             record.unpack_output();
         }
+        if record.get(Field::End).is_some() && record.given(Field::Value).is_none_or(|value| value.source() == "\"\"") {
+            record.fill(Field::Output, record.get(Field::Response).filter(|form| form.kind() != Kind::Map));
+        }
         Ok(record)
     }
 
@@ -173,10 +189,11 @@ impl<'a> Record<'a> {
     }
 
     fn unpack_output(&mut self) {
-        let Some(output) = self.take_struct(Field::Output, &[Field::Key, Field::Value, Field::Status, Field::Error]) else {
-            return;
-        };
-        self.fill(Field::Error, output.get(Field::Error));
+        let members = [Field::Key, Field::Value, Field::Status, Field::Error, Field::Found, Field::Unknown];
+        let Some(output) = self.take_struct(Field::Output, &members) else { return };
+        for field in [Field::Error, Field::Found, Field::Unknown] {
+            self.fill(field, output.get(field));
+        }
         let (function, status, value) = (self.named_function(), output.get(Field::Status), output.get(Field::Value));
         if function == Some(Function::Cas) && !self.has_error() && status.is_some_and(|form| form.name() == "false") {
             return self.fill(Field::Output, status);
@@ -187,7 +204,22 @@ impl<'a> Record<'a> {
     }
 
     pub(super) fn has_error(&self) -> bool {
-        self.given(Field::Error).is_some_and(|error| !matches!(error.name(), "" | "false"))
+        self.given(Field::Error).is_some_and(|error| !matches!(error.name(), "" | "false" | "ok" | "OK" | "<nil>"))
+            && !self.lacks_key()
+    }
+
+    /// Whether a read's error says that its key does not exist.
+    fn lacks_key(&self) -> bool {
+        let missing = |name: &[u8]| {
+            matches!(name, b"errnokey" | b"nokey" | b"notfound" | b"keynotfound" | b"keydoesnotexist").then_some(())
+        };
+        self.given(Field::Error).is_some_and(|error| lookup(error.name(), missing).is_some())
+            && self.named_function() == Some(Function::Read)
+    }
+
+    /// Whether the answer is nil, whatever zero value stands in for it.
+    pub(super) fn found_nothing(&self) -> bool {
+        self.lacks_key() || self.get(Field::Found).is_some_and(|found| found.name() == "false")
     }
 
     fn timed_out(&self) -> bool {
@@ -240,6 +272,9 @@ impl<'a> Record<'a> {
 
     /// The type. A status takes the place of a missing type, and can turn a `return` into a failure.
     pub(super) fn phase(&self) -> Result<Option<Phase>, Mistake> {
+        if self.get(Field::Unknown).is_some_and(|unknown| unknown.name() == "true") && self.given(Field::Type).is_none() {
+            return Ok(Some(Phase::Complete(Outcome::Unknown)));
+        }
         let status = self.given(Field::Status).or_else(|| self.output_as_status());
         let Some(form) = self.given(Field::Type).or(status) else { return Ok(None) };
         let of_status = |form: Form<'_>| match Phase::from_name(form.name()) {
