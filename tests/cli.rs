@@ -270,6 +270,14 @@ fn a_run_becomes_a_trace_and_a_trace_is_converted() {
 }
 
 #[test]
+fn the_picture_of_a_timed_trace_has_a_time_axis() {
+    let draw = |more: &[&str]| netsplit(&[&["convert", "--to", "svg", "examples/traces/raft-homework.log"], more].concat());
+    let has_unit = |output: Output| String::from_utf8_lossy(&output.stdout).contains("s</text>");
+    assert_eq!([draw(&[]), draw(&["--by-order"])].map(has_unit), [true, false]);
+    assert!(draw(&[]).stderr.ends_with(b"1 execution, 20 events, 3 hosts\n"));
+}
+
+#[test]
 fn a_log_of_several_executions_loses_none_of_them() {
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("nameless.log");
     let log = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n^---$\na {\"a\":1}\nx\n---\na {\"a\":1}\ny\n";

@@ -1,13 +1,13 @@
 //! `netsplit convert`: checks a trace from another program and converts it to another format.
 
-use super::output::warn;
+use super::output::{counted, warn};
 use super::traces::{Reading, named};
 use super::{Done, Failure};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
 use netsplit::scenario::Diagnostic;
 use netsplit::scenario::foreign::{self, Trace};
-use netsplit::view::space_time::foreign::picture;
+use netsplit::view::space_time::foreign::{picture, picture_by_time};
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -21,6 +21,9 @@ pub(super) struct Arguments {
     /// Convert only this execution, given by name or number (1 is the largest)
     #[arg(long)]
     execution: Option<String>,
+    /// Space the events of a picture evenly, even if they have times
+    #[arg(long)]
+    by_order: bool,
     /// Trace file, or - for standard input; several files are read as one execution
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
@@ -62,6 +65,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 
 /// Writes the picture of the first trace.
 fn draw(traces: &[&Trace], arguments: &Arguments, out: &mut impl Write) -> Done {
+    let picture = if arguments.by_order { picture } else { picture_by_time };
     let scene = traces.first().and_then(|trace| picture(trace, arguments.reading.lang.lang));
     let scene = scene.ok_or_else(|| {
         Diagnostic::at("--to", "cannot draw this execution", "a diagram allows at most 65,535 hosts and no causal cycles")
@@ -85,5 +89,10 @@ fn summary(traces: &[&Trace], partial: bool) {
     let (events, hosts): (usize, usize) =
         traces.iter().fold((0, 0), |(events, hosts), trace| (events + trace.events.len(), hosts.max(trace.hosts.len())));
     let partial = if partial { ", partial" } else { "" };
-    warn(format_args!("{} executions, {events} events, {hosts} hosts{partial}", traces.len()));
+    warn(format_args!(
+        "{}, {}, {}{partial}",
+        counted(traces.len(), "execution"),
+        counted(events, "event"),
+        counted(hosts, "host")
+    ));
 }

@@ -1,6 +1,6 @@
 //! `netsplit diff`: compares two recorded executions and shows where they differ.
 
-use super::output::{one_line, warn};
+use super::output::{counted, one_line, warn};
 use super::traces::{Reading, named};
 use super::{Done, Failure, input, json_line};
 use netsplit::drawing::palette::Theme;
@@ -82,7 +82,13 @@ const LISTED_MAX: usize = 20;
 fn tell(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>, out: &mut impl Write) -> Done {
     for side in Side::BOTH {
         let trace = traces[side as usize];
-        writeln!(out, "{}: {} ({} events)", side.letter(), one_line(sentences.names[side as usize]), trace.events.len())?;
+        writeln!(
+            out,
+            "{}: {} ({})",
+            side.letter(),
+            one_line(sentences.names[side as usize]),
+            counted(trace.events.len(), "event")
+        )?;
     }
     if comparison.differences().is_empty() {
         writeln!(out, "{}", sentences.first(comparison, traces))?;

@@ -35,6 +35,12 @@ pub(super) fn warn(message: impl Display) {
     let _ = Escaping(io::stderr().lock()).write_all(format!("netsplit: {message}\n").as_bytes());
 }
 
+/// `1 event` or `2 events`.
+pub(super) fn counted(n: impl Display, noun: &str) -> String {
+    let n = n.to_string();
+    format!("{n} {noun}{}", if n == "1" { "" } else { "s" })
+}
+
 /// Replaces control characters, including line breaks, with spaces.
 pub(super) fn one_line(text: &str) -> String {
     text.replace(char::is_control, " ")

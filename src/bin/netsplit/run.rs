@@ -2,6 +2,7 @@
 
 use super::convert::To;
 use super::memory::{self, Gauge};
+use super::output::counted;
 use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
 use netsplit::base::{EventId, Level, Note, Which};
 use netsplit::contract::inspect::NodeBefore;
@@ -138,7 +139,10 @@ impl Arguments {
             scenario.plan = with_steps(&scenario)?;
             let done = scenario.plan.interventions.len();
             if done < actions {
-                warn(format_args!("notice: only {done} of the lesson's {actions} actions became possible in this run"));
+                warn(format_args!(
+                    "notice: only {done} of the lesson's {} became possible in this run",
+                    counted(actions, "action")
+                ));
             }
         } else if actions > 0 && scenario.plan.interventions.is_empty() && !self.json && self.to.is_none() && self.runs.is_none()
         {
@@ -220,7 +224,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         json_line(out, "summary", &summary)?;
     } else {
         write_measured(&*run, arguments.lang.lang, out)?;
-        writeln!(out, "{} events in {}, seed {}", summary.events, seconds(end_us), summary.seed)?;
+        writeln!(out, "{} in {}, seed {}", counted(summary.events, "event"), seconds(end_us), summary.seed)?;
         writeln!(out, "fingerprint {}", run.run_fingerprint())?;
     }
     Ok(())
@@ -312,7 +316,7 @@ fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &
         };
         json_line(out, "summary", &summary)?;
     } else {
-        writeln!(out, "{} events in {}, seed {}", cursor.event, seconds(cursor.at_us), plan.seed)?;
+        writeln!(out, "{} in {}, seed {}", counted(cursor.event, "event"), seconds(cursor.at_us), plan.seed)?;
         writeln!(out, "fingerprint {fingerprint}")?;
     }
     Ok(())

@@ -1,6 +1,7 @@
 //! `netsplit run --runs`: runs one plan with many seeds and prints the mean results.
 
 use super::Done;
+use super::output::counted;
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::run::Run;
@@ -40,7 +41,7 @@ pub(super) fn run(mut plan: Plan, runs: u32, end_us: u64, lang: Lang, out: &mut 
             }
         }
     }
-    writeln!(out, "{runs} runs, seeds {first} to {}: mean ± standard error", plan.seed)?;
+    writeln!(out, "{}, seeds {first} to {}: mean ± standard error", counted(runs, "run"), plan.seed)?;
     for (label, mut values) in all {
         // A figure that is missing from a run counts as zero.
         values.resize(runs as usize, 0.0);

@@ -1,7 +1,7 @@
 //! Reads traces from other programs for `convert` and `diff`.
 
 use super::input::{self, Kind};
-use super::output::warn;
+use super::output::{counted, warn};
 use super::{Failure, Language};
 use netsplit::scenario::foreign::{Finding, Format, Imported, Importer, Options, Trace, Weight};
 use netsplit::scenario::{Diagnostic, Place};
@@ -68,7 +68,7 @@ impl Reading {
         let all = [&imported.findings].into_iter().chain(imported.traces.iter().map(|trace| &trace.findings));
         let unlisted: u64 = all.map(|all| all.unlisted()).sum();
         if unlisted > 0 {
-            warn(format_args!("{unlisted} more findings are not listed"));
+            warn(format_args!("{} {} not listed", counted(unlisted, "more finding"), if unlisted == 1 { "is" } else { "are" }));
         }
         Ok(imported)
     }

@@ -1,5 +1,6 @@
 //! `netsplit verify`: checks that scenarios behave as expected.
 
+use super::output::counted;
 use super::{Done, Failure, json_line, load, seconds};
 use netsplit::scenario::{Compiled, Report, library, verify, verify_twin};
 use serde::Serialize;
@@ -86,7 +87,13 @@ fn tell(
     let state = if row.passed { "ok    " } else { "FAILED" };
     let without = scenario.lesson.twin.as_ref().filter(|_| twin).map(|twin| format!(" without {}", twin.without.join(", ")));
     let both = if scenario.plan.second.is_some() { " in two runs" } else { "" };
-    writeln!(out, "{state} {id}{}: {} checks, {} events{both}", without.unwrap_or_default(), row.checks, row.events)?;
+    writeln!(
+        out,
+        "{state} {id}{}: {}, {}{both}",
+        without.unwrap_or_default(),
+        counted(row.checks, "check"),
+        counted(row.events, "event")
+    )?;
     for failure in &row.failures {
         writeln!(out, "       {failure}")?;
     }

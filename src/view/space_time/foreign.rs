@@ -6,7 +6,7 @@ use crate::drawing::scene::Scene;
 use crate::drawing::words;
 use crate::drawing::words::Lang;
 use crate::scenario::foreign::{Event, Host, Trace, raft_log};
-use crate::timeline::causal_graph::{Building, Built, CausalGraph, Foreign, LaneKind, LaneState, NONE};
+use crate::timeline::causal_graph::{Axis, Building, Built, CausalGraph, Foreign, LaneKind, LaneState, NONE};
 use crate::view::findings::isolated;
 
 /// The graph of a trace: a lane for each host that has events. It is built in slices: see [`work`](TraceGraph::work).
@@ -181,14 +181,23 @@ const COLUMNS_MAX: u32 = 1_000;
 
 /// The picture of a whole trace: as wide as its events need, in the order of their causes; `None` as [`TraceGraph::new`].
 pub fn picture(trace: &Trace, lang: Lang) -> Option<Scene> {
+    picture_along(trace, lang, Axis::Order)
+}
+
+/// Like [`picture`], but with a time axis if the events have times that differ.
+pub fn picture_by_time(trace: &Trace, lang: Lang) -> Option<Scene> {
+    let timed = trace.timed && trace.events.windows(2).any(|pair| pair[0].at_us != pair[1].at_us);
+    picture_along(trace, lang, if timed { Axis::Time } else { Axis::Order })
+}
+
+fn picture_along(trace: &Trace, lang: Lang, axis: Axis) -> Option<Scene> {
     let graph = TraceGraph::new(trace).ok()?;
-    let look = Look { lang, ..whole(graph.graph(), 48.0) };
+    let look = Look { lang, axis, ..whole(graph.graph(), 48.0) };
     Some(Diagram::default().scene(graph.graph(), &look, None, &TraceTexts::new(trace, &graph, lang)))
 }
 
 /// How all of a graph is looked at: as wide as its columns need, in the order of their causes, lanes of a height in pixels.
 pub(super) fn whole(graph: &CausalGraph, row: f64) -> Look {
-    use crate::timeline::causal_graph::Axis;
     let columns = graph.len().checked_sub(1).map_or(0, |last| graph.place(last, Axis::Order) as u32 + 1);
     let lanes = graph.lanes().len().min(400) as f64;
     let width = 120.0 + 16.0 * f64::from(columns.clamp(40, COLUMNS_MAX));
