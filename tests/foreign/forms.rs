@@ -228,3 +228,23 @@ fn every_form_is_read_in_slices() {
         assert!((10..200).contains(&slices), "{slices} slices for {}", &log[..20]);
     }
 }
+
+#[test]
+fn a_syslog_opens_and_passes_new_year() {
+    let log = open("Dec 31 23:59:59 web shop[12]: asks\nJan  1 00:00:01 db store: hears\n");
+    check(&log, "web1 shop[12]: asks; db1 store: hears", &["host-is-word", "no-year"]);
+    assert_eq!(times(&log)[1] - times(&log)[0], 2_000_000);
+}
+
+#[test]
+fn a_lamport_clock_gives_no_arrows() {
+    let log = open(r#"[{"host":"a","clock":1,"event":"asks"}, {"host":"b","clock":2,"event":"hears"}]"#);
+    check(&log, "a1 asks; b1 hears", &["json-lamport"]);
+    assert_eq!(Vec::from_iter(log.traces[0].details(&log.traces[0].events[1])), [("clock", "2")]);
+}
+
+#[test]
+fn the_example_in_a_hint_is_complete() {
+    let log = open(r#"{"event":"asks"}"#);
+    assert!(log.all_findings().any(|finding| findings::finding(Lang::En, finding).1.ends_with("\"}.")));
+}

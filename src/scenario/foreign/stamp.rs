@@ -2,6 +2,10 @@
 
 const SECOND_US: u64 = 1_000_000;
 const DAY_US: u64 = 86_400 * SECOND_US;
+/// Syslog's dates have no year. They are put into 1972, which has a February 29.
+const NO_YEAR: u64 = 1972;
+const NO_YEAR_US: std::ops::Range<u64> = 730 * DAY_US..1_096 * DAY_US;
+const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
 /// The unit of a numeric time stamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,7 +60,7 @@ pub(super) fn scaled(number: &str, power: i32) -> Option<(u64, bool)> {
 pub(super) fn leading(line: &str) -> Option<(u64, usize)> {
     let mut start = Rest(line.trim_start());
     let bracket = start.skip("[").is_some();
-    let (us, mut rest) = [Rest::date_time, Rest::time_of_day, Rest::unix].into_iter().find_map(|read| {
+    let (us, mut rest) = [Rest::date_time, Rest::time_of_day, Rest::unix, Rest::syslog].into_iter().find_map(|read| {
         let mut rest = start;
         Some((read(&mut rest)?, rest))
     })?;
@@ -71,15 +75,26 @@ pub(super) fn whole(text: &str) -> Option<u64> {
     leading(text).filter(|(_, length)| *length == text.trim_end().len()).map(|(us, _)| us)
 }
 
-/// Carries times of day past midnight.
+/// Whether a stamp was a date without a year.
+pub(super) fn lacks_year(us: u64) -> bool {
+    NO_YEAR_US.contains(&us)
+}
+
+/// Carries times of day past midnight, and dates without a year past New Year.
 #[derive(Debug, Default)]
 pub(super) struct Days {
     previous_us: u64,
+    previous_date_us: Option<u64>,
 }
 
 impl Days {
-    /// Puts a time of day on the day that is closest to the previous one. Stamps with a date stay as they are.
+    /// Puts a time of day on the day that is closest to the previous one. Likewise for a date without a year.
     pub(super) fn place(&mut self, us: u64) -> u64 {
+        if lacks_year(us) {
+            let (year, previous) = (NO_YEAR_US.end - NO_YEAR_US.start, self.previous_date_us.unwrap_or(us));
+            let closest = [us, us + year, us - year].into_iter().min_by_key(|us| us.abs_diff(previous));
+            return *self.previous_date_us.insert(closest.unwrap_or(us));
+        }
         if us >= DAY_US {
             return us;
         }
@@ -146,11 +161,23 @@ impl<'a> Rest<'a> {
 
     fn date_time(&mut self) -> Option<u64> {
         let year = self.number(1970..=9999)?;
-        let leap_years = |until: u64| until / 4 - until / 100 + until / 400;
-        let months = [31, 28 + leap_years(year) - leap_years(year - 1), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
         self.skip("-/.")?;
         let month = self.number(1..=12)? as usize - 1;
         self.skip("-/.")?;
+        self.day_and_time(year, month)
+    }
+
+    /// `Dec 25 11:02:03`. A year after it belongs to another format.
+    fn syslog(&mut self) -> Option<u64> {
+        let month = MONTHS.iter().position(|name| self.0.starts_with(name))?;
+        self.0 = self.0[3..].strip_prefix(' ')?.trim_start();
+        self.day_and_time(NO_YEAR, month).filter(|_| Rest(self.0.trim_start()).number(1970..=2099).is_none())
+    }
+
+    /// `month` counts from 0.
+    fn day_and_time(&mut self, year: u64, month: usize) -> Option<u64> {
+        let leap_years = |until: u64| until / 4 - until / 100 + until / 400;
+        let months = [31, 28 + leap_years(year) - leap_years(year - 1), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
         let day = months[..month].iter().sum::<u64>() + self.number(1..=months[month])? - 1;
         self.skip("Tt _")?;
         let days = (year - 1970) * 365 + leap_years(year - 1) - leap_years(1969) + day;

@@ -20,7 +20,7 @@ pub(super) struct Reader {
     lines: Lines,
     /// The host of all events, if the file's name gives it.
     host: Option<String>,
-    notice: Option<Finding>,
+    notices: Vec<Finding>,
     skipped: Skipped,
 }
 
@@ -79,8 +79,12 @@ impl Reader {
     pub(super) fn detect(text: &Text, file: File) -> Option<Reader> {
         let words: Vec<&str> = text.head(file).filter_map(|(_, line)| Some(split(Line::of(line)?.rest).0)).collect();
         let first = name(words.first().filter(|_| words.len() * 3 >= text.head(file).count())?);
+        let lines = || text.head(file).filter_map(|(_, line)| Line::of(line));
+        let no_year = lines().any(|line| stamp::lacks_year(line.at_us));
+        // Syslog names the host, then the program with a colon.
+        let syslog = no_year && lines().filter(|line| split(split(line.rest).1).0.ends_with(':')).count() * 2 > words.len();
         // The first word of a sentence is no host. A host is set apart, has a number, or recurs.
-        let marked = words.iter().all(|word| name(word) != *word || word.contains(|sign: char| sign.is_ascii_digit()));
+        let marked = syslog || words.iter().all(|word| name(word) != *word || word.contains(|sign: char| sign.is_ascii_digit()));
         let distinct = words.iter().collect::<BTreeSet<_>>().len();
         let path = text.source(file.first).0;
         let host = match path {
@@ -91,8 +95,9 @@ impl Reader {
             _ => None,
         };
         let code = if host.is_some() { "host-is-file" } else { "host-is-word" };
-        let notice = Some(Finding::notice(code, &[("host", host.unwrap_or(first))]).in_file(path));
-        Some(Reader { lines: Lines::of(file), host: host.map(str::to_owned), notice, skipped: Skipped::default() })
+        let mut notices = vec![Finding::notice(code, &[("host", host.unwrap_or(first))]).in_file(path)];
+        notices.extend(no_year.then(|| Finding::notice("no-year", &[]).in_file(path)));
+        Some(Reader { lines: Lines::of(file), host: host.map(str::to_owned), notices, skipped: Skipped::default() })
     }
 
     fn event(&mut self, text: &Text, into: &mut Executions, line: u32) {
@@ -116,7 +121,7 @@ impl Form for Reader {
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
         while !self.lines.pause(spent) {
             let Some(line) = self.lines.next(text) else {
-                into.findings.extend(self.notice.take().into_iter().chain(self.skipped.finding(text)));
+                into.findings.extend(self.notices.drain(..).chain(self.skipped.finding(text)));
                 return true;
             };
             if !text.line(line).trim().is_empty() {

@@ -9,8 +9,8 @@ use crate::scenario::foreign::trace::{Entry, Executions, Span, Texts};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-/// An example of a valid line.
-const EXAMPLE: &str = r#"{"host":"a","clock":{"a":1},"event":".."}"#;
+/// An example of a valid line. A finding would shorten a longer one.
+const EXAMPLE: &str = r#"{"host":"a","clock":{"a":1},"event":"x"}"#;
 
 // Each key of the format, then the keys that stand in for it, in order of preference.
 const HOST: &[&str] = &["host", "node", "node_id", "process", "server", "service", "rank", "hostname", "pid"];
@@ -127,6 +127,8 @@ impl<'a> Record<'a> {
             return false;
         }
         let (host, event) = (self.take(HOST, Member::is_name), self.take(EVENT, Member::is_name));
+        let lamport = self.members.extract_if(.., |member| member.key == "clock" && member.value.parse::<u64>().is_ok()).last();
+        self.guesses.extend(lamport.as_ref().map(|clock| ("json-lamport", clock.key.to_string(), "", clock.at)));
         let (vector, after) = (self.take(CLOCK, Member::is_clock), self.take(&["after"], Member::is_clock));
         let execution = self.take(&["execution"], Member::is_name);
         let time = self.take(&["at_us"], Member::is_name);
@@ -171,7 +173,11 @@ impl<'a> Record<'a> {
         if let Some(at) = self.replaced_at.or(replaced_at) {
             draft.find_at(text, at, Finding::notice("json-surrogate", &[]));
         }
-        no_time.iter().chain(&self.members).for_each(|field| draft.detail(text, &field.key, field.span, field.at));
+        no_time
+            .iter()
+            .chain(&lamport)
+            .chain(&self.members)
+            .for_each(|field| draft.detail(text, &field.key, field.span, field.at));
         let (clock_at, message) = (clock.map_or(self.start, |clock| clock.at), event.as_ref().map_or((0, 0), |event| event.span));
         let entry = Entry { host, line: text.line_of(self.start), clock_at, message, at_us };
         if vector.is_some() {
