@@ -54,6 +54,12 @@ struct Source {
     sure: bool,
 }
 
+impl Source {
+    fn sure_if(self, sure: bool) -> Source {
+        Source { sure: self.sure && sure, ..self }
+    }
+}
+
 /// A property that allows one value for each key.
 #[derive(Default)]
 struct Unique<'a> {
@@ -67,7 +73,7 @@ impl<'a> Unique<'a> {
         let (known, first) = *self.seen.entry(key).or_insert((value, source));
         // Two print statements may format one command differently.
         let alike = ['{', ':', '-', ' '].iter().all(|sign| known.contains(*sign) == value.contains(*sign));
-        self.verdict.compare((known != value).then_some(first), Source { sure: source.sure && alike, ..source });
+        self.verdict.compare((known != value).then_some(first), source.sure_if(alike));
         if first.cluster != source.cluster || !first.sure {
             self.seen.insert(key, (value, source));
         }
@@ -95,6 +101,16 @@ struct Checker<'a> {
     elected_us: Option<u64>,
     /// The term of each candidate.
     campaigns: BTreeMap<&'a str, Option<u64>>,
+    /// The term of each server's latest candidacy, even if that has ended.
+    candidacies: BTreeMap<&'a str, Option<u64>>,
+    /// The latest term in which each server voted for another.
+    supporters: BTreeMap<&'a str, u64>,
+    /// The term on each server's latest line that has one.
+    mentioned: BTreeMap<&'a str, u64>,
+    /// No election has term 0, so a vote in it shows that voters log the term they are leaving.
+    old_terms: bool,
+    /// Several Raft groups may share the names of their servers.
+    sharded: bool,
     /// The highest index that a leader has committed, and its term.
     committed: Option<(u64, u64, Source)>,
     leaders: Unique<'a>,
@@ -108,7 +124,11 @@ struct Checker<'a> {
 
 /// The verdicts, by the ids of their properties.
 pub(crate) fn check(trace: &Trace) -> [(&'static str, Verdict); 7] {
-    let mut checker = Checker::default();
+    let names_shard = |text: &str| text.contains("shard") || text.contains("Shard");
+    let sharded = ["5A", "5B", "5C"].iter().any(|lab| trace.name.contains(lab))
+        || names_shard(&trace.name)
+        || trace.events.iter().any(|event| names_shard(trace.message(event)));
+    let mut checker = Checker { sharded, ..Checker::default() };
     (0..trace.events.len() as u32).for_each(|n| checker.read(trace, n));
     [
         ("election-safety", checker.leaders.verdict),
@@ -131,14 +151,24 @@ impl<'a> Checker<'a> {
         if own_term.is_some_and(|term| self.may_start_cluster(trace, host, term, at_us)) {
             (self.cluster, self.elected_us) = (self.cluster + 1, None);
         }
-        let source = Source { event: n, cluster: self.cluster, sure: true };
+        let source = Source { event: n, cluster: self.cluster, sure: !self.sharded };
+        self.mentioned.extend(term.map(|term| (host, term)));
         if let Some(term) = own_term {
+            // A killed server may time out once more and vote for itself, after its successor has started.
+            if let Some((last, _)) = self.terms.last.get(host).filter(|(last, _)| *last > term)
+                && let Some((vote, earlier)) = self.votes.seen.get_mut(&(*last, u64::from(event.host)))
+            {
+                earlier.sure &= *vote != host;
+            }
             self.terms.claim(host, term, source);
+        }
+        if role == Some("candidate") {
+            self.candidacies.insert(host, term);
         }
         let campaign = role.and_then(|role| self.campaigns.insert(host, term.filter(|_| role == "candidate"))).flatten();
         if role == Some("leader") {
             self.elected_us.get_or_insert(at_us);
-            self.leaders.claim(term.or(campaign).map(|term| (term, 0)), host, Source { sure: term.is_some(), ..source });
+            self.leaders.claim(term.or(campaign).map(|term| (term, 0)), host, source.sure_if(term.is_some()));
             if let (Some(term), Some(last), Some((index, earlier, commit))) = (term, number(LAST_INDEX), self.committed)
                 && earlier < term
             {
@@ -146,12 +176,13 @@ impl<'a> Checker<'a> {
             }
         }
         if let Some(vote) = text(VOTE) {
-            // A voter may log its old term, so a vote for a candidate that is past that term is uncertain.
-            let ahead = self.terms.last.get(vote).is_some_and(|(own, _)| Some(*own) > term);
-            let key = term.map(|term| (term, u64::from(event.host)));
+            self.old_terms |= term == Some(0) && vote != host;
+            let key = term.or_else(|| *self.candidacies.get(vote)?).map(|term| (term, u64::from(event.host)));
             // A new candidate may log its own vote before it increments the term.
             let early = vote == host && key.is_some_and(|key| self.votes.seen.contains_key(&key));
-            self.votes.claim(key, vote, Source { sure: !ahead && !early, ..source });
+            let sure = !early && term.is_some_and(|term| vote == host || self.may_seek_votes(vote, term));
+            self.votes.claim(key, vote, source.sure_if(sure));
+            self.supporters.extend(term.filter(|_| vote != host).map(|term| (host, term)));
         }
         if let Some((index, command)) = number(APPENDED).zip(text(COMMAND)) {
             self.appended.claim(term.map(|term| (term, index)), command, source);
@@ -168,6 +199,17 @@ impl<'a> Checker<'a> {
                 self.committed = Some((index, term, source));
             }
         }
+    }
+
+    /// Whether a vote for this candidate in this term fits the other lines.
+    fn may_seek_votes(&self, candidate: &str, term: u64) -> bool {
+        // The voter may have logged its old term.
+        let ahead = self.terms.last.get(candidate).map(|(own, _)| own).max(self.mentioned.get(candidate)) > Some(&term);
+        // Some programs store the leader in votedFor.
+        let leads = self.leaders.seen.get(&(term, 0)).is_some_and(|(leader, _)| *leader == candidate);
+        // A candidate may log "vote granted for S2" when S2's reply arrives.
+        let voter = self.supporters.get(candidate) == Some(&term) && self.candidacies.get(candidate) != Some(&Some(term));
+        !(self.old_terms || ahead || leads || voter)
     }
 
     /// The first line of term 1 starts the cluster; earlier lines are left over from the previous test. Without a test's

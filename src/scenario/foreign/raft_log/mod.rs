@@ -45,10 +45,7 @@ pub(super) fn recognizes(text: &Text) -> bool {
     (1..=text.lines().min(HEAD)).any(|number| {
         Line::parse(&without_colors(text.line(number))).is_some_and(|line| {
             (line.ticks && is_topic(line.topic))
-                || Facts::read(line.host.1, line.topic, line.text)
-                    .fields
-                    .iter()
-                    .any(|(name, _)| [ROLE, VOTE, APPLIED].contains(name))
+                || Facts::read(&line).fields.iter().any(|(name, _)| [ROLE, VOTE, APPLIED].contains(name))
         })
     })
 }
@@ -179,8 +176,8 @@ impl Reader {
 impl Replay {
     fn add(&mut self, text: &Text, number: u32, into: &mut Executions) {
         let written = without_colors(text.line(number));
-        let Some(Line { at_us, topic, host: (letter, id), text: said, .. }) = Line::parse(&written) else { return };
-        let facts = if letter == 'S' { Facts::read(id, topic, said) } else { Facts::default() };
+        let Some(line @ Line { at_us, topic, host: (letter, id), text: said, .. }) = Line::parse(&written) else { return };
+        let facts = if letter == 'S' { Facts::read(&line) } else { Facts::default() };
         let values = [(TOPIC, topic)].into_iter().chain(facts.fields.iter().map(|(name, value)| (*name, value.as_str())));
         let fields: Vec<_> =
             values.filter(|(_, value)| !value.is_empty()).map(|(name, value)| (name, into.texts.make(value))).collect();

@@ -1,7 +1,7 @@
 //! What the free text of a line states. An ambiguous phrase states nothing, because verdicts rest on these facts.
 
 use super::messages::{End, Rpc};
-use super::prefix::{SERVER, is_topic};
+use super::prefix::{Line, SERVER, is_topic};
 use Token::{Break, Number, Peer, Word};
 
 /// Bytes of a line that are interpreted. Longer lines are dumps of whole logs.
@@ -10,14 +10,21 @@ const READ_MAX: usize = 400;
 const DOUBT: &str = "not no never cannot can cant couldn didn doesn don isn wont unable fail fails failed false if whether \
     would should will may might try tries trying want wants wait waiting ignore ignores ignored ignoring reject rejects rejected \
     rejecting deny denies denied denying refuse refuses refused refusing already stale outdated skip skipping but pre prevote \
-    prevotes need needs before until ? g gid group";
+    prevotes decline declines declined discard discards discarded unsuccessful need needs before until ? g gid group";
 const BECOME: &str = "become becomes became becoming convert converts converted converting turn turns turned turning change \
     changes changed changing switch switches switched switching transition transitions transitioned transitioning elected";
 /// Words before a verb that leave the logging server as its subject.
-const OWN: &str = "i and so then now has have is was am been state role candidate follower leader timeout majority successfully";
+const OWN: &str = "i and so then now has have is was am been state role candidate follower leader timeout majority successfully \
+    finally just we change changed changes transition";
 const RECEIVE: &str = "<- got get gets receive receives received receiving recv handle handles handling";
 const SEND: &str = "-> send sends sending sent broadcast broadcasts broadcasting ask asks asking requesting requests";
+const ROLES: [&str; 3] = ["follower", "candidate", "leader"];
 const GRANT: &str = "grant grants granted granting";
+/// Words that may follow the candidate of a vote. Any other may be a verdict, as in "vote for S2 withheld".
+const AFTER_VOTE: &str = "in at for on of with during and as because since due whose who my its own i new cur current args rf \
+    granted votegranted true yes ok success successfully candidate follower state role log last lli llt lastlogindex lastlogterm \
+    votedfor reset resets resetting now again too also after";
+const COMMAND: &str = "cmd command";
 const TERM: &str = "t term currentterm curterm newterm";
 
 #[derive(Clone, Copy, PartialEq)]
@@ -43,14 +50,22 @@ pub(super) struct Facts {
 }
 
 impl Facts {
-    pub(super) fn read(server: u64, topic: &str, text: &str) -> Facts {
+    pub(super) fn read(line: &Line<'_>) -> Facts {
+        let Line { host: (_, server), topic, text, .. } = *line;
         let end = (0..=text.len().min(READ_MAX)).rfind(|at| *at == text.len() || text.as_bytes()[*at] == b' ');
         let lower = text[..end.unwrap_or(0)].to_ascii_lowercase();
         // A printed ApplyMsg ends with its unused snapshot fields.
         let mut phrase = Phrase(tokens(lower.split("snapshotvalid:false").next().unwrap_or_default()));
-        if topic.is_empty() && text.split(' ').next().is_some_and(|first| is_topic(first.trim_matches(['[', ']', ':']))) {
+        let first = text.split(' ').next().unwrap_or_default();
+        let tag = first.trim_matches(['[', ']', ':']);
+        let function = first.starts_with('[')
+            && first.contains(']')
+            && tag.chars().all(char::is_alphabetic)
+            && !["send", "ask"].iter().any(|verb| tag.to_ascii_lowercase().contains(verb));
+        if ((topic.is_empty() && is_topic(tag)) || function) && !matches!(phrase.0[..], [Word("term" | "t"), Number(_), ..]) {
             phrase.0.insert(phrase.0.len().min(1), Break);
         }
+        phrase.0.extend(line.term.into_iter().flat_map(|term| [Break, Word("term"), Number(term)]));
         let (term, sure) = (phrase.number(TERM), !phrase.has(DOUBT));
         let role = phrase.role(server).filter(|role| sure || *role != "leader");
         let denied = phrase.number("granted votegranted") == Some(0);
@@ -64,13 +79,17 @@ impl Facts {
             numbers.push((super::LAST_INDEX, phrase.number("lli lastlogindex lastindex")));
         }
         if sure && sent.is_none() && received.is_none() && !phrase.has("snapshot") {
-            let index = phrase.number("index idx commandindex cmdindex cmdidx cmdind entry log");
-            let commits =
-                phrase.has_verb("committed") || (topic.eq_ignore_ascii_case("cmit") && phrase.has("commit commits committing"));
+            let applies = phrase.has_verb("apply applies applied applying");
+            // A key-value store has a command called Append.
+            let own_words = phrase.positions(COMMAND).next().filter(|_| applies).unwrap_or(usize::MAX);
+            let appends = phrase.positions("append appends appended appending").any(|at| at < own_words);
+            let index = phrase.index(if applies || appends { "commit" } else { "" });
+            let commits = phrase.has_verb("committed commits")
+                || (topic.eq_ignore_ascii_case("cmit") && phrase.has("commit commits committing"));
             let commit = phrase.number("commitindex commitidx cmtidx ci commit committed");
             numbers.push((super::COMMIT, commit.or(index.filter(|_| commits))));
-            let applies = commits || phrase.has_verb("apply applies applied applying");
-            if index.is_some() && applies != phrase.has("append appends appended appending") {
+            let applies = applies || commits;
+            if index.is_some() && applies != appends {
                 numbers.push((if applies { super::APPLIED } else { super::APPENDED }, index));
                 let range = phrase.0.windows(3).any(|three| matches!(three, [Number(_), Word("->" | "to"), Number(_)]));
                 fields.extend(command(text, &lower).filter(|_| !range).map(|command| (super::COMMAND, command.to_owned())));
@@ -87,8 +106,14 @@ fn tokens(mut text: &str) -> Vec<Token<'_>> {
     while let Some(first) = text.chars().next() {
         let run = |within: fn(char) -> bool| text.find(|letter| !within(letter)).unwrap_or(text.len());
         let mut length = first.len_utf8();
+        // Go prints an entry as {1 7}, where 1 is usually the term.
+        let opens_struct = first == '{' && tokens.last().is_some_and(|last: &Token<'_>| last.is("entry log"));
         if first.is_ascii_digit() {
             length = run(|letter| letter.is_ascii_digit());
+            // "Leader (2/3)" and "leader (2 votes)" name no server.
+            if text[length..].starts_with('/') || text[length..].starts_with(" votes)") {
+                tokens.extend((tokens.last() == Some(&Word("leader"))).then_some(Break));
+            }
             match (text[..length].parse().ok().filter(|_| !negative), tokens.last_mut()) {
                 (None, _) => tokens.push(Word("-")),
                 (Some(n), Some(last)) if SERVER.iter().any(|name| *last == Word(name)) => *last = Peer(n),
@@ -96,6 +121,11 @@ fn tokens(mut text: &str) -> Vec<Token<'_>> {
             }
         } else if first.is_alphabetic() {
             length = run(char::is_alphabetic);
+            // The names of functions, such as becomeLeader, are read as words.
+            let part = |verb: &&str| {
+                text[..length].strip_prefix(*verb).is_some_and(|rest| ROLES.contains(&rest.trim_start_matches("to")))
+            };
+            length = ["become", "convert", "to"].into_iter().find(part).map_or(length, str::len);
             tokens.push(Word(&text[..length]));
         } else if text.starts_with("->") || text.starts_with("=>") || first == '→' {
             tokens.push(Word("->"));
@@ -103,7 +133,7 @@ fn tokens(mut text: &str) -> Vec<Token<'_>> {
             tokens.push(Word("<-"));
         } else if first == '?' {
             tokens.push(Word("?"));
-        } else if ",;!".contains(first) || text.starts_with(". ") {
+        } else if ",;!".contains(first) || opens_struct || text.starts_with(". ") {
             tokens.push(Break);
         }
         negative = (negative && first == '-') || (!first.is_alphabetic() && first != '<' && text[length..].starts_with('-'));
@@ -112,10 +142,11 @@ fn tokens(mut text: &str) -> Vec<Token<'_>> {
     tokens
 }
 
-/// The value after `cmd` or `command`: one word, or a group in quotes or brackets. A word cut short with dots is no value.
+/// The value after `cmd` or `command`: one word, or a group in quotes or brackets. A word cut short with dots is no value,
+/// and neither are several values that differ.
 fn command<'a>(text: &'a str, lower: &str) -> Option<&'a str> {
-    let mut keys = ["cmd", "command"].into_iter().flat_map(|key| lower.match_indices(key));
-    keys.find_map(|(at, key)| {
+    let keys = COMMAND.split(' ').flat_map(|key| lower.match_indices(key));
+    only(keys.filter_map(|(at, key)| {
         let after = &text[at + key.len()..];
         if after.starts_with(char::is_alphabetic) || lower[..at].ends_with(char::is_alphabetic) {
             return None;
@@ -139,11 +170,11 @@ fn command<'a>(text: &'a str, lower: &str) -> Option<&'a str> {
         let other_key = ["ind", "idx", "term", "_"].iter().any(|key| value.to_ascii_lowercase().starts_with(key));
         // Addresses differ between servers even if the commands are equal.
         (!prose && !other_key && !value.is_empty() && !value.contains("0x")).then_some(value)
-    })
+    }))
 }
 
 /// The value that all items agree on.
-fn only(mut values: impl Iterator<Item = u64>) -> Option<u64> {
+fn only<T: PartialEq>(mut values: impl Iterator<Item = T>) -> Option<T> {
     values.next().filter(|first| values.all(|value| value == *first))
 }
 
@@ -178,7 +209,20 @@ impl Phrase<'_> {
     /// The number after one of the keys. Of `1 -> 2` and `from 1 to 2`, the new value.
     fn number(&self, keys: &str) -> Option<u64> {
         let others = if keys == TERM { "last prev previous old log conflict" } else { "last prev previous old next match" };
-        let own = self.positions(keys).filter(|at| *at == 0 || !self.0[at - 1].is(others));
+        self.number_unless(keys, |before| before.last().is_some_and(|word| word.is(others)))
+    }
+
+    /// The index of the line's entry, unlike `last log index 4`, `after index 4` and an index that follows `other`.
+    fn index(&self, other: &str) -> Option<u64> {
+        self.number_unless("index idx commandindex cmdindex cmdidx cmdind entry log", |before| {
+            let word = before.iter().rfind(|word| !word.is("log applied included"));
+            word.is_some_and(|word| word.is("last prev previous old next match after") || word.is(other))
+        })
+    }
+
+    /// Leaves out a key if `other` accepts the tokens before it.
+    fn number_unless(&self, keys: &str, other: impl Fn(&[Token<'_>]) -> bool) -> Option<u64> {
+        let own = self.positions(keys).filter(|at| !other(&self.0[..*at]));
         only(own.filter_map(|at| {
             let fillers =
                 self.0[at + 1..].iter().take_while(|token| token.is("is from up to -> entries advanced updated set")).count();
@@ -198,7 +242,8 @@ impl Phrase<'_> {
         let (before, fillers) = self.0[..verb].split_at(verb - fillers);
         let begins = match before {
             [] | [.., Break] => true,
-            [.., key, Number(_)] if key.is(TERM) => true,
+            [.., key, Number(_)] if key.is(TERM) || key.is("votes") => true,
+            [.., Word("votes")] => true,
             [.., Peer(peer)] if *peer == server => true,
             _ => fillers.iter().any(|token| token.is("and so then timeout majority")),
         };
@@ -211,21 +256,39 @@ impl Phrase<'_> {
             let fillers = "a the new to as into now from state role back candidate follower leader";
             let verb = self.0[..at].iter().rposition(|token| !token.is(fillers));
             let next = self.0.get(at + 1).copied().unwrap_or(Break);
-            let ends = next == Break || next.is(TERM) || next.is("in at for of on with now and because after state");
+            let ends = next == Break
+                || next.is(TERM)
+                || next
+                    .is("in at for of on with now and because after state by since votes got log lli lastlogindex commitindex");
             let names_peer = self.0.iter().any(|token| matches!(token, Peer(peer) if *peer != server));
             // "Switches to the new leader" and "is leader" may speak of the peer.
             let of_peer = names_peer && self.0[at] == Word("leader") && !self.has("vote votes majority");
-            let weak = |verb: usize| self.0[verb].is("-> is am") && !names_peer && !self.has("reply send sending heartbeat");
+            // In "is leader, sees term 3", the term is another server's.
+            let hears = self
+                .has("higher larger newer greater bigger down see sees saw find finds found request requestvote args")
+                || (self.has(RECEIVE) && !self.has("votes majority"));
+            let weak = |verb: usize| {
+                self.0[verb].is("-> is am")
+                    && !names_peer
+                    && !self.has("reply send sending heartbeat")
+                    && (!hears || self.0[at] != Word("leader"))
+            };
+            // A follower also "changes leader" and "switches to the new leader".
+            let strong = |verb: usize| {
+                let between = |words| self.0[verb..at].iter().any(|token| token.is(words));
+                let replaces = self.0[verb].is("change changes changed changing switch switches switched switching");
+                self.0[verb].is(BECOME) && (!replaces || (between("to into role state") && !between("new")))
+            };
             ends && !of_peer
                 && !self.0[..at].ends_with(&[Word("from")])
-                && verb.is_some_and(|verb| (self.0[verb].is(BECOME) || weak(verb)) && self.is_own(server, verb))
+                && verb.is_some_and(|verb| (strong(verb) || weak(verb)) && self.is_own(server, verb))
         };
         let does = |verbs: &str, object: &str| {
             let acts =
                 |at: usize| self.0[at + 1..].iter().find(|token| !token.is("a an the new")).is_some_and(|next| next.is(object));
             self.positions(verbs).any(|at| acts(at) && self.is_own(server, at))
         };
-        let named = ["follower", "candidate", "leader"].into_iter().find(|role| self.positions(role).any(takes));
+        let named = ROLES.into_iter().find(|role| self.positions(role).any(takes));
         let announces = matches!(self.0[..], [Word("leader"), Word("for" | "of"), key, Number(_)] if key.is(TERM));
         let catches_up = self.has("term") && self.has("higher") && self.has("updating") && !self.has(DOUBT);
         named
@@ -238,19 +301,40 @@ impl Phrase<'_> {
 
     /// The server that gets this server's vote.
     fn vote(&self, server: u64) -> Option<u64> {
-        let verbs = self.positions(GRANT).chain(self.positions("vote votes voted voting"));
+        if let [Word("->"), Peer(peer), verb, Word("vote"), ..] = self.0[..]
+            && verb.is(GRANT)
+        {
+            return Some(peer);
+        }
+        let gives = self.positions("give gives gave giving cast casts casting").filter(|_| self.has("vote"));
+        let verbs = self.positions(GRANT).chain(self.positions("vote votes voted voting")).chain(gives);
         only(verbs.filter(|at| self.is_own(server, *at)).filter_map(|at| {
-            let fillers = self.0[at + 1..].iter().take_while(|token| token.is("a its my vote granted")).count();
-            // "Vote to S1" alone may be a request.
-            let grants = self.has(GRANT) || self.0[at] != Word("vote");
-            match self.0[at + 1 + fillers..] {
-                [Word("to"), ..] if !grants => None,
-                [Word("for" | "to"), Peer(peer) | Number(peer), ..] | [Word("for" | "to"), Word("candidate"), Peer(peer), ..] => {
-                    Some(peer)
+            let verb = self.0[at];
+            let filler =
+                |token: &&Token<'_>| token.is("a the its my vote granted") || (verb.is(GRANT) && token.is("request requestvote"));
+            let (fillers, object) = self.0[at + 1..].split_at(self.0[at + 1..].iter().take_while(filler).count());
+            // "Vote to S1" alone may be a request, and "vote to S1, granted" its result.
+            let grants = verb != Word("vote") || self.0[..=at + fillers.len()].iter().any(|word| word.is(GRANT));
+            let (peer, rest) = match *object {
+                [Word("to"), ..] if !grants => return None,
+                [Word("for" | "to"), Peer(peer) | Number(peer), ref rest @ ..]
+                | [Word("for" | "to"), Word("candidate" | "c" | "n"), Peer(peer) | Number(peer), ref rest @ ..] => (peer, rest),
+                [Word("from" | "of"), Peer(peer) | Number(peer), ref rest @ ..]
+                    if fillers.iter().any(|word| word.is("request requestvote")) =>
+                {
+                    (peer, rest)
                 }
-                [Word("for"), Word("self" | "itself" | "myself"), ..] => Some(server),
-                _ => None,
-            }
+                [Peer(peer), Word("a" | "its" | "my"), Word("vote"), ref rest @ ..] => (peer, rest),
+                [Word("for"), Word("self" | "itself" | "myself"), ref rest @ ..] => (server, rest),
+                _ => return None,
+            };
+            // "Vote for S2" may be a noun, but "votes for S2" is complete.
+            let ends = match *rest {
+                [] | [Break, ..] | [Word("is"), Word("granted"), ..] => true,
+                [Word("to" | "->" | "of"), Peer(_) | Number(_), ..] => false,
+                [next, ..] => grants || next.is(TERM) || next.is(AFTER_VOTE),
+            };
+            ends.then_some(peer)
         }))
     }
 

@@ -10,6 +10,7 @@ const TICK_US: u64 = 100;
 /// Words that may stand between the time and the server.
 const TAGS_MAX: usize = 4;
 
+#[derive(Clone, Copy)]
 pub(super) struct Line<'a> {
     pub(super) at_us: u64,
     /// The time is a count without a unit.
@@ -17,6 +18,8 @@ pub(super) struct Line<'a> {
     pub(super) topic: &'a str,
     /// `S` for a server or `C` for a client, and its number.
     pub(super) host: (char, u64),
+    /// A term that comes before the server.
+    pub(super) term: Option<u64>,
     /// The rest of the line.
     pub(super) text: &'a str,
 }
@@ -31,16 +34,26 @@ impl Line<'_> {
         if elapsed(word(rest).0).is_none() {
             let (at_us, length) = stamp::leading(rest)?;
             (time, rest) = (Some((at_us, false)), rest.get(length..)?.trim_start());
+            // Syslog adds the machine and the program. The machine counts only if the text names no server.
+            let program = word(rest).1.split_once(": ").filter(|(name, _)| stamp::lacks_year(at_us) && !name.contains(' '));
+            if let Some((_, text)) = program {
+                let (host, text) = host(text).or_else(|| Some((host(rest)?.0, text)))?;
+                return Some(Line { at_us, ticks: false, topic: "", host, term: None, text });
+            }
         }
-        let mut topic = "";
+        let (mut topic, mut term) = ("", None);
         for _ in 0..=TAGS_MAX {
-            let (tag, after) = word(rest);
+            let (tag, mut after) = word(rest);
             if let Some(elapsed) = elapsed(tag).filter(|_| topic.is_empty()) {
                 time = Some(elapsed);
             } else if let Some((host, text)) = host(rest) {
                 let (at_us, ticks) = time?;
-                return Some(Line { at_us, ticks, topic, host, text });
-            } else if tag.eq_ignore_ascii_case("term") && after.starts_with(char::is_numeric) {
+                return Some(Line { at_us, ticks, topic, host, term, text });
+            } else if let Some((name, number, text)) = numbered(rest)
+                && matches!(&*name, "t" | "term")
+            {
+                (term, after) = (Some(number), text);
+            } else if numbered(rest).is_some_and(|(name, ..)| matches!(&*name, "g" | "gid" | "group")) {
                 return None;
             } else if is_topic(tag) || rest.starts_with('[') || (topic.is_empty() && time?.1) {
                 topic = tag;
@@ -83,18 +96,25 @@ fn elapsed(word: &str) -> Option<(u64, bool)> {
 
 /// `S1`, `[Server 1]`, `node-1:` or `[1]`, and what follows it.
 fn host(text: &str) -> Option<((char, u64), &str)> {
+    let (name, number, rest) = numbered(text)?;
+    let letter = match &*name {
+        "c" | "client" => 'C',
+        name if matches!(name, "" | "n" | "me" | "rf" | "id") || SERVER.contains(&name) => 'S',
+        _ => return None,
+    };
+    Some(((letter, number), rest))
+}
+
+/// A name in lowercase, its number, and what follows them.
+fn numbered(text: &str) -> Option<(String, u64, &str)> {
     let text = text.trim_start_matches(['[', '{', '(']);
     let after_name = text.trim_start_matches(|letter: char| letter.is_ascii_alphabetic());
     let digits = after_name.trim_start_matches([' ', '-', '_', '#', '=', ':', '[', '(']);
     let rest = digits.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    let letter = match text[..text.len() - after_name.len()].to_ascii_lowercase().as_str() {
-        "c" | "client" => 'C',
-        name if matches!(name, "" | "n") || SERVER.contains(&name) => 'S',
-        _ => return None,
-    };
     let number = digits[..digits.len() - rest.len()].parse().ok()?;
     let ends = rest.is_empty() || rest.starts_with("->") || rest.starts_with(|next| " \t:,|@<[](){}".contains(next));
-    ends.then(|| ((letter, number), rest.trim_start_matches([']', '}', ')', ':', ',', '|', ' ', '\t'])))
+    let name = &text[..text.len() - after_name.len()];
+    ends.then(|| (name.to_ascii_lowercase(), number, rest.trim_start_matches([']', '}', ')', ':', ',', '|', ' ', '\t'])))
 }
 
 /// The name of the test that this line of `go test` begins.
