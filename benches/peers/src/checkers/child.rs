@@ -19,6 +19,7 @@ pub fn run(checker: &str, case: &str) {
         "netsplit" => with_netsplit,
         "stateright" => with_stateright,
         "todc-utils" => with_todc,
+        "porcupine-rs" => with_porcupine_rs,
         _ => panic!("there is no checker {checker}"),
     };
     let mut total = 0.0;
@@ -46,9 +47,9 @@ fn with_netsplit(histories: &[History]) -> (Verdicts, f64) {
 }
 
 fn with_stateright(histories: &[History]) -> (Verdicts, f64) {
-    let convert = |actions: Actions| {
+    let convert = |key: &[Operation]| {
         let mut tester = LinearizabilityTester::new(Register::Empty);
-        for (client, action) in actions {
+        for (client, action) in actions(key) {
             match action {
                 Action::Call(operation) => tester.on_invoke(client, operation),
                 Action::Response(operation) if operation.outcome == Outcome::Ok => tester.on_return(client, true),
@@ -62,12 +63,24 @@ fn with_stateright(histories: &[History]) -> (Verdicts, f64) {
 }
 
 fn with_todc(histories: &[History]) -> (Verdicts, f64) {
-    key_by_key(histories, TodcHistory::from_actions, WGLChecker::<Register>::is_linearizable)
+    key_by_key(histories, |key| TodcHistory::from_actions(actions(key)), WGLChecker::<Register>::is_linearizable)
 }
 
-fn key_by_key<T>(histories: &[History], convert: impl Fn(Actions) -> T, check: impl Fn(T) -> bool) -> (Verdicts, f64) {
+/// With one key at a time it starts no threads, so `timed` sees all its work.
+fn with_porcupine_rs(histories: &[History]) -> (Verdicts, f64) {
+    let convert = |operation: &Operation| porcupine_rs::Operation::<Register> {
+        client_id: None,
+        call_time: operation.invoked.into(),
+        return_time: operation.returned.into(),
+        op: operation.clone(),
+        metadata: None,
+    };
+    key_by_key(histories, |key| key.iter().map(convert).collect::<Vec<_>>(), |key| porcupine_rs::check_operations(&key))
+}
+
+fn key_by_key<T>(histories: &[History], convert: impl Fn(&[Operation]) -> T, check: impl Fn(T) -> bool) -> (Verdicts, f64) {
     let converted: Vec<Vec<T>> =
-        histories.iter().map(|history| split_by_key(history).iter().map(|key| convert(actions(key))).collect()).collect();
+        histories.iter().map(|history| split_by_key(history).iter().map(|key| convert(key)).collect()).collect();
     timed(|| converted.into_iter().map(|keys| Some(keys.into_iter().all(&check))).collect())
 }
 

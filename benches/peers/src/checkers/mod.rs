@@ -24,7 +24,7 @@ pub fn compare(porcupine_driver: Option<&str>) {
         let in_child = |checker| measure(&case, this.as_os_str(), &["check", checker, &case.name()], "");
         let name = format!("checkers: {}", case.name());
         let ours = in_child("netsplit");
-        for peer in ["stateright", "todc-utils"] {
+        for peer in ["stateright", "todc-utils", "porcupine-rs"] {
             report(&name, "ms", &ours, peer, &in_child(peer));
         }
         if let Some(driver) = porcupine_driver {

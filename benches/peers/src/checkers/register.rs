@@ -76,3 +76,17 @@ impl Specification for Register {
         (next.invoke(operation), next)
     }
 }
+
+impl porcupine_rs::Model for Register {
+    type State = Register;
+    type Op = Operation;
+    type Metadata = ();
+
+    fn init() -> Register {
+        Register::Empty
+    }
+
+    fn step(state: &Register, operation: &Operation) -> (bool, Register) {
+        Register::apply(operation, state)
+    }
+}
