@@ -8,6 +8,7 @@ use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
 use netsplit::drawing::words::Lang;
 use netsplit::scenario::{Compiled, Diagnostic, library};
+use netsplit::sim::plan::Action;
 use netsplit::timeline::Session;
 use netsplit::view::playback::{Goals, Playback};
 use netsplit::view::report::ScenarioText;
@@ -97,8 +98,13 @@ fn telling(scenario: &Compiled) -> Result<Playback, Failure> {
         if done >= offered {
             offered = done + 1;
             if let Some(action) = lesson.action(done, playback.session().run()) {
+                let action = action?;
+                // Healing would hide why two runs gave different answers.
+                if matches!(action, Action::Heal(_)) && playback.session().difference().is_some() {
+                    break;
+                }
                 // Skip a step that is not possible right now; `verify` reports those.
-                let _ = playback.act(action?);
+                let _ = playback.act(action);
             }
         }
         if playback.step().is_none() {
