@@ -270,10 +270,10 @@ fn a_run_becomes_a_trace_and_a_trace_is_converted() {
 }
 
 #[test]
-fn the_picture_of_a_timed_trace_has_a_time_axis() {
+fn the_picture_of_a_timed_trace_can_have_a_time_axis() {
     let draw = |more: &[&str]| netsplit(&[&["convert", "--to", "svg", "examples/traces/raft-homework.log"], more].concat());
     let has_unit = |output: Output| String::from_utf8_lossy(&output.stdout).contains("s</text>");
-    assert_eq!([draw(&[]), draw(&["--by-order"])].map(has_unit), [true, false]);
+    assert_eq!([draw(&["--by-time"]), draw(&[])].map(has_unit), [true, false]);
     assert!(draw(&[]).stderr.ends_with(b"1 execution, 20 events, 3 hosts\n"));
 }
 

@@ -21,9 +21,9 @@ pub(super) struct Arguments {
     /// Convert only this execution, given by name or number (1 is the largest)
     #[arg(long)]
     execution: Option<String>,
-    /// Space the events of a picture evenly, even if they have times
+    /// Give the picture a time axis, if the events have times
     #[arg(long)]
-    by_order: bool,
+    by_time: bool,
     /// Trace file, or - for standard input; several files are read as one execution
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
@@ -65,7 +65,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 
 /// Writes the picture of the first trace.
 fn draw(traces: &[&Trace], arguments: &Arguments, out: &mut impl Write) -> Done {
-    let picture = if arguments.by_order { picture } else { picture_by_time };
+    let picture = if arguments.by_time { picture_by_time } else { picture };
     let scene = traces.first().and_then(|trace| picture(trace, arguments.reading.lang.lang));
     let scene = scene.ok_or_else(|| {
         Diagnostic::at("--to", "cannot draw this execution", "a diagram allows at most 65,535 hosts and no causal cycles")
