@@ -1,7 +1,7 @@
 //! What systems did before their behavior was corrected.
 //!
-//! The old version of a corrected rule remains available as a broken rule or a setting. A link records the behavior version that
-//! made it. Its plan opens with that version's rules, which are shown like any other broken rule or setting.
+//! A link records the behavior version that made it, and its plan opens with that version's rules. A correction names the setting
+//! that restores them: usually `behaviour`, which a core reads through `Plan::predates` and which no list of settings shows.
 
 use crate::sim::plan::Plan;
 

@@ -3,7 +3,7 @@
 use super::inspect::{Scope, SystemInfo};
 use crate::base::NodeId;
 use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Action, Operation, Plan, Setting};
+use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Operation, Plan, Setting};
 use std::fmt;
 
 /// Why a plan cannot be run, and where.
@@ -123,7 +123,7 @@ pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
 }
 
 fn check_settings(settings: &[Setting], path: &str, of: Scope, info: &SystemInfo) -> Result<(), OpenError> {
-    for setting in settings {
+    for setting in settings.iter().filter(|setting| of != Scope::All || setting.name != KEPT_BEHAVIOUR) {
         let place = format!("{path}.{}", setting.name);
         let Some(known) = info.settings.iter().find(|known| known.name == setting.name) else {
             let names: Vec<&str> = info.settings.iter().map(|known| known.name).collect();

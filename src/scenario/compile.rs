@@ -11,8 +11,9 @@ use crate::contract::inspect::{Scope, SystemInfo};
 use crate::contract::open::MAX_NODES;
 use crate::sim::naming::{NAME_MAX, NodeNames};
 use crate::sim::plan::{
-    Action, Channel, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, DiskAct, DiskSettings, Generator, MessageAct,
-    Network, NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
+    Action, Channel, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, DiskAct, DiskSettings, Generator,
+    KEPT_BEHAVIOUR, MessageAct, Network, NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting,
+    Workload,
 };
 use crate::sim::second::SecondRun;
 use crate::systems;
@@ -254,6 +255,8 @@ impl<'a> Compiler<'a> {
 
     fn setting(&mut self, path: &str, of: Scope, name: &str, value: i64) -> Setting {
         match self.info.settings.iter().find(|setting| setting.name == name) {
+            // Its value is checked when the plan opens.
+            None if of == Scope::All && name == KEPT_BEHAVIOUR => {}
             None => {
                 let hint = did_you_mean(name, self.info.settings.iter().map(|setting| setting.name));
                 self.wrong(path, format!("{} has no setting `{name}`", self.info.id), hint);

@@ -7,7 +7,7 @@
 //! `behaviour` is the version of the system's behavior that made the run. Whatever was corrected since is undone when the file is
 //! opened, so the run stays the same in every later version.
 //!
-//! The first release wrote no `behaviour`: a plan without one is read with the rules of that release. That holds for plans that a
+//! The first release wrote no `behaviour`: a plan without one gets its system's first released rules. That holds for plans that a
 //! program writes, too: they give the same run as on the day when the program was written. A program that wants the current rules,
 //! whatever they are, writes `"behaviour": "latest"`.
 //!
@@ -18,8 +18,8 @@ use crate::sim::plan::Plan;
 use crate::systems::{self, corrections};
 use serde::Serialize;
 
-/// The versions of the first release, which did not write them.
-const FIRST_RELEASE: [(&str, u32); 4] = [("raft", 1), ("clock", 2), ("lock", 2), ("rpc", 3)];
+/// The version with which each system was first released.
+const FIRST_RELEASE: [(&str, u32); 6] = [("raft", 1), ("clock", 2), ("lock", 2), ("rpc", 3), ("router", 1), ("store", 1)];
 
 /// A plan with the version of its system's behavior.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

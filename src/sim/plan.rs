@@ -11,6 +11,10 @@ use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
 
+/// The setting that makes a plan run as an earlier version of its system did. No system lists it: old links and saved runs get it
+/// when they are opened, and keep it when they are saved again.
+pub(crate) const KEPT_BEHAVIOUR: &str = "behaviour";
+
 /// The whole input of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Plan {
@@ -117,6 +121,12 @@ impl Plan {
     /// The value of a setting, if the plan names it. The last mention wins.
     pub fn setting(&self, name: &str) -> Option<i64> {
         value_in(&self.settings, name)
+    }
+
+    /// Whether the plan keeps a version of its system's behavior that is older than `version`.
+    #[allow(dead_code)]
+    pub(crate) fn predates(&self, version: u32) -> bool {
+        self.setting(KEPT_BEHAVIOUR).is_some_and(|kept| kept < i64::from(version))
     }
 
     /// The value of a setting at one node: its own, or what the plan says for all.

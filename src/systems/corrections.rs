@@ -3,7 +3,8 @@
 use super::entry;
 use crate::base::Which;
 use crate::contract::corrections::Correction;
-use crate::sim::plan::{Plan, Setting};
+use crate::contract::open::OpenError;
+use crate::sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
 
 /// A system's corrections, oldest first.
 pub fn corrections(system: &str) -> &'static [Correction] {
@@ -13,6 +14,25 @@ pub fn corrections(system: &str) -> &'static [Correction] {
 /// The corrections since version `behaviour` that affect this plan.
 pub fn since(plan: &Plan, behaviour: u32) -> impl Iterator<Item = &'static Correction> {
     corrections(&plan.system).iter().filter(move |correction| behaviour < correction.since && (correction.concerns)(plan))
+}
+
+/// The earlier versions of a system that a plan can keep, oldest first.
+fn kept_versions(system: &str) -> impl Iterator<Item = i64> {
+    let settings = corrections(system).iter().flat_map(|correction| correction.settings);
+    settings.filter(|(name, _)| *name == KEPT_BEHAVIOUR).map(|(_, version)| *version)
+}
+
+/// Refuses a plan that asks for a version which its system does not keep.
+pub(super) fn check(plan: &Plan) -> Result<(), OpenError> {
+    let unknown = plan.setting(KEPT_BEHAVIOUR).filter(|version| kept_versions(&plan.system).all(|kept| kept != *version));
+    let Some(version) = unknown else { return Ok(()) };
+    let message = format!("this lab does not keep version {version} of {}", plan.system);
+    Err(OpenError::new(
+        format!("settings.{KEPT_BEHAVIOUR}"),
+        "bad-value",
+        message,
+        "remove the setting to use the current version",
+    ))
 }
 
 /// Reproduces a plan made with version `behaviour` of its system by undoing every later correction.

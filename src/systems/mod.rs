@@ -192,6 +192,7 @@ pub fn open(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
         return Err(OpenError::new("system", "unknown-system", message, format!("known: {}", known.join(", "))));
     };
     open::check(plan, (entry.info)())?;
+    corrections::check(plan)?;
     (entry.open)(plan)
 }
 

@@ -329,6 +329,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("link.parts", "This run differs from the shared run, starting between events {same} and {differs}."),
     ("link.changed", "The link is damaged."),
     ("link.behaviour", "The link was made with version {behaviour} of this system's behavior; this lab has version {here}."),
+    ("link.version", "version {version} of this system"),
     ("link.keeps", "This run uses old rules that have since been fixed: {rules}."),
     ("pair.run", "Run {n}"),
     ("pair.first-difference", "First difference"),

@@ -5,6 +5,7 @@ use super::{JobId, Playback};
 use crate::base::Fingerprint;
 use crate::drawing::words;
 use crate::scenario::{Link, Marks};
+use crate::sim::plan::KEPT_BEHAVIOUR;
 use crate::systems::corrections;
 use crate::timeline::{BranchId, BranchName};
 use std::collections::BTreeMap;
@@ -131,10 +132,12 @@ impl Playback {
             let rule = correction.mutant.map(|mutant| words::mutant_name(lang, system, mutant).to_owned());
             // A setting that comes with a rule is a part of it.
             let settings = if rule.is_none() { correction.settings } else { &[] };
-            let settings = settings.iter().filter(|(name, value)| plan.setting(name) == Some(*value));
+            let settings = settings.iter().filter(|(name, value)| *name != KEPT_BEHAVIOUR && plan.setting(name) == Some(*value));
             rule.into_iter().chain(settings.map(|(name, value)| format!("{name} = {value}")))
         });
-        let names: Vec<String> = names.collect();
+        let version = plan.runs().iter().find_map(|which| plan.alone(*which).setting(KEPT_BEHAVIOUR));
+        let version = version.map(|version| words::filled(lang, "link.version", &[("version", &version.to_string())]));
+        let names: Vec<String> = names.chain(version).collect();
         (!names.is_empty()).then(|| words::filled(lang, "link.keeps", &[("rules", &names.join(", "))]))
     }
 
