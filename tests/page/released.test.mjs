@@ -40,3 +40,25 @@ test("an embed still says what it said, under the same keys", async () => {
   for (const key of released.state) assert.ok(names(state, key), `state: ${key}`);
   for (const word of [...released.codes, ...released.heard, ...released.said]) assert.ok(names(source, word), word);
 });
+
+/** The members of each exported class, and the exported functions under "": for each name, its required parameters. */
+function calls(declarations) {
+  const found = new Map();
+  let owner = "";
+  for (const line of declarations.split("\n")) {
+    owner = /^export class (\w+)/.exec(line)?.[1] ?? (line === "}" ? "" : owner);
+    const call = owner
+      ? /^ {4}((?:static )?\w+)\((.*)\): /.exec(line)
+      : /^export (?:default )?function (\w+) ?\((.*)\): /.exec(line);
+    if (!call) continue;
+    const required = call[2].replace(/\{.*?\}/g, "").match(/\w: /g) ?? [];
+    found.set(`${owner}.${call[1]}`, required.length);
+  }
+  return found;
+}
+
+test("every function and class member of c7c1986 is still there, and needs no further argument", async () => {
+  const [was, is] = (await Promise.all(["tests/released/c7c1986/netsplit.d.ts", "dist/netsplit.d.ts"].map(read))).map(calls);
+  for (const name of ["Lab.static open", "HistoryFile.judge", "TraceFile.push", ".readScenario"]) assert.ok(was.has(name), name);
+  for (const [name, required] of was) assert.ok(is.get(name) <= required, name);
+});

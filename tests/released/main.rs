@@ -1,19 +1,21 @@
-//! What was released stays. The lists in `96ed6b2/` hold what that commit offered; all of it is still there, and more may come.
+//! What was released stays. Each folder holds what the commit of its name offered; all of it is still there, and more may come.
 
 #![cfg(feature = "cli")]
 // Old paths are what it is about.
 #![allow(deprecated)]
 
 mod api;
+#[path = "c7c1986/api.rs"]
+mod api_c7c1986;
+mod output;
+mod runs;
 
 use netsplit::scenario::{self, library, toml};
 use netsplit::sim::plan::Action;
 use netsplit::sim::trace::Event;
 use netsplit::system::{self, inspect::NodeStatus};
 use regex_lite::Regex;
-use serde_json::Value;
 use std::collections::BTreeSet;
-use std::process::Command;
 
 /// Lists: each a name and its words.
 type Lists = Vec<(String, BTreeSet<String>)>;
@@ -49,17 +51,20 @@ fn systems() -> Lists {
     lists
 }
 
-/// The types that JavaScript sees, each with its keys and literals; and the names of all calls.
-fn lab() -> Lists {
-    const TYPES: &str = include_str!("../../src/web/types.d.ts");
-    let types = Regex::new(r"/\*[^*]*\*+([^/*][^*]*\*+)*/|//.*").unwrap().replace_all(TYPES, "");
-    let (name, word) = (Regex::new(r"^\w+ (\w+)").unwrap(), Regex::new(r#"(\w+)\??:|"([^"]+)""#).unwrap());
+/// The types that TypeScript declarations export, each with its keys and literals. The page's tests compare the classes.
+fn types(declarations: &str) -> Lists {
+    let types = Regex::new(r"/\*[^*]*\*+([^/*][^*]*\*+)*/|//.*").unwrap().replace_all(declarations, "");
+    let (name, word) = (Regex::new(r"^(?:type|interface) (\w+)").unwrap(), Regex::new(r#"(\w+)\??:|"([^"]+)""#).unwrap());
     let declaration = |text: &str| {
         let found = word.captures_iter(text).map(|found| found.get(1).or(found.get(2)).unwrap().as_str().to_owned());
         Some((name.captures(text)?[1].to_owned(), found.collect()))
     };
-    let mut lists: Lists = types.split("export ").filter_map(declaration).collect();
+    types.split("export ").filter_map(declaration).collect()
+}
 
+/// The types that JavaScript sees, and the names of all calls.
+fn lab() -> Lists {
+    let mut lists = types(include_str!("../../src/web/types.d.ts"));
     let call = Regex::new(r"js_name = (\w+)|pub fn (\w+)").unwrap();
     let mut calls = BTreeSet::new();
     for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/web")).expect("the web's sources") {
@@ -72,8 +77,16 @@ fn lab() -> Lists {
 
 #[test]
 fn every_name_that_was_released_is_still_there() {
-    for (released, now) in [(include_str!("96ed6b2/systems.txt"), systems()), (include_str!("96ed6b2/lab.txt"), lab())] {
-        for (name, words) in lists(released) {
+    // The classes and the types of wasm-bindgen follow the lab's own types.
+    let (own_types, _) = include_str!("c7c1986/netsplit.d.ts").split_once("export class").expect("classes");
+    for (released, now) in [
+        (lists(include_str!("96ed6b2/systems.txt")), systems()),
+        (lists(include_str!("c7c1986/systems.txt")), systems()),
+        (lists(include_str!("96ed6b2/lab.txt")), lab()),
+        (types(own_types), lab()),
+    ] {
+        assert!(released.len() > 40);
+        for (name, words) in released {
             let (_, known) =
                 now.iter().find(|(known, _)| *known == name).unwrap_or_else(|| panic!("there is no {name} any more"));
             let missing: Vec<_> = words.difference(known).collect();
@@ -84,7 +97,8 @@ fn every_name_that_was_released_is_still_there() {
 
 #[test]
 fn every_scenario_is_found_by_the_id_that_it_was_released_with() {
-    for id in include_str!("96ed6b2/scenarios.txt").lines() {
+    let later = include_str!("c7c1986/links.txt").lines().skip(1).filter_map(|line| line.split(' ').next());
+    for id in include_str!("96ed6b2/scenarios.txt").lines().chain(later) {
         assert!(library::compiled(id).is_some_and(|compiled| compiled.is_ok()), "{id}: if it has another id now, see RENAMED");
     }
 }
@@ -102,45 +116,5 @@ fn a_scenario_with_every_field_and_every_action_is_still_one() {
         let scenario = toml::parse("scenario.toml", &TEXT.replace(was, is)).unwrap_or_else(|wrong| panic!("{is}: {wrong:#?}"));
         let compiled = scenario::compile(&scenario, system::info("raft").expect("Raft"));
         compiled.unwrap_or_else(|wrong| panic!("{is}: {wrong:#?}"));
-    }
-}
-
-fn netsplit(arguments: &str, more: &[&str]) -> String {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
-    command.current_dir(env!("CARGO_MANIFEST_DIR")).args(arguments.split(' ')).args(more);
-    let output = command.output().expect("the binary runs");
-    assert!(output.status.success(), "{arguments}: {}", String::from_utf8_lossy(&output.stderr));
-    String::from_utf8(output.stdout).expect("UTF-8")
-}
-
-/// `--help` at the end: what stands before it is read, and nothing is done.
-#[test]
-fn every_flag_takes_the_values_that_it_took() {
-    include_str!("96ed6b2/command-line.txt").lines().for_each(|line| drop(netsplit(line, &["--help"])));
-}
-
-/// The keys of an object, and those of the objects in it as `notes.key`.
-fn keys(value: &Value, within: &str, into: &mut BTreeSet<String>) {
-    match value {
-        Value::Array(items) => items.iter().for_each(|item| keys(item, within, into)),
-        Value::Object(fields) => {
-            for (key, value) in fields {
-                into.insert(format!("{within}{key}"));
-                keys(value, &format!("{within}{key}."), into);
-            }
-        }
-        _ => {}
-    }
-}
-
-#[test]
-fn lines_of_json_have_the_keys_that_they_had() {
-    for (command, released) in lists(include_str!("96ed6b2/json-lines.txt")) {
-        let fits = |line: &str| {
-            let mut found = BTreeSet::new();
-            keys(&serde_json::from_str(line).expect("JSON"), "", &mut found);
-            released.is_subset(&found)
-        };
-        assert!(netsplit(&command, &[]).lines().any(fits), "{command}: no line has all of {released:?}");
     }
 }

@@ -1,0 +1,94 @@
+//! The command line keeps its flags, and its JSON keeps its keys.
+
+use crate::lists;
+use regex_lite::Regex;
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::process::Command;
+
+/// What a command prints. It must end with this exit status.
+fn printed(arguments: &str, status: i32) -> String {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+    let output = command.current_dir(env!("CARGO_MANIFEST_DIR")).args(arguments.split(' ')).output().expect("the binary runs");
+    assert_eq!(output.status.code(), Some(status), "{arguments}: {}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).expect("UTF-8")
+}
+
+fn objects(lines: &str) -> Vec<Value> {
+    lines.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
+}
+
+/// `--help` at the end: what stands before it is read, and nothing is done.
+#[test]
+fn every_flag_takes_the_values_that_it_took() {
+    include_str!("96ed6b2/command-line.txt").lines().for_each(|line| drop(printed(&format!("{line} --help"), 0)));
+}
+
+#[test]
+fn every_help_page_still_lists_its_commands_flags_values_and_defaults() {
+    let listed =
+        Regex::new(r"(?m)^ +(?:(-\w), )?(--[\w-]+)|^  (\w+)  |^ +- (\w+):|(\[(?:default|possible values): [^\]]+)").unwrap();
+    let items = |help: &str| -> BTreeSet<String> {
+        let groups =
+            |found: regex_lite::Captures<'_>| found.iter().skip(1).flatten().map(|it| it.as_str().to_owned()).collect::<Vec<_>>();
+        listed.captures_iter(help).flat_map(groups).collect()
+    };
+    let pages: Vec<&str> = include_str!("c7c1986/help.txt").split("$ netsplit ").skip(1).collect();
+    assert_eq!(pages.len(), 13);
+    for page in pages {
+        let (command, released) = page.split_once('\n').expect("a command and its help");
+        let (released, now) = (items(released), items(&printed(command, 0)));
+        assert!(released.contains("--help"), "{command}: {released:?}");
+        let missing: Vec<_> = released.difference(&now).collect();
+        assert!(missing.is_empty(), "{command}: {missing:?}");
+    }
+}
+
+/// The keys of an object, and those of the objects in it as `notes.key`.
+fn keys(value: &Value) -> BTreeSet<String> {
+    match value {
+        Value::Array(items) => items.iter().flat_map(keys).collect(),
+        Value::Object(fields) => {
+            let inner = fields.iter().flat_map(|(key, value)| keys(value).into_iter().map(move |inner| format!("{key}.{inner}")));
+            inner.chain(fields.keys().cloned()).collect()
+        }
+        _ => BTreeSet::new(),
+    }
+}
+
+#[test]
+fn lines_of_json_have_the_keys_that_they_had() {
+    for (command, released) in lists(include_str!("96ed6b2/json-lines.txt")) {
+        let fits = |line: &Value| released.is_subset(&keys(line));
+        assert!(objects(&printed(&command, 0)).iter().any(fits), "{command}: no line has all of {released:?}");
+    }
+}
+
+/// Each released line has a line of today with the same values for `same`, and with all of its keys.
+fn assert_kept(released: &str, now: &str, same: &[&str]) {
+    let now = objects(now);
+    for line in objects(released) {
+        let fits = |today: &Value| same.iter().all(|key| today[key] == line[key]) && keys(&line).is_subset(&keys(today));
+        assert!(now.iter().any(fits), "no line is like {line}");
+    }
+}
+
+#[test]
+fn scenarios_and_broken_rules_are_listed_as_they_were() {
+    assert_kept(include_str!("c7c1986/scenarios.jsonl"), &printed("scenarios --json", 0), &["type", "id", "system"]);
+    let systems = ["raft", "clock", "lock", "rpc", "router", "store"];
+    let mutants: String = systems.iter().map(|system| printed(&format!("mutants --system {system} --json"), 0)).collect();
+    assert_kept(include_str!("c7c1986/mutants.jsonl"), &mutants, &["type", "id", "rule", "property", "checked", "scenario"]);
+}
+
+#[test]
+fn two_runs_and_a_judgment_are_reported_as_they_were() {
+    let two_runs = printed("run store/one-partition --steps --json", 0);
+    assert_kept(include_str!("c7c1986/run-two-stores.jsonl"), &two_runs, &["type", "run", "key", "property", "status"]);
+    let judgment = printed("check examples/histories/stale-read.edn --json", 1);
+    assert_kept(
+        include_str!("c7c1986/check.jsonl"),
+        &judgment,
+        &["type", "model", "status", "operations", "evidence", "sources"],
+    );
+}
