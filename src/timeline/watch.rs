@@ -1,6 +1,7 @@
 //! Evaluation of predicates, event by event.
 
 use super::predicate::{Compare, Count, Operand, Predicate, Test};
+use crate::base::time::SECOND;
 use crate::base::{NodeId, Note, Which};
 use crate::contract::consistency;
 use crate::contract::inspect::{FieldValue, NodeView, Status};
@@ -10,7 +11,7 @@ use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
 
 /// A predicate being watched along a run. It counts what happened, event by event, and looks at a node only when something
-/// happened there.
+/// happened there, and once a second: rates such as a region's load change without an event at their node.
 #[derive(Clone, Debug)]
 pub struct Watch {
     predicate: Predicate,
@@ -21,6 +22,8 @@ pub struct Watch {
     which: Which,
     /// Nodes to be looked at again.
     look: Look,
+    /// For each run, the second of its last event.
+    seconds: [u64; 2],
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +50,7 @@ enum State {
 impl Watch {
     /// Starts to watch from the beginning of a run.
     pub fn new(predicate: Predicate) -> Watch {
-        Watch { state: State::new(&predicate), predicate, at: None, which: Which::First, look: Look::All }
+        Watch { state: State::new(&predicate), predicate, at: None, which: Which::First, look: Look::All, seconds: [0; 2] }
     }
 
     /// The condition being watched.
@@ -59,6 +62,10 @@ impl Watch {
     pub fn event(&mut self, event: &Event, key: &str) {
         self.at = event.node();
         self.which = event.id.which();
+        let second = event.at_us / SECOND;
+        if std::mem::replace(&mut self.seconds[self.which as usize], second) != second {
+            self.look = Look::All;
+        }
         match (&mut self.look, self.at) {
             (Look::At(nodes), Some(node)) if !nodes.contains(&node) => nodes.push(node),
             // An action may have changed clocks, disks or queues anywhere.
