@@ -124,7 +124,6 @@ impl Plan {
     }
 
     /// Whether the plan keeps a version of its system's behavior that is older than `version`.
-    #[allow(dead_code)]
     pub(crate) fn predates(&self, version: u32) -> bool {
         self.setting(KEPT_BEHAVIOUR).is_some_and(|kept| kept < i64::from(version))
     }

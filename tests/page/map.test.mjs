@@ -76,7 +76,7 @@ test("Settings explains a refusal and changes one region", async (t) => {
   await page.getByRole("button", { name: "Details" }).click();
   await page.getByRole("tab", { name: "Settings" }).click();
   const form = page.locator("netsplit-settings");
-  await form.getByLabel("Health check interval").fill("2");
+  await form.getByLabel("Health check interval").fill("1");
   await page.keyboard.press("Enter");
   assert.match(await form.getByRole("alert").innerText(), /^The health check timeout must not be longer/);
   assert.equal(await form.locator(":focus").inputValue(), "30");

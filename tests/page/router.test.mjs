@@ -25,5 +25,5 @@ test("take a region down by keyboard on a small screen, and read when its last u
     async () => (await twin(page)).find((text) => text.includes("us-east-1"))?.replaceAll("\u00a0", " ") ?? "",
     (text) => text.includes("gets 0 requests"),
   );
-  assert.match(said, /The last user left after 1\d\d s: \d+ s for health checks and \d+ s for DNS caches\. .* 156 s\./);
+  assert.match(said, /The last user left after 1\d\d s: \d+ s for health checks and \d+ s for DNS caches\. .* 162 s\./);
 });

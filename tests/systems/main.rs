@@ -14,6 +14,7 @@ mod raft_locks;
 mod requests;
 mod router;
 mod router_controls;
+mod router_faults;
 mod router_map;
 mod rpc;
 mod rpc_callers;

@@ -33,11 +33,11 @@ fn duration(run: &dyn Run, node: NodeId, name: &str) -> u64 {
     }
 }
 
-/// Three failed checks, and then the caches: 96 s and 60 s with default checks, 36 s and 60 s with fast ones. The vote of the last
+/// Three failed checks, and then the caches: 102 s and 60 s with default checks, 42 s and 60 s with fast ones. The vote of the last
 /// checker that counts takes half a second more at most.
 #[test]
-fn the_last_user_has_moved_after_156_seconds_at_worst_and_after_96_with_fast_checks() {
-    for (interval, noticed_s, left_s) in [(30, 96, 156), (10, 36, 96)] {
+fn the_last_user_has_moved_after_162_seconds_at_worst_and_after_102_with_fast_checks() {
+    for (interval, noticed_s, left_s) in [(30, 102, 162), (10, 42, 102)] {
         let mut slowest = (0, 0);
         for seed in 0..20 {
             let mut plan = plan(3, 16, 21, &[("check_interval_us", interval * SECOND as i64)]);
@@ -103,12 +103,12 @@ fn request(at_s: u64, client: NodeId, verb: &str, key: &str, number: u64) -> Pla
     PlannedOperation { at_us: at_s * SECOND, client, operation }
 }
 
-/// Users wait 2 s and checkers 6 s. Between the two, a region fails everybody and still counts as healthy.
+/// Users wait 2 s, and these checkers 6 s. Between the two, a region fails everybody and still counts as healthy.
 #[test]
 fn a_slow_region_first_delays_users_then_fails_them_and_then_leaves_dns() {
     let paris = NodeId(7);
     let runs = [0, 500, 4_000, 7_000].map(|delay_ms| {
-        let mut plan = plan(2, 3, 1, &[]);
+        let mut plan = plan(2, 3, 1, &[("check_timeout_us", 6_000_000)]);
         plan.workload.operations = vec![request(1, paris, "slow", "Ireland", delay_ms)];
         run(&plan, 200 * SECOND)
     });

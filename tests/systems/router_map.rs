@@ -147,7 +147,7 @@ fn the_map_shows_a_failover_with_its_worst_case_at_every_width() {
     let run = run(3, 6, 0, &[Action::Crash(NodeId(2))]);
     for (width, height) in [(360.0, 280.0), (1140.0, 600.0)] {
         let svg = to_svg(&map(&*run, &ViewOptions::sized(width, height)), Theme::Light.palette());
-        assert!(svg.contains("96 s + 60 s = 156 s</text>"), "at {width}");
+        assert!(svg.contains("102 s + 60 s = 162 s</text>"), "at {width}");
     }
 }
 

@@ -69,7 +69,10 @@ pub(super) fn latest(
 
 /// Open connections add nothing here: a connection to a region that is down closes at its first timeout.
 fn limit(config: &Config) -> Wait {
-    let detects_us = |checker: &CheckerConfig| u64::from(checker.threshold) * checker.interval_us + checker.timeout_us;
+    let detects_us = |checker: &CheckerConfig| match u64::from(checker.threshold) {
+        threshold if config.is_version_1 => threshold * checker.interval_us + checker.timeout_us,
+        threshold => threshold * (checker.interval_us + checker.connect_timeout_us),
+    };
     let least_ttl_us = |users: &UsersConfig| if users.late_resolvers > 0 { users.least_ttl_us } else { 0 };
     let checks_us = config.checkers.iter().map(detects_us).max().unwrap_or(0);
     Wait::new(checks_us, checks_us + config.users.iter().map(least_ttl_us).fold(config.ttl_us, u64::max))

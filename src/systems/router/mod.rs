@@ -14,6 +14,7 @@ mod words;
 use crate::base::NodeId;
 use crate::base::draw::Sequence;
 use crate::contract::core::{Message as _, TimerName};
+use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Field, Mutant, SystemInfo};
 use crate::contract::keys;
 use crate::contract::live::{Description, Portrait, System};
@@ -21,7 +22,7 @@ use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::Promises;
 use crate::contract::settings;
 use crate::sim::links::Distances;
-use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::router::checks::{PROPERTIES, RouterChecks};
 use crate::systems::router::core::config::Config;
@@ -39,7 +40,7 @@ pub static ENTRY: Entry = Entry {
     id: "router",
     info,
     open: live::<Router>,
-    corrections: &[],
+    corrections: CORRECTIONS,
     records: Record::KINDS,
     rests_on: None,
     rules: include_str!("core/rules.rs"),
@@ -60,7 +61,15 @@ const PERCENT: Number = Number { key: "router.ask.percent", usual: Usual::Is(100
 const DELAY: Number = Number { key: "router.ask.delay", usual: Usual::Is(500) };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 1;
+pub const BEHAVIOUR: u32 = 2;
+
+/// Version 1 gave a health check one limit of 6 s. Its other faults are behind [`Config::is_version_1`].
+const CORRECTIONS: &[Correction] = &[Correction {
+    since: 2,
+    mutant: None,
+    settings: &[(KEPT_BEHAVIOUR, 1), ("check_timeout_us", 6_000_000)],
+    concerns: Correction::all,
+}];
 
 /// Users, regions, and what brings them together.
 #[derive(Clone, Debug)]

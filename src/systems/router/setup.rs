@@ -52,7 +52,13 @@ impl Default for Figures {
                 service_us: 20_000,
                 deep_check: true,
             },
-            checker: CheckerConfig { place: 0, interval_us: 30 * SECOND, timeout_us: 6 * SECOND, threshold: 3 },
+            checker: CheckerConfig {
+                place: 0,
+                interval_us: 30 * SECOND,
+                connect_timeout_us: 4 * SECOND,
+                timeout_us: 2 * SECOND,
+                threshold: 3,
+            },
             users: UsersConfig {
                 place: 0,
                 requests: 100,
@@ -83,6 +89,7 @@ pub(super) const SETTINGS: &[SettingOf<Figures>] = &[
     setting("service_us", 0..=HOUR_US, |at| &mut at.region.service_us),
     setting("deep_check", 0..=1, |at| &mut at.region.deep_check),
     setting("check_interval_us", 1_000_000..=HOUR_US, |at| &mut at.checker.interval_us),
+    setting("connect_timeout_us", 1_000..=HOUR_US, |at| &mut at.checker.connect_timeout_us),
     setting("check_timeout_us", 1_000..=HOUR_US, |at| &mut at.checker.timeout_us),
     setting("check_threshold", 1..=10, |at| &mut at.checker.threshold),
     setting("healthy_percent", 0..=99, |at| &mut at.healthy_percent),
@@ -105,6 +112,7 @@ pub(super) const SCOPES: &[(&str, Scope)] = &[
     ("service_us", Scope::Node),
     ("deep_check", Scope::Node),
     ("check_interval_us", Scope::Node),
+    ("connect_timeout_us", Scope::Node),
     ("check_timeout_us", Scope::Node),
     ("check_threshold", Scope::Node),
     ("requests", Scope::Node),
@@ -169,6 +177,7 @@ pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
         users: (servers..servers + plan.cluster.clients).enumerate().map(users).collect(),
         luck: mix(plan.seed, Purpose::Answer, 0, 0),
         rules: Rules::named(&plan.mutants),
+        is_version_1: plan.predates(2),
     })
 }
 

@@ -161,6 +161,8 @@ pub(super) fn describe(message: &Message) -> Description {
             described.faint = true;
         }
         Message::Check { .. } | Message::Report { .. } | Message::Query { .. } => described.faint = true,
+        Message::Connect { .. } | Message::Connected { .. } | Message::QueryOther { .. } => described.faint = true,
+        Message::AnswerOther { regions, .. } => described.answer = Some(!regions.is_empty()),
         Message::Change { .. } | Message::Changed { .. } => {}
     }
     described

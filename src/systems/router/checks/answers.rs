@@ -1,79 +1,153 @@
-//! An answer names what the policy allows, for the records and the health of that moment.
+//! An answer names what the policy allows, for the records and the health of that moment, and users go nowhere else.
+//!
+//! Drains and weights are those that DNS has ever written, so a lost disk does not excuse an answer. Health is what DNS holds to
+//! be true; [`super::votes`] judges that.
 
 use super::notes;
-use super::{Falls, P};
-use crate::base::Note;
+use super::{Falls, P, arrives};
+use crate::base::{Encoder, NodeId, Note};
+use crate::contract::core::RecordSummary;
 use crate::sim::trace::Event;
 use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::dns::{Answered, Dns};
+use crate::systems::router::core::dns::Answered;
+use crate::systems::router::core::message::Record;
 use crate::systems::router::core::places::{PLACES, distance_km, round_trip_us};
 use crate::systems::router::core::policy::{ANSWERS_MAX, Policy};
 
-/// The DNS service may have answered.
-pub(super) fn check(event: &Event, config: &Config, dns: &Dns, falls: &mut Falls) {
-    let Some(Answered { to, regions }) = dns.last() else { return };
-    let allowed = allowed(config, dns, config.place(to));
-    let is_right = match config.policy {
-        Policy::Multivalue => regions.len() == allowed.len().min(ANSWERS_MAX),
-        _ => regions.len() == u32::from(!allowed.is_empty()),
-    };
-    if is_right && regions.and(allowed) == regions {
-        return;
+/// The saved records, and where answers have sent users.
+#[derive(Clone, Debug)]
+pub(super) struct Answers {
+    saved: Zone,
+    /// By group of users: the regions that any answer has named.
+    named: Vec<Regions>,
+}
+
+/// The DNS records of all regions.
+#[derive(Clone, Debug)]
+struct Zone {
+    /// Regions that are not drained.
+    listed: Regions,
+    /// Regions whose weight is not 0.
+    weighted: Regions,
+}
+
+impl Answers {
+    pub(super) fn new(config: &Config) -> Answers {
+        let listed = config.all_regions();
+        let weighted = listed.filter(|region| config.regions[usize::from(region)].weight > 0);
+        Answers { saved: Zone { listed, weighted }, named: vec![Regions::default(); config.users.len()] }
     }
-    let (at_us, client) = (event.at_us, u64::from(to.0));
-    match regions.iter().find(|region| !allowed.has(*region)) {
-        Some(wrong) => {
+
+    /// DNS has written a record.
+    pub(super) fn save(&mut self, config: &Config, record: RecordSummary) {
+        self.saved.change(config, record);
+    }
+
+    /// DNS has answered. The changes in `unsaved` are on their way to its disk, and already in force.
+    pub(super) fn answer(
+        &mut self,
+        event: &Event,
+        config: &Config,
+        (Answered { to, regions }, healthy): (Answered, Regions),
+        unsaved: impl Iterator<Item = RecordSummary>,
+        falls: &mut Falls,
+    ) {
+        if let Some(named) = config.users_at(to).map(|at| &mut self.named[at]) {
+            named.0 |= regions.0;
+        }
+        let mut zone = self.saved.clone();
+        unsaved.for_each(|record| zone.change(config, record));
+        let here = config.place(to);
+        // An answer for a retry may name any region with a record for these users, or none.
+        let (allowed, count) = if arrives(event, "QueryOther") {
+            (zone.serving(config, healthy, here), regions.len())
+        } else {
+            let best = zone.best(config, healthy, here);
+            (best, best.len().min(if config.policy == Policy::Multivalue { ANSWERS_MAX } else { 1 }))
+        };
+        let (at_us, client) = (event.at_us, u64::from(to.0));
+        if let Some(wrong) = regions.without(allowed).iter().next().or(regions.iter().nth(count as usize)) {
             let node = config.region(wrong);
             let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED, [at_us, client, node.0.into()]);
             falls.at(P::AnswersByPolicy, event, note, &[], &[to, node]);
-        }
-        None => {
+        } else if regions.len() < count {
             let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED_NONE, [at_us, client]);
             falls.at(P::AnswersByPolicy, event, note, &[], &[to]);
         }
     }
+
+    /// Requests or a payment have arrived at a region. An answer must have named it, or a record must allow it now.
+    pub(super) fn arrival(&self, event: &Event, config: &Config, node: NodeId, healthy: Regions, falls: &mut Falls) {
+        let (Some(users), Some(region)) = (config.users_at(event.peer), config.region_at(node)) else { return };
+        if !self.named[users].has(region) && !self.saved.serving(config, healthy, config.users[users].place).has(region) {
+            let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED_ASTRAY, [event.at_us, event.peer.0.into(), node.0.into()]);
+            falls.at(P::AnswersByPolicy, event, note, &[], &[event.peer, node]);
+        }
+    }
+
+    pub(super) fn encode(&self, to: &mut Encoder) {
+        [self.saved.listed, self.saved.weighted].iter().chain(&self.named).for_each(|regions| to.u32(regions.0));
+    }
 }
 
-/// The regions that an answer to a resolver at `here` may name: each alone, or several if the policy names several.
-fn allowed(config: &Config, dns: &Dns, here: u8) -> Regions {
-    let place = |region: u8| config.regions[usize::from(region)].place;
-    let keep = |of: Regions, holds: &dyn Fn(u8) -> bool| {
-        Regions(of.iter().filter(|region| holds(*region)).map(|region| 1 << region).sum())
-    };
-    let listed = keep(config.all_regions(), &|region| !dns.drained().has(region));
-    let best = |of: Regions| if of.and(dns.healthy()).is_empty() { of } else { of.and(dns.healthy()) };
-    let pool = best(listed);
-    let least = |cost: &dyn Fn(u8) -> u64| keep(pool, &|region| pool.iter().all(|other| cost(region) <= cost(other)));
-    let first = |of: Regions| keep(of, &|region| of.iter().all(|other| region <= other));
-    match config.policy {
-        Policy::Multivalue => pool,
-        Policy::Latency => least(&|region| round_trip_us(place(region), here)),
-        Policy::Geoproximity => least(&|region| {
-            let km = u64::from(distance_km(place(region), here));
-            match i64::from(config.regions[usize::from(region)].bias) {
-                bias @ 0.. => km * (100 - bias).unsigned_abs() / 100,
-                bias => km * 100 / (100 + bias).unsigned_abs(),
+impl Zone {
+    fn change(&mut self, config: &Config, record: RecordSummary) {
+        let Some(region) = config.region_at(record.node) else { return };
+        match Record::KINDS[usize::from(record.kind)] {
+            "drain" => self.listed = self.listed.set(region, record.figure == 0),
+            "weight" => self.weighted = self.weighted.set(region, record.figure > 0),
+            _ => {}
+        }
+    }
+
+    /// The regions that have a record for users at this place.
+    fn serving(&self, config: &Config, healthy: Regions, here: u8) -> Regions {
+        let weighted = self.listed.and(self.weighted);
+        match config.policy {
+            Policy::Weighted if !weighted.and(healthy).is_empty() => weighted,
+            Policy::Failover => self.listed.filter(|region| self.position(region) < 2),
+            Policy::Geolocation => self.listed.filter(|region| self.area(config, region, here).is_some()),
+            _ => self.listed,
+        }
+    }
+
+    /// The regions that an answer may name: of the healthy serving ones, or of all if none is, those that no other one beats.
+    fn best(&self, config: &Config, healthy: Regions, here: u8) -> Regions {
+        let serving = self.serving(config, healthy, here);
+        let cost = |region: u8| (!healthy.has(region), self.cost(config, region, here));
+        let least = serving.iter().map(cost).min();
+        serving.filter(|region| Some(cost(region)) == least)
+    }
+
+    /// What the policy minimizes.
+    fn cost(&self, config: &Config, region: u8, here: u8) -> u64 {
+        let settings = &config.regions[usize::from(region)];
+        match config.policy {
+            Policy::Multivalue => 0,
+            Policy::Weighted => u64::from(!self.weighted.has(region)),
+            Policy::Failover => self.position(region),
+            Policy::Geolocation => self.area(config, region, here).unwrap_or(u64::MAX),
+            Policy::Latency => round_trip_us(settings.place, here),
+            Policy::Geoproximity => {
+                let km = u64::from(distance_km(settings.place, here));
+                match i64::from(settings.bias) {
+                    bias @ 0.. => km * (100 - bias).unsigned_abs() / 100,
+                    bias => km * 100 / (100 + bias).unsigned_abs(),
+                }
             }
-        }),
-        Policy::Weighted => {
-            let weighs = keep(pool, &|region| dns.weights()[usize::from(region)] > 0);
-            if weighs.is_empty() { pool } else { weighs }
         }
-        Policy::Failover => {
-            let primary = first(listed);
-            let secondary = first(Regions(listed.0 & !primary.0));
-            let takes_over = primary.and(dns.healthy()).is_empty() && !secondary.and(dns.healthy()).is_empty();
-            if takes_over { secondary } else { primary }
-        }
-        Policy::Geolocation => {
-            let at = |region: u8| PLACES[usize::from(place(region))];
-            let own = PLACES[usize::from(here)];
-            let country = first(keep(listed, &|region| at(region).country == own.country));
-            let continent = first(keep(listed, &|region| at(region).continent == own.continent));
-            let default = if config.has_default { first(listed) } else { Regions::default() };
-            let areas = [country, continent, default];
-            let healthy = areas.iter().find(|area| !area.and(dns.healthy()).is_empty());
-            healthy.or_else(|| areas.iter().find(|area| !area.is_empty())).copied().unwrap_or_default()
-        }
+    }
+
+    /// How many records stand before this region's.
+    fn position(&self, region: u8) -> u64 {
+        self.listed.iter().take_while(|other| *other < region).count() as u64
+    }
+
+    /// The size of the smallest area that a region shares with a place: 0 for the place itself, up to 3 for the default record.
+    fn area(&self, config: &Config, region: u8, here: u8) -> Option<u64> {
+        let [there, here] = [config.regions[usize::from(region)].place, here].map(|place| &PLACES[usize::from(place)]);
+        let is_default = config.has_default && self.position(region) == 0;
+        let shares = [there.code == here.code, there.country == here.country, there.continent == here.continent, is_default];
+        shares.iter().position(|is_shared| *is_shared).map(|size| size as u64)
     }
 }

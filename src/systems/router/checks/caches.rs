@@ -44,6 +44,8 @@ impl Caches {
                 Step::Hears { resolver, ttl_us } => {
                     let settings = &config.users[at];
                     let least_us = if resolver < settings.late_resolvers { settings.least_ttl_us } else { 0 };
+                    // Only a resolver's first answer may be partly used up. The TTL of all others is the one that the plan sets.
+                    let ttl_us = if own[resolver as usize].is_none() { ttl_us.min(config.ttl_us) } else { config.ttl_us };
                     own[resolver as usize] = Some(CacheEntry { at_us: now_us, most_us: ttl_us.max(least_us) });
                     continue;
                 }

@@ -1,53 +1,78 @@
-//! A payment is charged at most once, in however many regions it was tried. What counts is on the disk of the payment service.
+//! A payment is charged at most once, in however many regions it was tried, and not at all if its user is told that it failed.
+//!
+//! A charge counts once it is on the disk of the payment service, and stays counted whatever happens to that disk.
 
 use super::notes;
 use super::{Falls, P};
 use crate::base::{Encoder, EventId, NodeId, Note};
-use crate::sim::trace::{Event, EventKind};
+use crate::contract::core::{Outcome, RecordSummary};
+use crate::sim::history::History;
+use crate::sim::trace::Event;
+use crate::systems::router::core::message::{Request, Response};
 use std::sync::Arc;
 
-/// Payments that were charged, in the order of their clients and numbers. A clone shares them.
+/// The payments that were charged or have failed.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Charges(Arc<Vec<Charge>>);
-
-#[derive(Clone, Copy, Debug)]
-struct Charge {
-    client: NodeId,
-    n: u32,
-    times: u32,
-    first: EventId,
+pub(super) struct Charges {
+    /// In the order of their clients and numbers. A clone shares them.
+    payments: Arc<Vec<Payment>>,
+    /// How many of the history's outcomes have been seen.
+    outcomes: usize,
 }
 
-/// The detail of a start with an empty disk.
-const EMPTY: u32 = 2;
+#[derive(Clone, Copy, Debug)]
+struct Payment {
+    client: NodeId,
+    /// Its number at the client, from 1.
+    n: u32,
+    fate: Fate,
+    event: EventId,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Fate {
+    Charged,
+    Failed,
+}
 
 impl Charges {
-    /// Something happened at the payment service, which writes nothing but charges.
-    pub(super) fn event(&mut self, event: &Event, falls: &mut Falls) {
-        if event.kind == EventKind::Started && event.detail == EMPTY {
-            self.0 = Arc::default();
-        }
-        if event.kind != EventKind::Persisted {
-            return;
-        }
-        let (client, n) = (event.peer, event.detail);
-        let charges = Arc::make_mut(&mut self.0);
-        match charges.binary_search_by_key(&(client, n), |charge| (charge.client, charge.n)) {
-            Err(at) => charges.insert(at, Charge { client, n, times: 1, first: event.id }),
-            Ok(at) => {
-                charges[at].times += 1;
-                let Charge { times, first, .. } = charges[at];
-                let args = [event.at_us, client.0.into(), n.into(), times.into()];
-                falls.at(P::ChargedOnce, event, Note::new(&notes::CHARGED_ONCE_VIOLATED, args), &[first], &[client]);
+    /// The payment service has written a record. It writes nothing but charges.
+    pub(super) fn charge(&mut self, event: &Event, record: RecordSummary, falls: &mut Falls) {
+        self.add(event, Payment { client: record.node, n: record.figure, fate: Fate::Charged, event: event.id }, falls);
+    }
+
+    /// Users may have reported outcomes. Only payments can fail.
+    pub(super) fn outcomes(&mut self, event: &Event, history: &History<Request, Response>, falls: &mut Falls) {
+        let seen = std::mem::replace(&mut self.outcomes, history.returns().len());
+        for place in history.returns().iter_from(seen) {
+            let operation = &history.operations()[*place as usize];
+            if matches!(operation.returned, Some((_, _, Outcome::Fail))) {
+                let (client, n) = (operation.op.client, operation.op.n + 1);
+                self.add(event, Payment { client, n, fate: Fate::Failed, event: event.id }, falls);
             }
         }
     }
 
+    fn add(&mut self, event: &Event, payment: Payment, falls: &mut Falls) {
+        let Payment { client, n, fate, .. } = payment;
+        let earlier = match self.payments.binary_search_by_key(&(client, n), |known| (known.client, known.n)) {
+            Err(at) => return Arc::make_mut(&mut self.payments).insert(at, payment),
+            Ok(at) => self.payments[at],
+        };
+        let note = if earlier.fate == fate {
+            Note::new(&notes::CHARGED_ONCE_VIOLATED, [event.at_us, client.0.into(), n.into(), 2])
+        } else {
+            Note::new(&notes::CHARGED_ONCE_VIOLATED_FAILED, [event.at_us, client.0.into(), n.into()])
+        };
+        falls.at(P::ChargedOnce, event, note, &[earlier.event], &[client]);
+    }
+
     pub(super) fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        for charge in self.0.iter() {
-            to.put(&charge.client);
-            to.u32(charge.n);
+        to.len(self.payments.len());
+        for payment in self.payments.iter() {
+            to.put(&payment.client);
+            to.u32(payment.n);
+            to.bool(payment.fate == Fate::Charged);
         }
     }
 }

@@ -1,84 +1,93 @@
-//! A checker changes its mind about a region after as many results in a row as its threshold says, no sooner and no later; and a
-//! region is healthy if more than so many percent of the checkers say so.
+//! A checker changes its vote on a region after as many results in a row as its threshold says, no sooner and no later. After a
+//! restart it votes for a region only once that has passed a check.
+//!
+//! The core says when a check ends. Whether it passed is read from the messages: a good reply, in time after the connection.
 
 use super::notes;
-use super::{Falls, P};
+use super::{Falls, P, arrives};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::{Event, EventKind};
-use crate::systems::router::core::checker::{CheckResult, Checker};
-use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::dns::Dns;
+use crate::systems::router::core::checker::Checker;
+use crate::systems::router::core::config::Config;
 
-/// The health status that each health checker should report for each region.
+/// The vote that each health checker should have on each region.
 #[derive(Clone, Debug)]
 pub(super) struct Health {
     /// By checker and region.
-    due: Vec<Opinion>,
+    due: Vec<Vote>,
     regions: usize,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Opinion {
+struct Vote {
     is_healthy: bool,
     /// Results in a row that speak against it.
     against: u32,
+    /// The checker has restarted, and the region has not passed a check since.
+    is_unfounded: bool,
+    /// When the region last accepted a connection, microseconds on the checker's clock.
+    connected_us: Option<u64>,
 }
 
-const WELL: Opinion = Opinion { is_healthy: true, against: 0 };
+const NEW: Vote = Vote { is_healthy: true, against: 0, is_unfounded: false, connected_us: None };
 
 impl Health {
     pub(super) fn new(config: &Config) -> Health {
         let regions = config.regions.len();
-        Health { due: vec![WELL; regions * config.checkers.len()], regions }
+        Health { due: vec![NEW; regions * config.checkers.len()], regions }
     }
 
     /// A checker did something.
-    pub(super) fn checker(&mut self, event: &Event, config: &Config, node: NodeId, checker: &Checker, falls: &mut Falls) {
+    pub(super) fn checker(
+        &mut self,
+        event: &Event,
+        config: &Config,
+        node: NodeId,
+        now_us: u64,
+        checker: &Checker,
+        falls: &mut Falls,
+    ) {
         let Some(at) = config.checker_at(node) else { return };
-        let own = &mut self.due[at * self.regions..][..self.regions];
+        let (own, settings) = (&mut self.due[at * self.regions..][..self.regions], &config.checkers[at]);
         if event.kind == EventKind::Started {
-            own.fill(WELL);
+            own.fill(Vote { is_unfounded: event.detail > 0, ..NEW });
         }
-        let threshold = config.checkers[at].threshold;
-        for CheckResult { region, reply } in checker.results() {
-            let opinion = &mut own[usize::from(*region)];
-            let speaks_against = (*reply == Some(true)) != opinion.is_healthy;
-            opinion.against = if speaks_against { opinion.against + 1 } else { 0 };
-            let results = opinion.against;
+        let sender = config.region_at(event.peer);
+        if let Some(region) = sender.filter(|_| arrives(event, "Connected")) {
+            own[usize::from(region)].connected_us = Some(now_us);
+        }
+        for ((vote, view), region) in own.iter_mut().zip(checker.views()).zip(0..) {
+            if checker.results().iter().any(|result| result.region == region) {
+                let is_in_time = vote.connected_us.is_none_or(|at_us| now_us.saturating_sub(at_us) <= settings.timeout_us);
+                let passes = arrives(event, "Checked") && sender == Some(region) && event.detail == 1 && is_in_time;
+                vote.against = if passes == vote.is_healthy { 0 } else { vote.against + 1 };
+                vote.is_unfounded &= !passes;
+            }
+            let (results, threshold) = (vote.against, settings.threshold);
             if results >= threshold {
-                *opinion = Opinion { is_healthy: !opinion.is_healthy, against: 0 };
+                (vote.is_healthy, vote.against) = (!vote.is_healthy, 0);
             }
-            if checker.healthy().has(*region) == opinion.is_healthy {
-                continue;
-            }
-            let region = config.region(*region);
+            let region = config.region(region);
             let [at_us, node_n, region_n] = [event.at_us, node.0.into(), region.0.into()];
-            let note = if results >= threshold {
+            let note = if view.is_healthy != vote.is_healthy && results >= threshold {
                 Note::new(&notes::STEADY_CHECKERS_VIOLATED_LATE, [at_us, node_n, region_n, results.into()])
-            } else {
+            } else if view.is_healthy != vote.is_healthy {
                 Note::new(&notes::STEADY_CHECKERS_VIOLATED, [at_us, node_n, region_n, results.into(), threshold.into()])
+            } else if view.is_healthy && vote.is_unfounded && checker.has_reported() {
+                Note::new(&notes::STEADY_CHECKERS_VIOLATED_UNFOUNDED, [at_us, node_n, region_n])
+            } else {
+                continue;
             };
             falls.at(P::SteadyCheckers, event, note, &[], &[node, region]);
         }
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {
-        for opinion in &self.due {
-            to.bool(opinion.is_healthy);
-            to.u32(opinion.against);
-        }
-    }
-}
-
-/// The DNS service has heard something.
-pub(super) fn votes(event: &Event, config: &Config, dns: &Dns, falls: &mut Falls) {
-    let checkers = dns.reports().len() as u32;
-    for region in config.all_regions().iter() {
-        let votes = dns.reports().iter().filter(|report: &&Regions| report.has(region)).count() as u32;
-        if dns.healthy().has(region) != (100 * votes > config.healthy_percent * checkers) {
-            let node = config.region(region);
-            let args = [event.at_us, node.0.into(), votes.into(), checkers.into()];
-            falls.at(P::HealthByVotes, event, Note::new(&notes::HEALTH_BY_VOTES_VIOLATED, args), &[], &[node]);
+        for vote in &self.due {
+            to.bool(vote.is_healthy);
+            to.u32(vote.against);
+            to.bool(vote.is_unfounded);
+            to.option(vote.connected_us.as_ref());
         }
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! Each property keeps the evidence of its first violation. After unchecked events, all other verdicts are unknown.
 //! - payments are charged once, in whatever regions they were tried, in [`charges`];
-//! - checkers change their mind after enough results in a row, and a region's health follows from them, in [`health`];
+//! - checkers change their vote after enough results in a row, in [`health`];
+//! - a region's health follows from the votes, in [`votes`];
 //! - answers are what the policy says of records and health, in [`answers`];
 //! - resolvers keep answers for as long as they may, in [`caches`];
 //! - requests, errors and latencies are in [`seconds`].
@@ -13,15 +14,19 @@ mod charges;
 mod health;
 pub mod notes;
 pub mod seconds;
+mod votes;
+mod writes;
 
 use crate::base::Encoder;
 use crate::contract::checker::Checker;
+use crate::contract::core::Message as _;
 use crate::contract::fall::properties;
 use crate::contract::verdict::Verdict;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::router::core::config::Config;
+use crate::systems::router::core::message::Message;
 use crate::systems::router::core::role::Role;
 use std::sync::Arc;
 
@@ -43,6 +48,10 @@ pub struct RouterChecks {
     falls: Falls,
     charges: charges::Charges,
     health: health::Health,
+    votes: votes::Votes,
+    answers: answers::Answers,
+    dns_writes: writes::Writes,
+    payments_writes: writes::Writes,
     caches: caches::Caches,
     seconds: seconds::Seconds,
 }
@@ -55,6 +64,10 @@ impl RouterChecks {
             falls: Falls::default(),
             charges: charges::Charges::default(),
             health: health::Health::new(&config),
+            votes: votes::Votes::new(&config),
+            answers: answers::Answers::new(&config),
+            dns_writes: writes::Writes::default(),
+            payments_writes: writes::Writes::default(),
             caches: caches::Caches::new(&config),
             seconds: seconds::Seconds::new(&config),
             config,
@@ -73,6 +86,11 @@ fn is_step(kind: EventKind) -> bool {
     matches!(kind, Started | Delivered | TimerFired | Persisted | WriteFailed | Invoked)
 }
 
+/// Whether an event is the arrival of a message of this kind.
+fn arrives(event: &Event, kind: &str) -> bool {
+    event.kind == EventKind::Delivered && Message::KINDS[usize::from(event.sub)].name == kind
+}
+
 impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
     #[inline]
     fn step(&mut self, event: &Event, world: &World<D>) {
@@ -86,26 +104,38 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         if let Some(region) = config.region_at(node) {
             self.seconds.region(event, region, world.process(node) == Process::Running, world.core(node));
         }
+        if node == Config::DNS {
+            self.dns_writes.added(event, node, world).into_iter().for_each(|record| self.answers.save(config, record));
+        } else if node == Config::PAYMENTS {
+            self.payments_writes
+                .added(event, node, world)
+                .into_iter()
+                .for_each(|record| self.charges.charge(event, record, falls));
+        }
         // A core keeps its last observations until its next step.
         if world.process(node) != Process::Running || !is_step(event.kind) {
             return;
         }
+        let now_us = world.local_time(node).monotonic_us;
         match world.core(node) {
-            Role::Payments(_) => self.charges.event(event, falls),
-            Role::Checker(checker) => self.health.checker(event, config, node, checker, falls),
+            Role::Checker(checker) => self.health.checker(event, config, node, now_us, checker, falls),
             Role::Dns(dns) => {
-                if event.kind == EventKind::Delivered {
-                    health::votes(event, config, dns, falls);
-                    answers::check(event, config, dns, falls);
-                    self.seconds.health(event, dns.healthy());
+                let unsaved = world.hosts()[node.index()].disk.pending().map(|write| write.record.told());
+                self.votes.step(event, config, now_us, (dns, unsaved.len() == 0), falls);
+                if let Some(answered) = dns.last() {
+                    self.answers.answer(event, config, (answered, dns.healthy()), unsaved, falls);
                 }
+                self.seconds.health(event, dns.healthy());
             }
             Role::Users(users) => {
-                let now_us = world.local_time(node).monotonic_us;
                 self.caches.users(event, config, node, now_us, users, falls);
+                self.charges.outcomes(event, world.history(), falls);
                 self.seconds.users(event, config, node, users);
             }
-            Role::Region(_) => {}
+            Role::Region(_) if arrives(event, "Requests") || arrives(event, "Pay") => {
+                self.answers.arrival(event, config, node, self.votes.healthy(), falls);
+            }
+            Role::Region(_) | Role::Payments(_) => {}
         }
     }
 
@@ -125,6 +155,8 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         if !unchecked {
             self.charges.encode(to);
             self.health.encode(to);
+            self.votes.encode(to);
+            self.answers.encode(to);
             self.caches.encode(to);
         }
     }

@@ -26,7 +26,7 @@ pub(super) const CONTROLS: Controls = Controls {
 fn uses_setting(run: &dyn Run, node: NodeId, name: &str) -> bool {
     config_of(run).is_some_and(|config| match name {
         "place" => node != Config::DNS && node != Config::PAYMENTS,
-        "check_interval_us" | "check_timeout_us" | "check_threshold" => config.checker_at(node).is_some(),
+        "check_interval_us" | "connect_timeout_us" | "check_timeout_us" | "check_threshold" => config.checker_at(node).is_some(),
         "requests" | "resolvers" | "late_resolvers" | "least_ttl_us" | "connection_us" => config.users_at(node).is_some(),
         _ => config.region_at(node).is_some(),
     })

@@ -1,10 +1,16 @@
-//! A health checker: it looks at all regions at its own pace, and changes its mind only after several results in a row.
+//! A health checker: it checks each region at its own pace, and changes its vote only after several results in a row.
+//!
+//! As in Route 53's HTTP checks, connecting and replying have separate time limits, and the interval counts from the result of one
+//! check to the start of the next. So each region has its own schedule. The checker reports when a vote changes, and otherwise
+//! once per interval.
+
+mod version_1;
 
 use super::config::{CheckerConfig, Config, Regions};
 use super::message::{Message, Timer};
 use super::notes;
 use super::role::Role;
-use crate::base::{Encode, Encoder, NodeId, Note};
+use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
 use crate::contract::core::{Effects, Input};
 use std::sync::Arc;
 
@@ -14,10 +20,23 @@ pub struct Checker {
     config: Arc<Config>,
     /// Index among the nodes of this role.
     at: usize,
-    /// Number of the last check.
-    n: u32,
+    /// How many times it has checked the first region.
+    rounds: u32,
     views: Vec<View>,
+    /// The current or next check of each region.
+    probes: Vec<Probe>,
+    /// Regions that have neither passed a check nor reached the threshold since it started.
+    undecided: Regions,
+    has_reported: bool,
     results: Vec<CheckResult>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Probe {
+    n: u32,
+    is_connected: bool,
+    /// When the check times out or, between checks, when the next one starts; microseconds on the checker's clock.
+    due_us: u64,
 }
 
 /// A health checker's view of one region.
@@ -41,10 +60,11 @@ pub struct CheckResult {
 }
 
 impl Checker {
-    /// Before its first start. Until it knows better, a checker considers every region healthy.
+    /// Before its first start. It counts failures as if every region were healthy, but reports nothing until it knows.
     pub fn new(at: usize, config: Arc<Config>) -> Checker {
         let views = vec![View { is_healthy: true, against: 0, waits: false }; config.regions.len()];
-        Checker { config, at, n: 0, views, results: Vec::new() }
+        let (probes, undecided) = (vec![Probe::default(); views.len()], config.all_regions());
+        Checker { config, at, rounds: 0, views, probes, undecided, has_reported: false, results: Vec::new() }
     }
 
     /// The health checker's configuration.
@@ -59,7 +79,12 @@ impl Checker {
 
     /// How many checks it has made.
     pub fn checks(&self) -> u32 {
-        self.n
+        self.rounds
+    }
+
+    /// Whether it has sent a report since it started.
+    pub(crate) fn has_reported(&self) -> bool {
+        self.has_reported
     }
 
     /// The regions that it considers healthy.
@@ -73,51 +98,88 @@ impl Checker {
         &self.results
     }
 
-    pub(super) fn handle(&mut self, input: Input<Role>, out: &mut Effects<Role>) {
+    pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
         self.results.clear();
+        let now_us = now.monotonic_us;
         match input {
             // Health checkers are not coordinated, so each starts at its own time.
             Input::Started { .. } => out.set_timer(Timer::Check, 0, self.config().interval_us),
-            Input::Timer(Timer::Check) => self.check(out),
-            Input::Timer(Timer::Reply) => {
-                self.miss(out);
-                self.report(out);
+            input if self.config.is_version_1 => self.handle_in_rounds(&input, out),
+            Input::Timer(Timer::Check) => self.connect(now_us, out),
+            Input::Timer(Timer::Reply) => self.finish(now_us, self.due(now_us, true), None, out),
+            Input::Timer(Timer::Report) => self.report(out),
+            Input::Message { from, message: Message::Connected { n } } => {
+                if let Some(region) = self.awaited(now_us, from, n, false) {
+                    let due_us = now_us + self.config().timeout_us;
+                    self.probes[usize::from(region)] = Probe { n, is_connected: true, due_us };
+                    out.send(from, Message::Check { n });
+                    self.arm(now_us, out);
+                }
             }
-            Input::Message { from, message: Message::Checked { n, well } } => self.hear(from, n, well, out),
+            Input::Message { from, message: Message::Checked { n, well } } => {
+                if let Some(region) = self.awaited(now_us, from, n, true) {
+                    self.finish(now_us, Regions::only(region), Some(well), out);
+                }
+            }
             _ => {}
         }
     }
 
-    fn check(&mut self, out: &mut Effects<Role>) {
-        if self.miss(out) {
+    /// The regions whose check has timed out, if `waits`; otherwise those whose next check is due.
+    fn due(&self, now_us: u64, waits: bool) -> Regions {
+        let is_due = |at: usize| self.views[at].waits == waits && self.probes[at].due_us <= now_us;
+        self.config.all_regions().filter(|region| is_due(region.into()))
+    }
+
+    /// The region that sent a message, if its check is waiting for that message and has not timed out.
+    fn awaited(&self, now_us: u64, from: NodeId, n: u32, is_connected: bool) -> Option<u8> {
+        let region = self.config.region_at(from)?;
+        let (view, probe) = (self.views[usize::from(region)], self.probes[usize::from(region)]);
+        (view.waits && (probe.n, probe.is_connected) == (n, is_connected) && now_us <= probe.due_us).then_some(region)
+    }
+
+    fn connect(&mut self, now_us: u64, out: &mut Effects<Role>) {
+        // Checks are numbered by the clock, so a reply from before a restart matches none of them.
+        let probe = Probe { n: now_us as u32, is_connected: false, due_us: now_us + self.config().connect_timeout_us };
+        let due = self.due(now_us, false);
+        for region in due.iter() {
+            self.views[usize::from(region)].waits = true;
+            self.probes[usize::from(region)] = probe;
+            out.send(self.config.region(region), Message::Connect { n: probe.n });
+        }
+        self.rounds = self.rounds.wrapping_add(due.has(0).into());
+        self.arm(now_us, out);
+    }
+
+    /// Ends the checks of these regions with the same result.
+    fn finish(&mut self, now_us: u64, regions: Regions, reply: Option<bool>, out: &mut Effects<Role>) {
+        let mut has_news = !self.has_reported;
+        for region in regions.iter() {
+            has_news |= self.conclude(region, reply, out);
+            self.probes[usize::from(region)].due_us = now_us + self.config().interval_us;
+            if self.views[usize::from(region)].against == 0 {
+                self.undecided = self.undecided.set(region, false);
+            }
+        }
+        // A restarted checker must not vote for a dead region merely because it has not failed often enough yet.
+        if has_news && self.undecided.is_empty() {
             self.report(out);
         }
-        self.n = self.n.wrapping_add(1);
-        self.views.iter_mut().for_each(|view| view.waits = true);
-        for region in 0..self.views.len() as u8 {
-            out.send(self.config.region(region), Message::Check { n: self.n });
-        }
-        let &CheckerConfig { interval_us, timeout_us, .. } = self.config();
-        out.set_timer(Timer::Check, interval_us, interval_us);
-        out.set_timer(Timer::Reply, timeout_us, timeout_us);
+        self.arm(now_us, out);
     }
 
-    /// Counts missing replies as failed checks. Returns true if a health status changed.
-    fn miss(&mut self, out: &mut Effects<Role>) -> bool {
-        let mut changed = false;
-        for region in 0..self.views.len() as u8 {
-            changed |= self.views[usize::from(region)].waits && self.conclude(region, None, out);
-        }
-        changed
-    }
-
-    fn hear(&mut self, from: NodeId, n: u32, well: bool, out: &mut Effects<Role>) {
-        let Some(region) = self.config.region_at(from) else { return };
-        if n == self.n && self.views[usize::from(region)].waits && self.conclude(region, Some(well), out) {
-            self.report(out);
+    /// Sets the timers for the next check and the next timeout.
+    fn arm(&self, now_us: u64, out: &mut Effects<Role>) {
+        for (timer, waits) in [(Timer::Check, false), (Timer::Reply, true)] {
+            let probes = self.probes.iter().zip(&self.views).filter(|(_, view)| view.waits == waits);
+            match probes.map(|(probe, _)| probe.due_us.saturating_sub(now_us)).min() {
+                Some(after_us) => out.set_timer(timer, after_us, after_us),
+                None => out.cancel_timer(timer),
+            }
         }
     }
 
+    /// Counts a result. Returns true if it changes the vote.
     fn conclude(&mut self, region: u8, reply: Option<bool>, out: &mut Effects<Role>) -> bool {
         self.results.push(CheckResult { region, reply });
         let (rules, threshold) = (self.config.rules, self.config().threshold);
@@ -139,15 +201,28 @@ impl Checker {
         true
     }
 
-    fn report(&self, out: &mut Effects<Role>) {
+    /// Sends its votes now, and again after an interval: a report may be lost, and DNS counts only recent ones.
+    fn report(&mut self, out: &mut Effects<Role>) {
+        self.send_votes(out);
+        let interval_us = self.config().interval_us;
+        out.set_timer(Timer::Report, interval_us, interval_us);
+    }
+
+    fn send_votes(&mut self, out: &mut Effects<Role>) {
+        self.has_reported = true;
         out.send(Config::DNS, Message::Report { healthy: self.healthy() });
     }
 }
 
 impl Encode for Checker {
     fn encode(&self, to: &mut Encoder) {
-        to.u32(self.n);
-        for view in &self.views {
+        to.u32(self.rounds);
+        to.u32(self.undecided.0);
+        to.bool(self.has_reported);
+        for (view, probe) in self.views.iter().zip(&self.probes) {
+            to.u32(probe.n);
+            to.bool(probe.is_connected);
+            to.u64(probe.due_us);
             to.bool(view.is_healthy);
             to.u32(view.against);
             to.bool(view.waits);

@@ -33,6 +33,8 @@ pub struct Config {
     pub luck: u64,
     /// The rules in force.
     pub rules: Rules,
+    /// The plan was made by version 1 of the behavior, and must keep its events.
+    pub is_version_1: bool,
 }
 
 /// A region.
@@ -59,9 +61,11 @@ pub struct RegionConfig {
 pub struct CheckerConfig {
     /// Number of its place.
     pub place: u8,
-    /// From one check to the next, microseconds.
+    /// From the result of a region's check to the start of the next one, microseconds.
     pub interval_us: u64,
-    /// How long it waits for a reply, microseconds; no longer than the interval.
+    /// How long it waits for a connection, microseconds.
+    pub connect_timeout_us: u64,
+    /// How long it then waits for the reply, microseconds; no longer than the interval.
     pub timeout_us: u64,
     /// After how many results in a row it changes its mind.
     pub threshold: u32,
@@ -165,6 +169,16 @@ impl Regions {
     /// Those that are in both.
     pub fn and(self, other: Regions) -> Regions {
         Regions(self.0 & other.0)
+    }
+
+    /// Those that are not in the other set.
+    pub(crate) fn without(self, other: Regions) -> Regions {
+        Regions(self.0 & !other.0)
+    }
+
+    /// Those that meet a condition.
+    pub(crate) fn filter(self, keeps: impl Fn(u8) -> bool) -> Regions {
+        self.iter().fold(self, |set, region| set.set(region, keeps(region)))
     }
 
     /// Whether there is none.

@@ -1,14 +1,19 @@
 //! The DNS service: it concludes from the checkers which regions are healthy, and answers queries by policy.
+//!
+//! Only checkers that report have a vote. While none does, every region keeps its last known health, which is on disk for restarts.
 
 use super::config::{Config, Regions};
-use super::message::{Message, Order, Record};
+use super::message::{Message, Order, Record, Timer};
 use super::notes;
 use super::policy::{self, Records};
 use super::role::Role;
 use crate::base::draw::{Purpose, mix};
-use crate::base::{Encode, Encoder, NodeId, Note};
+use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
 use crate::contract::core::{Effects, Input, Slot};
 use std::sync::Arc;
+
+/// A report counts for this many of its checker's intervals, so one or two lost reports change nothing. The figure is the lab's own.
+const REPORT_LASTS_INTERVALS: u64 = 3;
 
 /// The DNS service.
 #[derive(Clone, Debug)]
@@ -18,8 +23,10 @@ pub struct Dns {
     weights: Vec<u32>,
     /// Regions that are drained.
     drained: Regions,
-    /// The healthy regions in each health checker's latest report. All regions count as healthy until its first report.
+    /// The healthy regions in each health checker's latest report. Until its first report, those that were healthy at the start.
     reports: Vec<Regions>,
+    /// When each report stops counting, microseconds on this node's clock; `None` once it has.
+    expiries_us: Vec<Option<u64>>,
     healthy: Regions,
     /// How many queries were answered.
     answers: u32,
@@ -42,6 +49,7 @@ impl Dns {
             weights: config.regions.iter().map(|region| region.weight).collect(),
             drained: Regions::default(),
             reports: vec![config.all_regions(); config.checkers.len()],
+            expiries_us: vec![Some(u64::MAX); config.checkers.len()],
             healthy: config.all_regions(),
             answers: 0,
             last: None,
@@ -76,7 +84,16 @@ impl Dns {
 
     /// How many checkers consider a region healthy.
     pub fn votes(&self, region: u8) -> u32 {
-        self.reports.iter().filter(|report| report.has(region)).count() as u32
+        self.counted_reports().filter(|report| report.has(region)).count() as u32
+    }
+
+    /// A checker's latest report, while it counts.
+    pub(crate) fn counted_report(&self, checker: usize) -> Option<Regions> {
+        self.expiries_us[checker].map(|_| self.reports[checker])
+    }
+
+    fn counted_reports(&self) -> impl Iterator<Item = Regions> {
+        (0..self.reports.len()).filter_map(|checker| self.counted_report(checker))
     }
 
     /// How many queries it has answered.
@@ -89,64 +106,143 @@ impl Dns {
         self.last
     }
 
-    pub(super) fn handle(&mut self, input: Input<Role>, out: &mut Effects<Role>) {
+    pub(super) fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
         self.last = None;
+        let now_us = now.monotonic_us;
+        // Not only on the timer: after a pause, messages that waited come first.
+        let has_expired = self.expire(now_us, out);
         match input {
-            Input::Started { disk } => self.start(disk),
-            Input::Message { from, message: Message::Query { resolver } } => self.answer(from, resolver, out),
-            Input::Message { from, message: Message::Report { healthy } } => self.hear(from, healthy, out),
-            Input::Message { from, message: Message::Change { n, order } } => self.change(from, n, order, out),
+            Input::Started { disk } => self.start(now_us, disk, out),
+            Input::Message { from, message } => match message {
+                Message::Query { resolver } => self.answer(from, resolver, out),
+                Message::QueryOther { n, tried } => self.answer_other(from, n, tried, out),
+                Message::Report { healthy } => self.hear(now_us, from, healthy, out),
+                Message::Change { n, order } => self.change(from, n, order, out),
+                _ => {}
+            },
+            Input::Timer(_) if !has_expired => self.arm(now_us, out),
             Input::WriteFailed(_) => out.exit(Note::new(&notes::CANNOT_WRITE, [])),
             _ => {}
         }
     }
 
-    fn start(&mut self, disk: Vec<Slot<Record>>) {
-        for slot in disk {
-            match slot {
-                Slot::Intact(Record::Weight(region, weight)) => self.weights[usize::from(region)] = weight,
-                Slot::Intact(Record::Drain(region, on)) => self.drained = self.drained.set(region, on),
-                _ => {}
-            }
+    fn start(&mut self, now_us: u64, disk: Vec<Slot<Record>>, out: &mut Effects<Role>) {
+        if disk.contains(&Slot::Corrupt) && !self.config.is_version_1 {
+            return out.exit(Note::new(&notes::DNS_DISK_CORRUPT, []));
+        }
+        disk.into_iter().filter_map(Slot::intact).for_each(|record| self.apply(record));
+        (0..self.reports.len()).for_each(|checker| self.keep_report(now_us, checker, self.healthy));
+        self.arm(now_us, out);
+    }
+
+    fn apply(&mut self, record: Record) {
+        match record {
+            Record::Weight(region, weight) => self.weights[usize::from(region)] = weight,
+            Record::Drain(region, on) => self.drained = self.drained.set(region, on),
+            Record::Health(region, is_healthy) => self.healthy = self.healthy.set(region, is_healthy),
+            Record::Charge(_) => {}
         }
     }
 
-    fn answer(&mut self, from: NodeId, resolver: u32, out: &mut Effects<Role>) {
-        let records = Records { listed: self.listed(), healthy: self.healthy, weights: &self.weights };
-        let draw = mix(self.config.luck, Purpose::Answer, from.0.into(), self.answers.into());
-        let regions = policy::answer(&self.config, &records, self.config.place(from), draw);
+    fn records(&self) -> Records<'_> {
+        Records { listed: self.listed(), healthy: self.healthy, weights: &self.weights }
+    }
+
+    /// The random draw for the next answer.
+    fn draw(&self, to: NodeId) -> u64 {
+        mix(self.config.luck, Purpose::Answer, to.0.into(), self.answers.into())
+    }
+
+    fn count_answer(&mut self, to: NodeId, regions: Regions) {
         self.answers = self.answers.wrapping_add(1);
-        self.last = Some(Answered { to: from, regions });
+        self.last = Some(Answered { to, regions });
+    }
+
+    fn answer(&mut self, from: NodeId, resolver: u32, out: &mut Effects<Role>) {
+        let regions = policy::answer(&self.config, &self.records(), self.config.place(from), self.draw(from));
+        self.count_answer(from, regions);
         if regions.is_empty() {
             out.note(Note::new(&notes::HAS_NO_ANSWER, [from.0.into()]));
         }
         out.send(from, Message::Answer { resolver, regions, ttl_us: self.config.ttl_us });
     }
 
-    fn hear(&mut self, from: NodeId, healthy: Regions, out: &mut Effects<Role>) {
-        let checker = self.config.checker_at(from);
-        if let Some(checker) = checker {
-            self.reports[checker] = healthy;
-        }
-        let checkers = self.reports.len() as u32;
-        for region in self.config.all_regions().iter() {
-            let votes = self.votes(region);
-            let is_healthy = match checker {
-                Some(_) => self.config.rules.is_healthy(votes, checkers, self.config.healthy_percent),
-                // Users report only under a broken rule. The next checker's report overrides them.
-                None => self.healthy.and(healthy).has(region),
-            };
-            if is_healthy == self.healthy.has(region) {
-                continue;
+    fn answer_other(&mut self, from: NodeId, n: u32, tried: Regions, out: &mut Effects<Role>) {
+        let regions = policy::other(&self.config, &self.records(), self.config.place(from), tried, self.draw(from));
+        self.count_answer(from, regions);
+        out.send(from, Message::AnswerOther { n, regions });
+    }
+
+    fn hear(&mut self, now_us: u64, from: NodeId, healthy: Regions, out: &mut Effects<Role>) {
+        match self.config.checker_at(from) {
+            Some(checker) => {
+                self.keep_report(now_us, checker, healthy);
+                self.count_votes(out);
+                self.arm(now_us, out);
             }
-            self.healthy = self.healthy.set(region, is_healthy);
+            // Users report only under a broken rule. The next checker's report overrides them.
+            None => self.mark(self.healthy.and(healthy), out),
+        }
+    }
+
+    fn keep_report(&mut self, now_us: u64, checker: usize, healthy: Regions) {
+        self.reports[checker] = healthy;
+        self.expiries_us[checker] = Some(now_us + self.lasts_us(checker));
+    }
+
+    fn lasts_us(&self, checker: usize) -> u64 {
+        REPORT_LASTS_INTERVALS * self.config.checkers[checker].interval_us
+    }
+
+    /// Stops counting the reports of silent checkers. Returns true if there were any.
+    fn expire(&mut self, now_us: u64, out: &mut Effects<Role>) -> bool {
+        let mut has_expired = false;
+        for checker in 0..self.reports.len() {
+            // In version 1 a report counted forever.
+            if !self.config.is_version_1 && self.expiries_us[checker].take_if(|at_us| *at_us <= now_us).is_some() {
+                out.note(Note::new(&notes::DROPS_VOTES, [self.config.checker(checker).0.into(), self.lasts_us(checker)]));
+                has_expired = true;
+            }
+        }
+        if has_expired {
+            self.count_votes(out);
+            self.arm(now_us, out);
+        }
+        has_expired
+    }
+
+    /// Sets the timer for the report that expires first.
+    fn arm(&self, now_us: u64, out: &mut Effects<Role>) {
+        if let Some(at_us) = self.expiries_us.iter().flatten().min().filter(|_| !self.config.is_version_1) {
+            out.set_timer(Timer::Silence, at_us - now_us, at_us - now_us);
+        }
+    }
+
+    fn count_votes(&mut self, out: &mut Effects<Role>) {
+        let checkers = self.counted_reports().count() as u32;
+        if checkers == 0 {
+            return out.note(Note::new(&notes::HEARS_NO_CHECKER, []));
+        }
+        let is_healthy = |region| self.config.rules.is_healthy(self.votes(region), checkers, self.config.healthy_percent);
+        self.mark(self.config.all_regions().filter(is_healthy), out);
+    }
+
+    /// These regions are healthy from now on, and no others.
+    fn mark(&mut self, healthy: Regions, out: &mut Effects<Role>) {
+        for region in Regions(healthy.0 ^ self.healthy.0).iter() {
+            let record = Record::Health(region, healthy.has(region));
+            self.apply(record);
+            if !self.config.is_version_1 {
+                out.persist(record);
+            }
             let node = u64::from(self.config.region(region).0);
-            out.note(if is_healthy {
-                Note::new(&notes::PUTS_BACK, [node, votes.into(), checkers.into()])
-            } else if self.healthy.is_empty() {
+            let args = [node, self.votes(region).into(), self.counted_reports().count() as u64];
+            out.note(if healthy.has(region) {
+                Note::new(&notes::PUTS_BACK, args)
+            } else if self.healthy.is_empty() && healthy.is_empty() {
                 Note::new(&notes::FINDS_NONE_HEALTHY, [node])
             } else {
-                Note::new(&notes::TAKES_OUT, [node, votes.into(), checkers.into()])
+                Note::new(&notes::TAKES_OUT, args)
             });
         }
     }
@@ -158,7 +254,7 @@ impl Dns {
             Order::Fail(_) | Order::Slow(_) => return,
         };
         let node = u64::from(self.config.region(region).0);
-        self.start(vec![Slot::Intact(record)]);
+        self.apply(record);
         out.note(match record {
             Record::Weight(_, weight) => Note::new(&notes::WEIGHS, [node, weight.into()]),
             Record::Drain(_, true) => Note::new(&notes::DRAINS, [node]),
@@ -174,6 +270,7 @@ impl Encode for Dns {
         self.weights.iter().for_each(|weight| to.u32(*weight));
         to.u32(self.drained.0);
         self.reports.iter().for_each(|report| to.u32(report.0));
+        self.expiries_us.iter().for_each(|at_us| to.option(at_us.as_ref()));
         to.u32(self.healthy.0);
         to.u32(self.answers);
     }

@@ -76,7 +76,7 @@ pub enum Says {
     Done(u64),
     /// An error; the account may have been charged.
     Failed,
-    /// Rejected by a full queue, and not charged.
+    /// Rejected by a full queue. A second copy of the same message may still be charged.
     Refused,
 }
 
@@ -135,12 +135,12 @@ pub enum Message {
     },
     /// A health check.
     Check {
-        /// The checker's round number.
+        /// Number of the check.
         n: u32,
     },
     /// The reply to a health check.
     Checked {
-        /// Round number of the check.
+        /// Number of the check.
         n: u32,
         /// Whether the check passed.
         well: bool,
@@ -161,6 +161,30 @@ pub enum Message {
     Changed {
         /// Number of the operation.
         n: u32,
+    },
+    /// A checker opens the connection for a health check.
+    Connect {
+        /// Number of the check.
+        n: u32,
+    },
+    /// A region accepts the connection. It does so at once, however busy it is.
+    Connected {
+        /// Number of the check.
+        n: u32,
+    },
+    /// Users ask DNS where else they may try a payment.
+    QueryOther {
+        /// Number of the operation.
+        n: u32,
+        /// The regions in which it was tried.
+        tried: Regions,
+    },
+    /// The DNS answer to that query. It is not cached.
+    AnswerOther {
+        /// Number of the operation.
+        n: u32,
+        /// Other regions that the records allow for these users; may be empty.
+        regions: Regions,
     },
 }
 
@@ -183,6 +207,10 @@ impl crate::contract::core::Message for Message {
         kind("Report", Class::OneWay, Shape::Control),
         kind("Change", Class::Request, Shape::Control),
         kind("Changed", Class::Reply, Shape::Control),
+        kind("Connect", Class::Request, Shape::Control),
+        kind("Connected", Class::Reply, Shape::Control),
+        kind("QueryOther", Class::Request, Shape::Control),
+        kind("AnswerOther", Class::Reply, Shape::Control),
     ];
 
     fn kind(&self) -> u8 {
@@ -200,6 +228,10 @@ impl crate::contract::core::Message for Message {
             Message::Report { .. } => 10,
             Message::Change { .. } => 11,
             Message::Changed { .. } => 12,
+            Message::Connect { .. } => 13,
+            Message::Connected { .. } => 14,
+            Message::QueryOther { .. } => 15,
+            Message::AnswerOther { .. } => 16,
         }
     }
 
@@ -210,6 +242,7 @@ impl crate::contract::core::Message for Message {
                 served.saturating_mul(2_000).saturating_add(failed.saturating_add(*refused).saturating_mul(200))
             }
             Message::Query { .. } | Message::Answer { .. } | Message::Report { .. } => 80,
+            Message::Connect { .. } | Message::Connected { .. } | Message::QueryOther { .. } | Message::AnswerOther { .. } => 80,
             _ => 500,
         }
     }
@@ -226,11 +259,15 @@ impl crate::contract::core::Message for Message {
         match self {
             Message::Requests { count, .. } => *count,
             Message::Responses { served, .. } => *served,
-            Message::Answer { regions, .. } | Message::Report { healthy: regions } => regions.len(),
+            Message::Answer { regions, .. } | Message::AnswerOther { regions, .. } | Message::Report { healthy: regions } => {
+                regions.len()
+            }
             Message::Pay(payment) | Message::Charge(payment) => payment.id.n.saturating_add(1),
             Message::Paid { id, .. } | Message::Charged { id, .. } => id.n.saturating_add(1),
             Message::Checked { well, .. } => u32::from(*well),
             Message::Query { .. } | Message::Check { .. } | Message::Change { .. } | Message::Changed { .. } => 1,
+            Message::Connect { .. } | Message::Connected { .. } => 1,
+            Message::QueryOther { n, .. } => n.saturating_add(1),
         }
     }
 }
@@ -268,7 +305,11 @@ impl Encode for Message {
                 to.put(id);
                 to.u64(*value);
             }
-            Message::Check { n } | Message::Changed { n } => to.u32(*n),
+            Message::Check { n } | Message::Changed { n } | Message::Connect { n } | Message::Connected { n } => to.u32(*n),
+            Message::QueryOther { n, tried: regions } | Message::AnswerOther { n, regions } => {
+                to.u32(*n);
+                to.u32(regions.0);
+            }
             Message::Checked { n, well } => {
                 to.u32(*n);
                 to.bool(*well);
@@ -289,21 +330,25 @@ pub enum Timer {
     Second,
     /// A region is done with the oldest request.
     Work,
-    /// A checker looks at all regions.
+    /// A checker starts the health checks that are due.
     Check,
     /// Health checks without a reply time out.
     Reply,
+    /// A checker repeats its report.
+    Report,
+    /// DNS stops counting the votes of a silent checker.
+    Silence,
 }
 
 impl TimerName for Timer {
-    const NAMES: &'static [&'static str] = &["second", "work", "check", "reply"];
+    const NAMES: &'static [&'static str] = &["second", "work", "check", "reply", "report", "silence"];
 
     fn index(self) -> u8 {
         self as u8
     }
 
     fn from_index(index: u8) -> Option<Timer> {
-        [Timer::Second, Timer::Work, Timer::Check, Timer::Reply].get(usize::from(index)).copied()
+        [Timer::Second, Timer::Work, Timer::Check, Timer::Reply, Timer::Report, Timer::Silence].get(usize::from(index)).copied()
     }
 }
 
@@ -316,11 +361,13 @@ pub enum Record {
     Weight(u8, u32),
     /// A region is drained, or not any more.
     Drain(u8, bool),
+    /// DNS considers a region healthy, or not any more.
+    Health(u8, bool),
 }
 
 impl Record {
     /// The kinds, by number.
-    pub const KINDS: &'static [&'static str] = &["charge", "weight", "drain"];
+    pub const KINDS: &'static [&'static str] = &["charge", "weight", "drain", "health"];
 
     /// The record's kind and figure, for event sentences.
     pub fn told(&self) -> RecordSummary {
@@ -328,6 +375,7 @@ impl Record {
             Record::Charge(payment) => RecordSummary { kind: 0, node: payment.id.client, figure: payment.id.n.saturating_add(1) },
             Record::Weight(region, weight) => RecordSummary { kind: 1, node: Config::region_node(*region), figure: *weight },
             Record::Drain(region, on) => RecordSummary { kind: 2, node: Config::region_node(*region), figure: u32::from(*on) },
+            Record::Health(region, is) => RecordSummary { kind: 3, node: Config::region_node(*region), figure: u32::from(*is) },
         }
     }
 }
@@ -348,6 +396,11 @@ impl Encode for Record {
                 to.u8(2);
                 to.u8(*region);
                 to.bool(*on);
+            }
+            Record::Health(region, is_healthy) => {
+                to.u8(3);
+                to.u8(*region);
+                to.bool(*is_healthy);
             }
         }
     }

@@ -3,7 +3,7 @@
 //!
 //! Three layers decide together, each late in its own way. Health checkers need several results in a row, name servers answer by
 //! policy and health, and resolvers cache the answers.
-//! - [`checker`] looks at all regions from its place;
+//! - [`checker`] checks all regions from its place;
 //! - [`dns`] concludes from the checkers which regions are healthy, and answers queries by its [`policy`];
 //! - [`users`] are the people of a place behind some resolvers, or a single user: the same code with a count of one;
 //! - [`region`] serves requests with the capacity that it has, and drowns in more;

@@ -18,7 +18,7 @@ note_kinds! {
     PAYS_ELSEWHERE = "router.pays-elsewhere", Story, Some("key"), ["n": Int, "region": Node, "attempt": Int];
     /// A payment is done.
     HAS_PAID = "router.has-paid", Story, Some("key"), ["n": Int, "value": Int];
-    /// A payment is given up: nothing was charged.
+    /// A payment is given up before it reached any region: nothing was charged.
     PAYMENT_FAILS = "router.payment-fails", Story, None, ["n": Int];
     /// A payment is given up: it may have been charged.
     PAYMENT_UNKNOWN = "router.payment-unknown", Story, None, ["n": Int];
@@ -32,12 +32,18 @@ note_kinds! {
     TAKES_FOR_HEALTHY = "router.takes-for-healthy", Protocol, Some("changes_mind"), ["region": Node, "count": Int];
 
     // The DNS service
-    /// A region is unhealthy: answers name others.
+    /// A region is unhealthy. Answers name it only if the policy has no healthy alternative.
     TAKES_OUT = "router.takes-out", Story, Some("is_healthy"), ["region": Node, "votes": Int, "checkers": Int] { weighty: true };
     /// A region is healthy again.
     PUTS_BACK = "router.puts-back", Story, Some("is_healthy"), ["region": Node, "votes": Int, "checkers": Int] { weighty: true };
     /// No region is healthy any more.
     FINDS_NONE_HEALTHY = "router.finds-none-healthy", Story, Some("eligible"), ["region": Node] { weighty: true };
+    /// A silent checker's votes no longer count.
+    DROPS_VOTES = "router.drops-votes", Story, Some("is_healthy"), ["checker": Node, "for": DurationUs];
+    /// All checkers are silent.
+    HEARS_NO_CHECKER = "router.hears-no-checker", Story, Some("is_healthy"), [];
+    /// Refuses to start: a record is corrupt, and may hold a drain or a weight that it confirmed.
+    DNS_DISK_CORRUPT = "router.dns-disk-corrupt", Story, None, [];
     /// An answer names no region.
     HAS_NO_ANSWER = "router.has-no-answer", Protocol, Some("unmatched"), ["for": Node];
     /// A record has another weight.
@@ -52,18 +58,24 @@ note_kinds! {
     IS_FULL = "router.is-full", Protocol, None, ["count": Int, "client": Node];
     /// Requests of users fail from now on.
     STARTS_FAILING = "router.starts-failing", Story, None, ["percent": Int];
-    /// A region's errors or delay have ended.
+    /// A region has neither errors nor a delay any more.
     IS_REPAIRED = "router.is-repaired", Story, None, [];
+    /// A region's errors have ended, but it is still slow.
+    STAYS_SLOW = "router.stays-slow", Story, None, ["by": DurationUs];
+    /// A region's delay has ended, but requests still fail.
+    KEEPS_FAILING = "router.keeps-failing", Story, None, ["percent": Int];
     /// Requests take longer from now on.
     IS_SLOWED = "router.is-slowed", Story, None, ["by": DurationUs];
     /// A payment ends with an error after it was charged.
     LOSES_PAYMENT = "router.loses-payment", Story, None, ["client": Node, "n": Int];
 
     // The payment service
-    /// Charges an account.
+    /// A charge has reached the disk.
     CHARGES = "router.charges", Story, Some("key"), ["client": Node, "n": Int, "key": Key, "value": Int];
     /// Knows a payment by its key.
     RECOGNIZES = "router.recognizes", Story, Some("key"), ["client": Node, "n": Int, "value": Int];
+    /// Refuses to start: a record is corrupt, and may hold a charge that it confirmed.
+    PAYMENTS_DISK_CORRUPT = "router.payments-disk-corrupt", Story, None, [];
     /// The process exits because its disk is full.
     CANNOT_WRITE = "router.cannot-write", Story, None, [];
 }

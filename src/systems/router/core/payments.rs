@@ -1,10 +1,12 @@
 //! The payment service: it charges for all regions, and recognizes a payment that comes again by its idempotency key.
 
+use super::config::Config;
 use super::message::{Key, Message, Payment, Record};
 use super::notes;
 use super::role::Role;
 use crate::base::{Encode, Encoder, NodeId, Note, WriteId};
 use crate::contract::core::{Effects, Input, Slot};
+use std::collections::VecDeque;
 
 /// The payment service. What it knows is on its disk, too.
 #[derive(Clone, Debug, Default)]
@@ -16,6 +18,10 @@ pub struct Payments {
     charges: u64,
     recognized: u64,
     last: Option<Payment>,
+    /// Notes about the charges that are not on disk yet, oldest first. A crash can still undo those.
+    untold: VecDeque<Note>,
+    /// Version 1 started from a damaged disk, and charged again what it could not read.
+    skips_corrupt_records: bool,
 }
 
 /// The outcome of a payment that has a key.
@@ -28,6 +34,11 @@ struct Known {
 }
 
 impl Payments {
+    /// Before its first start.
+    pub(super) fn new(config: &Config) -> Payments {
+        Payments { skips_corrupt_records: config.is_version_1, ..Payments::default() }
+    }
+
     /// Balances, sorted by account.
     pub fn balances(&self) -> &[(u32, u64)] {
         &self.balances
@@ -51,6 +62,9 @@ impl Payments {
     pub(super) fn handle(&mut self, input: Input<Role>, out: &mut Effects<Role>) {
         self.last = None;
         match input {
+            Input::Started { disk } if disk.contains(&Slot::Corrupt) && !self.skips_corrupt_records => {
+                out.exit(Note::new(&notes::PAYMENTS_DISK_CORRUPT, []));
+            }
             Input::Started { disk } => {
                 for slot in disk {
                     if let Slot::Intact(Record::Charge(payment)) = slot {
@@ -59,6 +73,7 @@ impl Payments {
                 }
             }
             Input::Message { from, message: Message::Charge(payment) } => self.pay(from, payment, out),
+            Input::Persisted(_) => self.untold.pop_front().into_iter().for_each(|note| out.note(note)),
             Input::WriteFailed(_) => out.exit(Note::new(&notes::CANNOT_WRITE, [])),
             _ => {}
         }
@@ -96,7 +111,7 @@ impl Payments {
         let write = out.persist(Record::Charge(payment));
         let value = self.charge(payment, Some(write));
         self.last = Some(payment);
-        out.note(Note::new(&notes::CHARGES, [client, n, payment.account.into(), value]));
+        self.untold.push_back(Note::new(&notes::CHARGES, [client, n, payment.account.into(), value]));
         out.send_after(from, Message::Charged { id: payment.id, value }, Some(write));
     }
 }

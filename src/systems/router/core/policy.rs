@@ -9,7 +9,7 @@ use crate::base::draw::in_range;
 pub enum Policy {
     /// With the region that has the lowest latency to the place of the resolver, by a table of medians.
     Latency,
-    /// With the region whose area the place is in: its country, else its continent, else the default record.
+    /// With a region of the smallest area that the place is in: its state, its country, its continent, else the default record.
     Geolocation,
     /// With the nearest region, after each region's bias.
     Geoproximity,
@@ -63,6 +63,19 @@ pub fn answer(config: &Config, records: &Records<'_>, place: u8, draw: u64) -> R
     }
 }
 
+/// Where a payment may be retried: the answer that the policy gives if the regions that were tried count as unhealthy, without
+/// those. Real DNS has no such query. It stands for a client that knows which regions may serve it.
+pub(super) fn other(config: &Config, records: &Records<'_>, place: u8, tried: Regions, draw: u64) -> Regions {
+    let mut records = records.clone();
+    // One failed payment is no reason to use a region of weight 0.
+    let weighted = records.listed.filter(|region| records.weights[usize::from(region)] > 0);
+    if config.policy == Policy::Weighted && !weighted.and(records.healthy).is_empty() {
+        records.listed = weighted;
+    }
+    records.healthy = records.healthy.without(tried);
+    answer(config, &records, place, draw).without(tried)
+}
+
 fn latency_us(config: &Config, region: u8, place: u8) -> u64 {
     round_trip_us(config.regions[usize::from(region)].place, place)
 }
@@ -72,18 +85,27 @@ fn counted_km(config: &Config, region: u8, place: u8) -> u32 {
     config.rules.counted_km(distance_km(region.place, place), region.bias)
 }
 
-/// The smallest area that the place is in and that has a healthy region; records of the same area stand in their order.
+/// The first healthy region of the smallest area that the place is in and that has one.
+///
+/// The smallest area is the region's own place. Route 53 has such records only for US states; here Osaka gets one beside Tokyo, too.
 fn geolocation(config: &Config, records: &Records<'_>, place: u8) -> Regions {
     let here = PLACES[usize::from(place)];
-    let of = |region: &u8| PLACES[usize::from(config.regions[usize::from(*region)].place)];
-    let country = records.listed.iter().find(|region| of(region).country == here.country);
-    let continent = records.listed.iter().find(|region| of(region).continent == here.continent);
-    let default = records.listed.iter().next().filter(|_| config.has_default);
-    let matching = [country, continent, default].into_iter().flatten();
-    let areas = matching.clone().fold(Regions::default(), |areas, region| areas.set(region, true));
-    let eligible = config.rules.eligible(areas.and(records.healthy), areas);
-    let smallest = matching.clone().find(|region| eligible.has(*region));
-    let chosen = if areas.is_empty() { config.rules.unmatched(records.listed.iter().next()) } else { smallest };
+    let of = |region: u8| PLACES[usize::from(config.regions[usize::from(region)].place)];
+    let first = |regions: Regions| regions.iter().next().map_or(Regions::default(), Regions::only);
+    let state = records.listed.filter(|region| of(region) == here);
+    let country = records.listed.filter(|region| of(region).country == here.country);
+    let continent = records.listed.filter(|region| of(region).continent == here.continent);
+    let default = if config.has_default { first(records.listed) } else { Regions::default() };
+    // Version 1 had no records for states, and knew only the first region of an area.
+    let areas = if config.is_version_1 {
+        [first(country), first(country), first(continent), default]
+    } else {
+        [state, country, continent, default]
+    };
+    let matching = areas.iter().fold(Regions::default(), |all, area| Regions(all.0 | area.0));
+    let eligible = config.rules.eligible(matching.and(records.healthy), matching);
+    let smallest = areas.iter().find_map(|area| area.and(eligible).iter().next());
+    let chosen = if matching.is_empty() { config.rules.unmatched(records.listed.iter().next()) } else { smallest };
     chosen.map_or(Regions::default(), Regions::only)
 }
 
@@ -134,6 +156,7 @@ mod tests {
             users: Vec::new(),
             luck: 0,
             rules: Rules::RIGHT,
+            is_version_1: false,
         }
     }
 
@@ -174,6 +197,24 @@ mod tests {
         assert_eq!(answers(&config, 0b111, &[], "Tokyo"), []);
         config.has_default = true;
         assert_eq!(answers(&config, 0b111, &[], "Tokyo"), [("Virginia", 256)]);
+    }
+
+    #[test]
+    fn geolocation_uses_every_region_of_an_area_before_it_fails_open() {
+        let config = config(Policy::Geolocation, &["Virginia", "Oregon", "Tokyo", "Osaka", "Ireland", "London"]);
+        for (from, healthy, takes) in [
+            ("Oregon", 0b111111, "Oregon"),
+            ("Oregon", 0b111101, "Virginia"),
+            ("Oregon", 0b111100, "Oregon"),
+            ("Ohio", 0b111111, "Virginia"),
+            ("Ohio", 0b111110, "Oregon"),
+            ("Montreal", 0b111110, "Oregon"),
+            ("Osaka", 0b111111, "Osaka"),
+            ("Seoul", 0b111011, "Osaka"),
+            ("Paris", 0b101111, "London"),
+        ] {
+            assert_eq!(answers(&config, healthy, &[], from), [(takes, 256)], "{from}, {healthy:b}");
+        }
     }
 
     #[test]

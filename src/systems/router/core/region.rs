@@ -132,6 +132,7 @@ impl Region {
                     out.note(Note::new(&notes::IS_FULL, [1, from.0.into()]));
                     out.send(from, Message::Paid { id: payment.id, says: Says::Refused });
                 }
+                Message::Connect { n } => out.send(from, Message::Connected { n }),
                 Message::Check { n } if !self.config().deep_check => out.send(from, Message::Checked { n, well: true }),
                 Message::Check { n } if self.take(now_us, 1) == 1 => self.begin(now_us, from, Work::Check { n }, out),
                 Message::Check { n } => out.send(from, Message::Checked { n, well: false }),
@@ -230,6 +231,8 @@ impl Region {
         out.note(match order {
             Order::Fail(percent) if percent > 0 => Note::new(&notes::STARTS_FAILING, [percent.into()]),
             Order::Slow(by_us) if by_us > 0 => Note::new(&notes::IS_SLOWED, [by_us]),
+            _ if self.slower_us > 0 => Note::new(&notes::STAYS_SLOW, [self.slower_us]),
+            _ if self.fails_percent > 0 => Note::new(&notes::KEEPS_FAILING, [self.fails_percent.into()]),
             _ => Note::new(&notes::IS_REPAIRED, []),
         });
         out.send(from, Message::Changed { n });

@@ -38,7 +38,10 @@ impl Role {
         if let Some(at) = config.users_at(node) {
             return Role::Users(Box::new(Users::new(at, config.clone())));
         }
-        if node == Config::PAYMENTS { Role::Payments(Box::default()) } else { Role::Dns(Box::new(Dns::new(config.clone()))) }
+        if node == Config::PAYMENTS {
+            return Role::Payments(Box::new(Payments::new(config)));
+        }
+        Role::Dns(Box::new(Dns::new(config.clone())))
     }
 }
 
@@ -53,10 +56,10 @@ impl Core for Role {
 
     fn handle(&mut self, now: LocalTime, input: Input<Role>, out: &mut Effects<Role>) {
         match self {
-            Role::Dns(dns) => dns.handle(input, out),
+            Role::Dns(dns) => dns.handle(now, input, out),
             Role::Payments(payments) => payments.handle(input, out),
             Role::Region(region) => region.handle(now, input, out),
-            Role::Checker(checker) => checker.handle(input, out),
+            Role::Checker(checker) => checker.handle(now, input, out),
             Role::Users(users) => users.handle(now, input, out),
         }
     }

@@ -35,8 +35,8 @@ impl Rules {
         if healthy.is_empty() { all } else { healthy }
     }
 
-    /// A record's share of answers follows its weight. 0 means never, unless all of them have 0 (see Amazon Route 53, Weighted
-    /// routing).
+    /// A record's share of answers follows its weight. A record of weight 0 is used only if no healthy record has more (see Amazon
+    /// Route 53, Weighted routing).
     pub fn share(self, weight: u32, sum: u32) -> u32 {
         if self.has(Mutant::WeightZeroAsOne) {
             return weight.max(1);
@@ -85,8 +85,8 @@ impl Rules {
         in_a_row >= threshold
     }
 
-    /// A region is healthy if more than 18 percent of the checkers say so. One isolated checker cannot cause a failover (see
-    /// Amazon Route 53, How health checks work).
+    /// A region is healthy if more than a share of the reporting checkers say so, by default 18 percent. One isolated checker cannot
+    /// outvote the others (see Amazon Route 53, How health checks work).
     pub fn is_healthy(self, votes: u32, checkers: u32, percent: u32) -> bool {
         if self.has(Mutant::OneVote) {
             return votes == checkers;

@@ -64,25 +64,47 @@ impl Users {
         }
     }
 
-    /// Sends a payment to the region that its resolver knows; if that was tried, to the next by latency.
+    /// Sends a payment to the region that its resolver knows. If that was tried, takes another one of the same answer, or asks DNS
+    /// for one: users go only where a record allows it.
     fn pay(&mut self, now_us: u64, at: usize, out: &mut Effects<Role>) {
         let Some(&purchase) = self.buyer.purchases.get(at) else { return };
-        if purchase.tried.len() >= self.config.attempts {
+        let Purchase { op, tried, .. } = purchase;
+        if tried.len() >= self.config.attempts {
             return self.end_payment(at, out);
         }
-        let resolver = self.resolver_of(purchase.op);
-        let region = match self.reach(now_us, resolver, out) {
-            Reach::Asks => {
-                self.buyer.purchases[at] = Purchase { region: None, since_us: now_us, ..purchase };
-                return;
-            }
-            Reach::Nowhere => return self.end_payment(at, out),
-            Reach::Region(region) if !purchase.tried.has(region) => region,
-            Reach::Region(_) => match self.next_region(purchase.tried) {
-                Some(region) => region,
-                None => return self.end_payment(at, out),
-            },
+        let resolver = self.resolver_of(op);
+        // Version 1 retried in any region.
+        let known = if self.config.is_version_1 {
+            self.config.all_regions()
+        } else {
+            self.resolvers[resolver].usable(now_us).unwrap_or_default()
         };
+        match (self.reach(now_us, resolver, out), self.fastest(known.without(tried))) {
+            (Reach::Region(region), _) if !tried.has(region) => return self.send_payment(now_us, at, region, out),
+            (Reach::Region(_), Some(region)) => return self.send_payment(now_us, at, region, out),
+            (Reach::Region(_), None) if tried != self.config.all_regions() => {
+                out.send(Config::DNS, Message::QueryOther { n: op.n, tried });
+            }
+            (Reach::Region(_) | Reach::Nowhere, _) => return self.end_payment(at, out),
+            (Reach::Asks, _) => {}
+        }
+        self.buyer.purchases[at] = Purchase { region: None, since_us: now_us, ..purchase };
+    }
+
+    /// DNS has said where else a payment may be tried.
+    pub(super) fn hear_of_other(&mut self, now_us: u64, n: u32, regions: Regions, out: &mut Effects<Role>) {
+        let waits = |purchase: &Purchase| purchase.op.n == n && purchase.region.is_none();
+        let Some(at) = self.buyer.purchases.iter().position(waits) else { return };
+        match self.fastest(regions.without(self.buyer.purchases[at].tried)) {
+            Some(region) => self.send_payment(now_us, at, region, out),
+            None if regions.is_empty() => self.end_payment(at, out),
+            // A late copy of the answer for an earlier attempt.
+            None => {}
+        }
+    }
+
+    fn send_payment(&mut self, now_us: u64, at: usize, region: u8, out: &mut Effects<Role>) {
+        let purchase = self.buyer.purchases[at];
         let tried = purchase.tried.set(region, true);
         self.buyer.purchases[at] = Purchase { region: Some(region), since_us: now_us, tried, ..purchase };
         let id = Key { client: self.node(), n: purchase.op.n };
@@ -100,10 +122,9 @@ impl Users {
         op.n as usize % self.resolvers.len()
     }
 
-    fn next_region(&self, tried: Regions) -> Option<u8> {
+    fn fastest(&self, regions: Regions) -> Option<u8> {
         let place = self.config().place;
-        let others = self.config.all_regions().iter().filter(|region| !tried.has(*region));
-        others.min_by_key(|region| round_trip_us(self.config.regions[usize::from(*region)].place, place))
+        regions.iter().min_by_key(|region| round_trip_us(self.config.regions[usize::from(*region)].place, place))
     }
 
     /// A resolver knows an address: payments that waited for it are sent.
@@ -129,7 +150,9 @@ impl Users {
             out.reply(op, Outcome::Ok(Response(value)));
             return;
         }
-        self.buyer.purchases[at].unsure |= says == Says::Failed;
+        // A refusal proves nothing: the network may have made a second copy of the payment, which the region accepts before or after
+        // it refuses this one. Version 1 trusted it.
+        self.buyer.purchases[at].unsure |= says == Says::Failed || !self.config.is_version_1;
         // A late reply from a region that is no longer awaited does not trigger an attempt at the next region.
         if let Some(region) = purchase.region.filter(|region| self.config.region(*region) == from) {
             self.blame(region, 1, out);

@@ -172,6 +172,7 @@ impl Users {
                 Message::Answer { resolver, regions, ttl_us } => self.hear(now_us, resolver, regions, ttl_us, out),
                 Message::Responses { n, served, failed, refused } => self.get(now_us, n, served, failed + refused, out),
                 Message::Paid { id, says } => self.hear_of_payment(now_us, from, id, says, out),
+                Message::AnswerOther { n, regions } => self.hear_of_other(now_us, n, regions, out),
                 Message::Changed { n } => self.buyer.changed(n, out),
                 _ => {}
             },
@@ -318,7 +319,7 @@ impl Users {
         let Some((from, region)) = moved else { return };
         let nodes = [from, region].map(|region| u64::from(self.config.region(region).0));
         let at = |region| self.resolvers.iter().filter(|resolver| resolver.reached() == Some(region)).count();
-        out.note(if at(from) == 0 {
+        out.note(if self.reached() == Regions::only(region) {
             Note::new(&notes::LEAVE, nodes)
         } else {
             let percent = (at(region) * 100 / self.resolvers.len()) as u64;

@@ -57,6 +57,12 @@ impl Resolver {
         self.answer.map(|answer| answer.regions).unwrap_or_default()
     }
 
+    /// The regions in its latest answer, unless that has expired. Requests that waited for an answer use it, even if it may not be
+    /// cached.
+    pub(super) fn usable(&self, now_us: u64) -> Option<Regions> {
+        self.answer.filter(|answer| now_us < answer.until_us || now_us == answer.since_us).map(|answer| answer.regions)
+    }
+
     /// True if it has never received an answer.
     pub(super) fn is_new(&self) -> bool {
         self.answer.is_none()
@@ -72,9 +78,7 @@ impl Resolver {
         if let Some(region) = self.connection(now_us) {
             return Reach::Region(region);
         }
-        // Requests that waited for an answer use it, even if it may not be cached.
-        let usable = self.answer.filter(|answer| now_us < answer.until_us || now_us == answer.since_us);
-        let Some(CachedRecord { regions, .. }) = usable else { return Reach::Asks };
+        let Some(regions) = self.usable(now_us) else { return Reach::Asks };
         let turn = turn.checked_rem(u64::from(regions.len())).unwrap_or(0);
         let Some(region) = regions.iter().nth(turn as usize) else { return Reach::Nowhere };
         self.connection = Some(Connection { region, until_us: now_us.saturating_add(connection_us) });
