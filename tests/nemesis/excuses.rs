@@ -1,0 +1,78 @@
+//! The properties that a system does not promise after a certain mishap. Every other property must survive any node's crash,
+//! empty disk or damaged record.
+//!
+//! An excuse names its properties and the mishap that must have happened before the violation. Assumptions about clocks and
+//! settings are in each system's `Promises`.
+
+use netsplit::base::NodeId;
+use netsplit::contract::inspect::SystemInfo;
+use netsplit::sim::plan::Plan;
+
+/// A fault that took effect at a node.
+pub(crate) struct Mishap {
+    pub(crate) at_us: u64,
+    pub(crate) node: NodeId,
+    /// The key of the node's role; for a restart, of the role in which it went down.
+    pub(crate) role: &'static str,
+    pub(crate) harm: Harm,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Harm {
+    /// The node restarted, and its memory is gone.
+    Restarted,
+    /// It restarted with an empty disk that had held records.
+    Wiped,
+    /// It restarted with a record that has a wrong checksum, which it can see.
+    Damaged,
+    /// A message arrived after this many microseconds, later than any before it.
+    Late(u64),
+}
+
+/// What Raft loses with the votes and acknowledgments of one server, and the notes with which another server then halts.
+const RAFT_ON_DISK: [&str; 7] = [
+    "election-safety",
+    "log-matching",
+    "leader-completeness",
+    "state-machine-safety",
+    "linearizable",
+    "raft.truncates-committed",
+    "raft.commit-beyond-log",
+];
+
+/// What locks lose with a committed entry of Raft's log.
+const LOCKS_ON_RAFT: [&str; 6] =
+    ["exclusion-by-belief", "exclusion-by-effect", "unique-tokens", "queue-order", "same-table", "valid-sequencer"];
+
+/// Whether the `earlier` mishaps excuse a complaint of this kind: a violated property, or the note with which a core halted.
+pub(crate) fn excuse(info: &SystemInfo, plan: &Plan, kind: &str, earlier: &[Mishap]) -> bool {
+    let any = |harm, is_meant: &dyn Fn(&Mishap) -> bool| earlier.iter().any(|mishap| mishap.harm == harm && is_meant(mishap));
+    let role_wiped = |role: &str| any(Harm::Wiped, &|mishap| mishap.role.starts_with(role));
+    let server_wiped = any(Harm::Wiped, &|mishap| !plan.cluster.is_client(mishap.node));
+    let last_server_wiped = any(Harm::Wiped, &|mishap| mishap.node.0 + 1 == plan.cluster.servers);
+    let later_than = |most_us| earlier.iter().any(|mishap| matches!(mishap.harm, Harm::Late(delay_us) if delay_us > most_us));
+    let default = |name| info.settings.iter().find(|own| own.name == name).expect("a setting").default as u64;
+    match (plan.system.as_str(), kind) {
+        ("raft", _) => RAFT_ON_DISK.contains(&kind) && server_wiped,
+        // The resource keeps the highest fencing token on its disk only.
+        ("lock", "exclusion-by-effect") if role_wiped("lock.role.resource") => true,
+        ("lock", _) => (RAFT_ON_DISK.contains(&kind) || LOCKS_ON_RAFT.contains(&kind)) && role_wiped("raft.role."),
+        // Request ids expire. An attempt takes one hop for each tier, and the server's clock may be a fifth too fast.
+        ("rpc", "effect-once") if later_than(default("dedup_window_us") * 4 / 5 / u64::from(plan.cluster.servers)) => true,
+        // A middle tier keeps its rejections and the attempts that it has forwarded in memory only.
+        ("rpc", "fail-means-none") if any(Harm::Restarted, &|mishap| mishap.node.0 + 1 < plan.cluster.servers) => true,
+        // The last tier keeps balances and request ids on its disk only.
+        ("rpc", "effect-once" | "ok-means-done" | "fail-means-none" | "reads-own-writes") => last_server_wiped,
+        // A broadcaster or a replica without its records uses its message numbers or dots again.
+        ("clock", "causal-delivery" | "siblings") => server_wiped,
+        // This setting makes a process take its name from its disk.
+        ("clock", "unique-dots" | "own-entry" | "exact-order" | "identities") => {
+            server_wiped && plan.setting("names_from_disk") == Some(1)
+        }
+        // The payment service keeps its idempotency keys on its disk only.
+        ("router", "charged-once") => role_wiped("router.role.payments"),
+        // The AP store acknowledges a write that is on W disks, and these may all be gone.
+        ("store", "acknowledged-stored") => server_wiped,
+        _ => false,
+    }
+}
