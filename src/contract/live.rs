@@ -1,6 +1,6 @@
 //! A running system: a world with its live checkers, behind the object-safe [`Run`].
 
-use super::consistency::{Consistency, Meaning};
+use super::consistency::{Consistency, Meaning, is_unsupported};
 use super::inspect::{
     Detail, Enabled, EntryView, Field, LinkView, LogSummary, MessageView, NodeStatus, NodeView, OperationView, PeerView,
     RoleView, SystemInfo, TimerView, Verdict,
@@ -34,7 +34,7 @@ pub trait System: Deployment + 'static {
     /// Whether a list that a read returns holds concurrent values of a register.
     const READS_SIBLINGS: bool = false;
 
-    /// Whether a client refuses requests of unsupported data types at once. The judge then never sees them.
+    /// Whether a client refuses requests of unsupported data types at once. They are neither judged nor counted as refused.
     const REFUSES_UNSUPPORTED: bool = false;
 
     /// The static description of the system.
@@ -51,6 +51,14 @@ pub trait System: Deployment + 'static {
     fn promised_models(&self) -> Option<&'static [Model]> {
         None
     }
+
+    /// Whether a counter or a set is stored as one value, so that an update may overwrite a concurrent one.
+    fn overwrites_concurrent_updates(&self) -> bool {
+        false
+    }
+
+    /// Corrects verdicts of the checkers that the judge's findings contradict. It must not add or remove a violation.
+    fn reconcile(_: &mut [Verdict], _: &Consistency) {}
 
     /// What a request is to the judge. Asked at the call and again at the return, then with the response if there is one.
     fn meaning(_: &<Self::Node as Core>::Request, _: Option<&<Self::Node as Core>::Response>) -> Meaning {
@@ -175,6 +183,8 @@ pub struct Live<S: System> {
     checks: S::Checks,
     consistency: Option<Consistency>,
     checking: bool,
+    /// The number of requests for a data type that the system does not have.
+    unsupported: u64,
     /// The viewer's most recent actions, kept so that their events can be described.
     hand: Vec<(u32, Action)>,
 }
@@ -190,8 +200,8 @@ impl<S: System> Live<S> {
     pub fn new(world: World<S>) -> Live<S> {
         let checks = world.deployment().checks(world.plan().cluster);
         let promised = world.deployment().promised_models();
-        let consistency = promised.map(|models| Consistency::new::<S>(models, world.plan().cluster.servers));
-        Live { world, checks, consistency, checking: true, hand: Vec::new() }
+        let consistency = promised.map(|models| Consistency::new(world.deployment(), models, world.plan().cluster.servers));
+        Live { world, checks, consistency, checking: true, unsupported: 0, hand: Vec::new() }
     }
 
     /// A run with its types, if it is one of this system.
@@ -231,6 +241,9 @@ impl<S: System> Live<S> {
 
     #[inline]
     fn check(&mut self, event: &Event) {
+        if S::REFUSES_UNSUPPORTED && event.kind == EventKind::Invoked {
+            self.unsupported += u64::from(self.world.history().operations().last().is_some_and(is_unsupported::<S>));
+        }
         if self.checking {
             self.checks.step(event, &self.world);
         }
@@ -536,6 +549,11 @@ impl<S: System> Run for Live<S> {
         S::is_stale(&self.checks, OpId { client: operation.client, n: operation.n })
     }
 
+    fn is_unsupported(&self, operation: &OperationView) -> bool {
+        let op = OpId { client: operation.client, n: operation.n };
+        self.world.history().invoked_at(operation.invoked_us).any(|own| own.op == op && is_unsupported::<S>(own))
+    }
+
     fn stored(&self, id: NodeId) -> Stored {
         if id.index() < self.world.hosts().len() { S::stored(&self.world, id) } else { Stored::default() }
     }
@@ -568,7 +586,8 @@ impl<S: System> Run for Live<S> {
     }
 
     fn tally(&self) -> Tally {
-        Tally::of(self.world.history(), S::anomalies(&self.world, &self.checks))
+        let tally = Tally::of(self.world.history(), S::anomalies(&self.world, &self.checks));
+        Tally { refused: tally.refused - self.unsupported, ..tally }
     }
 
     fn label(&self) -> Option<(&'static str, Note)> {
@@ -581,7 +600,10 @@ impl<S: System> Run for Live<S> {
 
     fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = self.checks.verdicts(&self.world);
-        verdicts.extend(self.consistency.iter().flat_map(Consistency::verdicts));
+        if let Some(consistency) = &self.consistency {
+            S::reconcile(&mut verdicts, consistency);
+            verdicts.extend(consistency.verdicts());
+        }
         verdicts
     }
 

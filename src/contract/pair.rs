@@ -220,6 +220,7 @@ impl Run for Pair {
         cuts() -> Vec<Cut>;
         latest_operations(client: NodeId) -> Vec<OperationView>;
         is_stale(operation: &OperationView) -> bool;
+        is_unsupported(operation: &OperationView) -> bool;
         operations(most: usize) -> Vec<OperationView>;
         operations_with(outcome: &str) -> usize;
         operation_count() -> usize;

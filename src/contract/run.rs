@@ -90,6 +90,10 @@ pub trait Run {
     fn is_stale(&self, _operation: &OperationView) -> bool {
         false
     }
+    /// Whether an operation failed only because the system does not have its data type.
+    fn is_unsupported(&self, _operation: &OperationView) -> bool {
+        false
+    }
     /// The operation of a client that returned last, then its oldest open one, as far as they exist.
     fn latest_operations(&self, _client: NodeId) -> Vec<OperationView> {
         Vec::new()

@@ -12,7 +12,7 @@ const LATEST: usize = 1_000;
 pub struct Tally {
     /// Requests that succeeded.
     pub served: u64,
-    /// Requests that certainly had no effect.
+    /// Requests that certainly had no effect, except those for a data type that the system does not have.
     pub refused: u64,
     /// Requests that may or may not have taken effect.
     pub unknown: u64,

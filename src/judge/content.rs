@@ -5,11 +5,10 @@ use super::{Call, Operation, Outcome, Value};
 /// Applies an operation. If its answer does not fit, the content stays as it is and the result is false.
 pub(super) fn apply(content: &mut Vec<Value>, operation: &Operation) -> bool {
     let answered = operation.outcome == Outcome::Ok;
-    let sum = content.first().map_or(0, |sum| sum.0);
     match &operation.call {
         Call::Read(value) => return content == value.as_list(),
         Call::ReadList(list) => return **content == **list,
-        Call::ReadCounter(read) => return sum == *read,
+        Call::ReadCounter(read) => return sum(content) == i128::from(*read),
         Call::ReadSet(elements) => return *content == sorted(elements),
         Call::Contains(element, has) => return content.binary_search(element).is_ok() == *has,
         Call::Cas { expected, swapped: false, .. } if answered => return content != expected.as_list(),
@@ -17,7 +16,7 @@ pub(super) fn apply(content: &mut Vec<Value>, operation: &Operation) -> bool {
         Call::Write(value) | Call::Cas { new: value, .. } => value.as_list().clone_into(content),
         Call::WriteList(list) => list[..].clone_into(content),
         Call::Append(suffix) => content.extend_from_slice(suffix),
-        Call::Add(amount) => *content = vec![Value(sum.wrapping_add(*amount))],
+        Call::Add(amount) => *content = counter(sum(content) + i128::from(*amount)),
         Call::Enqueue(item) => content.push(*item),
         Call::Dequeue(Value::NIL) if answered => return content.is_empty(),
         Call::Dequeue(item) if content.first().is_none_or(|first| answered && first != item) => return false,
@@ -48,9 +47,19 @@ pub(super) fn after(operation: &Operation) -> Option<Vec<Value>> {
     }
 }
 
-fn sorted(elements: &[Value]) -> Vec<Value> {
+/// A counter's sum. One beyond 64 bits has a second value, which counts multiples of 2^64.
+pub(super) fn sum(content: &[Value]) -> i128 {
+    content.iter().zip([0, 64]).map(|(part, shift)| i128::from(part.0) << shift).fold(0, i128::wrapping_add)
+}
+
+fn counter(sum: i128) -> Vec<Value> {
+    let low = sum as i64;
+    let high = ((sum - i128::from(low)) >> 64) as i64;
+    if high == 0 { vec![Value(low)] } else { vec![Value(low), Value(high)] }
+}
+
+pub(super) fn sorted(elements: &[Value]) -> Vec<Value> {
     let mut elements = elements.to_vec();
     elements.sort_unstable();
-    elements.dedup();
     elements
 }

@@ -1,6 +1,6 @@
 //! Operations as the checks see them: without those that failed, and grouped by key or by session.
 
-use super::{Call, Operation, Outcome};
+use super::{Call, Operation, Outcome, Value};
 use rustc_hash::FxHashMap;
 
 /// An operation that succeeded, or an update with an unknown outcome.
@@ -34,11 +34,33 @@ impl<'a> Entry<'a> {
         self.operation.outcome == Outcome::Ok
     }
 
+    /// Whether it is a compare-and-set that found another value.
+    pub(super) fn is_mismatch(&self) -> bool {
+        self.is_answered() && matches!(self.call(), Call::Cas { swapped: false, .. })
+    }
+
+    /// The list that it stores in a register if it takes effect.
+    pub(super) fn written(&self) -> Option<&'a [Value]> {
+        match self.call() {
+            Call::Write(value) | Call::Cas { new: value, .. } if !self.is_mismatch() => Some(value.as_list()),
+            Call::WriteList(list) => Some(list),
+            _ => None,
+        }
+    }
+
+    /// The list that it has read from a register.
+    pub(super) fn read(&self) -> Option<&'a [Value]> {
+        match self.call() {
+            Call::Read(value) => Some(value.as_list()),
+            Call::ReadList(list) => Some(list),
+            _ => None,
+        }
+    }
+
     /// The entry if only the operations in the sorted list `kept` are required. An optional read says nothing.
     pub(super) fn relaxed(self, kept: &[u32]) -> Option<Entry<'a>> {
         let required = self.required && kept.binary_search(&self.index).is_ok();
-        let reads = self.call().is_read() || (self.is_answered() && matches!(self.call(), Call::Cas { swapped: false, .. }));
-        (required || !reads).then_some(Entry { required, ..self })
+        (required || !(self.call().is_read() || self.is_mismatch())).then_some(Entry { required, ..self })
     }
 }
 
@@ -78,12 +100,15 @@ pub(super) struct InSession<'a> {
     pub(super) session: u32,
 }
 
-/// All entries. A client is one session; if it calls again before an answer has come, it uses a further one.
-pub(super) fn in_sessions<'a>(operations: impl Iterator<Item = &'a Operation>) -> Vec<InSession<'a>> {
-    // By client: each session's number, and the moment from which it is free.
-    let mut clients: FxHashMap<u32, Vec<(u32, u32)>> = FxHashMap::default();
+/// All entries. A client is one session; if it calls again before an answer has come, it uses a further one. Each of
+/// the `restarts`, a sorted list of clients with moments, ends its client's sessions.
+pub(super) fn in_sessions<'a>(operations: impl Iterator<Item = &'a Operation>, restarts: &[(u32, u32)]) -> Vec<InSession<'a>> {
+    // By client and restart: each session's number, and the moment from which it is free.
+    let mut clients: FxHashMap<(u32, usize), Vec<(u32, u32)>> = FxHashMap::default();
     let assign = |entry: Entry<'a>| {
-        let sessions = clients.entry(entry.operation.client).or_default();
+        let client = entry.operation.client;
+        let restart = restarts.partition_point(|restart| *restart <= (client, entry.invoked()));
+        let sessions = clients.entry((client, restart)).or_default();
         let free = sessions.iter().position(|(_, free_from)| *free_from <= entry.invoked()).unwrap_or_else(|| {
             sessions.push((entry.index, 0));
             sessions.len() - 1

@@ -80,7 +80,7 @@ pub enum Call {
     Remove(Value),
     /// Asks whether a set has an element, and gets this answer.
     Contains(Value, bool),
-    /// Reads a set and gets these elements, in any order.
+    /// Reads a set and gets these elements, in any order. No set explains a repeated element.
     ReadSet(Arc<[Value]>),
     /// Takes a free lock.
     Acquire,

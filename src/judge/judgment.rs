@@ -14,7 +14,7 @@ pub enum Model {
     Causal,
     /// No read returns something older than its client's own write.
     ReadYourWrites,
-    /// No read returns something older than its client has read.
+    /// No read returns something older than its client has read, or a write that the client has seen replaced.
     MonotonicReads,
     /// A client that has read a write sees it after that writer's earlier writes.
     MonotonicWrites,

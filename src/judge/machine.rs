@@ -4,13 +4,16 @@
 
 use super::arrays::{Array, Arrays, EMPTY};
 use super::entry::Entry;
-use super::{Call, DataType, Value};
+use super::{Call, DataType, Value, content};
 use rustc_hash::FxHashMap;
 
 /// A register's list as a node of [`Machine::seen`]; a sum; a set's array; a queue's array above its length; 1 for a held lock.
 pub(super) type State = u64;
 
 pub(super) const UNSEEN: u32 = u32::MAX;
+
+/// Marks the read of a set that repeats an element, so that it equals no state.
+const REPEATS: State = 1 << 32;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Step {
@@ -43,6 +46,8 @@ pub(super) struct Machine<'a> {
     suffixes: Vec<&'a [Value]>,
     /// Some answer says what the register does *not* hold, so even an unseen value can explain it.
     pub(super) has_mismatch: bool,
+    /// Some sum of this counter may not fit into 64 bits, so its state is an array of the sum's four 32-bit parts.
+    pub(super) is_wide: bool,
     /// The set that was compiled last. The next one usually differs little.
     last_set: (Vec<u64>, Array),
 }
@@ -57,6 +62,7 @@ impl<'a> Machine<'a> {
             seen: FxHashMap::default(),
             suffixes: Vec::new(),
             has_mismatch: false,
+            is_wide: false,
             last_set: (Vec::new(), EMPTY),
         };
         for entry in entries {
@@ -67,6 +73,7 @@ impl<'a> Machine<'a> {
                 _ => continue,
             };
         }
+        machine.is_wide = machine.data_type == DataType::Counter && can_overflow(entries, content::sum(initial));
         machine.start = machine.state_of(initial);
         let steps = entries.iter().map(|entry| machine.step_of(entry)).collect();
         (machine, steps)
@@ -82,6 +89,7 @@ impl<'a> Machine<'a> {
             Step::Write(new) => Some(new.into()),
             Step::Swap(old, new) => (state == u64::from(old)).then_some(new.into()),
             Step::Append(suffix) => Some(self.extend(state as u32, self.suffixes[suffix as usize]).into()),
+            Step::Add(amount) if self.is_wide => Some(self.add_wide(state as Array, amount)),
             Step::Add(amount) => Some(state.wrapping_add_signed(amount)),
             Step::Enqueue(item) => Some(self.enqueue(state, item)),
             Step::Dequeue(item) => self.dequeue(state, item),
@@ -120,6 +128,19 @@ impl<'a> Machine<'a> {
         }
     }
 
+    #[cold]
+    fn add_wide(&mut self, parts: Array, amount: i64) -> State {
+        let sum = (0..4).fold(0, |sum, at| sum | i128::from(self.arrays.get(parts, at)) << (32 * at));
+        self.counter(sum + i128::from(amount))
+    }
+
+    fn counter(&mut self, sum: i128) -> State {
+        if !self.is_wide {
+            return sum as State;
+        }
+        (0..4).fold(EMPTY, |parts, at| self.arrays.set(parts, at, (sum >> (32 * at)) as u32)).into()
+    }
+
     fn enqueue(&mut self, queue: State, item: u32) -> State {
         let (items, length) = ((queue >> 32) as Array, queue as u32);
         State::from(self.arrays.set(items, length, item)) << 32 | State::from(length + 1)
@@ -134,7 +155,7 @@ impl<'a> Machine<'a> {
     fn state_of(&mut self, content: &[Value]) -> State {
         match self.data_type {
             DataType::Register => self.extend(0, content).into(),
-            DataType::Counter => content.first().map_or(0, |sum| sum.0 as State),
+            DataType::Counter => self.counter(content::sum(content)),
             DataType::Queue => content.iter().fold(0, |queue, item| self.enqueue(queue, self.extend(0, &[*item]))),
             DataType::Set => self.set_of(content).into(),
             DataType::Lock => (!content.is_empty()).into(),
@@ -144,7 +165,11 @@ impl<'a> Machine<'a> {
     fn step_of(&mut self, entry: &Entry<'a>) -> Step {
         match entry.call() {
             Call::Read(value) => Step::Is(self.state_of(value.as_list())),
-            Call::ReadList(content) | Call::ReadSet(content) => Step::Is(self.state_of(content)),
+            Call::ReadList(content) => Step::Is(self.state_of(content)),
+            Call::ReadSet(elements) => {
+                let set = self.state_of(elements);
+                Step::Is(if self.last_set.0.is_sorted_by(|a, b| a < b) { set } else { set | REPEATS })
+            }
             Call::Write(value) => Step::Write(self.extend(0, value.as_list())),
             Call::WriteList(list) => Step::Write(self.extend(0, list)),
             Call::Cas { expected, swapped: false, .. } if entry.is_answered() => {
@@ -157,7 +182,7 @@ impl<'a> Machine<'a> {
                 Step::Append(self.suffixes.len() as u32 - 1)
             }
             Call::Add(amount) => Step::Add(*amount),
-            Call::ReadCounter(sum) => Step::Is(*sum as State),
+            Call::ReadCounter(sum) => Step::Is(self.counter((*sum).into())),
             Call::Enqueue(item) => Step::Enqueue(self.extend(0, &[*item])),
             Call::Dequeue(_) if !entry.is_answered() => Step::Dequeue(None),
             Call::Dequeue(Value::NIL) => Step::Is(0),
@@ -194,4 +219,11 @@ impl<'a> Machine<'a> {
     fn extend(&self, list: u32, suffix: &[Value]) -> u32 {
         suffix.iter().try_fold(list, |node, value| self.seen.get(&(node, *value)).copied()).unwrap_or(UNSEEN)
     }
+}
+
+/// Whether some of the additions take a counter out of the range of an `i64`.
+fn can_overflow(entries: &[Entry<'_>], start: i128) -> bool {
+    let amounts = entries.iter().map(|entry| if let Call::Add(amount) = entry.call() { i128::from(*amount) } else { 0 });
+    let (least, most) = amounts.fold((start, start), |(least, most), amount| (least + amount.min(0), most + amount.max(0)));
+    least < i64::MIN.into() || most > i64::MAX.into()
 }

@@ -29,6 +29,7 @@ pub use history::{Call, DataType, History, Labels, Operation, Outcome, Value};
 pub use judgment::{Budget, Evidence, Judgment, Model, Reason};
 #[doc(hidden)]
 pub use linear::{Search, search_only};
+pub(crate) use monitor::Storage;
 pub use monitor::{Monitor, Standing};
 
 use fuel::Fuel;
@@ -50,7 +51,7 @@ pub fn judge(history: &History, model: Model, budget: Budget) -> Judgment {
         Judgment::Passes { order }
     } else {
         drop(keys);
-        weak::judge(&entry::in_sessions(operations.iter()), initial, model, &mut fuel)
+        weak::judge(&entry::in_sessions(operations.iter(), &[]), initial, model, &mut fuel)
     };
     evidence::with_sources(judgment, operations.len(), |index| &operations[index])
 }

@@ -58,6 +58,8 @@ linearizable: 1 write 1 ?, 2 read 1, 3 read nil
     Client 3 read nil, although client 2 had read the newer 1 earlier.
 linearizable: 1 write 1 ?, 2 write 2 ?, 3 read 1, 3 read 2, 3 read 1
     Reads returned 1, then 2, then 1 again, which no order of the writes explains.
+linearizable: 1 write 1, 2 write 2 ?, 3 read 2, 3 read 1
+    Client 3 read 2 and then the older 1.
 linearizable: 1 write 1, 2 read 7
     Client 2 read 7, but no client had written that value.
 linearizable: 1 write 7 !, 2 read 7
@@ -104,6 +106,28 @@ fn each_kind_of_contradiction_has_its_sentence() {
         wrong.extend((sentence != case[1].trim()).then_some((script, sentence)));
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn neither_of_two_concurrent_writes_is_called_older() {
+    for (script, sentence) in [
+        ("1 write 1, 2 write 2, 3 read 2, 3 read 1", "Client 3 read 2, then 1, although both writes had ended before."),
+        (
+            "1 write 1, 2 write 2, 3 read 2, 4 read 1",
+            "Client 4's “read 1” contradicts client 3's “read 2”, which finished earlier.",
+        ),
+    ] {
+        let mut history = history(script);
+        history.operations[0].returned = 6;
+        assert_eq!(judged(history, Linearizable).report(Lang::En).sentence, sentence);
+    }
+}
+
+#[test]
+fn a_repeated_element_is_named() {
+    let mut history = history("1 insert 1, 2 members 1");
+    history.operations[1].call = Call::ReadSet([Value(1); 2].into());
+    assert_eq!(judged(history, Linearizable).report(Lang::En).sentence, "Client 2 read {1 1}, but a set cannot contain 1 twice.");
 }
 
 #[test]

@@ -94,6 +94,32 @@ fn causality_and_session_guarantees_agree_with_brute_force() {
     }
 }
 
+/// Amounts in units of 2^60 overflow from 8 onward, and the store that answers lets its sum wrap.
+#[test]
+fn counters_beyond_64_bits_agree_with_brute_force() {
+    for (kind, sign) in [(Kind::Counter, 1), (Kind::SignedCounter, 1), (Kind::Counter, -1)] {
+        on_small_histories(kind, 8, |history| {
+            let in_units = |shift: u32| {
+                let mut scaled = History { initial: vec![], ..history.clone() };
+                for operation in &mut scaled.operations {
+                    if let Call::Add(number) | Call::ReadCounter(number) = &mut operation.call {
+                        *number = (sign * 3 * *number) << 60 >> shift;
+                    }
+                }
+                scaled
+            };
+            let (small, large) = (in_units(60), in_units(0));
+            for model in [Model::Linearizable, Model::Sequential] {
+                let passed = matches!(judge(&large, model, Budget::default()), Judgment::Passes { .. });
+                assert_eq!(passed, passes(&small, model), "{model:?}: {large:?}");
+            }
+            let followed = *follow(&large, |_| {}).standing(Model::Linearizable) == Standing::Passes;
+            assert_eq!(followed, passes(&small, Model::Linearizable), "{large:?}");
+            followed
+        });
+    }
+}
+
 /// Feeds a history to a monitor, and calls `answered` after each outcome.
 fn follow(history: &History, mut answered: impl FnMut(&Monitor)) -> Monitor {
     let mut moments: Vec<_> = (0..).zip(&history.operations).flat_map(|(at, it)| [(it.invoked, at), (it.returned, at)]).collect();
@@ -153,5 +179,23 @@ fn a_late_stale_read_among_twenty_clients_has_two_operations_as_evidence() {
         history.operations[read].call = Call::Read(Value::NIL);
         let Judgment::Violated(evidence) = judge(&history, Model::Linearizable, Budget::default()) else { panic!("{kind:?}") };
         assert_eq!(evidence.operations[1..], [read as u32]);
+    }
+}
+
+#[test]
+fn no_order_explains_a_set_with_a_repeated_element() {
+    for kind in [Kind::Set, Kind::GrowingSet] {
+        for seed in 0..40 {
+            let mut history = generate(Shape { operations: 12, clients: 3, values: 3, ..long(kind) }, &mut Random(seed));
+            let calls = history.operations.iter_mut().filter(|it| it.outcome == Outcome::Ok).map(|it| &mut it.call);
+            let mut reads = calls.filter_map(|call| if let Call::ReadSet(elements) = call { Some(elements) } else { None });
+            let Some(read) = reads.find(|elements| !elements.is_empty()) else { continue };
+            *read = [&read[..], &read[..1]].concat().into();
+            assert!(matches!(follow(&history, |_| {}).standing(Model::Linearizable), Standing::Violated(_)), "{history:?}");
+            for model in Model::ALL {
+                assert!(matches!(judge(&history, model, Budget::default()), Judgment::Violated(_)), "{model:?}: {history:?}");
+            }
+            assert_eq!([Search::DepthFirst, Search::Window].map(|search| search_only(&history, search)), [None, None]);
+        }
     }
 }

@@ -4,3 +4,4 @@ mod brute_force;
 mod generated;
 mod generator;
 mod known;
+mod weak_models;

@@ -179,3 +179,22 @@ fn an_error_names_the_second_run() {
     plan.second.as_mut().unwrap().settings[0].value = 0;
     assert_eq!(systems::open(&plan).err().unwrap().place, "second.settings.heartbeat_us");
 }
+
+#[test]
+fn a_data_type_that_cp_does_not_have_is_named_and_not_counted_as_refused() {
+    let second = SecondRun { settings: vec![Setting { name: "mode".into(), value: 1 }], mutants: Vec::new() };
+    let mut plan = Plan { second: Some(second), ..Plan::new("store", 3, 7) };
+    plan.cluster.clients = 1;
+    let mut lab = open(plan);
+    seek(&mut lab, SECOND);
+    let operation = Operation { verb: "add".into(), key: "x".into(), args: vec![5], target: None };
+    lab.act(Action::Request { client: NodeId(3), operation }).unwrap();
+    seek(&mut lab, 2 * SECOND);
+    let difference = lab.pair().unwrap().difference.unwrap().text;
+    assert_eq!(difference, "Client 1 sent \"add x 5\": CP does not support that data type, but AP acknowledges it.");
+    lab.act(Action::Cut(Cut::Isolate(NodeId(3)))).unwrap();
+    lab.act(put()).unwrap();
+    seek(&mut lab, 4 * SECOND);
+    let cp = lab.session().part(Which::First);
+    assert_eq!((cp.operations_with("fail"), cp.tally().refused), (2, 1));
+}

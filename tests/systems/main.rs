@@ -20,5 +20,7 @@ mod rpc;
 mod rpc_callers;
 mod rpc_tiers;
 mod store_ap;
+mod store_checks;
 mod store_cp;
+mod store_ring;
 mod world;

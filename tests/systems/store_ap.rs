@@ -8,7 +8,8 @@ use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
 use netsplit::judge::Model;
-use netsplit::sim::plan::{Action, ClockPlan, Cluster, Cut, Generator, Operation, Plan, PlannedOperation};
+use netsplit::sim::plan::{Action, ClockPlan, Cluster, Cut, Generator, Operation, Plan, PlannedOperation, Setting};
+use netsplit::systems::corrections::as_of;
 use netsplit::systems::store::core::request::Op;
 
 const R1: NodeId = NodeId(0);
@@ -95,6 +96,44 @@ fn the_judge_finds_session_anomalies_only_without_the_guarantees() {
     }
     let counts = [0, 1, 2, 3].map(|model| without.iter().filter(|violated| violated[model]).count());
     assert!(!counts.contains(&0), "{counts:?}");
+}
+
+#[test]
+fn the_judge_agrees_with_the_session_check_on_every_data_type() {
+    for seed in 0..48 {
+        let verbs = if seed % 8 < 4 { ["add", "subtract", "sum"] } else { ["insert", "remove", "members"] };
+        let mut plan = stormy(seed, true, &verbs);
+        plan.workload.generator.iter_mut().for_each(|generator| generator.every_us_max = 600 * MS);
+        let client = plan.cluster.client(0);
+        plan.faults.extend([at(2_000, Action::Crash(client)), at(2_001, Action::Restart { node: client, empty: false })]);
+        let run = run(&plan, 7 * SECOND);
+        let check = run.verdicts().into_iter().find(|verdict| verdict.property == "session-guarantees").expect("a verdict");
+        assert_eq!(check.status, Status::Holds, "seed {seed}: {:?}", check.note);
+    }
+}
+
+#[test]
+fn version_1_differs_only_with_more_than_n_replicas() {
+    for seed in 0..24 {
+        let plan = stormy(seed, seed % 2 == 0, &Op::VERBS[..4]);
+        assert_eq!(as_of(plan.clone(), 1) == plan, plan.cluster.servers == 3);
+        if plan.cluster.servers == 3 {
+            let mut old = plan.clone();
+            old.settings.push(Setting { name: "behaviour".to_owned(), value: 1 });
+            assert_eq!(run(&old, 6 * SECOND).run_fingerprint(), run(&plan, 6 * SECOND).run_fingerprint(), "seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_read_of_another_data_type_says_so() {
+    for (write, own) in [("put", "get"), ("add", "sum"), ("insert", "members")] {
+        for read in ["get", "sum", "members", "fields"] {
+            let expected = if read == own { "5" } else { "other type" };
+            assert_eq!(results(&three(&[], &[(100, C1, write, &[5]), (200, C1, read, &[])]))[1], expected, "{write}, {read}");
+        }
+    }
+    assert_eq!(results(&three(&[], &[(100, C1, "delete", &[]), (200, C1, "sum", &[])]))[1], "0");
 }
 
 #[test]

@@ -5,18 +5,26 @@
 
 pub mod notes;
 
-use super::core;
+use super::core::{self, Core};
 use super::live::System;
 use super::verdict::{Status, Verdict, Witness};
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note, OpId};
-use crate::judge::{Call, Evidence, Model, Monitor, Outcome, Reason, Standing};
-use crate::sim::trace::Event;
+use crate::judge::{Call, Evidence, Model, Monitor, Outcome, Reason, Standing, Storage};
+use crate::sim::history;
+use crate::sim::trace::{Event, EventKind};
 use crate::sim::world::HistoryOf;
 use std::sync::Arc;
 
 /// The model that a property id names, if any.
 pub(crate) fn model(property: &str) -> Option<Model> {
     Model::ALL.into_iter().find(|model| model.name() == property)
+}
+
+/// Whether a client has refused an operation at once, because the system does not have its data type.
+pub(super) fn is_unsupported<S: System>(
+    operation: &history::Operation<<S::Node as Core>::Request, <S::Node as Core>::Response>,
+) -> bool {
+    S::REFUSES_UNSUPPORTED && matches!(operation.returned, Some((_, at, core::Outcome::Fail)) if at == operation.invoked.1)
 }
 
 /// What an operation of a system is to the judge.
@@ -59,9 +67,11 @@ pub struct Consistency {
 }
 
 impl Consistency {
-    pub(super) fn new<S: System>(promised: &'static [Model], first_client: u16) -> Consistency {
+    pub(super) fn new<S: System>(system: &S, promised: &'static [Model], first_client: u16) -> Consistency {
+        let storage =
+            Storage { lists_are_siblings: S::READS_SIBLINGS, updates_overwrite: system.overwrites_concurrent_updates() };
         Consistency {
-            monitor: Monitor::new(S::READS_SIBLINGS),
+            monitor: Monitor::new(storage),
             promised,
             first_client,
             moments: Chunked::new(),
@@ -112,9 +122,14 @@ impl Consistency {
         self.unchecked_events += 1;
     }
 
-    /// An event was executed. Most events neither call nor answer, and cost two comparisons.
+    /// An event was executed. Most events neither call nor answer, and cost three comparisons.
     #[inline]
     pub(super) fn step<S: System>(&mut self, event: &Event, history: &HistoryOf<S>) {
+        if event.kind == EventKind::Started
+            && let Some(client) = event.node().and_then(|node| node.0.checked_sub(self.first_client))
+        {
+            self.monitor.restart(client.into());
+        }
         let changed = history.operations().len() != self.indexes.len() || history.returns().len() != self.returns;
         if changed && self.is_complete() {
             self.unsupported = self.read::<S>(history).err();
@@ -127,11 +142,7 @@ impl Consistency {
         for operation in history.operations().iter_from(self.indexes.len()) {
             let (op, (at_us, event)) = (operation.op, operation.invoked);
             self.indexes.push(match S::meaning(&operation.request, None) {
-                _ if S::REFUSES_UNSUPPORTED
-                    && matches!(operation.returned, Some((_, at, core::Outcome::Fail)) if at == event) =>
-                {
-                    None
-                }
+                _ if is_unsupported::<S>(operation) => None,
                 Meaning::Call(key, call) => {
                     self.moments.push(Moment { at_us, event, op });
                     Some(self.monitor.invoke(u32::from(op.client.0 - self.first_client), key, call))

@@ -39,6 +39,8 @@ pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_u
     let response = operation.response.as_deref().unwrap_or_default();
     let outcome = if response.starts_with(|first: char| first.is_ascii_digit() || first == '-') {
         filled(lang, "result.value", &[("value", &response.replace(" | ", ", "))])
+    } else if run.is_unsupported(operation) {
+        word(lang, "result.unsupported").to_owned()
     } else {
         let known = |name: &str| text(lang, &format!("result.{}", name.replace(' ', "-")));
         let systems_own = text(lang, &format!("{}.result.{}", run.info().id, operation.outcome));

@@ -2,7 +2,7 @@
 //! to try every order of everything in between. Finding none proves nothing.
 
 use crate::judge::entry::{Entry, sorted_by};
-use crate::judge::{Call, DataType, Operation, Value};
+use crate::judge::{Call, DataType, Operation, Value, content};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 /// Positions of entries that contradict each other.
@@ -10,7 +10,7 @@ pub(super) fn find(entries: &[Entry<'_>], initial: &[Value]) -> Option<Vec<u32>>
     let conflict = match entries.first()?.call().data_type() {
         DataType::Queue if initial.is_empty() => queue(entries),
         DataType::Set => set(entries, initial),
-        DataType::Counter => counter(entries, initial.first().map_or(0, |sum| sum.0)),
+        DataType::Counter => counter(entries, content::sum(initial).try_into().ok()?),
         _ => None,
     };
     Some(conflict?.into_iter().map(|at| at as u32).collect())
@@ -74,7 +74,7 @@ fn queue(entries: &[Entry<'_>]) -> Option<Vec<usize>> {
     None
 }
 
-/// A read with an element that was never added, or without one that was known to be there and is never removed.
+/// A read with an element that is repeated or was never added, or without one that was known to be there and is never removed.
 fn set(entries: &[Entry<'_>], initial: &[Value]) -> Option<Vec<usize>> {
     let removal = |entry: &Entry<'_>| if let Call::Remove(element) = entry.call() { Some(*element) } else { None };
     let mut listed_or_removed: FxHashSet<Value> = entries.iter().filter_map(removal).collect();
@@ -89,6 +89,9 @@ fn set(entries: &[Entry<'_>], initial: &[Value]) -> Option<Vec<usize>> {
         match moment {
             Moment::Call if call.is_read() => {
                 let read: FxHashSet<Value> = elements.iter().copied().collect();
+                if read.len() < elements.len() {
+                    return Some(vec![at]);
+                }
                 if let Some((_, proof)) = certain.iter().find(|(element, _)| !read.contains(element)) {
                     return Some(vec![*proof, at]);
                 }

@@ -90,11 +90,11 @@ fn look_ahead(tasks: &mut [Task], machine: &Machine<'_>) {
     }
 }
 
-/// Whether this is a counter or set that never shrinks.
+/// Whether this is a counter or set that never shrinks, and whose states can be compared as they are.
 pub(super) fn only_grows(tasks: &[Task], machine: &Machine<'_>) -> bool {
     let add = |sum: i64, task: &Task| match task.step {
         Step::Add(amount) => sum.checked_add(amount).filter(|_| amount >= 0),
         step => (step.is_read() || matches!(step, Step::Put(_, true))).then_some(sum),
     };
-    tasks.iter().try_fold(machine.start as i64, add).is_some()
+    !machine.is_wide && tasks.iter().try_fold(machine.start as i64, add).is_some()
 }

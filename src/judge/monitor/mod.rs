@@ -4,10 +4,13 @@
 //! history: at every answer while that is short, later whenever it has grown by a quarter.
 
 mod key;
+mod storage;
+
+pub(crate) use storage::Storage;
 
 use super::entry::{Entry, in_sessions};
 use super::fuel::Fuel;
-use super::{Budget, Call, Evidence, Judgment, Model, Operation, Outcome, Reason, evidence, linear, weak};
+use super::{Budget, Call, Evidence, Judgment, Model, Operation, Outcome, Reason, evidence, linear};
 use crate::base::{Chunked, Encoder};
 use key::Key;
 use std::sync::Arc;
@@ -42,14 +45,23 @@ pub struct Monitor {
     standings: [Standing; Model::ALL.len()],
     /// The number of answers when the weaker models were last judged.
     judged: usize,
-    lists_are_siblings: bool,
+    storage: Storage,
+    /// Clients with the moments at which they restarted, sorted.
+    restarts: Vec<(u32, u32)>,
 }
 
 impl Monitor {
-    /// With `lists_are_siblings`, a list that is read holds concurrent values. No single order explains such a read, and the
-    /// models below sequential consistency are not defined for it: they judge the other operations, and are at best unknown.
-    pub(crate) fn new(lists_are_siblings: bool) -> Monitor {
-        Monitor { lists_are_siblings, ..Monitor::default() }
+    pub(crate) fn new(storage: Storage) -> Monitor {
+        Monitor { storage, ..Monitor::default() }
+    }
+
+    /// Records that a client has lost its memory. Its further calls belong to a new session.
+    pub(crate) fn restart(&mut self, client: u32) {
+        if let Err(at) = self.restarts.binary_search(&(client, self.moments))
+            && self.moments > 0
+        {
+            self.restarts.insert(at, (client, self.moments));
+        }
     }
 
     /// Records a call at the next moment, and returns the operation's index.
@@ -119,6 +131,8 @@ impl Monitor {
     pub fn encode_state(&self, to: &mut Encoder) {
         to.len(self.operations.len());
         self.operations.iter().for_each(|operation| to.put(operation));
+        to.len(self.restarts.len());
+        self.restarts.iter().flat_map(|(client, moment)| [client, moment]).for_each(|number| to.u32(*number));
     }
 
     fn next_moment(&mut self) -> u32 {
@@ -158,16 +172,15 @@ impl Monitor {
             return;
         }
         self.judged = count;
-        let operations = self.operations.clone();
-        let entries = std::cell::LazyCell::new(|| in_sessions(operations.iter()));
-        let has_siblings = |operation: &Operation| matches!(operation.call, Call::ReadList(_));
-        let siblings = self.lists_are_siblings.then(|| operations.iter().position(has_siblings)).flatten();
-        let siblings = siblings.map(|index| Reason::NotReadOrWrite(index as u32));
+        let (operations, restarts) = (self.operations.clone(), self.restarts.clone());
+        let entries = std::cell::LazyCell::new(|| in_sessions(operations.iter(), &restarts));
         let mut implied = false;
         for model in Model::ALL.into_iter().skip(1) {
             let is_due = match self.standing(model) {
                 Standing::Violated(_) | Standing::Unknown(Reason::TooManyOrders { .. }) => false,
-                Standing::Unknown(reason) if Some(*reason) == siblings => true,
+                Standing::Unknown(Reason::NotReadOrWrite(index)) if self.storage.reads_siblings(&operations[*index as usize]) => {
+                    true
+                }
                 // These searches are expensive, but a later violation may need none.
                 Standing::Unknown(_) => count > SHORT || count.is_power_of_two(),
                 _ => true,
@@ -176,17 +189,8 @@ impl Monitor {
                 continue;
             }
             let fuel = &mut Fuel::new(BUDGET, count / 8);
-            let judgment = match siblings {
-                _ if implied => Judgment::Passes { order: Vec::new() },
-                Some(reason) if model > Model::Sequential => {
-                    let others: Vec<_> = entries.iter().filter(|item| !has_siblings(item.entry.operation)).copied().collect();
-                    match weak::judge(&others, &[], model, fuel) {
-                        Judgment::Passes { .. } => Judgment::Unknown(reason),
-                        judgment => judgment,
-                    }
-                }
-                _ => weak::judge(&entries, &[], model, fuel),
-            };
+            let judgment =
+                if implied { Judgment::Passes { order: Vec::new() } } else { self.storage.judge(&entries, model, fuel) };
             self.record(model, judgment);
             implied |= model <= Model::Causal && *self.standing(model) == Standing::Passes;
         }

@@ -1,7 +1,7 @@
 //! The causal order of reads and writes: each operation follows its session's previous one, and a read follows its write.
 
 use super::GAVE_UP;
-use crate::judge::entry::{InSession, predecessors, split};
+use crate::judge::entry::{Entry, InSession, predecessors, split};
 use crate::judge::fuel::{Exhausted, Fuel};
 use crate::judge::{Call, Reason, Value};
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -29,30 +29,28 @@ pub(super) struct Graph {
 /// Whether a model allows what one session, given by its nodes, has read.
 pub(super) type Fits<'a> = &'a dyn Fn(&Graph, &[u32], &mut Fuel) -> Result<bool, Exhausted>;
 
-/// Whether reads can be matched with writes so that every session fits. Keys with other calls are left out, so with such keys
-/// only a violation is certain.
+/// Whether reads can be matched with writes so that every session fits. The comparison in a compare-and-set is ignored, and keys
+/// with other calls are left out, so with either only a violation is certain.
 pub(super) fn any_fits(entries: &[InSession<'_>], initial: &[Value], fits: Fits<'_>, fuel: &mut Fuel) -> Result<bool, Reason> {
     fuel.spend(entries.len() * 16).map_err(|Exhausted| GAVE_UP)?;
-    let mut others = entries.iter().map(|item| item.entry).filter(|entry| value_of(entry.call()).is_none());
-    let other_keys: FxHashSet<u32> = others.clone().map(|entry| entry.operation.key).collect();
-    let plain: Vec<_> = entries.iter().filter(|item| !other_keys.contains(&item.entry.operation.key)).copied().collect();
+    let is_cas = |entry: &Entry<'_>| matches!(entry.call(), Call::Cas { .. });
+    let mut others = entries.iter().map(|item| item.entry).filter(|entry| is_cas(entry) || value_of(entry).is_none());
+    let other_keys: FxHashSet<u32> = others.clone().filter(|entry| !is_cas(entry)).map(|entry| entry.operation.key).collect();
+    let is_plain = |item: &&InSession<'_>| !other_keys.contains(&item.entry.operation.key) && !item.entry.is_mismatch();
+    let plain: Vec<_> = entries.iter().filter(is_plain).copied().collect();
     match (match_reads(&plain, initial, fits, fuel)?, others.next()) {
         (true, Some(other)) => Err(Reason::NotReadOrWrite(other.index)),
         (found, _) => Ok(found),
     }
 }
 
-fn value_of(call: &Call) -> Option<&[Value]> {
-    match call {
-        Call::Read(value) | Call::Write(value) => Some(value.as_list()),
-        Call::ReadList(list) | Call::WriteList(list) => Some(list),
-        _ => None,
-    }
+fn value_of<'a>(entry: &Entry<'a>) -> Option<&'a [Value]> {
+    entry.read().or_else(|| entry.written())
 }
 
 fn match_reads(entries: &[InSession<'_>], initial: &[Value], fits: Fits<'_>, fuel: &mut Fuel) -> Result<bool, Reason> {
     let mut graph = Graph::unmatched(entries);
-    let subject = |at: usize| (entries[at].entry.operation.key, value_of(entries[at].entry.call()));
+    let subject = |at: usize| (entries[at].entry.operation.key, value_of(&entries[at].entry));
     let mut writes: FxHashMap<_, Vec<u32>> = FxHashMap::default();
     for (at, node) in graph.nodes.iter().enumerate() {
         let sources =

@@ -3,12 +3,13 @@
 mod causal;
 mod graph;
 mod guarantees;
+mod lists;
 mod sequential;
 
 use super::entry::{InSession, of_another_type, split};
 use super::evidence::shrink;
 use super::fuel::{Exhausted, Fuel};
-use super::{Evidence, Judgment, Model, Reason, Value};
+use super::{Call, Evidence, Judgment, Model, Reason, Value};
 
 const GAVE_UP: Reason = Reason::TooManyOrders { stuck_at: None };
 
@@ -42,6 +43,7 @@ pub(super) fn judge(entries: &[InSession<'_>], initial: &[Value], model: Model, 
 fn decide(entries: &[InSession<'_>], initial: &[Value], model: Model, fuel: &mut Fuel) -> Result<Option<Vec<u32>>, Reason> {
     let fits = match model {
         Model::Sequential => return sequential::search(entries, initial, fuel).map_err(|Exhausted| GAVE_UP),
+        _ if matches!(fuel.share(4, |fuel| lists::misses_a_write(entries, initial, model, fuel)), Ok(true)) => Ok(false),
         Model::Causal => graph::any_fits(entries, initial, &causal::fits, fuel),
         _ => graph::any_fits(entries, initial, &|graph, reader, fuel| guarantees::fits(graph, reader, model, fuel), fuel),
     };
@@ -65,15 +67,24 @@ fn evidence(suspects: Vec<u32>, entries: &[InSession<'_>], initial: &[Value], mo
     shrink(suspects, &refutes, fuel)
 }
 
-/// Whether evidence against sequential consistency lies within one session, and has the form that a weaker model forbids.
+/// Whether evidence against sequential consistency lies within one session and key, and has the form that a weaker model forbids.
+///
+/// Such evidence assumes one order of all updates. The session guarantees do not, so it says nothing about them where that order
+/// shows in an answer: in a list, `[2]` may be followed by `[1 2]`. In a set or a counter, a late update has the same effect as
+/// an early one, or none. No weaker model repeats the comparison of a compare-and-set.
 fn also_violates(evidence: &Evidence, entries: &[InSession<'_>], model: Model) -> bool {
     let named: Vec<_> = entries.iter().filter(|item| evidence.operations.binary_search(&item.entry.index).is_ok()).collect();
     let Some((last, earlier)) = named.split_last() else { return false };
-    let fits = |item: &&InSession<'_>| match model {
+    let on_key = |item: &InSession<'_>| item.entry.operation.key == last.entry.operation.key;
+    let mut calls = entries.iter().filter(|item| on_key(item)).map(|item| item.entry.call());
+    let is_list = calls.clone().any(|call| matches!(call, Call::Append(_)));
+    let fits = |item: &InSession<'_>| match model {
         Model::Causal => true,
-        Model::ReadYourWrites => !item.entry.call().is_read(),
-        Model::MonotonicReads => item.entry.call().is_read(),
+        Model::ReadYourWrites => !is_list && !item.entry.call().is_read(),
+        Model::MonotonicReads => !is_list && item.entry.call().is_read(),
         _ => false,
     };
-    last.entry.call().is_read() && earlier.iter().all(|item| item.session == last.session && fits(item))
+    last.entry.call().is_read()
+        && !calls.any(|call| matches!(call, Call::Cas { .. }))
+        && earlier.iter().all(|item| item.session == last.session && on_key(item) && fits(item))
 }

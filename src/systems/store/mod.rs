@@ -19,8 +19,9 @@ use self::core::{ap, cp, join};
 use crate::base::draw::Sequence;
 use crate::base::time::SECOND;
 use crate::base::{NodeId, Note, NoteKind, OpId};
-use crate::contract::consistency::Meaning;
+use crate::contract::consistency::{Consistency, Meaning};
 use crate::contract::core::{Message as _, TimerName};
+use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Field, FieldValue, Mutant, SystemInfo, field};
 use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{OpenError, check_operations};
@@ -28,9 +29,10 @@ use crate::contract::promises::{Promises, Recovery};
 use crate::contract::settings;
 use crate::contract::stored::Stored;
 use crate::contract::tally::Anomalies;
+use crate::contract::verdict::Verdict;
 use crate::judge::Model;
 use crate::sim::links::Distances;
-use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::{Entry, Number, Shelf, Usual, VALUE, live};
@@ -41,7 +43,7 @@ pub static ENTRY: Entry = Entry {
     id: "store",
     info,
     open: live::<Store>,
-    corrections: &[],
+    corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: setup::has_spare_replicas }],
     records: RECORDS,
     rests_on: None,
     rules: include_str!("core/rules.rs"),
@@ -75,7 +77,7 @@ const AMOUNT: Number = Number { key: "store.ask.amount", usual: Usual::Is(1) };
 const FIELD: Number = Number { key: "store.ask.field", usual: Usual::Is(1) };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 1;
+pub const BEHAVIOUR: u32 = 2;
 
 /// The replicas and clients of one store.
 #[derive(Clone, Debug)]
@@ -151,6 +153,14 @@ impl System for Store {
 
     fn promised_models(&self) -> Option<&'static [Model]> {
         Some(if self.config.mode == Mode::Cp { &[Model::Linearizable] } else { &[] })
+    }
+
+    fn overwrites_concurrent_updates(&self) -> bool {
+        self.config.ap.conflicts.by_clock()
+    }
+
+    fn reconcile(verdicts: &mut [Verdict], consistency: &Consistency) {
+        checks::ap::reconcile(verdicts, consistency);
     }
 
     fn meaning(request: &Request, response: Option<&Response>) -> Meaning {

@@ -36,6 +36,7 @@ impl OneOf for Mode {
 pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
     let (replicas, clients, rules) = (plan.cluster.servers, plan.cluster.clients, Rules::named(&plan.mutants));
     let mut config = Config { replicas, clients, rules, ..settings::config(SETTINGS, plan) };
+    config.ap.is_version_1 = plan.predates(2);
     if replicas == 0 {
         return Err(OpenError::new("cluster.servers", "bad-value", "a store without members has no quorum", "at least 1"));
     }
@@ -54,6 +55,11 @@ pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
         return refuse("settings.w", "w-above-n", format!("a write cannot wait for W = {w} of N = {n} copies"), n);
     }
     Ok(config)
+}
+
+/// Whether this is an AP store with more than N replicas. Only such a store forwards writes and has stand-ins.
+pub(super) fn has_spare_replicas(plan: &Plan) -> bool {
+    config(plan).is_ok_and(|config| config.mode == Mode::Ap && config.ap.n < config.replicas)
 }
 
 /// Only the AP store has conflicts to resolve.

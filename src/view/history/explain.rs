@@ -43,6 +43,13 @@ fn missing(first: &Call, second: &Call) -> Option<Value> {
     }
 }
 
+/// An element that the read of a set lists twice.
+fn repeated(call: &Call) -> Option<Value> {
+    let Call::ReadSet(elements) = call else { return None };
+    let mut seen = BTreeSet::new();
+    elements.iter().copied().find(|element| !seen.insert(*element))
+}
+
 pub(super) fn contradiction(view: &HistoryView<'_>, evidence: &Evidence) -> String {
     let resolve = |indexes: &[u32]| indexes.iter().map(|index| view.source.operation(*index)).collect::<Vec<_>>();
     let (all, sources) = (resolve(&evidence.operations), resolve(&evidence.sources));
@@ -116,6 +123,9 @@ impl Case<'_> {
         let refused = |source: &Operation| source.outcome == Outcome::Fail;
         let impossible = self.sources.iter().all(|source| refused(source) || precedes(self.last, source));
         let initial = self.view.source.initial();
+        if let Some(element) = repeated(&self.last.call) {
+            return self.about("repeats", self.last, &[("element", &self.view.value(element))]);
+        }
         let key = match (&self.last.call, self.sources.first()) {
             (Call::Acquire, _) if !initial.is_empty() => "held-at-start",
             (Call::Dequeue(value), _) if initial.iter().skip(1).any(|each| each == value) && initial[0] != *value => {
@@ -241,8 +251,7 @@ impl Case<'_> {
         }
         let own = first.client == last.client;
         let key = match (&first.call, &last.call) {
-            (Call::Read(_), Call::Read(_)) if own => "backward.own",
-            (Call::Read(_), Call::Read(_)) => "backward",
+            (Call::Read(_), Call::Read(_)) => self.second_read(first),
             (Call::Release, Call::Release) => "released-twice",
             (Call::Cas { swapped: false, .. }, _) | (_, Call::Contains(..)) => "pair",
             (first, last) if first.is_read() || !last.is_read() => "pair",
@@ -250,6 +259,32 @@ impl Case<'_> {
             _ => "stale",
         };
         Some(self.against(key, first, &[]))
+    }
+
+    /// The sentence for a read that contradicts an earlier one. Its value is *older* only if it is the initial one, or if the
+    /// model orders the two writes.
+    fn second_read(&self, first: &Operation) -> &'static str {
+        let own = first.client == self.last.client;
+        let backward = if own { "backward.own" } else { "backward" };
+        let is_initial = self.last.call == Call::Read(self.view.source.initial().first().copied().unwrap_or(Value::NIL));
+        match (&self.writes_of(self.last)[..], &self.writes_of(first)[..]) {
+            ([], _) if is_initial => backward,
+            ([old], [new]) if self.ordered(old, new) => backward,
+            ([one], [other]) if own && self.ordered(one, first) && self.ordered(other, first) => "settled",
+            _ => "pair",
+        }
+    }
+
+    /// The writes whose value a read may have returned.
+    fn writes_of(&self, read: &Operation) -> Vec<&Operation> {
+        let stores = |each: &Operation| match each.call {
+            Call::Cas { swapped: false, .. } if each.outcome == Outcome::Ok => false,
+            Call::Write(value) | Call::Cas { new: value, .. } => each.key == read.key && read.call == Call::Read(value),
+            _ => false,
+        };
+        let in_time = |each: &Operation| self.view.model != Model::Linearizable || each.invoked < read.returned;
+        let all = (0..self.view.source.count()).map(|index| self.view.source.operation(index));
+        all.filter(|each| each.outcome != Outcome::Fail && stores(each) && in_time(each)).collect()
     }
 
     fn together(&self) -> String {

@@ -220,7 +220,9 @@ impl Playback {
             let key = match operation.outcome {
                 "ok" if operation.response.as_deref() == Some("done") => "pair.acknowledges",
                 "ok" if operation.response.as_deref() == Some("nothing") => "pair.finds-nothing",
+                "ok" if operation.response.as_deref() == Some("other type") => "pair.finds-other-type",
                 "ok" => "pair.answers",
+                "fail" if self.session.part(which).is_unsupported(operation) => "pair.unsupported",
                 "fail" => "pair.refuses",
                 _ => "pair.unknown",
             };

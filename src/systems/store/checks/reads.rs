@@ -49,6 +49,7 @@ impl Reads {
                 Outcome::Ok(Response::Sum(sum)) => Some(*sum),
                 Outcome::Ok(Response::Members(set)) => Some(set.len() as i64),
                 Outcome::Ok(Response::Fields(map)) => Some(map.len() as i64),
+                Outcome::Ok(Response::OtherType) => Some(0),
                 _ => client.last,
             };
         }

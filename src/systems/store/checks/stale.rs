@@ -134,7 +134,7 @@ impl Staleness {
             })
         };
         let (parts, read): (_, Vec<_>) = match response {
-            Response::Done => return false,
+            Response::Done | Response::OtherType => return false,
             Response::Sum(sum) => {
                 let [most_added, most_subtracted] = self.counter(key).possible;
                 // A sum beyond the limits counts something twice, which is not staleness.

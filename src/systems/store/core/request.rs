@@ -125,6 +125,8 @@ pub enum Response {
     Members(Vec<u64>),
     /// A map's fields with their values, ascending. A field with siblings occurs several times.
     Fields(Vec<(u64, u64)>),
+    /// The key holds only data of another type, such as a counter where a register was read.
+    OtherType,
 }
 
 impl Encode for Op {
@@ -147,6 +149,7 @@ impl Encode for Response {
     fn encode(&self, to: &mut Encoder) {
         match self {
             Response::Done => to.u8(0),
+            Response::OtherType => to.u8(6),
             Response::Values(numbers) | Response::Members(numbers) => {
                 to.u8(if matches!(self, Response::Values(_)) { 1 } else { 2 });
                 to.u32(numbers.len() as u32);

@@ -64,8 +64,8 @@ pub(super) fn describe(Message(body): &Message) -> Description {
     };
     let copy = |key: u32, object: &Object| format!("{} = {}", keys::name(key), text(object));
     let carries = match body {
-        Body::Call(call) => Some(request_text(&call.request)),
-        Body::Answer { object, .. } | Body::Fetched { object, .. } => Some(text(object)),
+        Body::Call(call) | Body::Forward { call, .. } => Some(request_text(&call.request)),
+        Body::Answer { object, .. } | Body::Relay { object, .. } | Body::Fetched { object, .. } => Some(text(object)),
         Body::Fetch { key, .. } | Body::HandedOff { key, .. } => Some(keys::name(*key)),
         Body::Replicate { key, object, .. } | Body::Repair { key, object } | Body::Handoff { key, object } => {
             Some(copy(*key, object))

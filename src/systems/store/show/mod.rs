@@ -60,6 +60,7 @@ pub(super) fn request_text(request: &Request) -> String {
 pub(super) fn response_text(response: &Response) -> String {
     let text = match response {
         Response::Done => "done".to_owned(),
+        Response::OtherType => "other type".to_owned(),
         Response::Sum(sum) => sum.to_string(),
         Response::Values(siblings) => siblings.iter().map(u64::to_string).collect::<Vec<_>>().join(" | "),
         Response::ValuesAndTombstone(values) => response_text(&Response::Values(values.clone())) + " | deleted",

@@ -2,6 +2,9 @@
 
 pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.ap.writes", "{me} applies {client}'s write to {key} and sends it to the key's other replicas."),
+    ("store.ap.looks-for-home", "{me} is not a home of {key}, so it pings the homes to find one that can take the write."),
+    ("store.ap.forwards", "{me} is not a home of {key} and forwards {client}'s write to {home}."),
+    ("store.ap.relays", "{me} passes {home}'s acknowledgment on to {client}."),
     ("store.ap.merges", "{me} merges {from}'s copy of {key} into its own."),
     ("store.ap.conflict", "{me} keeps {count} versions of {key} as siblings: a client wrote without reading the other value."),
     ("store.ap.discards", "{me} compares timestamps and keeps {winner}'s write to {key}. The write of {loser} is lost."),
@@ -18,6 +21,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.ap.acknowledged", "{from} acknowledges {me}'s write to {key}."),
     ("store.ap.reads", "{me} reads {key} = {value} from {from}."),
     ("store.ap.reads-nothing", "{me} reads {key} from {from} and finds no value."),
+    ("store.ap.reads-other-type", "{me} reads {key} from {from}, but {key} holds another data type. Give each type its own key."),
     ("store.ap.reads-siblings", "{me} reads {count} siblings of {key} from {from}. Its next write replaces them."),
     ("store.ap.reads-entries", "{me} reads {key} from {from}. Its size is {count}."),
     ("store.ap.read-fails", "{me} gets no answer to its read of {key} in time."),
@@ -71,6 +75,10 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ),
     ("store.no-resurrection.holds", "No removed version has returned so far."),
     (
+        "store.no-resurrection.lost-records",
+        "{replica} lost records, and a removed version of {key} returned to it. The promise needs intact disks.",
+    ),
+    (
         "store.no-resurrection.violated",
         "At {at}, a removed version of {key} returns to {replica}, although nobody wrote it again.",
     ),
@@ -79,12 +87,19 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
         "session-guarantees.about",
         "A read reflects its client's earlier writes and reads, and what the writers of those values had written and read.",
     ),
-    ("store.session-guarantees.holds", "Every read so far has kept all four session guarantees."),
-    ("store.session-guarantees.own-write", "At {at}, {client} reads {key} and misses its own write."),
-    ("store.session-guarantees.earlier-read", "At {at}, {client} reads {key} and misses a write that it has read before."),
+    (
+        "store.session-guarantees.holds",
+        "Every read so far has found all the writes that its session depends on, or their replacements.",
+    ),
+    (
+        "store.session-guarantees.answers",
+        "Every read found the right versions, but the history's answers violate a session guarantee.",
+    ),
+    ("store.session-guarantees.own-write", "At {at}, {client} reads a copy of {key} that its own write has not reached."),
+    ("store.session-guarantees.earlier-read", "At {at}, {client} reads a copy of {key} that lacks a write it has read before."),
     (
         "store.session-guarantees.cause",
-        "At {at}, {client} misses a write to {key}, although it has read a write that depends on it.",
+        "At {at}, {client} reads a copy of {key} that lacks a write on which an earlier read depends.",
     ),
     ("store.mutant.swallow_errors.name", "Swallows errors"),
     ("store.mutant.swallow_errors", "A write without an answer counts as done."),
@@ -150,6 +165,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.due.anti-entropy", "{me} is due for a round of anti-entropy."),
     ("store.keeps.copy", "{me} has saved its new copy."),
     ("store.keeps.hint", "{me} has saved a change to its hints for {peer}."),
+    ("store.keeps.forward", "{me} has saved that it forwards a write to {peer}."),
     ("store.field.siblings", "versions of x"),
     ("store.field.hints", "hints"),
     ("store.field.tombstones", "tombstones"),

@@ -2,9 +2,12 @@
 
 mod convergence;
 mod durability;
+mod lost_records;
 pub mod notes;
 mod sessions;
 mod versions;
+
+pub(crate) use sessions::reconcile;
 
 use crate::base::{Encoder, NodeId};
 use crate::contract::checker::Checker;
@@ -14,7 +17,7 @@ use crate::contract::verdict::{Status, Verdict};
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::ap::{Cause, Client, Node, Replica, Timer};
+use crate::systems::store::core::ap::{Cause, Client, Node, Record, Replica, Timer};
 
 properties! {
     "store";
@@ -36,6 +39,7 @@ pub struct Checks {
     /// The number of returns read from the history.
     returns: usize,
     durability: durability::Durability,
+    lost_records: lost_records::LostRecords,
     quiet: convergence::Quiet,
     versions: versions::Versions,
     sessions: sessions::Sessions,
@@ -67,6 +71,7 @@ impl Checks {
     fn at_replica(&mut self, step: &Step<'_, impl AnyStore>, replica: &Replica) {
         for change in replica.changes() {
             self.versions.changed(step, change, &mut self.falls);
+            self.lost_records.changed(step.node, change);
             match change.cause {
                 Cause::Write { op, dot, .. } => {
                     self.quiet.disturb();
@@ -78,6 +83,7 @@ impl Checks {
         }
         if step.event.kind == EventKind::Started {
             self.versions.restarted(step.node, replica);
+            self.lost_records.restarted(step.node, replica);
             self.durability.check_all(step, &mut self.falls);
         } else if step.event.kind == EventKind::TimerFired && step.event.sub == Timer::Sync as u8 {
             self.quiet.round(step, &mut self.falls);
@@ -98,7 +104,9 @@ impl Checks {
             let served = matches!(operation.returned, Some((_, _, Outcome::Ok(_))));
             let (key, answer) = (operation.request.key, client.last_answer().filter(|_| served));
             self.sessions.returned(step, operation.op, key, answer, &mut self.falls);
-            if served && !operation.request.op.is_read() {
+            if let Some((object, None)) = answer {
+                self.versions.read(step.node, key, object);
+            } else if served {
                 self.durability.acknowledged(step, key, answer.and_then(|(_, dot)| *dot), &mut self.falls);
             }
         }
@@ -107,7 +115,7 @@ impl Checks {
 
 impl<D: AnyStore> Checker<D> for Checks {
     fn step(&mut self, event: &Event, world: &World<D>) {
-        use EventKind::{Acted, Delivered, Invoked, Lost, Resumed, Started, TimerFired};
+        use EventKind::{Acted, Delivered, Invoked, Lost, Persisted, Resumed, Started, TimerFired};
         self.seen += 1;
         // After unchecked events, the record of writes has gaps and would cause false alarms.
         if self.seen != world.kernel().executed() {
@@ -115,6 +123,9 @@ impl<D: AnyStore> Checker<D> for Checks {
         }
         if matches!(event.kind, Started | Resumed | Lost | Acted) {
             self.quiet.disturb();
+        }
+        if event.kind == Persisted && Record::KINDS.get(usize::from(event.sub)) == Some(&"copy") {
+            self.lost_records.saved(event.id.place().node());
         }
         if matches!(event.kind, Started | Delivered | TimerFired | Invoked) {
             let step = &Step { event, node: event.id.place().node(), world };
@@ -134,7 +145,8 @@ impl<D: AnyStore> Checker<D> for Checks {
             "hints-drain" => Some(verdict.open_because(convergence::hints_pending(world))),
             "no-lost-writes" | "true-conflicts" | "merge-laws" if config.conflicts.by_clock() => None,
             "no-resurrection" if verdict.status == Status::Holds => {
-                Some(Verdict { note: self.versions.twice.unwrap_or(verdict.note), ..verdict })
+                let verdict = Verdict { note: self.versions.twice.unwrap_or(verdict.note), ..verdict };
+                Some(verdict.open_because(self.lost_records.returned))
             }
             "session-guarantees" if !config.sessions => None,
             _ => Some(verdict),
@@ -149,6 +161,7 @@ impl<D: AnyStore> Checker<D> for Checks {
     fn encode_state(&self, _: &World<D>, to: &mut Encoder) {
         self.falls.encode(to);
         to.put(&self.durability);
+        to.put(&self.lost_records);
         to.put(&self.quiet);
         to.put(&self.versions);
         to.put(&self.sessions);

@@ -39,10 +39,14 @@ note_kinds! {
     LAWS_ORDER = "store.merge-laws.order", ["at": TimeUs, "key": Key, "replica": Node];
     /// The check passes.
     NO_RESURRECTION_HOLDS = "store.no-resurrection.holds", [];
+    /// A removed version returns to a replica that has lost records.
+    NO_RESURRECTION_LOST_RECORDS = "store.no-resurrection.lost-records", ["key": Key, "replica": Node];
     /// A removed version returns.
     NO_RESURRECTION_VIOLATED = "store.no-resurrection.violated", ["at": TimeUs, "key": Key, "replica": Node];
     /// The check passes.
     SESSIONS_HOLDS = "store.session-guarantees.holds", [];
+    /// The versions were right, but the judge finds a violation in the answers.
+    SESSIONS_ANSWERS = "store.session-guarantees.answers", [];
     /// Violates read-your-writes.
     SESSIONS_OWN_WRITE = "store.session-guarantees.own-write", ["at": TimeUs, "key": Key, "client": Node];
     /// Violates monotonic reads.

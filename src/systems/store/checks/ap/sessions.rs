@@ -4,10 +4,22 @@
 
 use super::{Falls, P, Step, notes};
 use crate::base::{Chunked, Encode, Encoder, NodeId, Note, OpId};
+use crate::contract::consistency::Consistency;
+use crate::contract::verdict::{Status, Verdict};
+use crate::judge::Model;
 use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::ap::{Actor, Dependencies, Dot, Object};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+
+/// Version vectors do not show everything: a write that was applied twice, or that a merge has dropped, has the right ones. So
+/// the check does not pass while the judge, which looks only at the answers, finds a guarantee violated.
+pub(crate) fn reconcile(verdicts: &mut [Verdict], consistency: &Consistency) {
+    let is_violated = Model::ALL.into_iter().any(|model| model > Model::Causal && consistency.status(model) == Status::Violated);
+    for verdict in verdicts.iter_mut().filter(|verdict| verdict.property == "session-guarantees") {
+        *verdict = verdict.clone().open_because(is_violated.then(|| Note::new(&notes::SESSIONS_ANSWERS, [])));
+    }
+}
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sessions {

@@ -1,11 +1,12 @@
-//! Compares each change of a copy with what the writers intended.
+//! Compares each change of a copy with what the writers intended, as far as they knew what they replaced.
 
 use super::{Falls, P, Step, notes, replicas};
-use crate::base::{Encode, Encoder, EventId, NodeId, Note};
+use crate::base::{Encode, Encoder, EventId, NodeId, Note, OpId};
 use crate::sim::kernel::Process;
 use crate::sim::trace::Event;
 use crate::systems::store::checks::AnyStore;
-use crate::systems::store::core::ap::{Actor, Cause, Change, Dot, Object, Replica, Vector, Version};
+use crate::systems::store::core::ap::{Actor, Cause, Change, Conflicts, Dot, Object, Replica, Vector, Version};
+use crate::systems::store::core::request::Op;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -31,6 +32,8 @@ struct Write {
     event: EventId,
     intended: Arc<Object>,
     in_conflict: bool,
+    /// The clients to which a read has returned it, ascending.
+    readers: Vec<NodeId>,
 }
 
 impl Write {
@@ -45,6 +48,26 @@ impl Versions {
         self.reflected.extend(replica.objects().map(|(key, object)| ((node, key), object.seen.clone())));
     }
 
+    pub(super) fn read(&mut self, client: NodeId, key: u32, answer: &Object) {
+        for version in &answer.versions {
+            if let Some(write) = self.current.get_mut(&(key, version.dot))
+                && let Err(at) = write.readers.binary_search(&client)
+            {
+                write.readers.insert(at, client);
+            }
+        }
+    }
+
+    /// With siblings, a put or delete may replace only what its client has written or read.
+    fn may_replace(&self, &Step { world, .. }: &Step<'_, impl AnyStore>, op: OpId, key: u32, old: &Version) -> bool {
+        let operations = world.history().operations();
+        let mut latest_first = (0..operations.len()).rev().map(|at| &operations[at]);
+        world.deployment().config().ap.conflicts != Conflicts::Siblings
+            || old.op.client == op.client
+            || self.current.get(&(key, old.dot)).is_none_or(|write| write.readers.contains(&op.client))
+            || latest_first.find(|it| it.op == op).is_none_or(|it| !matches!(it.request.op, Op::Put(_) | Op::Delete))
+    }
+
     pub(super) fn changed(&mut self, step: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Falls) {
         let incoming = match &change.cause {
             Cause::Write { op, dot, intended } => {
@@ -52,12 +75,14 @@ impl Versions {
                     self.twice = Some(Note::new(&notes::WRITTEN_TWICE, [change.key.into(), op.client.0.into()]));
                 }
                 for replaced in change.before.versions.iter().filter(|version| !intended.has(version.dot)) {
-                    self.current.remove(&(change.key, replaced.dot));
+                    if self.may_replace(step, *op, change.key, replaced) {
+                        self.current.remove(&(change.key, replaced.dot));
+                    }
                 }
                 if intended.has(*dot) {
                     self.current.insert(
                         (change.key, *dot),
-                        Write { event: step.event.id, intended: intended.clone(), in_conflict: false },
+                        Write { event: step.event.id, intended: intended.clone(), in_conflict: false, readers: Vec::new() },
                     );
                 }
                 intended
@@ -166,6 +191,7 @@ impl Encode for Versions {
             to.u32(*key);
             to.put(dot);
             to.put(&*write.intended);
+            to.list(write.readers.iter());
         }
         to.list(self.reflected.values());
     }

@@ -55,6 +55,10 @@ fn ended<'a>(event: &Event, world: &'a World<impl AnyStore>) -> Option<(&'a Oper
 impl<D: AnyStore> Checker<D> for Checks {
     fn step(&mut self, event: &Event, world: &World<D>) {
         self.seen += 1;
+        // After unchecked events, the records of disks and connections have gaps and would cause false alarms.
+        if self.seen != world.kernel().executed() {
+            return;
+        }
         self.reach.observe(event, world);
         let Some(node) = event.node() else { return };
         let falls = &mut self.falls;
@@ -65,13 +69,9 @@ impl<D: AnyStore> Checker<D> for Checks {
                 let Some((operation, served)) = ended(event, world) else { return };
                 if served {
                     self.tags.on_served(operation, client.served(), event, world, falls);
-                }
-                // Who could reach whom is known only if no event was missed.
-                match event.kind {
-                    _ if self.seen != world.kernel().executed() => {}
-                    _ if served => self.reach.on_served(operation, event, world, falls),
-                    EventKind::TimerFired => self.reach.on_timeout(operation, event, world, falls),
-                    _ => {}
+                    self.reach.on_served(operation, event, world, falls);
+                } else if event.kind == EventKind::TimerFired {
+                    self.reach.on_timeout(operation, event, world, falls);
                 }
             }
             _ => {}

@@ -6,7 +6,10 @@ use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::store::checks::AnyStore;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The detail of a start with an empty disk.
+const STARTED_EMPTY: u32 = 2;
 
 /// A client's connection to a replica. Moments are counted in the client's requests: those with lower ids had begun.
 #[derive(Clone, Copy, Debug, Default)]
@@ -21,6 +24,8 @@ struct Connection {
 pub(super) struct Reach {
     /// By client: the number of its requests, and its connections by replica.
     clients: BTreeMap<NodeId, (u32, Vec<Connection>)>,
+    /// The replicas that have started with an emptied or damaged disk.
+    lost_records: BTreeSet<NodeId>,
 }
 
 impl Reach {
@@ -36,6 +41,10 @@ impl Reach {
                 self.mark(from.max(to), from.min(to), |connection| &mut connection.disturbed);
             }
             (EventKind::Started, Some(replica)) => {
+                let (_, damaged, _) = world.hosts()[replica.index()].disk.counts();
+                if event.detail == STARTED_EMPTY || damaged > 0 {
+                    self.lost_records.insert(replica);
+                }
                 for (now, connections) in self.clients.values_mut() {
                     if let Some(connection) = connections.get_mut(replica.index()) {
                         connection.disturbed = *now;
@@ -67,13 +76,14 @@ impl Reach {
         }
     }
 
-    /// A replica excuses a timeout if it was down, if a message was lost, or if a message or a disk write is still on its way.
+    /// A replica excuses a timeout if it was down or has lost records, if a message was lost, or if a message or a disk write is
+    /// still on its way.
     pub(super) fn on_timeout(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Falls) {
         let OpId { client, n } = operation.op;
         let idle = |id: NodeId| world.process(id) == Process::Running && world.hosts()[id.index()].disk.head().is_none();
         let mut connected: Vec<NodeId> = replicas(world)
             .zip(self.connections(client))
-            .filter(|((id, replica), connection)| connection.disturbed <= n && replica.is_serving() && idle(*id))
+            .filter(|((id, _), connection)| connection.disturbed <= n && !self.lost_records.contains(id) && idle(*id))
             .map(|((id, _), _)| id)
             .collect();
         let mut flights = world.kernel().flights();
@@ -93,6 +103,7 @@ impl Reach {
 
     /// Moments before a client's oldest open request no longer matter.
     pub(super) fn encode_state(&self, world: &World<impl AnyStore>, to: &mut Encoder) {
+        to.list(self.lost_records.iter());
         let latest = self.clients.keys().flat_map(|client| world.history().latest(*client));
         for oldest in latest.filter(|operation| operation.returned.is_none()) {
             for connection in self.connections(oldest.op.client) {

@@ -32,7 +32,7 @@ impl Tags {
     }
 
     pub(super) fn on_started(
-        &self,
+        &mut self,
         id: NodeId,
         replica: &Replica,
         event: &Event,
@@ -42,6 +42,12 @@ impl Tags {
         if replica.is_serving() {
             for (&(_, key), _) in self.saved.range((id, 0)..=(id, u32::MAX)) {
                 self.check_growth(id, key, replica.saved(key).tag, event, world, falls);
+            }
+            // A write that was on its way to the disk can survive a crash.
+            for (key, found) in replica.entries() {
+                if self.saved.get(&(id, key)).is_none_or(|(before, _)| *before < found.tag) {
+                    self.saved.insert((id, key), (found.tag, event.id));
+                }
             }
         }
     }
@@ -55,7 +61,7 @@ impl Tags {
         falls: &mut Falls,
     ) {
         let (key, read) = (operation.request.key, operation.request.op.is_read());
-        check_copies((key, read), (tagged.tag, operation.invoked.1), event, world, falls);
+        self.check_copies((key, read), (tagged.tag, operation.invoked.1), event, world, falls);
         check_unique(operation.op.client, key, tagged, event, world, falls);
         if self.served.get(&(key, read)).is_none_or(|(highest, _)| *highest < tagged.tag) {
             self.served.insert((key, read), (tagged.tag, event.id));
@@ -67,26 +73,31 @@ impl Tags {
         let Some(&(_, earlier)) = self.saved.get(&(id, key)).filter(|(before, _)| tag < *before) else { return };
         falls.at(P::TagsGrow, event, Note::new(&notes::GROW_VIOLATED, [event.at_us, id.0.into(), key.into()]), &[earlier], &[id]);
         for (access, served) in self.served.range((key, false)..=(key, true)) {
-            check_copies(*access, *served, event, world, falls);
+            self.check_copies(*access, *served, event, world, falls);
         }
     }
-}
 
-/// A replica that no longer serves is in no quorum, so it is never behind.
-fn check_copies(
-    (key, read): (u32, bool),
-    (tag, earlier): (Tag, EventId),
-    event: &Event,
-    world: &World<impl AnyStore>,
-    falls: &mut Falls,
-) {
-    let behind = || replicas(world).filter(|(_, replica)| replica.is_serving() && replica.saved(key).tag < tag).map(|(id, _)| id);
-    let (count, of) = (behind().count(), usize::from(world.plan().cluster.servers));
-    if of - count < majority(world) {
-        let (property, kind) =
-            if read { (P::ReadOnMajority, &notes::READ_VIOLATED) } else { (P::WriteOnMajority, &notes::WRITE_VIOLATED) };
-        let note = Note::new(kind, [event.at_us, key.into(), count as u64, of as u64]);
-        falls.at(property, event, note, &[earlier], &behind().collect::<Vec<_>>());
+    /// A replica that no longer serves counts with what it had saved before.
+    fn check_copies(
+        &self,
+        (key, read): (u32, bool),
+        (tag, earlier): (Tag, EventId),
+        event: &Event,
+        world: &World<impl AnyStore>,
+        falls: &mut Falls,
+    ) {
+        let saved = |id: NodeId, replica: &Replica| match self.saved.get(&(id, key)) {
+            Some((before, _)) if !replica.is_serving() => *before,
+            _ => replica.saved(key).tag,
+        };
+        let behind = || replicas(world).filter(|(id, replica)| saved(*id, replica) < tag).map(|(id, _)| id);
+        let (count, of) = (behind().count(), usize::from(world.plan().cluster.servers));
+        if of - count < majority(world) {
+            let (property, kind) =
+                if read { (P::ReadOnMajority, &notes::READ_VIOLATED) } else { (P::WriteOnMajority, &notes::WRITE_VIOLATED) };
+            let note = Note::new(kind, [event.at_us, key.into(), count as u64, of as u64]);
+            falls.at(property, event, note, &[earlier], &behind().collect::<Vec<_>>());
+        }
     }
 }
 

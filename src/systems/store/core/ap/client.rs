@@ -163,6 +163,7 @@ impl Client {
 fn answer_note(key: u64, from: u64, response: &Response) -> Note {
     match response {
         Response::Done => Note::new(&notes::ACKNOWLEDGED, [key, from]),
+        Response::OtherType => Note::new(&notes::READS_OTHER_TYPE, [key, from]),
         Response::Values(values) => match values[..] {
             [] => Note::new(&notes::READS_NOTHING, [key, from]),
             [value] => Note::new(&notes::READS, [key, from, value]),

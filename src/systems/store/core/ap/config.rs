@@ -25,6 +25,8 @@ pub struct Config {
     pub sync_us: u64,
     /// The age at which broken rules purge tombstones and prune vectors, microseconds.
     pub max_age_us: u64,
+    /// The plan was made by version 1, in which no replica forwards a write and fewer stand-ins are asked.
+    pub(crate) is_version_1: bool,
 }
 
 impl Default for Config {
@@ -39,6 +41,7 @@ impl Default for Config {
             conflicts: Conflicts::Siblings,
             sync_us: 500_000,
             max_age_us: 2_000_000,
+            is_version_1: false,
         }
     }
 }

@@ -33,6 +33,17 @@ pub(crate) enum Body {
         object: Arc<Object>,
         dot: Option<Dot>,
     },
+    /// A client's write, from a replica that is not a home of its key.
+    Forward {
+        client: NodeId,
+        call: Arc<Call>,
+    },
+    /// The answer to a forwarded write, which the receiver passes on to the client.
+    Relay {
+        op: OpId,
+        object: Arc<Object>,
+        dot: Option<Dot>,
+    },
     Fetch {
         op: OpId,
         key: u32,
@@ -95,8 +106,8 @@ impl core::Message for Message {
 
     fn kind(&self) -> u8 {
         match &self.0 {
-            Body::Call(call) => u8::from(!call.request.op.is_read()),
-            Body::Answer { dot, .. } => 2 + u8::from(dot.is_some()),
+            Body::Call(call) | Body::Forward { call, .. } => u8::from(!call.request.op.is_read()),
+            Body::Answer { dot, .. } | Body::Relay { dot, .. } => 2 + u8::from(dot.is_some()),
             Body::Fetch { .. } => 4,
             Body::Fetched { .. } => 5,
             Body::Replicate { .. } => 6,
@@ -143,6 +154,15 @@ impl Encode for Message {
                 to.put(&**object);
                 to.option(dot.as_ref());
             }
+            Body::Forward { client, call } => {
+                to.put(&**call);
+                to.put(client);
+            }
+            Body::Relay { op, object, dot } => {
+                encode_op(*op, to);
+                to.put(&**object);
+                to.option(dot.as_ref());
+            }
             Body::Fetch { op, key } => {
                 encode_op(*op, to);
                 to.u32(*key);
@@ -178,6 +198,8 @@ impl Encode for Message {
 }
 
 /// The new state of a copy or a hint. An empty object erases it.
+///
+/// A record with both `hint_for` and `op` changes neither: it says that the write was forwarded to that home.
 #[derive(Clone, Debug)]
 pub struct Record {
     pub(super) key: u32,
@@ -190,10 +212,15 @@ pub struct Record {
 
 impl Record {
     /// The names of the kinds, by number.
-    pub const KINDS: &[&str] = &["copy", "hint"];
+    pub const KINDS: &[&str] = &["copy", "hint", "forward"];
+
+    pub(super) fn is_forward(&self) -> bool {
+        self.hint_for.is_some() && self.op.is_some()
+    }
 
     pub(super) fn summary(&self) -> RecordSummary {
-        RecordSummary { kind: self.hint_for.is_some().into(), node: self.hint_for.unwrap_or_default(), figure: self.key }
+        let kind = if self.is_forward() { 2 } else { self.hint_for.is_some().into() };
+        RecordSummary { kind, node: self.hint_for.unwrap_or_default(), figure: self.key }
     }
 }
 

@@ -5,6 +5,12 @@ use crate::base::note_kinds;
 note_kinds! {
     /// Coordinates a write.
     WRITES = "store.ap.writes", Protocol, None, ["key": Key, "client": Node];
+    /// Gets a write to another replica's key.
+    LOOKS_FOR_HOME = "store.ap.looks-for-home", Protocol, None, ["key": Key];
+    /// Hands such a write to a home.
+    FORWARDS = "store.ap.forwards", Story, None, ["key": Key, "client": Node, "home": Node];
+    /// Passes the home's answer on.
+    RELAYS = "store.ap.relays", Protocol, None, ["home": Node, "client": Node];
     /// Merges a copy that has news.
     MERGES = "store.ap.merges", Protocol, Some("merged"), ["key": Key, "from": Node];
     /// Gains a sibling.
@@ -37,6 +43,8 @@ note_kinds! {
     READS = "store.ap.reads", Story, None, ["key": Key, "from": Node, "value": Signed];
     /// Reads an empty register.
     READS_NOTHING = "store.ap.reads-nothing", Story, None, ["key": Key, "from": Node];
+    /// Reads a key as another data type than it has.
+    READS_OTHER_TYPE = "store.ap.reads-other-type", Story, None, ["key": Key, "from": Node];
     /// Reads several values.
     READS_SIBLINGS = "store.ap.reads-siblings", Story, None, ["key": Key, "from": Node, "count": Int] { weighty: true };
     /// Reads a set or a map.

@@ -136,6 +136,7 @@ impl Object {
 impl Object {
     pub(super) fn answer(&self, op: Op) -> Response {
         match op {
+            _ if op.is_read() && self.has_only_other_types(op) => Response::OtherType,
             Op::Get if self.has_tombstone_sibling() => Response::ValuesAndTombstone(self.values()),
             Op::Get => Response::Values(self.values()),
             Op::Sum => Response::Sum(self.sum()),
@@ -143,6 +144,17 @@ impl Object {
             Op::Fields => Response::Fields(self.fields()),
             _ => Response::Done,
         }
+    }
+
+    fn has_only_other_types(&self, read: Op) -> bool {
+        let mut reads = self.versions.iter().filter_map(|version| match version.content {
+            Content::Value(_) => Some(Op::Get),
+            Content::Sum(_) => Some(Op::Sum),
+            Content::Set(_) => Some(Op::Members),
+            Content::Map(_) => Some(Op::Fields),
+            Content::Deleted | Content::Banned(_) => None,
+        });
+        reads.clone().next().is_some() && reads.all(|other| other != read)
     }
 
     pub(crate) fn values(&self) -> Vec<u64> {

@@ -1,4 +1,4 @@
-//! A replica as the coordinator of a request: quorums, stand-ins and read repair.
+//! A replica as the coordinator of a request: quorums and read repair.
 
 use super::super::message::{Call, encode_copy};
 use super::super::update::Update;
@@ -16,44 +16,71 @@ pub(super) const PARTS: u8 = 5;
 /// A request in progress. It outlasts its answer, for read repair and hints.
 #[derive(Clone, Debug)]
 pub(super) struct Round {
-    key: u32,
+    pub(super) key: u32,
     /// The written object, or the merge of the copies read so far.
     object: Arc<Object>,
     /// `None` for a read.
-    dot: Option<Dot>,
-    quorum: usize,
+    pub(super) dot: Option<Dot>,
+    pub(super) quorum: usize,
     /// The writes that a read must reflect.
     required: Vector<Actor>,
-    asked: Vec<Asked>,
-    answered: bool,
-    waited: u8,
+    pub(super) asked: Vec<Asked>,
+    /// The replica through which the client's latest call came.
+    forwarder: Option<NodeId>,
+    pub(super) answered: bool,
+    pub(super) waited: u8,
+}
+
+impl Round {
+    /// The message to a replica that acts as this home.
+    pub(super) fn request(&self, op: OpId, home: NodeId) -> Body {
+        match self.dot {
+            Some(_) => Body::Replicate { op, key: self.key, object: self.object.clone(), home },
+            None => Body::Fetch { op, key: self.key },
+        }
+    }
+
+    /// The answer and its receiver.
+    fn answer(&self, op: OpId) -> (NodeId, Body) {
+        let (object, dot) = (self.object.clone(), self.dot);
+        match self.forwarder {
+            Some(forwarder) => (forwarder, Body::Relay { op, object, dot }),
+            None => (op.client, Body::Answer { n: op.n, object, dot }),
+        }
+    }
 }
 
 #[derive(Clone, Debug)]
-struct Asked {
-    replica: NodeId,
+pub(super) struct Asked {
+    pub(super) replica: NodeId,
     /// The replica itself, unless it stands in.
-    home: NodeId,
+    pub(super) home: NodeId,
     /// What it is known to have; `None` until it replies.
-    copy: Option<Arc<Object>>,
+    pub(super) copy: Option<Arc<Object>>,
 }
 
 /// A coordinator remembers this many writes of each client.
 const REMEMBERED: usize = 128;
 
-/// A client's writes that were applied here.
+/// A client's writes that were applied or forwarded here.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Applied {
     /// Requests up to this one may have been applied, so they are ignored.
     closed: Option<u32>,
-    dots: BTreeMap<u32, Dot>,
+    writes: BTreeMap<u32, Handled>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Handled {
+    Written(Dot),
+    Forwarded(NodeId),
 }
 
 impl Applied {
-    fn insert(&mut self, n: u32, dot: Dot) {
-        self.dots.insert(n, dot);
-        if self.dots.len() > REMEMBERED {
-            self.closed = self.dots.pop_first().map(|(oldest, _)| oldest);
+    pub(super) fn insert(&mut self, n: u32, handled: Handled) {
+        self.writes.insert(n, handled);
+        if self.writes.len() > REMEMBERED {
+            self.closed = self.writes.pop_first().map(|(oldest, _)| oldest);
         }
     }
 
@@ -63,12 +90,14 @@ impl Applied {
 }
 
 impl Replica {
-    /// A repeated write keeps its dot, and is acknowledged again once a quorum has it.
-    pub(super) fn coordinate(&mut self, client: NodeId, call: &Call, out: &mut Effects<Node>) {
+    /// A repeated write keeps its dot or its home, and is acknowledged again once a quorum has it.
+    pub(super) fn on_call(&mut self, client: NodeId, forwarder: Option<NodeId>, call: &Arc<Call>, out: &mut Effects<Node>) {
         let (op, key, is_read) = (OpId { client, n: call.n }, call.request.key, call.request.op.is_read());
-        if let Some(round) = self.rounds.get(&op) {
+        if let Some(round) = self.rounds.get_mut(&op) {
+            round.forwarder = forwarder;
             if round.answered {
-                self.send(client, Body::Answer { n: op.n, object: round.object.clone(), dot: round.dot }, out);
+                let (to, answer) = round.answer(op);
+                self.send(to, answer, out);
             }
             return;
         }
@@ -76,14 +105,33 @@ impl Replica {
         if !is_read && applied.is_some_and(|applied| Some(op.n) <= applied.closed) {
             return;
         }
-        let earlier = applied.and_then(|applied| applied.dots.get(&op.n)).copied();
+        match applied.and_then(|applied| applied.writes.get(&op.n)).copied() {
+            Some(Handled::Forwarded(home)) => self.send(home, Body::Forward { client, call: call.clone() }, out),
+            Some(Handled::Written(dot)) => self.coordinate(op, forwarder, call, Some(dot), out),
+            None if is_read || self.is_home(key) || self.config.ap.is_version_1 => {
+                self.coordinate(op, forwarder, call, None, out)
+            }
+            None => self.look_for_home(op, call, out),
+        }
+    }
+
+    /// Begins a round. A write is applied first, unless it has an `earlier` dot.
+    pub(super) fn coordinate(
+        &mut self,
+        op: OpId,
+        forwarder: Option<NodeId>,
+        call: &Call,
+        earlier: Option<Dot>,
+        out: &mut Effects<Node>,
+    ) {
+        let (key, is_read) = (call.request.key, call.request.op.is_read());
         self.silent.extend(call.silent.iter().filter(|replica| **replica != self.me.node));
         let quorum = call.request.quorum.unwrap_or(if is_read { self.config.ap.r } else { self.config.ap.w }).into();
         let dot = (!is_read).then(|| earlier.unwrap_or_else(|| self.write(op, call, out)));
         let object = if is_read { Arc::default() } else { self.stored(key, None) };
         let asked = self.ring.homes(key).map(|home| Asked { replica: home, home, copy: None }).collect();
         let required = call.dependencies.of_key(key);
-        self.ask(op, Round { key, object, dot, quorum, required, asked, answered: false, waited: 0 }, out);
+        self.ask(op, Round { key, object, dot, quorum, required, asked, forwarder, answered: false, waited: 0 }, out);
     }
 
     fn write(&mut self, op: OpId, call: &Call, out: &mut Effects<Node>) -> Dot {
@@ -107,44 +155,25 @@ impl Replica {
         };
         out.note(Note::new(&notes::WRITES, [key.into(), op.client.0.into()]));
         self.commit(Change { key, hint_for: None, before, after, cause: Cause::Write { op, dot, intended } }, out);
-        self.applied.entry(op.client).or_default().insert(op.n, dot);
+        self.applied.entry(op.client).or_default().insert(op.n, Handled::Written(dot));
         dot
     }
 
     /// Sends the request to every replica whose reply is missing. An unanswered read asks all, since copies may have caught up.
     fn ask(&mut self, op: OpId, mut round: Round, out: &mut Effects<Node>) {
-        if self.config.ap.sloppy {
+        if self.config.ap.sloppy && !self.is_searching(&round) {
             self.add_stand_ins(&mut round);
         }
-        let (key, written) = (round.key, round.dot.map(|_| round.object.clone()));
         let is_due = |asked: &&Asked| {
-            (asked.copy.is_none() || written.is_none()) && !(round.answered && self.silent.contains(&asked.replica))
+            (asked.copy.is_none() || round.dot.is_none()) && !(round.answered && self.silent.contains(&asked.replica))
         };
-        let due: Vec<_> = round.asked.iter().filter(is_due).map(|asked| (asked.replica, asked.home)).collect();
+        let due: Vec<_> = round.asked.iter().filter(is_due).map(|asked| (asked.replica, round.request(op, asked.home))).collect();
         if due.is_empty() {
             return;
         }
         self.rounds.insert(op, round);
         self.deadlines.add(self.now.monotonic_us, op);
-        for (replica, home) in due {
-            let body = written.clone().map_or(Body::Fetch { op, key }, |object| Body::Replicate { op, key, object, home });
-            self.send(replica, body, out);
-        }
-    }
-
-    /// A write gets a stand-in for every silent home. A read gets only as many as its quorum lacks.
-    fn add_stand_ins(&self, round: &mut Round) {
-        let is_alive = |asked: &&Asked| asked.copy.is_some() || !self.silent.contains(&asked.replica);
-        for home in self.ring.homes(round.key) {
-            let mut alive = round.asked.iter().filter(is_alive);
-            if (round.dot.is_none() && alive.clone().count() >= round.quorum) || alive.any(|asked| asked.home == home) {
-                continue;
-            }
-            let unasked = self.ring.stand_ins(round.key).filter(|other| round.asked.iter().all(|asked| asked.replica != *other));
-            if let Some(replica) = unasked.min_by_key(|other| (self.silent.contains(other), *other != self.me.node)) {
-                round.asked.push(Asked { replica, home, copy: None });
-            }
-        }
+        due.into_iter().for_each(|(replica, body)| self.send(replica, body, out));
     }
 
     pub(super) fn count_reply(&mut self, op: OpId, from: NodeId, copy: Option<Arc<Object>>, out: &mut Effects<Node>) {
@@ -164,8 +193,8 @@ impl Replica {
         }
         let is_over = is_enough && replies == round.asked.len();
         if is_enough && !std::mem::replace(&mut round.answered, true) {
-            let answer = Body::Answer { n: op.n, object: round.object.clone(), dot: round.dot };
-            self.send(op.client, answer, out);
+            let (to, answer) = round.answer(op);
+            self.send(to, answer, out);
         }
         if is_over && let Some(round) = self.rounds.remove(&op) {
             self.read_repair(&round, out);
@@ -173,6 +202,9 @@ impl Replica {
     }
 
     pub(super) fn retry(&mut self, op: OpId, out: &mut Effects<Node>) {
+        if let Some(call) = self.unforwarded.remove(&op) {
+            return self.coordinate_without_home(op, &call, out);
+        }
         let Some(mut round) = self.rounds.remove(&op) else { return };
         self.silent.extend(round.asked.iter().filter(|asked| asked.copy.is_none()).map(|asked| asked.replica));
         round.waited += 1;
@@ -180,6 +212,7 @@ impl Replica {
             self.read_repair(&round, out);
         } else {
             self.ask(op, round, out);
+            self.ping_stand_ins(op, out);
         }
     }
 
@@ -199,8 +232,14 @@ impl Replica {
 impl Encode for Applied {
     fn encode(&self, to: &mut Encoder) {
         to.option(self.closed.as_ref());
-        to.list(self.dots.keys());
-        to.list(self.dots.values());
+        to.list(self.writes.keys());
+        for handled in self.writes.values() {
+            to.bool(matches!(handled, Handled::Written(_)));
+            match handled {
+                Handled::Written(dot) => to.put(dot),
+                Handled::Forwarded(home) => to.put(home),
+            }
+        }
     }
 }
 
@@ -216,6 +255,7 @@ impl Encode for Round {
             to.put(&asked.home);
             to.option(asked.copy.as_deref());
         }
+        to.option(self.forwarder.as_ref());
         to.bool(self.answered);
         to.u8(self.waited);
     }

@@ -1,11 +1,13 @@
 //! A replica's storage. Every message waits for the disk, so a crash cannot take back a dot that another node has seen.
 
 mod coordinator;
+mod forward;
+mod stand_ins;
 mod sync;
 
 use super::deadlines::Deadlines;
 use super::merkle::Merkle;
-use super::message::{encode_copy, encode_op};
+use super::message::{Call, encode_copy, encode_op};
 use super::vector::{Actor, Dot, Stamp};
 use super::{Body, Message, Node, Object, Record, Ring, StoreConfig, Timer, notes};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
@@ -30,6 +32,8 @@ pub struct Replica {
     clock: Stamp,
     applied: BTreeMap<NodeId, Applied>,
     rounds: BTreeMap<OpId, Round>,
+    /// Writes to other replicas' keys that wait for a home to answer a ping.
+    unforwarded: BTreeMap<OpId, Arc<Call>>,
     deadlines: Deadlines<OpId>,
     /// Replicas that missed a deadline, and have sent nothing since.
     silent: BTreeSet<NodeId>,
@@ -71,6 +75,7 @@ impl Replica {
             clock: Stamp::MIN,
             applied: BTreeMap::new(),
             rounds: BTreeMap::new(),
+            unforwarded: BTreeMap::new(),
             silent: BTreeSet::new(),
             partner: id,
             last_write: None,
@@ -104,7 +109,7 @@ impl Replica {
         &self.changes
     }
 
-    fn is_home(&self, key: u32) -> bool {
+    pub(crate) fn is_home(&self, key: u32) -> bool {
         self.ring.is_home(self.me.node, key)
     }
 
@@ -136,7 +141,7 @@ impl Replica {
             Input::WriteFailed(_) => return out.exit(Note::new(&notes::CANNOT_WRITE, [])),
             Input::Request { .. } | Input::Persisted(_) => return,
         }
-        self.deadlines.arm(now.monotonic_us, |op| self.rounds.contains_key(op), out);
+        self.deadlines.arm(now.monotonic_us, |op| self.rounds.contains_key(op) || self.unforwarded.contains_key(op), out);
     }
 
     fn start(&mut self, disk: Vec<Slot<Record>>, out: &mut Effects<Node>) {
@@ -147,7 +152,9 @@ impl Replica {
             if let Some(op) = record.op {
                 self.applied.entry(op.client).or_default().close_through(op.n);
             }
-            latest.insert((record.key, record.hint_for), record.object);
+            if !record.is_forward() {
+                latest.insert((record.key, record.hint_for), record.object);
+            }
         }
         self.me.epoch = epoch.filter(|_| !damaged).unwrap_or(self.now.monotonic_us);
         latest.into_iter().for_each(|((key, hint_for), object)| self.set(key, hint_for, object));
@@ -157,7 +164,12 @@ impl Replica {
     fn receive(&mut self, from: NodeId, body: Body, out: &mut Effects<Node>) {
         self.silent.remove(&from);
         match body {
-            Body::Call(call) => self.coordinate(from, &call, out),
+            Body::Call(call) => self.on_call(from, None, &call, out),
+            Body::Forward { client, call } => self.on_call(client, Some(from), &call, out),
+            Body::Relay { op, object, dot } => {
+                out.note(Note::new(&notes::RELAYS, [from.0.into(), op.client.0.into()]));
+                self.send(op.client, Body::Answer { n: op.n, object, dot }, out);
+            }
             Body::Fetch { op, key } => self.send(from, Body::Fetched { op, object: self.read(key) }, out),
             Body::Fetched { op, object } => self.count_reply(op, from, Some(object), out),
             Body::Replicate { op, key, object, home } => {
@@ -178,7 +190,11 @@ impl Replica {
             Body::Compare(hashes) => self.compare(from, &hashes, out),
             Body::Exchange { objects, wanted } => self.exchange(from, objects, &wanted, out),
             Body::Ping => out.send(from, Message(Body::Pong)),
-            Body::Answer { .. } | Body::Pong => {}
+            Body::Pong => {
+                self.forward_to(from, out);
+                self.recruit(from, out);
+            }
+            Body::Answer { .. } => {}
         }
     }
 
@@ -269,6 +285,8 @@ impl Encode for Replica {
         to.list(self.applied.values());
         to.list(self.rounds.values());
         self.rounds.keys().for_each(|op| encode_op(*op, to));
+        to.list(self.unforwarded.values().map(|call| &**call));
+        self.unforwarded.keys().for_each(|op| to.put(&op.client));
         to.put(&self.deadlines);
         to.list(self.silent.iter());
         to.put(&self.partner);
