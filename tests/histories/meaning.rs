@@ -137,3 +137,61 @@ fn dates_are_times() {
     let text = r#"{:client 0 :op :put :value 1 :call "2024-01-01T00:00:00Z" :return "2024-03-01T01:00:00.5+01:00"}"#;
     assert_eq!(read(text).unwrap().labels.times_ns, [1_704_067_200_000_000_000, 1_709_251_200_500_000_000]);
 }
+
+#[test]
+fn numbers_are_compared_by_value() {
+    let equal: [&[&str]; 13] = [
+        &["10000000", "1e7", "1.0E7", "1E+7", "10000000.00", "100000000e-1", "10000000N", "1.0E7M"],
+        &["0.1", "0.10", "1e-1", "1.0E-1", "0.1M"],
+        &["0", "-0", "-0.0", "0e9", "0.000"],
+        &["-1.5", "-1.50", "-15e-1", "-1.5M"],
+        &["1.5"],
+        &["\"1.5\""],
+        &["9007199254740993", "9.007199254740993E15"],
+        &["9007199254740992"],
+        &["9223372036854775808", "9.223372036854775808e18", "9223372036854775808N"],
+        &["-9223372036854775808", "-9223372036854775808.0"],
+        &["1e30", "1000000000000000000000000000000", "1.0E30"],
+        &["1000000000000000000000000000001"],
+        &["1e-400", "0.10e-399"],
+    ];
+    let all = || (0..).zip(equal).flat_map(|(value, spellings)| spellings.iter().map(move |spelling| (value, *spelling)));
+    let json = |a: &str, b: &str| {
+        format!(
+            r#"{{"client": 0, "op": "put", "value": {a}, "call": 1, "return": 2}}
+            {{"client": 0, "op": "get", "value": {b}, "call": 3, "return": 4}}"#
+        )
+    };
+    for ((value, a), (other, b)) in all().flat_map(|first| all().map(move |second| (first, second))) {
+        let mut texts = vec![
+            log(&format!("write {a} | read nil > {b}")),
+            log(&format!("write {{:k [0 {a} 0]}} | read nil > {{:k [0 {b} 0]}}")),
+            log(&format!("write [{a} 7] | read [{b} nil] > [{b} 7]")),
+            log(&format!("append {a} | read nil > [{b}]")),
+            log(&format!("add {a} | read nil > #{{{b}}}")),
+        ];
+        texts.extend((!a.ends_with(['N', 'M']) && !b.ends_with(['N', 'M'])).then(|| json(a, b)));
+        texts.iter().for_each(|text| assert_eq!(passes(Options::default(), text), value == other, "{text}"));
+    }
+    assert!(passes(Options { initial: Some("1e1".into()), ..Options::default() }, &log("add 2.5E1 | read nil > 35N")));
+    let labels = read(log("write 0.50 | write \"0.5\" | write 12e40 | write [1.0] | write \"[1]\"")).unwrap().labels;
+    assert_eq!(labels.texts, ["0.5", "\"0.5\"", "1.2E41", "\"[1]\"", "[1]"]);
+}
+
+#[test]
+fn a_set_has_no_element_twice() {
+    for answer in ["[1 1]", "#{1 1}", "[1 1.0]"] {
+        assert!(!passes(Options::default(), &log(&format!("add 1 | read nil > {answer}"))), "{answer}");
+        assert!(!passes(Options::default(), &log(&format!("add [k 1] | read [k nil] > [k {answer}]"))), "{answer}");
+    }
+    assert!(passes(Options::default(), &log("add 1 | add 1 | read nil > [1]")));
+}
+
+#[test]
+fn a_counter_does_not_wrap() {
+    let four = |verb: &str| format!("{verb} 4611686018427387904 | ").repeat(4);
+    for operations in [four("add"), four("decr")] {
+        assert!(!passes(Options::default(), &log(&format!("{operations}read nil > 0"))), "{operations}");
+    }
+    assert!(passes(Options::default(), &log(&format!("{}{}read nil > 0", four("add"), four("decr")))));
+}

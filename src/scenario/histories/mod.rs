@@ -8,6 +8,7 @@
 mod calls;
 mod function;
 mod moments;
+mod number;
 mod pairing;
 mod question;
 mod record;

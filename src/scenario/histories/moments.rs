@@ -1,6 +1,6 @@
 //! The line and time of each call and answer.
 
-use super::terms::whole_number;
+use super::number::whole_number;
 use crate::judge::Operation;
 
 const SECOND_NS: u64 = 1_000_000_000;

@@ -2,6 +2,7 @@
 
 use super::function::Function;
 use super::moments::Moments;
+use super::number::whole_number;
 use super::record::{Field, Mistake, Phase, Record, wrong};
 use super::syntax::Form;
 use super::terms::{ENTRY_BYTES, Term, Terms};
@@ -130,7 +131,7 @@ impl Pairing {
     fn add_whole(&mut self, record: &mut Record<'_>, client: u32, phase: Option<Phase>, line: u32) -> Result<(), Mistake> {
         let moment = self.moment(record, Field::Start, "call", line)?;
         let index = self.invoke(record, client, moment)?;
-        let has_end = record.given(Field::End).is_some_and(|end| end.name() != "-1");
+        let has_end = record.given(Field::End).is_some_and(|end| whole_number(end.name()) != Some(-1));
         let outcome = match phase {
             Some(Phase::Complete(outcome)) => outcome,
             None if has_end && !record.has_error() => Outcome::Ok,

@@ -1,6 +1,7 @@
 //! The values of a file, kept until the data type says what a collection means.
 
 use super::Finding;
+use super::number::{Decimal, whole_number};
 use super::syntax::{Form, Kind};
 use crate::judge::Value;
 use rustc_hash::FxHashMap;
@@ -23,10 +24,20 @@ impl Term {
     }
 }
 
+/// What a text stands for. Texts of different sorts are never equal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Sort {
+    /// A string, keyword or symbol.
+    Name,
+    /// The canonical spelling of a collection, or of a number that no [`Value`] holds.
+    Literal,
+}
+
 #[derive(Debug, Default)]
 pub(super) struct Terms {
-    texts: Vec<Arc<str>>,
-    indices: FxHashMap<Arc<str>, u32>,
+    texts: Vec<(Sort, Arc<str>)>,
+    /// By sort.
+    indices: [FxHashMap<Arc<str>, u32>; 2],
     /// Each collection is a header (length times four, plus its index in `COLLECTIONS`), then its elements.
     cells: Vec<Term>,
     bytes: u64,
@@ -63,6 +74,9 @@ impl Terms {
         if let Some(number) = whole_number(form.source()).filter(|number| *number >= Value::SMALLEST_NUMBER) {
             return Ok(Term(Value(number)));
         }
+        if let Some(number) = Decimal::parse(form.source()) {
+            return self.intern_as(Sort::Literal, &number.to_string());
+        }
         // Different invalid bytes would compare as equal.
         let text = if form.kind() == Kind::String { form.unescaped() } else { Some(form.name().into()) };
         let text = text.filter(|_| !form.source().contains(char::REPLACEMENT_CHARACTER));
@@ -98,22 +112,30 @@ impl Terms {
     }
 
     pub(super) fn intern(&mut self, text: &str) -> Result<Term, Finding> {
-        if let Some(term) = self.find(text) {
-            return Ok(term);
+        self.intern_as(Sort::Name, text)
+    }
+
+    fn intern_as(&mut self, sort: Sort, text: &str) -> Result<Term, Finding> {
+        if let Some(index) = self.indices[sort as usize].get(text) {
+            return Ok(Term(Value::text(*index)));
         }
         self.charge(text.len() + ENTRY_BYTES)?;
         let (text, index) = (Arc::<str>::from(text), self.texts.len() as u32);
-        self.indices.insert(text.clone(), index);
-        self.texts.push(text);
+        self.indices[sort as usize].insert(text.clone(), index);
+        self.texts.push((sort, text));
         Ok(Term(Value::text(index)))
     }
 
     pub(super) fn find(&self, text: &str) -> Option<Term> {
-        self.indices.get(text).map(|index| Term(Value::text(*index)))
+        self.indices[Sort::Name as usize].get(text).map(|index| Term(Value::text(*index)))
     }
 
     pub(super) fn text(&self, term: Term) -> Option<&str> {
-        self.texts.get(term.0.as_text()? as usize).map(|text| &**text)
+        self.text_as(Sort::Name, term)
+    }
+
+    fn text_as(&self, wanted: Sort, term: Term) -> Option<&str> {
+        self.texts.get(term.0.as_text()? as usize).filter(|(sort, _)| *sort == wanted).map(|(_, text)| &**text)
     }
 
     pub(super) fn boolean(&self, term: Term) -> Option<bool> {
@@ -138,13 +160,16 @@ impl Terms {
 
     /// The term as one value. A collection becomes its canonical text.
     pub(super) fn value(&mut self, term: Term) -> Result<Value, Finding> {
-        if self.collection(term).is_some() { Ok(self.intern(&self.show(term))?.0) } else { Ok(term.0) }
+        if self.collection(term).is_some() { Ok(self.intern_as(Sort::Literal, &self.show(term))?.0) } else { Ok(term.0) }
     }
 
     /// Canonical EDN, with sets and maps sorted.
     pub(super) fn show(&self, term: Term) -> String {
         if let Some(text) = self.text(term) {
             return if text.chars().all(char::is_alphanumeric) { label(text) } else { quoted(text) };
+        }
+        if let Some(literal) = self.text_as(Sort::Literal, term) {
+            return literal.to_owned();
         }
         let Some((kind, elements)) = self.collection(term) else {
             return term.number().map_or_else(|| "nil".to_owned(), |number| number.to_string());
@@ -167,18 +192,14 @@ impl Terms {
 
     pub(super) fn into_labels(self) -> Vec<String> {
         drop((self.indices, self.cells));
-        self.texts.into_iter().map(|text| label(&text)).collect()
+        self.texts.into_iter().map(|(sort, text)| if sort == Sort::Name { label(&text) } else { text.to_string() }).collect()
     }
-}
-
-/// Also `1.0`, and Clojure's `1N`.
-pub(super) fn whole_number(word: &str) -> Option<i64> {
-    word.parse().ok().or_else(|| word.strip_suffix('N').or_else(|| word.trim_end_matches('0').strip_suffix('.'))?.parse().ok())
 }
 
 /// Quotes a text that could be mistaken for another value.
 fn label(text: &str) -> String {
-    if matches!(text, "" | "nil") || text.trim() != text || whole_number(text).is_some() { quoted(text) } else { printable(text) }
+    let is_literal = Decimal::parse(text).is_some() || COLLECTIONS.iter().any(|(_, open, _)| text.starts_with(open));
+    if matches!(text, "" | "nil") || text.trim() != text || is_literal { quoted(text) } else { printable(text) }
 }
 
 fn quoted(text: &str) -> String {
