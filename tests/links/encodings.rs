@@ -348,8 +348,21 @@ proptest! {
     }
 
     #[test]
-    fn bytes_that_are_no_plan_are_refused_without_a_panic(bytes in vec(any::<u8>(), 0..200)) {
-        let _ = postcard::from_bytes::<Plan>(&bytes);
+    fn a_packed_plan_that_is_cut_off_is_refused(plan in plan(), kept in any::<prop::sample::Index>()) {
+        let packed = postcard::to_allocvec(&plan).expect("every plan can be packed");
+        prop_assert!(postcard::from_bytes::<Plan>(&packed[..kept.index(packed.len())]).is_err());
+    }
+
+    #[test]
+    fn a_packed_plan_with_a_changed_byte_is_refused_or_is_a_whole_plan(
+        plan in plan(), at in any::<prop::sample::Index>(), byte in any::<u8>(),
+    ) {
+        let mut packed = postcard::to_allocvec(&plan).expect("every plan can be packed");
+        *at.get_mut(&mut packed) = byte;
+        if let Ok(read) = postcard::from_bytes::<Plan>(&packed) {
+            let again = postcard::to_allocvec(&read).expect("every plan can be packed");
+            prop_assert_eq!(postcard::from_bytes::<Plan>(&again), Ok(read));
+        }
     }
 
     #[test]

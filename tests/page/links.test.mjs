@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
@@ -13,7 +12,8 @@ const RELEASED = (await readFile(new URL("../links/released.txt", import.meta.ur
   .split("\n")
   .filter((line) => line && !line.startsWith("#"))
   .map((line) => line.split(" "));
-const BINARY = fileURLToPath(new URL("../../target/debug/netsplit", import.meta.url));
+/** `scripts/build` builds it, to draw the catalog's pictures. */
+const BINARY = `${process.env.CARGO_TARGET_DIR ?? fileURLToPath(new URL("../../target", import.meta.url))}/debug/netsplit`;
 
 /** What stands before the fingerprint: see `src/scenario/link/phrases.rs`. */
 const FINGERPRINT = 22;
@@ -97,7 +97,6 @@ test("an unlike run says so on the stage, and why", async (t) => {
 });
 
 test("the native command gives the same fingerprint", async (t) => {
-  if (!existsSync(BINARY)) return t.skip("the command line is not built");
   const { page } = await lab.visit(t, { calm: true });
   await crashed(page);
   const { event } = await cursor(page);
