@@ -10,7 +10,7 @@ run:          ## build the page and serve it (PORT=8080)
 test:         ## every test: lint, native, wasm in Chromium, the page in Chromium
 	@scripts/test lint native wasm page
 
-lint:         ## formatting, Biome, and clippy natively and for wasm32
+lint:         ## formatting, Biome, clippy (natively, for wasm32, of fuzz/) and the API docs
 	@scripts/test lint
 
 test-native:  ## native tests only
