@@ -5,9 +5,12 @@ use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::words::Lang;
 use netsplit::judge::Model;
-use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, Generator, MessageAct, Plan, Selector};
+use netsplit::sim::plan::{
+    Action, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, Generator, MessageAct, Plan, Selector,
+};
 use netsplit::systems::open;
 use netsplit::timeline::{self, Session, Stop};
+use netsplit::view::notices::notices;
 use netsplit::view::playback::{Goals, Playback, StoryStepRow, TickRow};
 use serde::Serialize;
 use serde_json::Value;
@@ -242,6 +245,8 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
     let mut seen = Seen { types: declarations(DECLARED), count: BTreeMap::new() };
     seen.check("SystemText", &lab.system());
     seen.check("RulesText", &lab.rules());
+    let skewed = vec![ClockPlan { node: NodeId(0), wall_offset_us: 1, rate_ppm: 0 }];
+    seen.check("NoticeRow", &notices(&Plan { clocks: skewed, ..Plan::new("raft", 3, 1) }, Lang::En)[0]);
     seen.check("HelpText", &lab.help());
     seen.check("TickResult", &TickRow::default());
     lab.set_playing(true);

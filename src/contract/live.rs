@@ -6,6 +6,7 @@ use super::inspect::{
     RoleView, SystemInfo, TimerView, Verdict,
 };
 use super::open::OpenError;
+use super::requirements::Requirement;
 use super::run::Run;
 use super::stored::Stored;
 use super::tally::{Anomalies, Tally};
@@ -30,6 +31,9 @@ use std::sync::Arc;
 pub trait System: Deployment + 'static {
     /// Its live checkers.
     type Checks: Checker<Self> + 'static;
+
+    /// The conditions under which its settings, broken rules and faults take effect. Those not listed always do.
+    const REQUIREMENTS: &'static [Requirement] = &[];
 
     /// Whether a list that a read returns holds concurrent values of a register.
     const READS_SIBLINGS: bool = false;
@@ -411,6 +415,10 @@ impl<S: System> Run for Live<S> {
 
     fn info(&self) -> &'static SystemInfo {
         S::info()
+    }
+
+    fn requirements(&self) -> &'static [Requirement] {
+        S::REQUIREMENTS
     }
 
     fn cluster(&self) -> Cluster {

@@ -15,6 +15,7 @@ pub mod open;
 pub mod pair;
 pub mod pauses;
 pub mod promises;
+pub mod requirements;
 pub mod run;
 pub mod settings;
 pub mod stored;

@@ -6,6 +6,7 @@
 
 use super::consistency::Consistency;
 use super::inspect::{Enabled, EntryView, LinkView, MessageView, NodeView, OperationView, SystemInfo, Verdict};
+use super::requirements::Requirement;
 use super::run::Run;
 use super::stored::Stored;
 use super::tally::Tally;
@@ -203,6 +204,7 @@ impl Run for Pair {
         as_any() -> Option<&dyn Any>;
         info() -> &'static SystemInfo;
         label() -> Option<(&'static str, Note)>;
+        requirements() -> &'static [Requirement];
         cluster() -> Cluster;
         naming() -> NodeNames;
         now_us() -> u64;

@@ -5,6 +5,7 @@ use super::inspect::{
     Enabled, EntryView, LinkView, MessageView, NodeBefore, NodeStatus, NodeView, OperationView, SystemInfo, Verdict,
 };
 use super::pair::Pair;
+use super::requirements::Requirement;
 use super::stored::Stored;
 use super::tally::Tally;
 use crate::base::{Fingerprint, NodeId, Note};
@@ -32,6 +33,10 @@ pub trait Run {
     }
     /// The static description of the system.
     fn info(&self) -> &'static SystemInfo;
+    /// See [`System::REQUIREMENTS`](super::live::System::REQUIREMENTS).
+    fn requirements(&self) -> &'static [Requirement] {
+        &[]
+    }
     /// The numbers of servers and clients.
     fn cluster(&self) -> Cluster;
     /// The node names.

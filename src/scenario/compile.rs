@@ -7,7 +7,7 @@ use super::schema as text;
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, Place};
 use crate::contract::core::Class;
-use crate::contract::inspect::{Scope, SystemInfo};
+use crate::contract::inspect::{Scope, SettingInfo, SystemInfo};
 use crate::contract::open::MAX_NODES;
 use crate::sim::naming::{NAME_MAX, NodeNames};
 use crate::sim::plan::{
@@ -67,13 +67,19 @@ impl Compiled {
 
 /// Resolves all names. Reports every error it finds, each with the path of its value.
 pub fn compile(scenario: &text::Scenario, info: &SystemInfo) -> Result<Compiled, Vec<Diagnostic>> {
+    compile_draft(scenario, info, false)
+}
+
+/// Like [`compile`]. With `has_errors` the scenario comes from a file that could be read only in part, so a setting may be missing.
+/// The result can then be an empty list of errors.
+pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_errors: bool) -> Result<Compiled, Vec<Diagnostic>> {
     let text::Cluster { servers, clients } = scenario.plan.cluster;
     let cluster = Cluster { servers: servers.min(SERVERS_MAX), clients: clients.min(CLIENTS_MAX) };
-    let mut compiler = Compiler::new(cluster.into(), info);
+    let mut compiler = Compiler { is_draft: has_errors, ..Compiler::new(cluster.into(), info) };
     compiler.system(&scenario.system);
     let plan = compiler.plan(&scenario.system, &scenario.plan);
     let lesson = compiler.lesson(scenario, &plan);
-    if compiler.wrong.is_empty() { Ok(Compiled { plan, lesson }) } else { Err(compiler.wrong) }
+    if compiler.wrong.is_empty() && compiler.knows_names { Ok(Compiled { plan, lesson }) } else { Err(compiler.wrong) }
 }
 
 /// Compiles an action. `roles` lists the nodes' current roles, so that `leader` can refer to a node; the first match wins.
@@ -117,12 +123,16 @@ struct Compiler<'a> {
     info: &'a SystemInfo,
     roles: &'a [(&'a str, NodeId)],
     has_second: bool,
+    /// The file had errors before it was compiled.
+    is_draft: bool,
+    /// False if another error leaves the nodes' names open. Unknown names are then not reported.
+    knows_names: bool,
     wrong: Vec<Diagnostic>,
 }
 
 impl<'a> Compiler<'a> {
     fn new(cluster: NodeNames, info: &'a SystemInfo) -> Compiler<'a> {
-        Compiler { cluster, info, roles: &[], has_second: false, wrong: Vec::new() }
+        Compiler { cluster, info, roles: &[], has_second: false, is_draft: false, knows_names: true, wrong: Vec::new() }
     }
 
     fn wrong(&mut self, path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) {
@@ -206,15 +216,7 @@ impl<'a> Compiler<'a> {
             let Some(node) = self.node(&format!("{path}.node"), &own.node) else { continue };
             named.nodes.push(NodePlan { node, name: own.name.clone(), settings });
         }
-        let (names, problem) = systems::naming(&named);
-        self.cluster = names;
-        if let Some(problem) = problem {
-            self.wrong(
-                "plan.nodes",
-                problem,
-                format!("use a unique name of up to {NAME_MAX} letters, digits, spaces and hyphens"),
-            );
-        }
+        self.name_nodes(&named);
         for (i, own) in plan.pairs.iter().enumerate() {
             let path = format!("plan.pairs[{i}]");
             let settings = self.settings(&path, Scope::Pair, &own.settings, &own.choices);
@@ -226,6 +228,31 @@ impl<'a> Compiler<'a> {
             }
         }
         named
+    }
+
+    /// Takes the nodes' names from the plan and its system. A wrong setting must not make right names look wrong.
+    fn name_nodes(&mut self, named: &Plan) {
+        // A program may compile against a description of its own, whose plans the lab cannot open.
+        let is_built_in = systems::info(&named.system).is_some_and(|known| std::ptr::eq(known, self.info));
+        let refusal = systems::open(named).err().filter(|_| is_built_in);
+        let is_sound = !is_built_in || refusal.is_none() && self.wrong.is_empty() && !self.is_draft;
+        let with = |settings| Plan { settings, ..named.clone() };
+        let usable = if refusal.is_some() { with(Vec::new()) } else { named.clone() };
+        let (names, problem) = systems::naming(&usable);
+        self.cluster = names;
+        if let Some(problem) = problem {
+            self.knows_names = false;
+            let hint = format!("use a unique name of up to {NAME_MAX} letters, digits, spaces and hyphens");
+            return self.wrong("plan.nodes", problem, hint);
+        }
+        let renames = |known: &SettingInfo| {
+            let other = with(vec![Setting { name: known.name.to_owned(), value: known.min }]);
+            systems::open(&other).is_ok_and(|run| run.naming() != names)
+        };
+        self.knows_names = is_sound || systems::open(&usable).is_ok() && !self.info.settings.iter().any(renames);
+        if let Some(error) = refusal.filter(|_| !self.knows_names && self.wrong.is_empty() && !self.is_draft) {
+            self.wrong(format!("plan.{}", error.place), error.message, error.hint);
+        }
     }
 
     fn settings(
@@ -430,7 +457,8 @@ impl<'a> Compiler<'a> {
     }
 
     fn within(&mut self, path: &str, at: text::Time, end: text::Time) {
-        if at > end {
+        // An end of 0 has its own error.
+        if at > end && end.us > 0 {
             self.wrong(path, format!("{at} is beyond the end of the run"), format!("at most {end}, or set a later `plan.end`"));
         }
     }
@@ -533,7 +561,7 @@ impl<'a> Compiler<'a> {
         let order: Option<Vec<u16>> =
             free.iter().map(|node| nodes.iter().position(|other| other == node).map(|at| at as u16)).collect();
         let order = order.filter(|order| order.len() == nodes.len());
-        if order.is_none() && self.wrong.len() == before {
+        if order.is_none() && self.wrong.len() == before && self.knows_names {
             self.wrong(format!("{path}.free"), "`free` and `nodes` list different nodes", "name every node of `nodes` once");
         }
         Some(Action::SwizzleClog { nodes, step_us: step.us, free_order: order? })
@@ -607,8 +635,13 @@ impl<'a> Compiler<'a> {
             let role = self.roles.iter().find(|(role, _)| role.eq_ignore_ascii_case(name.trim()));
             role.map(|(_, node)| *node)
         });
-        if found.is_none() {
+        if found.is_none() && self.knows_names {
             let is_role = self.info.roles.iter().any(|role| role.name().eq_ignore_ascii_case(name.trim()));
+            if path.starts_with("plan.nodes") {
+                let hint = format!("this list gives nodes their names and settings; {}", names_of(&self.cluster));
+                self.wrong(path, format!("`{name}` is not the number of a node"), hint);
+                return None;
+            }
             let hint = if is_role && path.starts_with("plan") {
                 format!("only a step can name a node by its role; {}", names_of(&self.cluster))
             } else if self.roles.is_empty() {
@@ -676,7 +709,7 @@ impl<'a> Compiler<'a> {
         }
         links.sort();
         links.dedup();
-        if links.is_empty() && self.wrong.is_empty() {
+        if links.is_empty() && self.wrong.is_empty() && self.knows_names {
             self.wrong(path, "this selects no links", "a node has no link to itself");
         }
         (!links.is_empty()).then_some(links)
@@ -747,7 +780,7 @@ impl<'a> Compiler<'a> {
         if let Some(action) = &step.action {
             // Roles are filled when the button is pressed; here any node may stand for them.
             let roles: Vec<(&str, NodeId)> = self.info.roles.iter().map(|role| (role.name(), NodeId(0))).collect();
-            let mut inner = Compiler { roles: &roles, ..Compiler::new(self.cluster, self.info) };
+            let mut inner = Compiler { roles: &roles, knows_names: self.knows_names, ..Compiler::new(self.cluster, self.info) };
             inner.action(&format!("{path}.do"), action);
             self.wrong.append(&mut inner.wrong);
         }
@@ -807,6 +840,9 @@ impl<'a> Compiler<'a> {
     }
 
     fn predicate(&mut self, path: &str, text: &str) -> Option<Predicate> {
+        if !self.knows_names {
+            return None;
+        }
         let parsed = predicate::parse_with(text, self.cluster, Some(self.info));
         if !self.has_second && parsed.as_ref().is_ok_and(Predicate::needs_second) {
             self.wrong(path, "this scenario has no second run", "add `[plan.second]`, or remove `second`");

@@ -1,10 +1,18 @@
 //! Reads a scenario file and reports its errors of syntax, form and meaning together.
 
-use super::compile::{Compiled, compile};
+use super::compile::{Compiled, compile_draft};
 use super::diagnostic::{Diagnostic, did_you_mean};
 use super::schema::Scenario;
 use super::{recorded, toml};
 use crate::systems;
+
+/// Values that are judged against another one, and that other value. They are not judged against a placeholder.
+const DEPENDENT: [(&str, &str); 4] = [
+    ("twin", "plan.mutants"),
+    ("prediction.right", "prediction.answers"),
+    ("plan.network.reorder", "plan.network.reorder_by"),
+    ("plan.generator.until", "plan.generator.from"),
+];
 
 /// The scenario as it is written and as it runs. `name` is the file's name.
 pub fn read(name: &str, text: &str) -> Result<(Scenario, Compiled), Vec<Diagnostic>> {
@@ -27,16 +35,22 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
     if source.is_damaged("plan.end") {
         scenario.plan.end.us = u64::MAX;
     }
-    let compiled = compile(&scenario, info).and_then(|mut compiled| {
-        compiled.plan.interventions = recorded::interventions(&source.actions()?, &compiled.plan, info)?;
+    let compiled = compile_draft(&scenario, info, !source.is_sound()).and_then(|mut compiled| {
+        match systems::open(&compiled.plan) {
+            // Recorded actions name nodes, and only a plan that opens has its system's names.
+            Ok(_) => compiled.plan.interventions = recorded::interventions(&source.actions()?, &compiled.plan, info)?,
+            Err(error) if source.is_sound() => {
+                return Err(vec![Diagnostic::at(format!("plan.{}", error.place), error.message, error.hint)]);
+            }
+            Err(_) => {}
+        }
         Ok(compiled)
     });
     let found = match compiled {
-        Ok(compiled) if source.is_sound() => match systems::open(&compiled.plan) {
-            Ok(_) => return Ok((scenario, compiled)),
-            Err(error) => vec![Diagnostic::at(format!("plan.{}", error.place), error.message, error.hint)],
-        },
+        Ok(compiled) if source.is_sound() => return Ok((scenario, compiled)),
         other => other.err().unwrap_or_default(),
     };
-    Err(source.report(found))
+    let is_echo =
+        |wrong: &Diagnostic| DEPENDENT.iter().any(|(path, on)| wrong.place.path.starts_with(path) && source.is_damaged(on));
+    Err(source.report(found.into_iter().filter(|wrong| !is_echo(wrong)).collect()))
 }

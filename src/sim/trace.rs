@@ -93,6 +93,9 @@ pub struct EventClass {
 }
 
 impl Event {
+    /// The `detail` of a planned fault that was skipped. Skipped requests and choices have 0.
+    pub(crate) const MISSED_FAULT: u32 = 1;
+
     /// Keys of what happens in a world, apart from actions: theirs are [`Action::KEYS`].
     pub const KEYS: [&'static str; 12] = [
         "world.started",
@@ -138,6 +141,7 @@ impl Event {
                 "world.chosen" => ("world.chosen", Level::Protocol),
                 key => (key, Level::Story),
             },
+            EventKind::Missed if self.detail == Event::MISSED_FAULT => ("world.missed", Level::Story),
             EventKind::Missed => ("world.missed", Level::Protocol),
         };
         // The story of a pair tells an action that reaches both runs once. Each run has its own restarts.

@@ -415,7 +415,11 @@ impl<D: Deployment> World<D> {
     }
 
     fn missed(&mut self, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
-        let event = self.kernel.event(EventKind::Missed, EventPlace::Item, item, EventId::NONE);
+        self.missed_as(0, item, sink)
+    }
+
+    fn missed_as(&mut self, detail: u32, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let event = Event { detail, ..self.kernel.event(EventKind::Missed, EventPlace::Item, item, EventId::NONE) };
         self.report(&event, &0u8, sink);
         event
     }
@@ -433,7 +437,7 @@ impl<D: Deployment> World<D> {
         }
         match self.perform(item, &planned.action, sink) {
             Ok(event) => event,
-            Err(_) => self.missed(item, sink),
+            Err(_) => self.missed_as(Event::MISSED_FAULT, item, sink),
         }
     }
 

@@ -4,6 +4,7 @@ pub mod clock;
 pub mod controls;
 pub mod corrections;
 pub mod lock;
+pub(crate) mod no_effect;
 pub mod raft;
 pub mod replicated;
 pub mod router;

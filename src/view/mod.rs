@@ -11,6 +11,7 @@ mod groups;
 pub mod help;
 pub mod history;
 mod islands;
+pub mod notices;
 pub mod pair;
 pub mod playback;
 pub mod problem;

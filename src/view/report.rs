@@ -921,6 +921,16 @@ impl Speech {
         }
     }
 
+    /// A value of a setting in words, with its unit.
+    pub(super) fn setting_value(&self, row: &SettingRow, value: i64) -> String {
+        match row.choices.get(value as usize) {
+            Some(choice) => (*choice).to_owned(),
+            None if row.name.split('_').any(|part| part == "us") && value >= 0 => words::duration(self.lang, value as u64),
+            None if (row.min, row.max) == (0, 1) => words::word(self.lang, if value == 1 { "yes" } else { "no" }).to_owned(),
+            None => value.to_string(),
+        }
+    }
+
     fn mutants(&self, info: &SystemInfo, mutants_on: &[String]) -> Vec<MutantRow> {
         info.mutants
             .iter()

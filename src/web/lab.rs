@@ -14,6 +14,7 @@ use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
 use crate::systems;
 use crate::timeline::{self, Session};
+use crate::view::notices::notices;
 use crate::view::playback::{Goals, Playback};
 use crate::view::problem::Problem;
 use crate::view::report::{self, ScenarioText};
@@ -322,6 +323,15 @@ impl Lab {
     #[wasm_bindgen(js_name = nodeSettings, unchecked_return_type = "string[][]")]
     pub fn node_settings(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.node_settings())
+    }
+
+    /// The settings, broken rules and faults that have no effect. In a pair: in the focused run, or with `both` in all that have them.
+    #[wasm_bindgen(unchecked_return_type = "NoticeRow[]")]
+    pub fn notices(&self, #[wasm_bindgen(unchecked_optional_param_type = "boolean")] both: JsValue) -> JsValue {
+        self.get(empty_list(), |opened| match both.is_truthy() {
+            true => notices(&opened.playback.session().plan(), opened.playback.speech().lang),
+            false => opened.playback.notices(),
+        })
     }
 
     /// The system's breakable rules, settings and properties.

@@ -74,6 +74,16 @@ export interface ScenarioFile {
   plan: object | null;
   diagnostics: { place: { file: string; path: string; line: number; column: number }; message: string; hint: string }[];
 }
+/** A setting, broken rule or fault that has no effect. */
+export interface NoticeRow {
+  /** Its path in a scenario file, such as `plan.faults[2]`. */
+  path: string;
+  /** The name of the setting or the id of the broken rule; null for a fault. */
+  name: string | null;
+  text: string;
+  /** The change that it would need in a scenario file, in English; may be empty. */
+  hint: string;
+}
 export interface ScenarioText {
   /** Empty for a lesson from a file. */
   id: string;

@@ -87,3 +87,16 @@ test("the first step can crash a node in a lesson that opens at 0 s", async (t) 
   await page.locator(".steps li.done").waitFor({ state: "attached" });
   assert.equal((await planOf(page)).interventions.length, 1);
 });
+
+test("the parts of a file that have no effect are named when it opens, and beside their settings", async (t) => {
+  const { page } = await lab.visit(t, { path: "?tab=settings", calm: true });
+  const idle = `settings = { w = 2 }\nclocks = [{ node = "client 1", ahead = "1 s" }]\n`;
+  await drop(page, { "idle.toml": `${PLAN.replace("raft", "store")}${idle}` });
+  const notice = page.locator("netsplit-notice");
+  await notice.getByText(/Write quorum \(W\)” has no effect here.*A clock skew at client 1 has no effect/).waitFor();
+  const beside = page.locator("netsplit-settings").getByText(/An effect needs “Store: AP/);
+  await beside.waitFor();
+  await page.getByLabel("Store", { exact: true }).selectOption({ label: "AP (available)" });
+  await beside.waitFor({ state: "detached" });
+  await notice.waitFor({ state: "detached" });
+});

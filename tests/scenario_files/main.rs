@@ -3,6 +3,7 @@
 #![cfg(feature = "cli")]
 
 mod json_schema;
+mod mistakes;
 mod reference;
 
 use netsplit::scenario::toml::grammar::{SCENARIO, Shape};

@@ -53,6 +53,17 @@ fn played() -> Playback {
     lab
 }
 
+#[test]
+fn two_runs_are_told_apart_only_by_settings_that_have_an_effect() {
+    let about = |mode| {
+        let settings = |w| [("mode", mode), ("w", w)].map(|(name, value)| Setting { name: name.into(), value }).to_vec();
+        let second = Some(SecondRun { settings: settings(3), mutants: Vec::new() });
+        open(Plan { settings: settings(1), second, ..Plan::new("store", 3, 1) }).pair().unwrap().runs.map(|run| run.about)
+    };
+    assert_eq!(about(1), ["Write quorum (W): 1", "Write quorum (W): 3"]);
+    assert_eq!(about(0), ["Reads and writes need 2 of 3 replicas."; 2]);
+}
+
 fn assert_each_equals_its_plan_alone(lab: &mut Playback) {
     for which in Which::BOTH {
         let mut alone = open(lab.session().plan().alone(which));

@@ -9,6 +9,7 @@ mod large_clusters;
 mod leases;
 mod locks;
 mod metastable;
+mod no_effect;
 mod raft;
 mod raft_locks;
 mod requests;

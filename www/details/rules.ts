@@ -56,11 +56,16 @@ class Rules extends TabPart {
 
   #broken(broken: Mutant[], rules: Rule[]) {
     const [first, second] = broken;
+    const notices = this.app.run
+      .need()
+      .notices()
+      .filter(({ path }) => path.startsWith("plan.mutants"));
     const property = first?.checked && !second ? first.falls : "";
     return h(
       "section",
       { class: "broken-rules" },
       h("h3", null, t("Broken in this run")),
+      notices.map(({ text }) => h("p", { class: "setting-refused" }, text)),
       h(
         "button",
         { type: "button", key: "correct", onclick: () => runWithCorrectRules(this.app) },

@@ -1,7 +1,7 @@
 /** `<netsplit-settings>`: cluster size, load and the system's own settings. A change restarts the run. */
 
 import { replayWith, runAgain } from "../app/run-again.ts";
-import type { Lab, RulesText, SystemText, Which } from "../netsplit.js";
+import type { Lab, NoticeRow, RulesText, SystemText, Which } from "../netsplit.js";
 import { type Setting, variantOf, withSetting } from "../pair/plan.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { numbers, t } from "../ui/language.ts";
@@ -64,6 +64,7 @@ class Settings extends TabPart {
         this.#group(
           node?.name ?? t("Settings"),
           settings.map((setting) => settingField(plan, this.app.run.focus, setting, node?.id)),
+          lab.notices(),
         ),
       ];
     });
@@ -87,7 +88,7 @@ class Settings extends TabPart {
     return h("div", { class: "settings" }, h("label", { class: "setting" }, t("Applies to"), select));
   }
 
-  #group(title: string, fields: (Field | Choice)[]) {
+  #group(title: string, fields: (Field | Choice)[], notices: NoticeRow[] = []) {
     return h(
       "section",
       { class: "settings" },
@@ -95,6 +96,7 @@ class Settings extends TabPart {
       ...fields.map((field) => [
         "choices" in field ? this.#choice(field) : this.#number(field),
         this.#refused?.key === field.key && h("p", { class: "setting-refused", role: "alert" }, this.#refused.reason),
+        noticeOf(field.key, notices),
       ]),
     );
   }
@@ -166,6 +168,12 @@ class Settings extends TabPart {
   }
 }
 customElements.define("netsplit-settings", Settings);
+
+/** Says that a setting which the plan names has no effect. */
+function noticeOf(setting: string, notices: NoticeRow[]) {
+  const notice = notices.find(({ name, path }) => name === setting && !path.startsWith("plan.mutants"));
+  return notice && h("p", { class: "setting-refused", role: "status" }, notice.text);
+}
 
 /** A setting whose values have names. */
 interface Choice {

@@ -6,6 +6,7 @@ import { findings } from "../traces/open.ts";
 import { manualLink, openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { showFileNotice } from "../ui/notice.ts";
 import { refusal } from "../ui/words.ts";
 import { textIn } from "./run-file.ts";
 
@@ -31,7 +32,8 @@ export async function openScenario(app: App, file: File) {
     return refuse(summary, listed(diagnostics, text));
   }
   const wrong = await app.runs.openPlan(plan, file.name);
-  if (wrong !== null) refuse(`${file.name}: ${wrong}`);
+  if (wrong === null) showFileNotice(app);
+  else refuse(`${file.name}: ${wrong}`);
 }
 
 function listed(diagnostics: ScenarioFile["diagnostics"], text: string) {

@@ -1,6 +1,6 @@
 /**
- * `<netsplit-notice>`: reports the invalid parts of the URL above the caption, until the user dismisses it, acts, or opens
- * another URL.
+ * `<netsplit-notice>`: reports the invalid parts of the URL, or the parts of a file without effect, above the caption. It stays
+ * until the user dismisses it, acts, or opens another run.
  */
 
 import { html, render } from "lit-html";
@@ -15,6 +15,9 @@ import { list } from "./words.ts";
 /** Ids of selectable items. Node numbers are checked separately. */
 const SELECTABLE = /^(node|message|link|entry|event|edge):./;
 
+/** Notices of a file that are shown in full. */
+const LISTED = 2;
+
 /** Applies the URL's selection, and reports the URL's problems. */
 export function showNotice(app: App, look?: LookQuery) {
   const more = look ? unlike(app, look) : [];
@@ -24,6 +27,22 @@ export function showNotice(app: App, look?: LookQuery) {
   const there = document.querySelector("netsplit-notice");
   if (there instanceof Notice) return there.show();
   document.querySelector("netsplit-caption")?.before(document.createElement("netsplit-notice"));
+}
+
+/** Reports the settings, broken rules and faults of the file just opened that have no effect. */
+export function showFileNotice(app: App) {
+  const texts = [
+    ...new Set(
+      app.run
+        .need()
+        .notices(true)
+        .map(({ text }) => text),
+    ),
+  ];
+  const more = texts.length - LISTED;
+  const shown = more > 0 ? [...texts.slice(0, LISTED), t("{n} more {n|part has|parts have} no effect.", { n: more })] : texts;
+  app.address.problems = shown.map((value) => ({ name: "file", value }));
+  showNotice(app);
 }
 
 /** @param select in the format of `Look.selection` */

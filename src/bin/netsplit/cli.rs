@@ -28,7 +28,9 @@ use netsplit::contract::open::OpenError;
 use netsplit::drawing::words::Lang;
 use netsplit::scenario::{self, Compiled, Diagnostic, Link, LinkError, library, schema};
 use netsplit::systems;
+use netsplit::view::notices::notices;
 use output::{Escaping, json_line, warn};
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -217,7 +219,12 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
     if let Some(built_in) = library::find(name) {
         let mut scenario = built_in.clone();
         change(&mut scenario);
-        return compile(&scenario).map_err(Failure::Unusable);
+        let compiled = compile(&scenario).map_err(Failure::Unusable)?;
+        // A built-in scenario may show on purpose that a fault does nothing.
+        if scenario != *built_in {
+            without_effect(&compiled).iter().for_each(warn);
+        }
+        return Ok(compiled);
     }
     let is_file = name.ends_with(".toml") || input::is_dash(path) || path.exists();
     if !is_file {
@@ -229,7 +236,19 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
         return Err(Diagnostic::at("", format!("unknown scenario `{name}`"), hint).into());
     }
     let text = input::text(path, input::Kind::Scenario)?;
-    scenario::file::read_changed(name, &text, change).map(|(_, compiled)| compiled).map_err(Failure::Unusable)
+    let (_, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
+    let mut notices = without_effect(&compiled);
+    scenario::toml::locate(name, &text, &mut notices);
+    notices.sort_by_key(|notice| (notice.place.line, notice.place.column));
+    notices.iter().for_each(warn);
+    Ok(compiled)
+}
+
+/// A notice for each setting, broken rule and fault that has no effect; for equal ones, only the first.
+fn without_effect(scenario: &Compiled) -> Vec<Diagnostic> {
+    let mut seen = BTreeSet::new();
+    let rows = notices(&scenario.plan, Lang::En).into_iter().filter(|row| seen.insert(row.text.clone()));
+    rows.map(|row| Diagnostic::at(row.path, format!("notice: {}", row.text), row.hint)).collect()
 }
 
 fn compile(text: &schema::Scenario) -> Result<Compiled, Vec<Diagnostic>> {

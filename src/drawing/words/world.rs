@@ -24,6 +24,9 @@ pub fn event_sentence(lang: Lang, event: &Event, context: Context<'_>, names: &N
     {
         return action_sentence(lang, action, event.by_hand(), context.before, names);
     }
+    if let (EventKind::Missed, Event::MISSED_FAULT, Some(action)) = (event.kind, event.detail, context.action) {
+        return super::told(lang, "world.missed.fault", &[("action", &action_title(lang, action, names))]);
+    }
     let you = event.by_hand();
     let before = context.before.map(|before| &before.node);
     let (key, second) = match (event.kind, event.detail) {

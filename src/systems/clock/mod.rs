@@ -6,6 +6,7 @@
 
 pub mod checks;
 pub mod core;
+mod requirements;
 mod show;
 mod words;
 
@@ -18,6 +19,7 @@ use crate::contract::keys;
 use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises};
+use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting, special_setting};
 use crate::contract::stored::Stored;
 use crate::sim::naming::NodeNames;
@@ -164,6 +166,8 @@ fn verbs_of(mode: Mode) -> &'static [&'static str] {
 
 impl System for Clocks {
     type Checks = ClockChecks;
+
+    const REQUIREMENTS: &[Requirement] = requirements::ALL;
 
     fn info() -> &'static SystemInfo {
         info()

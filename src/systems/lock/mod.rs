@@ -4,6 +4,7 @@
 pub mod checks;
 pub mod core;
 pub mod leases;
+mod requirements;
 mod show;
 pub mod views;
 mod words;
@@ -19,6 +20,7 @@ use crate::contract::keys;
 use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises, Recovery};
+use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
 use crate::contract::stored::Stored;
 use crate::judge::{Call, Model};
@@ -162,6 +164,8 @@ fn mode(verb: &str) -> Mode {
 
 impl System for Locks {
     type Checks = LockChecks;
+
+    const REQUIREMENTS: &[Requirement] = requirements::ALL;
 
     fn info() -> &'static SystemInfo {
         info()

@@ -2,6 +2,7 @@
 
 pub mod checks;
 pub mod core;
+mod requirements;
 pub(super) mod show;
 mod stored;
 mod words;
@@ -17,6 +18,7 @@ use crate::contract::keys;
 use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{MAX_NODES, OpenError, check_operations};
 use crate::contract::promises::{Promises, Recovery};
+use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
 use crate::contract::stored::Stored;
 use crate::judge::Model;
@@ -149,6 +151,8 @@ const VERBS: &[&str] = &["get", "put", "delete", "cas", "append", "add", "sum", 
 
 impl System for Raft {
     type Checks = RaftChecks;
+
+    const REQUIREMENTS: &[Requirement] = requirements::ALL;
 
     fn info() -> &'static SystemInfo {
         info()

@@ -5,6 +5,7 @@ pub mod checks;
 mod controls;
 pub mod core;
 pub mod failover;
+mod requirements;
 mod setup;
 mod show;
 pub mod traffic;
@@ -20,6 +21,7 @@ use crate::contract::keys;
 use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::Promises;
+use crate::contract::requirements::Requirement;
 use crate::contract::settings;
 use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
@@ -162,6 +164,8 @@ const VERBS: &[&str] = &["pay", "drain", "undrain", "weigh", "fail", "slow"];
 
 impl System for Router {
     type Checks = RouterChecks;
+
+    const REQUIREMENTS: &[Requirement] = requirements::ALL;
 
     fn info() -> &'static SystemInfo {
         info()

@@ -3,6 +3,7 @@
 pub mod checks;
 pub mod core;
 pub mod requests;
+mod requirements;
 mod show;
 pub mod views;
 mod words;
@@ -16,6 +17,7 @@ use crate::contract::keys;
 use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises, Recovery};
+use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::stored::Stored;
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
@@ -180,6 +182,8 @@ const BEHIND_TIERS: &[&str] = &["charge", "read", "poison", "faulty", "redrive",
 
 impl System for Calls {
     type Checks = RpcChecks;
+
+    const REQUIREMENTS: &[Requirement] = requirements::ALL;
 
     fn info() -> &'static SystemInfo {
         info()

@@ -5,6 +5,7 @@ mod continents;
 pub mod core;
 pub mod label;
 mod requests;
+mod requirements;
 mod setup;
 mod show;
 pub(crate) mod views;
@@ -26,6 +27,7 @@ use crate::contract::inspect::{Field, FieldValue, Mutant, SystemInfo, field};
 use crate::contract::live::{Description, Portrait, System};
 use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Promises, Recovery};
+use crate::contract::requirements::Requirement;
 use crate::contract::settings;
 use crate::contract::stored::Stored;
 use crate::contract::tally::Anomalies;
@@ -133,6 +135,8 @@ impl Deployment for Store {
 
 impl System for Store {
     type Checks = StoreChecks;
+
+    const REQUIREMENTS: &[Requirement] = requirements::ALL;
 
     const READS_SIBLINGS: bool = true;
     const REFUSES_UNSUPPORTED: bool = true;

@@ -6,6 +6,7 @@ use crate::contract::inspect::Scope;
 use crate::drawing::words;
 use crate::systems::controls::{Board, Controls, SwitchGroup};
 use crate::systems::entry;
+use crate::view::notices::NoticeRow;
 use serde::Serialize;
 
 /// A list of switches, as a toolbar offers it.
@@ -43,6 +44,11 @@ impl Playback {
         let (run, uses) = (self.session.run(), self.controls().uses_setting);
         let names = || run.info().scopes.iter().filter(|(_, scope)| *scope == Scope::Node).map(|(name, _)| *name);
         (0..run.cluster().nodes() as u16).map(|node| names().filter(|name| uses(run, NodeId(node), name)).collect()).collect()
+    }
+
+    /// The settings, broken rules and faults, including the user's, that have no effect in the focused run.
+    pub fn notices(&self) -> Vec<NoticeRow> {
+        self.speech.notices(&self.session.plan().alone(self.focus()), self.session.run())
     }
 
     fn controls(&self) -> &'static Controls {

@@ -7,6 +7,7 @@ use crate::contract::pair::Difference;
 use crate::drawing::words;
 use crate::sim::plan::Action;
 use crate::sim::trace::Event;
+use crate::systems::no_effect::{self, Part};
 use crate::view::report::{EventRow, is_action};
 use serde::Serialize;
 
@@ -147,34 +148,35 @@ impl Playback {
         self.session.part(which).label().filter(|(name, _)| other.is_none_or(|(other, _)| other != *name))
     }
 
-    /// The system's description, or else the settings and broken rules that the other run does not share.
+    /// The settings and broken rules that have an effect on a run and that the other run does not share. The system's description
+    /// takes their place if it tells the runs apart, or if there are none.
     fn run_about(&self, which: Which) -> String {
-        let (lang, info) = (self.speech.lang, self.session.run().info());
-        if let Some((_, note)) = self.distinct_label(which) {
-            return words::sentence(lang, &note, None, &self.speech.names);
+        let differences = if self.distinct_label(which).is_some() { Vec::new() } else { self.differences(which) };
+        match self.session.part(which).label().filter(|_| differences.is_empty()) {
+            Some((_, note)) => words::sentence(self.speech.lang, &note, None, &self.speech.names),
+            None => differences.join(", "),
         }
+    }
+
+    fn differences(&self, which: Which) -> Vec<String> {
+        let run = self.session.part(which);
+        let info = run.info();
         let [Some(ours), Some(theirs)] = [which, which.other()].map(|run| self.plans.get(run.index())) else {
-            return String::new();
+            return Vec::new();
         };
-        let settings = info.settings.iter().filter_map(|setting| {
+        let has_effect = |part| no_effect::missing_for(part, ours, run).is_none();
+        let settings = info.settings.iter().filter(|setting| has_effect(Part::Setting(setting.name))).filter_map(|setting| {
             let [value, other] = [ours, theirs].map(|plan| plan.setting(setting.name).unwrap_or(setting.default));
             (value != other).then(|| self.setting_text(setting, value))
         });
-        let broken = ours.mutants.iter().filter(|id| !theirs.mutants.contains(id));
-        settings.chain(broken.map(|id| words::broken_rule(lang, info.id, id))).collect::<Vec<_>>().join(", ")
+        let is_own = |id: &&str| ours.mutants.iter().any(|on| on == id) && theirs.mutants.iter().all(|on| on != id);
+        let broken = info.mutants.iter().map(|mutant| mutant.id).filter(is_own).filter(|id| has_effect(Part::BrokenRule(id)));
+        settings.chain(broken.map(|id| words::broken_rule(self.speech.lang, info.id, id))).collect()
     }
 
     fn setting_text(&self, setting: &SettingInfo, value: i64) -> String {
         let row = self.speech.setting(self.session.run().info(), setting);
-        let text = match row.choices.get(value as usize) {
-            Some(choice) => (*choice).to_owned(),
-            None if row.name.split('_').any(|part| part == "us") && value >= 0 => words::duration(self.speech.lang, value as u64),
-            None if (setting.min, setting.max) == (0, 1) => {
-                words::word(self.speech.lang, if value == 1 { "yes" } else { "no" }).to_owned()
-            }
-            None => value.to_string(),
-        };
-        format!("{}: {text}", row.label)
+        format!("{}: {}", row.label, self.speech.setting_value(&row, value))
     }
 
     pub(super) fn difference_row(&self, difference: &Difference) -> DifferenceRow {

@@ -1,0 +1,73 @@
+//! The conditions under which a system's settings, broken rules and faults take effect. The lab tells the user when one is not met.
+
+use super::inspect::SystemInfo;
+use crate::base::NodeId;
+use crate::sim::plan::{Cluster, Plan};
+
+/// A subject that has no effect unless one of the conditions holds. Without a condition it never has one. A subject may have
+/// several requirements, and then it needs all of them.
+#[derive(Clone, Copy, Debug)]
+pub struct Requirement {
+    pub(crate) subject: Subject,
+    pub(crate) any_of: &'static [Condition],
+}
+
+/// The parts of a plan that a [`Requirement`] is about.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Subject {
+    /// Settings, by name.
+    Settings(&'static [&'static str]),
+    /// All broken versions of these functions of `rules.rs`.
+    Rules(&'static [&'static str]),
+    /// Network rules for these kinds of message.
+    Messages(&'static [&'static str]),
+    /// Offsets and jumps of these nodes' wall clocks. A clock's rate also moves timers, so it always counts.
+    WallClocks(fn(&Cluster, NodeId) -> bool),
+    /// Faults of these nodes' disks.
+    Disks(fn(&Cluster, NodeId) -> bool),
+}
+
+/// A fact about the settings or broken rules of a plan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Condition {
+    /// The setting has this value.
+    Is(&'static str, i64),
+    /// The setting has a greater value.
+    Above(&'static str, i64),
+    /// The broken rule with this id is on.
+    Broken(&'static str),
+}
+
+impl Subject {
+    /// The requirement that one of these conditions holds.
+    pub const fn need(self, any_of: &'static [Condition]) -> Requirement {
+        Requirement { subject: self, any_of }
+    }
+}
+
+impl Requirement {
+    /// Whether the plan of a single run meets the requirement.
+    pub(crate) fn is_met(&self, plan: &Plan, info: &SystemInfo) -> bool {
+        // One node with a value of its own is enough.
+        let any_value = |name: &str, fits: &dyn Fn(i64) -> bool| {
+            let default = info.settings.iter().find(|known| known.name == name).map(|known| known.default);
+            let own = plan.nodes.iter().filter_map(|own| plan.setting_at(own.node, name));
+            plan.setting(name).or(default).into_iter().chain(own).any(fits)
+        };
+        self.any_of.iter().any(|condition| match *condition {
+            Condition::Is(name, wanted) => any_value(name, &|value| value == wanted),
+            Condition::Above(name, least) => any_value(name, &|value| value > least),
+            Condition::Broken(id) => plan.mutants.iter().any(|on| on == id),
+        })
+    }
+}
+
+pub(crate) fn all_nodes(_: &Cluster, _: NodeId) -> bool {
+    true
+}
+
+pub(crate) fn servers(cluster: &Cluster, node: NodeId) -> bool {
+    !cluster.is_client(node)
+}

@@ -1,0 +1,42 @@
+//! The conditions under which this system's settings, broken rules and faults take effect.
+
+use crate::contract::requirements::Condition::{Broken, Is};
+use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
+use crate::contract::requirements::{Requirement, Subject, servers};
+use crate::sim::plan::Cluster;
+
+/// The rules of plain processes, which run if no other mode is on.
+const PROCESSES: Subject = Rules(&["lamport_of_receive", "vector_of_send", "vector_of_receive", "actor", "kept_entries"]);
+const OWN_ACTIONS: Subject = Settings(&["every_us_min", "every_us_max"]);
+
+pub(super) const ALL: &[Requirement] = &[
+    WallClocks(servers).need(&[Is("hybrid", 1), Is("truetime", 1), Is("sync", 1)]),
+    WallClocks(Cluster::is_client).need(&[]),
+    Disks(servers).need(&[Is("truetime", 0)]),
+    Disks(servers).need(&[Is("sync", 0)]),
+    Disks(Cluster::is_client).need(&[]),
+    PROCESSES.need(&[Is("broadcast", 0)]),
+    PROCESSES.need(&[Is("versions", 0)]),
+    PROCESSES.need(&[Is("truetime", 0)]),
+    PROCESSES.need(&[Is("sync", 0)]),
+    OWN_ACTIONS.need(&[Is("versions", 0)]),
+    OWN_ACTIONS.need(&[Is("truetime", 0)]),
+    OWN_ACTIONS.need(&[Is("sync", 0)]),
+    Settings(&["prune_to"]).need(&[Broken("prune_oldest")]),
+    Settings(&["members"]).need(&[Is("itc", 1)]),
+    Rules(&["fork"]).need(&[Is("itc", 1)]),
+    Messages(&["Join", "Share", "Leave"]).need(&[Is("itc", 1)]),
+    Settings(&["max_offset_us"]).need(&[Is("hybrid", 1)]),
+    Rules(&["hybrid_time", "hybrid_accepts"]).need(&[Is("hybrid", 1)]),
+    Settings(&["gossip_us"]).need(&[Is("broadcast", 1), Is("versions", 1)]),
+    Rules(&["may_deliver", "collectable"]).need(&[Is("broadcast", 1)]),
+    Messages(&["Broadcast", "Gossip"]).need(&[Is("broadcast", 1)]),
+    Rules(&["context_of_write", "dot_after_read"]).need(&[Is("versions", 1)]),
+    Messages(&["Get", "Put", "Values", "Stored", "Sync"]).need(&[Is("versions", 1)]),
+    Settings(&["epsilon_us"]).need(&[Is("truetime", 1)]),
+    Rules(&["commit_wait_us", "commit_timestamp"]).need(&[Is("truetime", 1)]),
+    Messages(&["Commit", "Committed"]).need(&[Is("truetime", 1)]),
+    Settings(&["poll_us", "samples", "drift_ppm"]).need(&[Is("sync", 1)]),
+    Rules(&["offset_error_us"]).need(&[Is("sync", 1)]),
+    Messages(&["TimeRequest", "TimeReply"]).need(&[Is("sync", 1)]),
+];

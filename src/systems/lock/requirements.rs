@@ -1,0 +1,64 @@
+//! The conditions under which this system's settings, broken rules and faults take effect.
+
+use crate::contract::requirements::Condition::{Broken, Is};
+use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
+use crate::contract::requirements::{Condition, Requirement, servers};
+use crate::sim::plan::Cluster;
+
+const REDLOCK: &[Condition] = &[Is("raft", 0)];
+const ON_RAFT: &[Condition] = &[Is("raft", 1)];
+
+pub(super) const ALL: &[Requirement] = &[
+    WallClocks(servers).need(&[Broken("wall_clock_expiry"), Broken("absolute_expiry")]),
+    WallClocks(Cluster::is_client).need(&[Broken("absolute_expiry"), Broken("token_from_time"), Broken("fence_from_time")]),
+    Disks(Cluster::is_client).need(&[]),
+    Settings(&["node_timeout_us", "attempts", "retry_us_max", "extensions", "persist"]).need(REDLOCK),
+    Rules(&[
+        "token",
+        "token_to_release",
+        "asked_at_once",
+        "wait_us",
+        "quorum",
+        "retry_us",
+        "may_set",
+        "may_delete",
+        "may_release",
+        "may_extend",
+        "extension_counts",
+        "is_of_this_round",
+        "alarms_left",
+        "alarm_after_extension",
+        "stay_away_us",
+    ])
+    .need(REDLOCK),
+    Messages(&["Set", "SetReply", "Raise", "RaiseReply", "Delete", "DeleteReply", "Extend", "ExtendReply"]).need(REDLOCK),
+    Settings(&["dead_leader_bars"]).need(ON_RAFT),
+    Rules(&[
+        "holds_after_wait",
+        "entry_number",
+        "permits",
+        "wakes",
+        "fence",
+        "decides_expiry",
+        "lease_since",
+        "keep_alive_needs_log",
+    ])
+    .need(ON_RAFT),
+    Messages(&[
+        "PreVote",
+        "PreVoteResponse",
+        "RequestVote",
+        "RequestVoteResponse",
+        "AppendEntries",
+        "Heartbeat",
+        "AppendEntriesResponse",
+        "AppendEntriesRejection",
+        "ClientRequest",
+        "ClientResponse",
+        "ClientRedirect",
+        "Watch",
+        "Gone",
+    ])
+    .need(ON_RAFT),
+    Rules(&["asks_about"]).need(&[Is("sequencers", 1)]),
+];

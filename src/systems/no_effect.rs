@@ -1,0 +1,120 @@
+//! Finds the settings, broken rules and faults of a plan that can have no effect, by its system's requirements.
+
+use super::entry;
+use crate::base::NodeId;
+use crate::contract::requirements::{Condition, Subject};
+use crate::contract::run::Run;
+use crate::sim::plan::{Action, ChannelRule, ClockAct, DiskSettings, Plan};
+
+/// A part of a plan that its system ignores.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NoEffect {
+    pub(crate) part: Part,
+    /// Its path below `plan` in a scenario file, such as `faults[2]`.
+    pub(crate) path: String,
+    /// Any one of these conditions is missing for an effect; empty if none would help.
+    pub(crate) needs: &'static [Condition],
+}
+
+/// A kind of thing that a plan can ask for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    Setting(&'static str),
+    /// A setting at a node whose role does not have it.
+    SettingAt(&'static str, NodeId),
+    BrokenRule(&'static str),
+    /// A network rule for this kind of message.
+    Message(&'static str),
+    WallClock(NodeId),
+    Disk(NodeId),
+    /// The settings of all disks.
+    Disks,
+}
+
+/// The parts without effect in any run of the plan that has them. `run` is the plan's; both runs of a pair have the same nodes.
+pub(crate) fn in_plan(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
+    let plans: Vec<Plan> = plan.runs().iter().map(|which| plan.alone(*which)).collect();
+    let mut found: Vec<Vec<NoEffect>> = plans.iter().map(|plan| in_run(plan, run)).collect();
+    let [first, second] = &mut found[..] else { return found.concat() };
+    let is_shared = |part: Part| match part {
+        Part::Setting(name) => plans[0].setting(name) == plans[1].setting(name),
+        Part::BrokenRule(_) => false,
+        _ => true,
+    };
+    first.retain(|ours| !is_shared(ours.part) || second.iter().any(|theirs| theirs.part == ours.part));
+    second.retain(|theirs| !is_shared(theirs.part));
+    second.iter_mut().for_each(|theirs| theirs.path.insert_str(0, "second."));
+    found.concat()
+}
+
+/// The parts without effect in the plan of a single run.
+pub(crate) fn in_run(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
+    let without_effect = |(path, part)| Some(NoEffect { part, path, needs: missing_for(part, plan, run)? });
+    rules_and_settings(plan, run).into_iter().chain(faults(plan, run)).filter_map(without_effect).collect()
+}
+
+/// The conditions of the first requirement that a part does not meet in a single run; `None` if it can have an effect.
+pub(crate) fn missing_for(part: Part, plan: &Plan, run: &dyn Run) -> Option<&'static [Condition]> {
+    if let Part::SettingAt(..) = part {
+        return Some(&[]);
+    }
+    let mut own = run.requirements().iter().filter(|requirement| covers(requirement.subject, part, run));
+    own.find(|requirement| !requirement.is_met(plan, run.info())).map(|requirement| requirement.any_of)
+}
+
+/// Whether a subject includes this part.
+fn covers(subject: Subject, part: Part, run: &dyn Run) -> bool {
+    let cluster = run.cluster();
+    match (subject, part) {
+        (Subject::Settings(names), Part::Setting(name)) | (Subject::Messages(names), Part::Message(name)) => {
+            names.contains(&name)
+        }
+        (Subject::Rules(rules), Part::BrokenRule(id)) => {
+            run.info().mutants.iter().any(|mutant| mutant.id == id && rules.contains(&mutant.rule))
+        }
+        (Subject::WallClocks(of), Part::WallClock(node)) | (Subject::Disks(of), Part::Disk(node)) => of(&cluster, node),
+        (Subject::Disks(of), Part::Disks) => (0..cluster.servers).all(|node| of(&cluster, NodeId(node))),
+        _ => false,
+    }
+}
+
+/// The broken rules and settings that the plan names, with their paths.
+fn rules_and_settings(plan: &Plan, run: &dyn Run) -> Vec<(String, Part)> {
+    let info = run.info();
+    let path = |name: &str| format!("{}.{name}", if info.choices(name).is_empty() { "settings" } else { "choices" });
+    let is_used_at = |node, name| entry(info.id).is_none_or(|entry| (entry.controls.uses_setting)(run, node, name));
+    let mut parts = Vec::new();
+    for name in info.settings.iter().map(|known| known.name) {
+        parts.extend(plan.setting(name).map(|_| (path(name), Part::Setting(name))));
+        for (i, own) in plan.nodes.iter().enumerate().filter(|(_, own)| own.settings.iter().any(|set| set.name == name)) {
+            let part = if is_used_at(own.node, name) { Part::Setting(name) } else { Part::SettingAt(name, own.node) };
+            parts.push((format!("nodes[{i}].{}", path(name)), part));
+        }
+    }
+    for (i, id) in plan.mutants.iter().enumerate() {
+        let known = info.mutants.iter().find(|known| known.id == id);
+        parts.extend(known.map(|known| (format!("mutants[{i}]"), Part::BrokenRule(known.id))));
+    }
+    parts
+}
+
+/// The faults that only some nodes or modes notice, with their paths.
+fn faults(plan: &Plan, run: &dyn Run) -> Vec<(String, Part)> {
+    let message = |rule: &ChannelRule| Some(Part::Message(run.info().messages.get(usize::from(rule.select.kind?))?.name));
+    let action = |action: &Action| match action {
+        Action::Clock { node, act: ClockAct::Jump(_) } => Some(Part::WallClock(*node)),
+        Action::Disk { node, .. } => Some(Part::Disk(*node)),
+        Action::Channel(rule) => message(rule),
+        _ => None,
+    };
+    let mut parts = Vec::new();
+    let mut add = |list: &str, items: &mut dyn Iterator<Item = Option<Part>>| {
+        parts.extend(items.enumerate().filter_map(|(i, part)| Some((format!("{list}[{i}]"), part?))));
+    };
+    add("network.rules", &mut plan.network.rules.iter().map(message));
+    add("clocks", &mut plan.clocks.iter().map(|clock| (clock.wall_offset_us != 0).then_some(Part::WallClock(clock.node))));
+    add("faults", &mut plan.faults.iter().map(|fault| action(&fault.action)));
+    add("actions", &mut plan.interventions.iter().map(|done| action(&done.action)));
+    parts.extend((plan.disk != DiskSettings::default()).then(|| ("disk".to_owned(), Part::Disks)));
+    parts
+}

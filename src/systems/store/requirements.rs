@@ -1,0 +1,73 @@
+//! The conditions under which this system's settings, broken rules and faults take effect.
+
+use super::core::ap::Conflicts;
+use super::core::config::Mode;
+use crate::contract::requirements::Condition::{Broken, Is};
+use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
+use crate::contract::requirements::{Condition, Requirement, servers};
+use crate::sim::plan::Cluster;
+
+const CP: Condition = Is("mode", Mode::Cp as i64);
+const AP: Condition = Is("mode", Mode::Ap as i64);
+const BY_WALL_CLOCK: Condition = Is("conflicts", Conflicts::WallClock as i64);
+const BY_HYBRID_CLOCK: Condition = Is("conflicts", Conflicts::HybridClock as i64);
+const BY_CRDT: Condition = Is("conflicts", Conflicts::Crdt as i64);
+const PURGED: Condition = Broken("purge_by_age");
+const PRUNED: Condition = Broken("prune_by_age");
+
+pub(super) const ALL: &[Requirement] = &[
+    WallClocks(servers).need(&[AP]),
+    WallClocks(servers).need(&[BY_WALL_CLOCK, BY_HYBRID_CLOCK, BY_CRDT, PURGED, PRUNED]),
+    WallClocks(Cluster::is_client).need(&[AP, Broken("wall_clock_tag")]),
+    WallClocks(Cluster::is_client).need(&[CP]),
+    Disks(Cluster::is_client).need(&[]),
+    Rules(&[
+        "majority_of",
+        "replies_to_write",
+        "replies_to_read",
+        "writes_back",
+        "after_timeout",
+        "counter_without_query",
+        "new_tag",
+        "retry_keeps_tag",
+        "adopts",
+        "reply_after",
+        "may_rejoin",
+    ])
+    .need(&[CP]),
+    Messages(&["Query", "QueryOk", "Update", "UpdateOk"]).need(&[CP]),
+    Settings(&["conflicts", "n", "r", "w", "sloppy", "read_repair", "sessions", "sync_us", "max_age_us"]).need(&[AP]),
+    Settings(&["max_age_us"]).need(&[PURGED, PRUNED]),
+    Rules(&[
+        "unanswered_write",
+        "read_may_return",
+        "repairs",
+        "may_drop_hint",
+        "merkle_leaf",
+        "merged",
+        "survives",
+        "last_writer",
+        "after_write",
+        "removal_marker",
+        "when_old",
+    ])
+    .need(&[AP]),
+    Messages(&[
+        "Read",
+        "Write",
+        "ReadOk",
+        "WriteOk",
+        "Fetch",
+        "FetchOk",
+        "Replicate",
+        "ReplicateOk",
+        "Repair",
+        "Handoff",
+        "HandoffOk",
+        "Compare",
+        "Exchange",
+        "Ping",
+        "Pong",
+    ])
+    .need(&[AP]),
+];

@@ -1,0 +1,93 @@
+//! Sentences about the parts of a plan that do less than they seem to: settings, broken rules and faults without effect.
+
+use super::report::Speech;
+use crate::contract::inspect::SystemInfo;
+use crate::contract::requirements::Condition;
+use crate::contract::run::Run;
+use crate::drawing::words::{self, Lang, Names};
+use crate::sim::plan::Plan;
+use crate::systems::no_effect::{self, NoEffect, Part};
+use crate::systems::open;
+use serde::Serialize;
+
+/// A part of a plan that has no effect.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct NoticeRow {
+    /// Its path in a scenario file, such as `plan.faults[2]`.
+    pub path: String,
+    /// The name of the setting or the id of the broken rule; `None` for a fault.
+    pub name: Option<&'static str>,
+    /// Says that it has no effect, and what it would need.
+    pub text: String,
+    /// The change that it would need in a scenario file, in English; empty if none would help.
+    pub hint: String,
+}
+
+/// The parts of a plan that have no effect in any run that has them. Empty if the plan does not open.
+pub fn notices(plan: &Plan, lang: Lang) -> Vec<NoticeRow> {
+    let Ok(run) = open(plan) else { return Vec::new() };
+    let speech = Speech { lang, names: Names::of(&*run) };
+    no_effect::in_plan(plan, &*run).iter().map(|found| speech.notice(found, run.info())).collect()
+}
+
+impl Speech {
+    /// The parts without effect in a single run.
+    pub(super) fn notices(&self, plan: &Plan, run: &dyn Run) -> Vec<NoticeRow> {
+        no_effect::in_run(plan, run).iter().map(|found| self.notice(found, run.info())).collect()
+    }
+
+    fn notice(&self, found: &NoEffect, info: &SystemInfo) -> NoticeRow {
+        let lang = self.lang;
+        let label = |name| words::name(lang, &format!("{}.setting.{name}", info.id), name).to_owned();
+        let node = |node| words::node_name(lang, node, self.names.nodes);
+        let (key, name, what, at) = match found.part {
+            Part::Setting(name) => ("no-effect.setting", Some(name), label(name), String::new()),
+            Part::SettingAt(name, at) => ("no-effect.setting-at", Some(name), label(name), node(at)),
+            Part::BrokenRule(id) => ("no-effect.rule", Some(id), words::mutant_name(lang, info.id, id).into(), String::new()),
+            Part::Message(kind) => ("no-effect.message", None, kind.to_owned(), String::new()),
+            Part::WallClock(at) => ("no-effect.clock", None, String::new(), node(at)),
+            Part::Disk(at) => ("no-effect.disk", None, String::new(), node(at)),
+            Part::Disks => ("no-effect.disks", None, String::new(), String::new()),
+        };
+        let mut text = words::told(lang, key, &[("name", &what), ("node", &at)]);
+        let mut hint = String::new();
+        if !found.needs.is_empty() {
+            let needs: Vec<String> = found.needs.iter().map(|condition| self.condition(*condition, info)).collect();
+            let needs = needs.join(&format!(" {} ", words::word(lang, "no-effect.or")));
+            text = format!("{text} {}", words::told(lang, "no-effect.needs", &[("needs", &needs)]));
+            hint = found.needs.iter().map(|condition| in_file(*condition, info)).collect::<Vec<_>>().join(", or ");
+        }
+        NoticeRow { path: format!("plan.{}", found.path), name, text, hint }
+    }
+
+    fn condition(&self, condition: Condition, info: &SystemInfo) -> String {
+        let (key, name, value) = match condition {
+            Condition::Broken(id) => {
+                return words::filled(self.lang, "no-effect.needs.rule", &[("name", words::mutant_name(self.lang, info.id, id))]);
+            }
+            Condition::Is(name, value) => ("no-effect.needs.value", name, value),
+            Condition::Above(name, value) if info.choices(name).is_empty() => ("no-effect.needs.above", name, value),
+            Condition::Above(name, value) => ("no-effect.needs.other", name, value),
+        };
+        let Some(setting) = info.settings.iter().find(|known| known.name == name) else { return name.to_owned() };
+        let row = self.setting(info, setting);
+        words::filled(self.lang, key, &[("name", row.label), ("value", &self.setting_value(&row, value))])
+    }
+}
+
+/// A condition as the change to a scenario file that meets it.
+fn in_file(condition: Condition, info: &SystemInfo) -> String {
+    let choice = |name, value: i64| info.choices(name).get(value as usize);
+    match condition {
+        Condition::Broken(id) => format!("add \"{id}\" to `mutants`"),
+        Condition::Is(name, value) => match choice(name, value) {
+            Some(word) => format!("set `{name} = \"{word}\"` in `choices`"),
+            None => format!("set `{name} = {value}`"),
+        },
+        Condition::Above(name, value) => match choice(name, value) {
+            Some(word) => format!("choose another `{name}` than \"{word}\""),
+            None => format!("set `{name}` above {value}"),
+        },
+    }
+}
