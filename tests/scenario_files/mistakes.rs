@@ -104,6 +104,12 @@ fn a_part_without_effect_is_named_with_what_it_needs() {
     const SKEW: &str = "clocks = [{ node = 'client 2', ahead = '-2 s' }]";
     for (system, plan, path, said) in [
         ("raft", SKEW, "clocks[0]", "A clock skew at client 2 has no effect: this node does not use its wall clock. ()"),
+        (
+            "store",
+            &format!("{SKEW}\nchoices = {{ mode = 'ap', conflicts = 'wall_clock' }}"),
+            "clocks[0]",
+            "`client_timestamps = 1`",
+        ),
         ("lock", SKEW, "clocks[0]", "add \"absolute_expiry\" to `mutants`"),
         ("store", "settings = { w = 2 }", "settings.w", "An effect needs “Store: AP (available)”. (set `mode = \"ap\"` in"),
         ("store", "choices = { mode = 'ap' }\nmutants = ['half_quorum']", "mutants[0]", "`mode = \"cp\"`"),

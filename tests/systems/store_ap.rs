@@ -284,3 +284,19 @@ fn requests_that_only_ap_serves_leave_cp_linearizable() {
 fn unchecked_events_leave_the_verdicts_unknown() {
     assert_unknown_after_a_gap(&stormy(0, true, Op::VERBS));
 }
+
+#[test]
+fn a_client_whose_clock_is_behind_loses_its_write_only_if_clients_stamp_writes() {
+    let last_read = |conflicts, client_timestamps, reads_first: bool| {
+        let read: &[Planned<'_>] = if reads_first { &[(300, C2, "get", &[])] } else { &[] };
+        let operations = [&[(100, C1, "put", &[1][..])], read, &[(500, C2, "put", &[2]), (900, C1, "get", &[])]].concat();
+        let mut plan =
+            three(&[("r", 2), ("w", 2), ("conflicts", conflicts), ("client_timestamps", client_timestamps)], &operations);
+        plan.clocks = vec![ClockPlan { node: C2, wall_offset_us: -2_000_000, rate_ppm: 0 }];
+        results(&plan).pop().expect("a read")
+    };
+    let (wall, hybrid) = (1, 2);
+    assert_eq!([last_read(wall, 0, false), last_read(wall, 1, false), last_read(wall, 1, true)], ["2", "1", "1"]);
+    // A hybrid clock helps only the client that has seen the earlier write.
+    assert_eq!([last_read(hybrid, 1, false), last_read(hybrid, 1, true)], ["1", "2"]);
+}

@@ -12,14 +12,17 @@ const AP: Condition = Is("mode", Mode::Ap as i64);
 const BY_WALL_CLOCK: Condition = Is("conflicts", Conflicts::WallClock as i64);
 const BY_HYBRID_CLOCK: Condition = Is("conflicts", Conflicts::HybridClock as i64);
 const BY_CRDT: Condition = Is("conflicts", Conflicts::Crdt as i64);
+const CLOCK_TAGS: Condition = Broken("wall_clock_tag");
 const PURGED: Condition = Broken("purge_by_age");
 const PRUNED: Condition = Broken("prune_by_age");
 
 pub(super) const ALL: &[Requirement] = &[
     WallClocks(servers).need(&[AP]),
     WallClocks(servers).need(&[BY_WALL_CLOCK, BY_HYBRID_CLOCK, BY_CRDT, PURGED, PRUNED]),
-    WallClocks(Cluster::is_client).need(&[AP, Broken("wall_clock_tag")]),
-    WallClocks(Cluster::is_client).need(&[CP]),
+    WallClocks(servers).need(&[Is("client_timestamps", 0), PURGED, PRUNED]),
+    WallClocks(Cluster::is_client).need(&[AP, CLOCK_TAGS]),
+    WallClocks(Cluster::is_client).need(&[Is("client_timestamps", 1), CLOCK_TAGS]),
+    WallClocks(Cluster::is_client).need(&[BY_WALL_CLOCK, BY_HYBRID_CLOCK, BY_CRDT, PURGED, PRUNED, CLOCK_TAGS]),
     Disks(Cluster::is_client).need(&[]),
     Rules(&[
         "majority_of",
@@ -36,7 +39,8 @@ pub(super) const ALL: &[Requirement] = &[
     ])
     .need(&[CP]),
     Messages(&["Query", "QueryOk", "Update", "UpdateOk"]).need(&[CP]),
-    Settings(&["conflicts", "n", "r", "w", "sloppy", "read_repair", "sessions", "sync_us", "max_age_us"]).need(&[AP]),
+    Settings(&["conflicts", "client_timestamps", "n", "r", "w", "sloppy", "read_repair", "sessions", "sync_us", "max_age_us"])
+        .need(&[AP]),
     Settings(&["max_age_us"]).need(&[PURGED, PRUNED]),
     Rules(&[
         "unanswered_write",

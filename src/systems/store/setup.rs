@@ -12,6 +12,7 @@ pub(super) const SETTINGS: &[SettingOf<Config>] = &[
     setting("timeout_us", 1_000..=HOUR_US, |config| &mut config.timeout_us),
     special_setting("continents", 0, 0..=1),
     setting("conflicts", 0..=3, |config| &mut config.ap.conflicts),
+    setting("client_timestamps", 0..=1, |config| &mut config.ap.client_timestamps),
     setting("n", 1..=100, |config| &mut config.ap.n),
     setting("r", 1..=100, |config| &mut config.ap.r),
     setting("w", 1..=100, |config| &mut config.ap.w),

@@ -97,10 +97,11 @@ fn values(look: &Look<'_>, config: &Config, object: &Object, home: Option<NodeId
 
 /// What the conflict rule compares: a timestamp, or else the dot.
 fn version_text(look: &Look<'_>, config: &Config, version: &Version) -> String {
-    let (lang, node, stamp) = (look.options.lang, name(look, version.dot.actor.node), version.stamp);
+    let (lang, coordinator, stamp) = (look.options.lang, version.dot.actor.node, version.stamp);
     if !config.ap.conflicts.by_clock() {
-        return format!("{node} #{}", version.dot.n);
+        return format!("{} #{}", name(look, coordinator), version.dot.n);
     }
+    let node = name(look, if config.ap.client_timestamps { version.op.client } else { coordinator });
     let sign = if stamp.wall_us < 0 { "-" } else { "" };
     let count = if stamp.count > 0 { format!(" +{}", stamp.count) } else { String::new() };
     let time = format!("{sign}{}{count}", words::time(lang, stamp.wall_us.unsigned_abs()));

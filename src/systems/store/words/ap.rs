@@ -192,6 +192,8 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ),
     ("store.setting.read_repair", "Read repair"),
     ("store.setting.read_repair.about", "An AP read updates the stale copies that it finds."),
+    ("store.setting.client_timestamps", "Timestamps from clients"),
+    ("store.setting.client_timestamps.about", "A write's timestamp comes from its client's clock instead of its coordinator's."),
     ("store.setting.sessions", "Session guarantees"),
     (
         "store.setting.sessions.about",

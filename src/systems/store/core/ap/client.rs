@@ -4,8 +4,8 @@ use super::deadlines::Deadlines;
 use super::message::Call;
 use super::update::Context;
 use super::vector::{Dependencies, Dot, Stamp};
-use super::{Body, Message, Node, Object, Request, Response, Ring, StoreConfig, notes};
-use crate::base::{Encode, Encoder, NodeId, Note, OpId};
+use super::{Body, Conflicts, Message, Node, Object, Request, Response, Ring, StoreConfig, notes};
+use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
 use crate::contract::core::{Effects, Input, Outcome};
 use crate::systems::store::core::request::Op;
 use std::collections::{BTreeMap, BTreeSet};
@@ -59,10 +59,11 @@ impl Client {
         self.last_answer.as_ref()
     }
 
-    pub(super) fn handle(&mut self, now_us: u64, input: Input<Node>, out: &mut Effects<Node>) {
+    pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
+        let now_us = now.monotonic_us;
         self.last_answer = None;
         match input {
-            Input::Request { op, request } => self.call(now_us, op.n, request, out),
+            Input::Request { op, request } => self.call(now, op.n, request, out),
             Input::Message { from, message } => {
                 self.silent.remove(&from);
                 match message.0 {
@@ -83,8 +84,12 @@ impl Client {
         request.target.or_else(|| ring.walk(self.id.0.into()).min_by_key(rank)).unwrap_or_default()
     }
 
-    fn call(&mut self, now_us: u64, n: u32, request: Request, out: &mut Effects<Node>) {
+    fn call(&mut self, now: LocalTime, n: u32, request: Request, out: &mut Effects<Node>) {
         let config = &self.config.ap;
+        if config.client_timestamps && !request.op.is_read() {
+            let exceeds_seen = config.sessions || config.conflicts == Conflicts::HybridClock;
+            self.clock = if exceeds_seen { self.clock } else { Stamp::MIN }.next(now.wall_us);
+        }
         let replaces = !config.conflicts.by_clock() && !matches!(request.op, Op::Add(_) | Op::Subtract(_) | Op::Insert(_));
         let context = self.contexts.get(&request.key).filter(|_| !request.op.is_read() && (replaces || config.sessions));
         let context = context.cloned().unwrap_or_default();
@@ -99,7 +104,7 @@ impl Client {
         let coordinator = self.coordinator(request);
         out.send(coordinator, Message(Body::Call(call.clone())));
         self.open.insert(n, Open { call, coordinator, waited: 0, pinged: BTreeSet::new() });
-        self.deadlines.add(now_us, n);
+        self.deadlines.add(now.monotonic_us, n);
     }
 
     fn retry(&mut self, now_us: u64, n: u32, out: &mut Effects<Node>) {

@@ -21,6 +21,8 @@ pub struct Config {
     pub sessions: bool,
     /// What happens to concurrent writes.
     pub conflicts: Conflicts,
+    /// A write's timestamp comes from its client's clock instead of its coordinator's.
+    pub client_timestamps: bool,
     /// The time between a replica's rounds of anti-entropy and handoff, microseconds.
     pub sync_us: u64,
     /// The age at which broken rules purge tombstones and prune vectors, microseconds.
@@ -39,6 +41,7 @@ impl Default for Config {
             read_repair: true,
             sessions: false,
             conflicts: Conflicts::Siblings,
+            client_timestamps: false,
             sync_us: 500_000,
             max_age_us: 2_000_000,
             is_version_1: false,

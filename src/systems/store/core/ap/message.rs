@@ -19,6 +19,7 @@ pub(crate) struct Call {
     pub(crate) request: Request,
     pub(super) context: Context,
     pub(super) dependencies: Dependencies,
+    /// The latest timestamp that the client has seen or, with `client_timestamps`, that of this write.
     pub(super) clock: Stamp,
     /// In a retry: the replicas that missed the client's ping, so that the coordinator finds stand-ins in time.
     pub(super) silent: Vec<NodeId>,

@@ -70,7 +70,7 @@ impl Core for Node {
     fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
         match self {
             Node::Replica(replica) => replica.handle(now, input, out),
-            Node::Client(client) => client.handle(now.monotonic_us, input, out),
+            Node::Client(client) => client.handle(now, input, out),
         }
     }
 

@@ -145,7 +145,7 @@ impl Replica {
             _ if self.config.ap.sessions => call.clock,
             _ => Stamp::MIN,
         };
-        let stamp = floor.next(self.now.wall_us);
+        let stamp = if self.config.ap.client_timestamps { call.clock } else { floor.next(self.now.wall_us) };
         let update = Update { id: op, op: call.request.op, dot, stamp, context: &call.context, dependencies: &call.dependencies };
         let intended = Arc::new(update.intended(&before, conflicts, rules));
         let after = match conflicts {
