@@ -246,6 +246,18 @@ fn a_link_is_run_up_to_its_moment_and_compared() {
 }
 
 #[test]
+fn a_link_in_the_place_of_a_scenario_suggests_the_flag() {
+    let link = link_at(1_204_000);
+    for text in [link.clone(), link[1..].to_owned(), format!("https://example.org/lab/?lang=de{link}")] {
+        for command in ["run", "svg"] {
+            unusable(&[command, &text], "this is a link, not a scenario", &format!("netsplit {command} --link"));
+        }
+    }
+    let run = |name| lines(&["run", name, "--until", "100ms", "--json"]);
+    assert_eq!(run("https://example.org/lab/#raft/leader-crash"), run("raft/leader-crash"));
+}
+
+#[test]
 fn a_run_becomes_a_trace_and_a_trace_is_converted() {
     let go = netsplit(&["run", "raft/leader-crash", "--until", "300ms", "--to", "shiviz"]);
     assert!(go.status.success());

@@ -10,7 +10,7 @@ use serde::Serialize;
 
 /// Number of events between checks of the time budget.
 const SLICE: u64 = 64;
-/// Maximum number of events played to catch up before a user action: about 10 ms on a phone.
+/// Maximum number of slices played to catch up before a user action: 4,096 events, about 10 ms on a phone.
 const NEAR_SLICES: u32 = 64;
 /// Characters of the longest sentence.
 const SENTENCE_MAX: usize = 110;

@@ -1,7 +1,7 @@
 //! Texts for imported traces: problems in a file, hints, and differences between two executions. The table is separate because
 //! only code that opens files needs it.
 
-use crate::drawing::words::render::{Arg, fill};
+use crate::drawing::words::render::{Arg, fill_counts};
 use crate::drawing::words::{Lang, lang};
 use crate::scenario::foreign::Finding;
 use std::borrow::Cow;
@@ -182,9 +182,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "trace.history-empty.hint",
         "A record has the fields process, type, f and value, as EDN, JSON or a line of Jepsen's log. A Raft log needs --model raft.",
     ),
-    ("trace.history-lines", "The history has more than {n} lines."),
+    ("trace.history-lines", "The history has more than {n} {n|line|lines}."),
     ("trace.history-lines.hint", "Split it by key or record a shorter run. The command line reads more than the page."),
-    ("trace.history-operations", "The history has more than {n} operations."),
+    ("trace.history-operations", "The history has more than {n} {n|operation|operations}."),
     ("trace.history-operations.hint", "Split it by key or record a shorter run. The command line reads more than the page."),
     ("trace.history-values", "The history's values need more than {n} MB."),
     ("trace.history-values.hint", "Split it by key or record a shorter run. The command line reads more than the page."),
@@ -370,5 +370,5 @@ pub fn of_trace<'a>(language: Lang, key: &str, args: &[(&'a str, &'a str)]) -> S
         |&(name, value): &(&'a str, &'a str)| (name, if name == "n" { number(value) } else { Arg::from(&*isolated(value)) });
     let args: Vec<(&str, Arg)> = args.iter().map(arg).collect();
     let english = || TEXTS.iter().find(|(known, _)| *known == key).map(|(_, text)| *text);
-    lang::text(language, key).or_else(english).map_or(String::new(), |template| fill(template, &args))
+    lang::text(language, key).or_else(english).map_or(String::new(), |template| fill_counts(language, template, &args))
 }

@@ -96,7 +96,7 @@ pub struct NodeRow {
     pub role: RoleRow,
     /// Term, ballot, view, if the system has one.
     pub epoch: Option<u64>,
-    /// `running`, `crashed`, `paused`, `halted`.
+    /// `running`, `crashed`, `paused`, `halted` or `not-started`.
     pub status: &'static str,
     /// A slow node's queue length and capacity; `None` if the node is not slow.
     pub queue: Option<(u32, u32)>,

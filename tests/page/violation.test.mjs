@@ -67,7 +67,7 @@ test("the stage says which rule is broken, the page how many properties fell; a 
     return document.querySelector(".sheet svg") !== null;
   });
   const printed = await page.locator(".sheet svg").evaluate((svg) => svg.textContent ?? "");
-  assert.match(printed, /Election Safety violated/);
+  assert.match(printed, /Violated: Election Safety/);
   assert.match(printed, /Rule broken: Half is a majority/);
 });
 

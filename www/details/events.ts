@@ -173,7 +173,7 @@ class Events extends TabPart {
     if (!complete)
       setText(this.#status, t("Reading events: {read} of {all}.", { read: count(upTo), all: count(lab.eventCount()) }));
     else if (none && hidden > 0)
-      setText(this.#status, t("No event matches {sought}; {n} are hidden by the filter.", { sought, n: hidden }));
+      setText(this.#status, t("No event matches {sought}; {n} {n|is|are} hidden by the filter.", { sought, n: hidden }));
     else if (hidden > 0) setText(this.#status, t("{n} hidden by the filter.", { n: hidden }));
     else if (found.length === 0) setText(this.#status, t("Nothing has happened yet."));
     else setText(this.#status, none ? t("No event matches {sought}.", { sought }) : "");
@@ -282,7 +282,7 @@ class Events extends TabPart {
       this.#draw();
     };
     const label = t("and {n} more like it, until {time}", {
-      n: count(to - from - 1),
+      n: to - from - 1,
       time: time(this.#rows.get(last)?.at_us ?? 0),
     });
     const fold = h("button", { type: "button", key: `fold ${first}`, "aria-expanded": String(open), onclick: toggle }, label);

@@ -80,7 +80,7 @@ class Faults extends TabPart {
     return html`
       <h3>${t("Active faults")}</h3>
       <ul>${faults.slice(0, LISTED).map((text) => html`<li>${text}</li>`)}</ul>
-      ${more > 0 ? html`<p class="muted">${t("{n} more links are faulty.", { n: more })}</p>` : null}
+      ${more > 0 ? html`<p class="muted">${t("{n} more {n|link is|links are} faulty.", { n: more })}</p>` : null}
       <div class="row">
         ${button(t("Heal all links"), () => this.app.actions.act({ heal: [] }), { key: "heal" })}
         ${button(t("Reset all link settings"), () => this.app.actions.act("reset-channels"), { key: "reset" })}

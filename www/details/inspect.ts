@@ -102,8 +102,8 @@ class Inspect extends TabPart {
   #log({ id, log }: NodeRow) {
     if (!log) return null;
     const entries = this.app.run.need().log(id, Math.max(log.first, log.last - ENTRIES + 1), log.last);
-    const title = t("Log: {last} entries, committed to {committed}, applied to {applied}", {
-      last: count(log.last),
+    const title = t("Log: {last} {last|entry|entries}, committed to {committed}, applied to {applied}", {
+      last: log.last,
       committed: count(log.committed),
       applied: count(log.applied),
     });
@@ -290,8 +290,8 @@ function compared({ log, peers }: NodeRow): Field[] {
       ? [
           {
             label: "its log",
-            value: t("{last} entries, committed to {committed}, applied to {applied}", {
-              last: count(log.last),
+            value: t("{last} {last|entry|entries}, committed to {committed}, applied to {applied}", {
+              last: log.last,
               committed: count(log.committed),
               applied: count(log.applied),
             }),

@@ -159,7 +159,7 @@ class Properties extends TabPart {
     const searched = await searchFrom(this.app, property, ({ runs, events }) => {
       const wanted = this.#under === under && lab === this.app.lab;
       if (wanted)
-        this.#told.textContent = t("{runs} runs, {events} events so far.", { runs: count(runs), events: count(events) });
+        this.#told.textContent = t("{runs} {runs|run|runs}, {events} {events|event|events} so far.", { runs, events });
       return wanted;
     });
     if (!this.isConnected) return;
@@ -181,14 +181,13 @@ class Properties extends TabPart {
     this.#drawSearch();
   }
 
-  #nothingFound(searched: Searched) {
-    const [runs, events] = [count(searched.runs), count(searched.events)];
+  #nothingFound({ runs, events }: Searched) {
     const property = this.app.lab?.verdicts().find(({ property }) => property === this.#property)?.name;
     if (property)
-      return t("No violation of {property} in {runs} runs, {events} events. This is not a proof.", { property, runs, events });
+      return t("No violation of {property} in {runs} {runs|run|runs}, {events} {events|event|events}. This is not a proof.", { property, runs, events });
     return this.#hasViolation
-      ? t("No other violation in {runs} runs, {events} events. This is not a proof.", { runs, events })
-      : t("No violation in {runs} runs, {events} events. This is not a proof.", { runs, events });
+      ? t("No other violation in {runs} {runs|run|runs}, {events} {events|event|events}. This is not a proof.", { runs, events })
+      : t("No violation in {runs} {runs|run|runs}, {events} {events|event|events}. This is not a proof.", { runs, events });
   }
 }
 customElements.define("netsplit-properties", Properties);

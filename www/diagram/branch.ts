@@ -56,9 +56,9 @@ export class CompareBranch {
     if (diff.first === null) app.caption.say(t("Both branches have the same events so far."));
     else {
       app.caption.say(
-        t("The branches diverge at event {n}: {here} events are only in this one, {there} only in the other.", {
+        t("The branches diverge at event {n}: {here} {here|event is|events are} only in this one, {there} only in the other.", {
           n: count(diff.first + 1),
-          here: count(diff.only_here),
+          here: diff.only_here,
           there: count(diff.only_there),
         }),
       );

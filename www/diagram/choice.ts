@@ -82,7 +82,7 @@ export class Choice {
       this.#of
         .telling()
         .say(
-          `${row.text} ${t("{past} events before it, {future} after it, the others concurrent.", { past: count(row.past), future: count(row.future) })}`,
+          `${row.text} ${t("{past} {past|event|events} before it, {future} after it, the others concurrent.", { past: row.past, future: count(row.future) })}`,
         );
     this.#of.changed();
     subject.select(event, row?.lane ?? null);

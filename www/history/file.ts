@@ -168,7 +168,7 @@ class FileHistory extends Part {
     drawVerdict(this.#verdict, report);
     this.#longer.hidden = steps === STEPS.longer || (!report.exhausted && report.minimal);
     const lines = [...report.sources, ...report.evidence].map(({ text }) => text);
-    if (report.unlisted > 0) lines.push(t("{n} more are not listed.", { n: count(report.unlisted) }));
+    if (report.unlisted > 0) lines.push(t("{n} more {n|is|are} not listed.", { n: report.unlisted }));
     if (!report.minimal) lines.push(t("Fewer operations may be enough to show the contradiction."));
     this.#evidence.replaceChildren(...lines.map((line) => h("li", null, line)));
     this.#lanes.show({

@@ -43,7 +43,7 @@ export async function openTrace(app: App, file: Logs, name: string, patterns: Pa
   const trace = await read(app, file, patterns, stop.signal, (trace) => {
     const { permille, events } = trace.progress();
     bar.value = permille;
-    if (events > 0) said.textContent = t("Reading {file}: {n} events", { file: name, n: count(events) });
+    if (events > 0) said.textContent = t("Reading {file}: {n} {n|event|events}", { file: name, n: events });
   });
   const cancelled = stop.signal.aborted;
   dialog.close();

@@ -125,7 +125,7 @@ class Foreign extends Part {
         t("{n} {n|event|events}", { n: execution.events }),
         ", ",
         t("{n} {n|host|hosts}", { n: hosts.length }),
-        execution.left_out > 0 && `; ${t("{n} could not be used", { n: count(execution.left_out) })}`,
+        execution.left_out > 0 && `; ${t("{n} could not be used", { n: execution.left_out })}`,
         ".",
       ),
       about.findings.length > 0 &&
@@ -140,7 +140,7 @@ class Foreign extends Part {
               : t("{n} {n|note|notes} on this file", { n: about.findings.length }),
           ),
           findings(about.findings),
-          about.unlisted > 0 && h("p", null, t("{n} more are not listed.", { n: count(about.unlisted) })),
+          about.unlisted > 0 && h("p", null, t("{n} more {n|is|are} not listed.", { n: about.unlisted })),
         ),
       fragment(
         table(
@@ -295,7 +295,7 @@ class ForeignEvents extends TabPart {
     if (searching)
       setText(this.#status, t("Reading events: {read} of {all}.", { read: count(this.#next), all: count(execution.events) }));
     else if (length === 0) setText(this.#status, t("No event matches {sought}.", { sought: this.#sought }));
-    else setText(this.#status, this.#found ? t("{n} of {all} events", { n: count(length), all: count(execution.events) }) : "");
+    else setText(this.#status, this.#found ? t("{n} of {all} {all|event|events}", { n: length, all: execution.events }) : "");
     if (searching) requestAnimationFrame(() => this.isConnected && this.#draw());
   }
 

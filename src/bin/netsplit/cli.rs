@@ -227,6 +227,14 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
         return Ok(compiled);
     }
     let is_file = name.ends_with(".toml") || input::is_dash(path) || path.exists();
+    if !is_file && link::is_link(name) {
+        let hint = "replay it with `netsplit run --link LINK`, or draw it with `netsplit svg --link LINK`";
+        return Err(Diagnostic::at("", "this is a link, not a scenario", hint).into());
+    }
+    // The address of a built-in scenario in the page: `…/#raft/leader-crash`.
+    if let Some((_, id)) = name.rsplit_once('#').filter(|(_, id)| !is_file && library::find(id).is_some()) {
+        return load_changed(Path::new(id), change);
+    }
     if !is_file {
         let ids = library::all().iter().map(|scenario| scenario.id.as_str());
         let hint = match scenario::diagnostic::nearest(name, ids) {

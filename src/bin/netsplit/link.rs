@@ -39,6 +39,12 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     Ok(writeln!(out, "{page}{}", link_text::text_of(&packed))?)
 }
 
+/// Whether a text is meant as a link to a run: `#v1.…`, also within a URL or without the `#`.
+pub(super) fn is_link(text: &str) -> bool {
+    let fragment = text.rsplit('#').next().unwrap_or(text).trim_start();
+    fragment.strip_prefix('v').and_then(|rest| rest.split_once('.')).is_some_and(|(version, _)| version.parse::<u32>().is_ok())
+}
+
 /// Reads a link, and the lesson that it carries if that is not built in.
 pub(super) fn read(text: &str) -> Result<(Link, Option<Scenario>), Failure> {
     let (link, lesson) = Link::unpack_with_lesson(&link_text::packed_of(text)?)?;

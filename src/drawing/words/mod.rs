@@ -13,7 +13,7 @@ pub(crate) mod stage;
 mod world;
 
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note, NoteKind};
+use crate::base::{ArgType, EventId, Level, NodeId, Note, NoteKind};
 use crate::contract::core::MessageKind;
 use crate::contract::inspect::{
     EntryState, EntryView, Field, FieldValue, Fill, LinkView, MessageView, NodeBefore, NodeStatus, NodeView, Status, SystemInfo,
@@ -25,7 +25,7 @@ use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Refusal};
 use crate::sim::trace::{Event, EventClass, EventKind};
 use crate::systems::entry;
-use render::{Arg, capital, fill};
+use render::{Arg, capital, fill, fill_counts};
 
 pub use lang::{Lang, learn};
 pub use render::exact_time;
@@ -82,8 +82,8 @@ pub struct Headline {
     pub text: String,
 }
 
-/// The sentence for a note made at `node`. Prefers the `.one` template when `first` equals `last`, and the `.unfenced` template
-/// when the fencing token is 0.
+/// The sentence for a note made at `node`. Prefers the `.one` template when `first` equals `last`, the `.unfenced` template when
+/// the fencing token is 0, and the `.same` template when two arguments name the same node.
 pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) -> String {
     let Some(template) = template(lang, note) else { return format!("{note:?}") };
     let mut args: Vec<(&str, Arg)> =
@@ -91,14 +91,19 @@ pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) ->
     if let Some(node) = node {
         args.push(("me", render::node(lang, names.nodes, node).into()));
     }
-    capital(fill(template, &args))
+    capital(fill_counts(lang, template, &args))
 }
 
 fn template(lang: Lang, note: &Note) -> Option<&'static str> {
     let arg = |wanted: &str| note.kind.args.iter().position(|(name, _)| *name == wanted).map(|i| note.args[i]);
-    let one = arg("first").filter(|first| arg("last") == Some(*first)).map(|_| "one");
-    let variant = one.or_else(|| arg("fence").filter(|fence| *fence == 0).map(|_| "unfenced"));
-    variant.and_then(|variant| text(lang, &format!("{}.{variant}", note.kind.key))).or_else(|| text(lang, note.kind.key))
+    let nodes = || note.kind.args.iter().zip(note.args).filter(|((_, ty), _)| *ty == ArgType::Node).map(|(_, node)| node);
+    let variants = [
+        ("one", arg("first").is_some() && arg("first") == arg("last")),
+        ("unfenced", arg("fence") == Some(0)),
+        ("same", nodes().enumerate().any(|(n, node)| nodes().take(n).any(|earlier| earlier == node))),
+    ];
+    let mut fitting = variants.into_iter().filter(|(_, fits)| *fits);
+    fitting.find_map(|(variant, _)| text(lang, &format!("{}.{variant}", note.kind.key))).or_else(|| text(lang, note.kind.key))
 }
 
 /// The main sentence for an event: the most important of its notes and the event itself. On a tie, a note beats the event and a
@@ -174,7 +179,7 @@ pub fn timer_name(lang: Lang, own: &'static str) -> &'static str {
 pub fn filled(lang: Lang, key: &str, args: &[(&str, &str)]) -> String {
     let args: Vec<(&str, Arg)> =
         args.iter().map(|&(name, value)| (name, value.parse().map_or_else(|_| Arg::from(value), Arg::Number))).collect();
-    fill(text(lang, key).unwrap_or(key), &args)
+    fill_counts(lang, text(lang, key).unwrap_or(key), &args)
 }
 
 /// A sentence with this key, and its placeholders filled with texts.
@@ -222,7 +227,7 @@ pub fn broken_rules(lang: Lang, n: usize) -> String {
     fill(text(lang, "chip.rules-broken").unwrap_or("{n}"), &[("n", Arg::Number(n as u64))])
 }
 
-/// The chip of violated properties: `Election Safety violated`, `2 properties violated`.
+/// The chip of violated properties: `Violated: Election Safety`, `2 properties violated`.
 pub fn violated_properties(lang: Lang, properties: &[&str]) -> String {
     match properties {
         [one] => fill(text(lang, "chip.violated").unwrap_or("{property}"), &[("property", property_name(lang, one).into())]),
@@ -361,7 +366,7 @@ pub fn cluster_label(lang: Lang, nodes: &[NodeView], messages: usize, now_us: u6
         ("leaders", render::listed(lang, &leaders).into()),
         ("messages", Arg::Number(messages as u64)),
     ];
-    fill(text(lang, "view.cluster").unwrap_or_default(), &args)
+    fill_counts(lang, text(lang, "view.cluster").unwrap_or_default(), &args)
 }
 
 /// The accessible label of the whole log grid.
@@ -558,7 +563,7 @@ pub fn link_words(lang: Lang, fault: &str, from: NodeId, to: NodeId, names: &Nam
 
 /// The same fault on many links: `20 links: 30 % lost`.
 pub fn links_summary(lang: Lang, fault: &str, count: usize) -> String {
-    fill(text(lang, "link.summary").unwrap_or_default(), &[("fault", fault.into()), ("n", Arg::Number(count as u64))])
+    fill_counts(lang, text(lang, "link.summary").unwrap_or_default(), &[("fault", fault.into()), ("n", Arg::Number(count as u64))])
 }
 
 /// A link's fault without the direction: `30 % lost`.

@@ -3,6 +3,10 @@
 use super::{Lang, Names, text};
 use crate::base::{ArgType, NodeId, NodesArg};
 use crate::sim::naming::NodeNames;
+use std::borrow::Cow;
+
+/// The smallest count that is written with separators.
+const SEPARATED_FROM: u64 = 10_000;
 
 /// The value of a `{name}` placeholder.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,6 +49,19 @@ pub(crate) fn fill(template: &str, args: &[(&str, Arg)]) -> String {
     }
     out.push_str(rest);
     out
+}
+
+/// Like [`fill`], but a number that has a plural form in the template is written as a [`count`].
+pub(crate) fn fill_counts(lang: Lang, template: &str, args: &[(&str, Arg)]) -> String {
+    let mut template = Cow::from(template);
+    for (name, arg) in args {
+        if let Arg::Number(n @ SEPARATED_FROM..) = arg
+            && template.contains(&format!("{{{name}|"))
+        {
+            template = template.replace(&format!("{{{name}}}"), &count(lang, *n)).into();
+        }
+    }
+    fill(&template, args)
 }
 
 /// With a capital at the beginning: a sentence may begin with `client 1`.
@@ -134,6 +151,14 @@ pub fn exact_time(lang: Lang, us: u64) -> String {
     }
 }
 
+/// A count, with separators from five digits onward: `9999`, `12,345`.
+pub(crate) fn count(lang: Lang, n: u64) -> String {
+    fn grouped(n: u64, separator: &str) -> String {
+        if n < 1_000 { n.to_string() } else { format!("{}{separator}{:03}", grouped(n / 1_000, separator), n % 1_000) }
+    }
+    if n < SEPARATED_FROM { n.to_string() } else { grouped(n, text(lang, "number.separator").unwrap_or_default()) }
+}
+
 /// The decimal separator.
 fn point(lang: Lang) -> &'static str {
     text(lang, "number.point").unwrap_or(".")
@@ -180,6 +205,15 @@ mod tests {
         assert_eq!(fill("{what} stays", &args), "{what} stays");
         assert_eq!(fill("open { and {who", &args), "open { and {who");
         assert_eq!(capital(fill("{c} asks", &[("c", Arg::from("client 1"))])), "Client 1 asks");
+    }
+
+    #[test]
+    fn large_counts_have_separators_and_values_have_none() {
+        let args = [("n", Arg::Number(5_009_010)), ("value", Arg::Number(12_345))];
+        let template = "{n} {n|read|reads} of {value}";
+        assert_eq!(fill_counts(Lang::En, template, &args), "5,009,010 reads of 12345");
+        assert_eq!(fill_counts(Lang::De, template, &args), "5.009.010 reads of 12345");
+        assert_eq!([9_999, 10_000].map(|n| count(Lang::En, n)), ["9999", "10,000"]);
     }
 
     #[test]

@@ -158,6 +158,9 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
             *value = typical(*ty);
         }
         check_sentence(lang, kind.key, &sentence(lang, &Note { kind, args }, Some(NodeId(0)), &names()));
+        // Also check different nodes, since a node that is named twice may have its own template.
+        (0..kind.args.len()).filter(|n| kind.args[*n].1 == ArgType::Node).for_each(|n| args[n] = n as u64);
+        check_sentence(lang, kind.key, &sentence(lang, &Note { kind, args }, Some(NodeId(0)), &names()));
         // Also check a range of entries, since a single entry may have its own template.
         if let Some(last) = kind.args.iter().position(|(name, _)| *name == "last") {
             args[last] += 1;
@@ -176,6 +179,52 @@ fn a_verdict_on_consistency_names_its_model() {
         check_sentence(lang, kind.key, &told);
         assert!(told.contains("Lineari"), "{told}");
     }
+}
+
+#[test]
+fn a_verdict_on_two_events_of_one_node_does_not_tell_of_two_nodes() {
+    // In these verdicts the two nodes always differ, or a node that is named twice still reads correctly.
+    let exempt = ["election-safety", "leader-completeness", "causal-delivery", "stability", "clean-failure", "leases-end"];
+    let exempt = [&exempt[..], &["holder-served", "one-entry", "clock.delivery"]].concat();
+    let of_these = |kind: &&NoteKind| ["raft.", "clock.", "lock."].iter().any(|system| kind.key.starts_with(system));
+    let verdicts = kinds().filter(of_these).filter(|kind| kind.key.contains(".violated"));
+    let mut checked = 0;
+    for kind in verdicts.filter(|kind| !exempt.iter().any(|property| kind.key.contains(property))) {
+        if kind.args.iter().filter(|(_, ty)| *ty == ArgType::Node).count() < 2 {
+            continue;
+        }
+        // Of three nodes, the first is the server at which the other two meet.
+        let mut args = std::array::from_fn(|n| kind.args.get(n).map_or(0, |(_, ty)| typical(*ty)));
+        if kind.args.iter().filter(|(_, ty)| *ty == ArgType::Node).count() == 3 {
+            args[1] = 0;
+        }
+        for lang in Lang::ALL {
+            let told = sentence(lang, &Note { kind, args }, None, &names());
+            assert_eq!(told.matches("S3").count(), 1, "{}: {told}", kind.key);
+            checked += 1;
+        }
+    }
+    assert!(checked >= 30, "{checked}");
+}
+
+#[test]
+fn a_property_name_is_never_the_subject_of_a_label() {
+    assert_eq!(violated_properties(Lang::En, &["cached-for-ttl"]), "Violated: Cached for the TTL");
+    assert_eq!(violated_properties(Lang::De, &["election-safety"]), "Verletzt: Election Safety");
+}
+
+#[test]
+fn a_total_of_one_is_followed_by_the_singular() {
+    let nouns = ["votes", "servers", "replicas", "disks", "copies", "attempts", "operations", "calls", "requests", "nodes"];
+    for (key, template) in texts().filter(|(key, _)| !key.starts_with("judge.")) {
+        for (before, after) in template.split('}').zip(template.split('}').skip(1)) {
+            let is_total = before.rsplit_once('{').is_some_and(|(words, _)| words.ends_with(" of ") || words.ends_with(" of the "));
+            assert!(!(is_total && nouns.iter().any(|noun| after.starts_with(&format!(" {noun}")))), "{key}: {template}");
+        }
+    }
+    let leads = Note::new(&notes::BECOMES_LEADER, [1, 1, 1, 1]);
+    let told = Lang::ALL.map(|lang| sentence(lang, &leads, Some(NodeId(0)), &names()));
+    assert_eq!(told, ["S1 becomes leader of term 1 with 1 of 1 vote (S1).", "S1 wird Leader von Term 1 mit 1 von 1 Stimme (S1)."]);
 }
 
 #[test]

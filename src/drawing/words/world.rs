@@ -308,7 +308,7 @@ fn links(lang: Lang, links: &[(NodeId, NodeId)], names: &Names) -> Arg {
         [] => text(lang, "links.all").unwrap_or_default().into(),
         [(a, b)] => pair("links.one", *a, *b).into(),
         [(a, b), (c, d)] if (a, b) == (d, c) => pair("links.both", *a, *b).into(),
-        many => fill(text(lang, "links.many").unwrap_or("{n}"), &[("n", Arg::Number(many.len() as u64))]).into(),
+        many => super::filled(lang, "links.many", &[("n", &many.len().to_string())]).into(),
     }
 }
 

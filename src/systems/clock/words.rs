@@ -165,11 +165,14 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "clock.exact-order.violated",
         "Exact order is violated at {at}: timestamps do not show that an event at {a} preceded one at {b}.",
     ),
+    ("clock.exact-order.violated.same", "Exact order is violated at {at}: timestamps do not show that {a}'s event at {since} preceded this one."),
     (
         "clock.exact-order.violated-ordered",
         "Exact order is violated at {at}: timestamps show concurrent events at {a} and {b} as ordered.",
     ),
-    ("clock.exact-order.violated-equal", "Exact order is violated at {at}: different events at {a} and {b} compare as equal."),
+    ("clock.exact-order.violated-ordered.same", "Exact order is violated at {at}: timestamps order {a}'s events at {since} and {at} despite a restart."),
+    ("clock.exact-order.violated-equal", "Exact order is violated at {at}: {a}'s event at {since} and {b}'s event at {at} compare as equal."),
+    ("clock.exact-order.violated-equal.same", "Exact order is violated at {at}: {a}'s events at {since} and {at} compare as equal."),
     ("clock.clock-condition.holds", "The Clock Condition passes in this run: every cause has a lower timestamp than its effect."),
     (
         "clock.clock-condition.unknown-far",
@@ -179,10 +182,11 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "clock.clock-condition.violated",
         "The Clock Condition is violated at {at}: an event at {b} is timestamped no later than its cause at {a}.",
     ),
+    ("clock.clock-condition.violated.same", "The Clock Condition is violated at {at}: {a}'s event is timestamped no later than its event at {since}."),
     ("clock.own-entry.holds", "Own entry passes in this run: each event increments its process's own vector entry by one."),
     (
         "clock.own-entry.violated",
-        "Own entry is violated at {at}: an event takes {node}'s entry from {before} to {after} instead of adding one.",
+        "Miscounted event at {at}: it takes {node}'s own entry from {before} to {after} instead of adding one.",
     ),
     ("clock.monotone-stamps.holds", "Monotonicity passes in this run: no vector entry ever decreases."),
     ("clock.monotone-stamps.violated", "Monotonicity is violated at {at}: an entry in {node}'s vector decreases."),
@@ -223,7 +227,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("clock.delivery.unknown-far", "Delivery is unknown: there are more undelivered messages than this check can follow."),
     (
         "clock.delivery.violated",
-        "Delivery is violated at {at}: {node} holds back {origin}'s message {n} although no earlier one is missing.",
+        "Stuck message at {at}: {node} holds back {origin}'s message {n} although no earlier one is missing.",
     ),
     ("clock.stability.holds", "Stability passes in this run: no message is dropped while a process still needs it."),
     (
@@ -245,17 +249,18 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("clock.siblings.unknown-disk", "Sibling accuracy is unknown: a disk lost a value that its replica had acknowledged."),
     (
         "clock.siblings.violated-lost",
-        "Sibling accuracy is violated at {at}: {node} loses {key} = {value}, which no later writer had read.",
+        "Lost sibling at {at}: {node} loses {key} = {value}, which no later writer had read.",
     ),
     (
         "clock.siblings.violated-false",
-        "Sibling accuracy is violated at {at}: {node} keeps {key} = {value} twice or after it was overwritten.",
+        "False sibling at {at}: {node} keeps {key} = {value} twice or after it was overwritten.",
     ),
     ("clock.external-consistency.holds", "External consistency passes in this run: later transactions get later timestamps."),
     (
         "clock.external-consistency.violated",
-        "External consistency is violated at {at}: {b} began after {a} finished but is timestamped {earlier} earlier.",
+        "External consistency is violated at {at}: {b}'s commit follows {a}'s, but is timestamped {earlier} earlier.",
     ),
+    ("clock.external-consistency.violated.same", "External consistency is violated at {at}: {b}'s new commit is timestamped {earlier} before its previous one."),
     ("clock.interval.holds", "TrueTime bound passes in this run: every interval contains the true time."),
     ("clock.interval.violated", "TrueTime bound is violated at {at}: {node}'s clock is off by {off} but claims at most {most}."),
     ("clock.offset-bound.holds", "Error bound passes in this run: no clock estimate is off by more than it claims."),

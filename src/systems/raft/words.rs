@@ -91,7 +91,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("raft.times-out-pre", "{me} has heard no heartbeat for {waited} and starts a pre-vote for term {term}."),
     (
         "raft.asks-again-pre",
-        "{me} has only {count} of the {needed} votes it needs after {waited} and repeats the pre-vote for term {term}.",
+        "{me} has only {count} of the {needed} {needed|vote|votes} it needs after {waited} and repeats the pre-vote for term {term}.",
     ),
     ("raft.wins-pre-vote", "{me} wins the pre-vote ({count} of {voters}: {votes}) and starts the election for term {term}."),
     ("raft.grants-vote", "{me} votes for {candidate} in term {term}."),
@@ -116,12 +116,12 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("raft.vote-refused-term", "{me} is already in term {term} and refuses to vote for {candidate} in term {its_term}."),
     ("raft.pre-vote-refused-term", "{me} is already in term {term} and rejects {candidate}'s pre-vote for term {its_term}."),
     ("raft.counts-vote", "{me} counts {voter}'s vote and now has {count} of the {needed} it needs ({votes})."),
-    ("raft.becomes-leader", "{me} becomes leader of term {term} with {count} of {voters} votes ({votes})."),
+    ("raft.becomes-leader", "{me} becomes leader of term {term} with {count} of {voters} {voters|vote|votes} ({votes})."),
     ("raft.steps-down-term", "{me} sees a higher term ({term}) from {from}, leaves term {old_term} and becomes a follower."),
     ("raft.adopts-term", "{me} sees a higher term from {from} and moves from term {old_term} to term {term}."),
     (
         "raft.steps-down-quorum",
-        "{me} steps down in term {term}: it is in contact with only {count} of {voters} servers ({heard}).",
+        "{me} steps down in term {term}: it is in contact with only {count} of {voters} {voters|server|servers} ({heard}).",
     ),
     ("raft.yields", "{me} learns that {leader} has won term {term} and becomes a follower."),
     ("raft.follows", "{me} follows {leader}, the leader of term {term}."),
@@ -147,7 +147,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("raft.truncates", "{me} deletes entries from {from} onward; they conflict with leader {leader}'s log."),
     ("raft.backtracks", "{me} learns that {follower}'s log does not match at entry {refused} and retries from entry {next}."),
     ("raft.probes-again", "{me} is still waiting for {follower} to respond and will then resend from entry {next}."),
-    ("raft.commits", "{me} commits entry {index}, which is now on {count} of {voters} servers ({copies})."),
+    ("raft.commits", "{me} commits entry {index}, which is now on {count} of {voters} {voters|server|servers} ({copies})."),
     ("raft.learns-commit", "{me} learns that entries up to {index} are committed."),
     ("raft.lost-acknowledged", "{follower} acknowledged entries up to {match_index}, but its disk no longer has all of them."),
     // Raft: state machine and clients
@@ -201,6 +201,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "raft.log-matching.violated",
         "Log Matching is violated at {at}: {a} and {b} share entry {index} of term {term}, but their logs differ up to there.",
     ),
+    ("raft.log-matching.violated.same", "Log Matching is violated at {at}: {a} gets entry {index} of term {term} again, but its log now differs up to there."),
     (
         "raft.leader-completeness.violated",
         "Leader Completeness is violated at {at}: {leader} leads term {term} without entry {index}, committed in term {committed_term}.",
@@ -213,6 +214,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "raft.state-machine-safety.violated",
         "State Machine Safety is violated at {at}: {a} and {b} apply different entries at index {index}.",
     ),
+    ("raft.state-machine-safety.violated.same", "State Machine Safety is violated at {at}: {a} applies a different entry at index {index} than it did before."),
     (
         "raft.state-machine-safety.violated-by-gap",
         "State Machine Safety is violated at {at}: {node} must apply entries up to {commit_index}, but its log ends at {last_index}.",
@@ -226,6 +228,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "raft.monotonic-term.violated-vote",
         "Monotonic term is violated at {at}: {node} forgets its vote for {voted_for} in term {term}.",
     ),
+    ("raft.monotonic-term.violated-vote.same", "Monotonic term is violated at {at}: {node} forgets that it voted for itself in term {term}."),
     ("raft.monotonic-commit.violated", "Monotonic commit index is violated at {at}: {node} goes back from {before} to {after}."),
     (
         "raft.monotonic-applied.violated",
@@ -255,7 +258,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("raft.times-out", "{me} has heard no heartbeat for {waited} and starts an election for term {term}."),
     (
         "raft.asks-again",
-        "{me} has only {count} of the {needed} votes it needs ({votes}) after {waited} and tries again in term {term}.",
+        "{me} has only {count} of the {needed} {needed|vote|votes} it needs ({votes}) after {waited} and tries again in term {term}.",
     ),
     ("raft.second-leader", "{me} sees two leaders in term {term}: {known} and now {other}."),
     ("raft.proposes-other", "{me} appends {client}'s request {seq} to its log as entry {index} and sends it to the followers."),

@@ -174,7 +174,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("rpc.recovers.not-yet", "Recovery is still unknown: hardly any calls have succeeded for {for}, and the limit is {most}."),
     (
         "rpc.recovers.violated",
-        "No recovery by {at}: hardly any calls succeeded for {for} ({goodput} of {demand} in the last second).",
+        "No recovery by {at}: hardly any calls succeeded for {for} (last second: {demand} began, {goodput} succeeded).",
     ),
     ("rpc.right-reply.holds", "Every reply was matched to the right call in this run."),
     ("rpc.right-reply.violated", "Mismatched reply at {at}: {node} completes call {n} with the reply to a different call."),
@@ -208,7 +208,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("rpc.bounded-deliveries.holds", "No failing request exceeded the delivery limit in this run."),
     (
         "rpc.bounded-deliveries.violated",
-        "Too many deliveries at {at}: {node} has now failed {times} times to process {client}'s call {n}.",
+        "Too many deliveries at {at}: {node} has now failed {times} {times|time|times} to process {client}'s call {n}.",
     ),
     // Properties
     ("effect-once.name", "Effectively once"),
@@ -262,7 +262,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("requests.cell.not-yet", "{client}, call {n}: not yet done"),
     ("requests.cell.job", "{client}, call {n}, attempt {attempt}: arrived {age} ago"),
     ("requests.cell.over", "{done} {done|call|calls} done"),
-    ("requests.cell.over-joined", "{done} calls done, {joined} of them with another call's response"),
+    ("requests.cell.over-joined", "{done} {done|call|calls} done, {joined} of them with another call's response"),
     ("requests.cell.joined", "call {n} joined call {other}"),
     ("requests.cell.backs-off", "call {n}, attempt {attempt}: retry in {left}"),
     ("requests.cell.waits", "call {n}, attempt {attempt}: {left} left"),
@@ -272,7 +272,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("requests.row.aside", "Dead letters"),
     ("requests.works", "{server} is processing a request."),
     ("requests.idle", "{server} is idle."),
-    ("requests.queue", "{server} has {waiting} of at most {capacity} requests queued, {late} of them expired."),
+    ("requests.queue", "{server} has {waiting} of at most {capacity} {capacity|request|requests} queued, {late} of them expired."),
     ("requests.knows", "remembers {known}"),
     (
         "requests.effects",
@@ -296,13 +296,13 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("plot.trouble", "fault"),
     ("plot.unit", "per second"),
     ("plot.nothing", "No data yet."),
-    ("plot.label", "In second {n}, {goodput} of {demand} calls succeeded and {offered} attempts reached the server."),
+    ("plot.label", "In second {n}, {demand} {demand|call|calls} began, {offered} {offered|attempt|attempts} reached the server and {goodput} {goodput|call|calls} succeeded."),
     ("plot.latency", "latency"),
     ("plot.spread", "the last {for}"),
     ("plot.p50", "p50"),
     ("plot.p95", "p95"),
     ("plot.p99", "p99"),
-    ("plot.latency-label", "Half of the calls took at most {p50}, 95% at most {p95}, and 99% at most {p99}."),
+    ("plot.latency-label", "Half of the successful calls took at most {p50}, 95% at most {p95}, and 99% at most {p99}."),
     // Broken rules
     ("rpc.mutant.retries_for_attempts.name", "First attempt not counted"),
     (
@@ -400,7 +400,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("requests.breaker.half-open", "breaker half-open"),
     ("rpc.hedges", "{me} has waited {after} for call {n} and hedges by sending a second copy."),
     ("rpc.has-no-budget-to-hedge", "{me} does not hedge call {n} because its retry budget is used up."),
-    ("rpc.breaker-opens", "{me} opens its circuit breaker because {failed} of {of} attempts have failed."),
+    ("rpc.breaker-opens", "{me} opens its circuit breaker because {failed} of {of} {of|attempt|attempts} {failed|has|have} failed."),
     ("rpc.breaker-half-opens", "{me} sets its circuit breaker to half-open to see whether the server has recovered."),
     ("rpc.breaker-reopens", "{me} reopens its circuit breaker because a trial call failed."),
     ("rpc.breaker-closes", "{me} closes its circuit breaker because the trial calls succeeded."),

@@ -135,7 +135,7 @@ impl Playback {
             counts.extend([("tally.stale-reads", anomalies.stale_reads), ("tally.conflicts", anomalies.conflicts)]);
         }
         let median = row("tally.median", tally.median_us, tally.median_us.map_or("–".to_owned(), |us| words::duration(lang, us)));
-        counts.into_iter().map(|(key, count)| row(key, Some(count), count.to_string())).chain([median]).collect()
+        counts.into_iter().map(|(key, count)| row(key, Some(count), words::render::count(lang, count))).chain([median]).collect()
     }
 
     /// The broken rules of the focused run.

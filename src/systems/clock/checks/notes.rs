@@ -1,7 +1,7 @@
 //! Verdict notes of the clock checks. Their sentences are in `words.rs`, under these keys.
 //!
 //! Each property has `clock.<property>.holds` and one or more `.violated` keys, whose first argument is the time. All properties
-//! share one sentence for unchecked events.
+//! share one sentence for unchecked events. Where a note compares two events, `since` is the time of the earlier one, at `a`.
 
 pub use super::unchecked::*;
 use crate::base::note_kinds;
@@ -12,18 +12,20 @@ note_kinds! {
     /// Not known: some events could not be compared with those that caused them.
     CLOCK_CONDITION_UNKNOWN_FAR = "clock.clock-condition.unknown-far", [];
     /// An event of `b` has no greater number than one of `a` that it knew of.
-    CLOCK_CONDITION_VIOLATED = "clock.clock-condition.violated", ["at": TimeUs, "a": Node, "b": Node];
+    CLOCK_CONDITION_VIOLATED = "clock.clock-condition.violated", ["at": TimeUs, "a": Node, "b": Node, "since": TimeUs];
 
     /// Timestamps give the true order of every pair of events.
     EXACT_ORDER_HOLDS = "clock.exact-order.holds", ["events": Int];
     /// Unknown: too many events were unseen by some process to compare every pair.
     EXACT_ORDER_UNKNOWN_FAR = "clock.exact-order.unknown-far", [];
     /// An event of `a` happened before one of `b`; the stamps deny it.
-    EXACT_ORDER_VIOLATED = "clock.exact-order.violated", ["at": TimeUs, "a": Node, "b": Node];
+    EXACT_ORDER_VIOLATED = "clock.exact-order.violated", ["at": TimeUs, "a": Node, "b": Node, "since": TimeUs];
     /// Two events are concurrent; the stamps put them in an order.
-    EXACT_ORDER_VIOLATED_ORDERED = "clock.exact-order.violated-ordered", ["at": TimeUs, "a": Node, "b": Node];
+    EXACT_ORDER_VIOLATED_ORDERED = "clock.exact-order.violated-ordered",
+        ["at": TimeUs, "a": Node, "b": Node, "since": TimeUs];
     /// Two different events carry equal stamps.
-    EXACT_ORDER_VIOLATED_EQUAL = "clock.exact-order.violated-equal", ["at": TimeUs, "a": Node, "b": Node];
+    EXACT_ORDER_VIOLATED_EQUAL = "clock.exact-order.violated-equal",
+        ["at": TimeUs, "a": Node, "b": Node, "since": TimeUs];
 
     /// Each event adds one to the process's own entry.
     OWN_ENTRY_HOLDS = "clock.own-entry.holds", [];

@@ -101,7 +101,7 @@ impl Processes {
         self.check_dot(event, node, process, falls);
         self.check_parts(event, node, owned(&before), owned(process.stamp()), falls);
         let cause = Some(event.cause).filter(|_| event.kind == EventKind::Delivered && server(event.peer));
-        if let Some(around) = self.truth.add(node, event.id, cause, process.stamp().clone()) {
+        if let Some(around) = self.truth.add(node, (event.id, event.at_us), cause, process.stamp().clone()) {
             check_order(event, &around, process.config().rules, falls);
         }
     }
@@ -254,7 +254,7 @@ fn numbers_grow(a: &Stamp, b: &Stamp) -> bool {
 
 fn violated(event: &Event, property: P, kind: &'static NoteKind, a: &Seen, b: &Seen, falls: &mut Falls) {
     let (a_node, b_node) = (a.event.place().node(), b.event.place().node());
-    let note = Note::new(kind, [event.at_us, u64::from(a_node.0), u64::from(b_node.0)]);
+    let note = Note::new(kind, [event.at_us, u64::from(a_node.0), u64::from(b_node.0), a.at_us]);
     let nodes = if a_node == b_node { vec![a_node] } else { vec![a_node, b_node] };
     falls.at(property, event, note, &[a.event], &nodes);
 }

@@ -26,6 +26,7 @@ const SWEEP_EVERY: u32 = 32;
 #[derive(Clone, Debug)]
 pub(super) struct Seen {
     pub(super) event: EventId,
+    pub(super) at_us: u64,
     /// How many events of each lane are in its past, itself included; 0 for lanes beyond.
     past: Arc<[u32]>,
     pub(super) stamp: Stamp,
@@ -122,7 +123,7 @@ impl Truth {
 
     /// An event happens at a process; `cause` is the event in which the message was sent that it receives. `None` if there is
     /// nothing to compare it with, because too much was forgotten.
-    pub(super) fn add(&mut self, node: NodeId, event: EventId, cause: Option<EventId>, stamp: Stamp) -> Option<Around<'_>> {
+    pub(super) fn add(&mut self, node: NodeId, (event, at_us): (EventId, u64), cause: Option<EventId>, stamp: Stamp) -> Option<Around<'_>> {
         let own = (*self.current.get(node.index())?)?;
         let mut past: Vec<u32> = self.lanes[own].kept.back().map_or(Vec::new(), |seen| seen.past.to_vec());
         past.resize(self.lanes.len(), 0);
@@ -140,7 +141,7 @@ impl Truth {
             Sent::Nothing => {}
         }
         past[own] += 1;
-        let seen = Seen { event, past: past.into(), stamp };
+        let seen = Seen { event, at_us, past: past.into(), stamp };
         let lane = &mut self.lanes[own];
         lane.first.get_or_insert_with(|| seen.clone());
         lane.kept.push_back(seen);
@@ -273,7 +274,7 @@ mod tests {
                 counts[node as usize] += 1;
                 let mut past: BTreeSet<EventId> = before.iter().chain(&cause).flat_map(|told| told.2.iter().copied()).collect();
                 past.insert(event);
-                let around = truth.add(NodeId(node), event, cause.as_ref().map(|told| told.0), Stamp::default());
+                let around = truth.add(NodeId(node), (event, 0), cause.as_ref().map(|told| told.0), Stamp::default());
                 let Some(around) = around else {
                     prop_assert!(truth.over, "it has a lane");
                     break;
@@ -304,13 +305,13 @@ mod tests {
         let mut truth = Truth::new(2);
         (0..2).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
         for n in 0..10_000 {
-            truth.add(NodeId(0), id(0, n), n.checked_sub(1).map(|n| id(1, n)), Stamp::default());
-            truth.add(NodeId(1), id(1, n), Some(id(0, n)), Stamp::default());
+            truth.add(NodeId(0), (id(0, n), 0), n.checked_sub(1).map(|n| id(1, n)), Stamp::default());
+            truth.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
         }
         assert!(truth.lanes.iter().all(|lane| lane.kept.len() < 64) && !truth.lost);
         // Events that no other lane has seen are kept, up to the limit.
         for n in 10_000..20_000 {
-            truth.add(NodeId(0), id(0, n), None, Stamp::default());
+            truth.add(NodeId(0), (id(0, n), 0), None, Stamp::default());
         }
         assert!(truth.lost && truth.lanes[0].kept.len() <= KEPT_MAX + SWEEP_EVERY as usize);
     }
@@ -323,7 +324,7 @@ mod tests {
             for life in 0..count {
                 truth.begin(NodeId(1), id(1, 2 * life));
                 if with_events {
-                    truth.add(NodeId(1), id(1, 2 * life + 1), None, Stamp::default());
+                    truth.add(NodeId(1), (id(1, 2 * life + 1), 0), None, Stamp::default());
                 }
             }
             truth
@@ -333,7 +334,7 @@ mod tests {
         let mut truth = lives(most + 1, true);
         assert!(truth.lost && truth.over);
         let newest = id(1, 2 * most + 1);
-        assert!(truth.add(NodeId(0), id(0, 1), Some(newest), Stamp::default()).is_none(), "its past is not known");
+        assert!(truth.add(NodeId(0), (id(0, 1), 0), Some(newest), Stamp::default()).is_none(), "its past is not known");
         assert!(!lives(10 * most, false).over, "a life without an event takes no room");
     }
 
@@ -342,29 +343,29 @@ mod tests {
         let mut truth = Truth::new(3);
         (0..3).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
         // S2 knows of S1, and S3 soon knows of both.
-        truth.add(NodeId(0), id(0, 1), None, Stamp::default());
-        truth.add(NodeId(1), id(1, 1), Some(id(0, 1)), Stamp::default());
+        truth.add(NodeId(0), (id(0, 1), 0), None, Stamp::default());
+        truth.add(NodeId(1), (id(1, 1), 0), Some(id(0, 1)), Stamp::default());
         let old = id(1, 1);
         for n in 2..200 {
-            truth.add(NodeId(0), id(0, n), Some(id(2, n - 1)), Stamp::default());
-            truth.add(NodeId(1), id(1, n), Some(id(0, n)), Stamp::default());
-            truth.add(NodeId(2), id(2, n), Some(id(1, n)), Stamp::default());
+            truth.add(NodeId(0), (id(0, n), 0), Some(id(2, n - 1)), Stamp::default());
+            truth.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
+            truth.add(NodeId(2), (id(2, n), 0), Some(id(1, n)), Stamp::default());
         }
         truth.begin(NodeId(2), id(2, 200));
-        assert!(truth.add(NodeId(2), id(2, 201), Some(old), Stamp::default()).is_none() && truth.over);
+        assert!(truth.add(NodeId(2), (id(2, 201), 0), Some(old), Stamp::default()).is_none() && truth.over);
     }
 
     #[test]
     fn a_message_without_an_event_has_the_event_before_it_in_its_past() {
         let mut truth = Truth::new(2);
         (0..2).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
-        truth.add(NodeId(0), id(0, 1), None, Stamp::default());
-        let around = truth.add(NodeId(1), id(1, 1), Some(id(0, 4)), Stamp::default()).expect("it has a lane");
+        truth.add(NodeId(0), (id(0, 1), 0), None, Stamp::default());
+        let around = truth.add(NodeId(1), (id(1, 1), 0), Some(id(0, 4)), Stamp::default()).expect("it has a lane");
         assert_eq!(around.cause.map(|seen| seen.event), Some(id(0, 1)));
         assert!(around.concurrent.is_empty());
         // A restarted process has none.
         truth.begin(NodeId(0), id(0, 5));
-        let around = truth.add(NodeId(1), id(1, 2), Some(id(0, 6)), Stamp::default()).expect("it has a lane");
+        let around = truth.add(NodeId(1), (id(1, 2), 0), Some(id(0, 6)), Stamp::default()).expect("it has a lane");
         assert!(around.cause.is_none());
     }
 }

@@ -39,7 +39,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("convergence.about", "Once writes and faults stop, all copies of a key become equal within a bounded number of rounds."),
     ("store.convergence.holds", "All copies agree."),
     ("store.convergence.pending", "{a} and {b} have different copies of {key}. They may still converge."),
-    ("store.convergence.violated", "At {at}, {a} and {b} still differ on {key}, after {rounds} rounds without a write or fault."),
+    ("store.convergence.violated", "At {at}, {a} and {b} still differ on {key}, after {rounds} {rounds|round|rounds} without a write or fault."),
     ("no-lost-writes.name", "No lost writes"),
     (
         "no-lost-writes.about",
@@ -60,7 +60,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.hints-drain.pending", "{replica} has yet to hand {key} over to {home}."),
     (
         "store.hints-drain.violated",
-        "At {at}, {replica} still keeps {key} for {home}, after {rounds} rounds without a write or fault.",
+        "At {at}, {replica} still keeps {key} for {home}, after {rounds} {rounds|round|rounds} without a write or fault.",
     ),
     ("merge-laws.name", "CRDT merge laws"),
     ("merge-laws.about", "Merging is commutative, associative and idempotent. The check tests a sample of the run's merges."),

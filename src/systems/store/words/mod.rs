@@ -12,8 +12,8 @@ pub(super) static TEXTS: &[(&str, &str)] = join!(SHARED, cp::TEXTS, ap::TEXTS, h
 const SHARED: &[(&str, &str)] = &[
     ("system.store", "Stores"),
     ("shelf.stores", "Replicated stores"),
-    ("store.label.cp", "Reads and writes need {needs} of {of} replicas."),
-    ("store.label.ap", "Reads need {r} of {n} replicas, writes {w}."),
+    ("store.label.cp", "Reads and writes need {needs} of {of} {of|replica|replicas}."),
+    ("store.label.ap", "Reads need {r} of {n} {n|replica|replicas}, writes {w}."),
     ("store.role.replica", "replica"),
     ("store.role.client", "client"),
     ("store.field.value", "x (value or size)"),

@@ -139,7 +139,7 @@ pub fn plot_scene(input: &PlotInput<'_>) -> Scene {
     let beneath = metrics.beneath(input.options);
     scene.push(ground.filled(Role::Paper).named("plot", label));
     draw_trouble(&mut scene, input, &metrics);
-    draw_counts(&mut scene, &metrics);
+    draw_counts(&mut scene, &metrics, input.options.lang);
     for (value, role, dash, _) in LINES {
         let point = |second: &LoadSecond| Some(Point::new(metrics.x(second.n as f64 + 0.5), metrics.y(f64::from(value(second)))));
         lines_of(&mut scene, input, &metrics, point, (role, if dash == Dash::Dashed { 1.5 } else { 2.5 }, dash));
@@ -181,7 +181,7 @@ fn draw_trouble(scene: &mut Scene, input: &PlotInput<'_>, metrics: &Metrics) {
     }
 }
 
-fn draw_counts(scene: &mut Scene, metrics: &Metrics) {
+fn draw_counts(scene: &mut Scene, metrics: &Metrics, lang: words::Lang) {
     let step = nice_step(metrics.most / 4.0);
     let mut last_y = f64::INFINITY;
     for value in (0..).map(|n| f64::from(n) * step).take_while(|value| *value <= metrics.most) {
@@ -192,7 +192,7 @@ fn draw_counts(scene: &mut Scene, metrics: &Metrics) {
         last_y = y;
         let faint = if value == 0.0 { 1.0 } else { 0.35 };
         scene.push(Shape::line(Point::new(metrics.left, y), Point::new(metrics.right, y)).outlined(Role::Line, 1.0).faded(faint));
-        let text = format!("{value:.0}");
+        let text = words::render::count(lang, value as u64);
         scene.push(Shape::text(Point::new(metrics.left - 6.0, y), text, SIZE).filled(Role::Muted).anchored(Anchor::End));
     }
 }
