@@ -323,6 +323,9 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
             seen.check("Board", &board);
             seen.all("SwitchGroup", &lab.switches(board.id));
         }
+        if let Some(route) = lab.route(netsplit::base::NodeId(scenario.plan.cluster.servers), netsplit::base::NodeId(0)) {
+            seen.check("Route", &route);
+        }
         for ask in lab.asks() {
             let asked = ask.numbers.len();
             assert!((ask.least..=ask.most).contains(&asked), "{}: a form asks for {asked} numbers of {}", scenario.id, ask.verb);

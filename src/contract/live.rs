@@ -113,6 +113,12 @@ pub trait System: Deployment + 'static {
         false
     }
 
+    /// The server that was asked first and the one that answered, if they differ and the operation is a client's latest such one.
+    /// The cluster view names both in the result.
+    fn detour(_: &World<Self>, _: OpId) -> Option<[NodeId; 2]> {
+        None
+    }
+
     /// Whether a node counts toward a majority. The sides of a partition then say which of them has one.
     fn is_voter(_: &World<Self>, _node: NodeId) -> bool {
         false
@@ -560,6 +566,10 @@ impl<S: System> Run for Live<S> {
     fn is_unsupported(&self, operation: &OperationView) -> bool {
         let op = OpId { client: operation.client, n: operation.n };
         self.world.history().invoked_at(operation.invoked_us).any(|own| own.op == op && is_unsupported::<S>(own))
+    }
+
+    fn detour(&self, operation: &OperationView) -> Option<[NodeId; 2]> {
+        S::detour(&self.world, OpId { client: operation.client, n: operation.n })
     }
 
     fn stored(&self, id: NodeId) -> Stored {

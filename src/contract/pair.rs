@@ -223,6 +223,7 @@ impl Run for Pair {
         latest_operations(client: NodeId) -> Vec<OperationView>;
         is_stale(operation: &OperationView) -> bool;
         is_unsupported(operation: &OperationView) -> bool;
+        detour(operation: &OperationView) -> Option<[NodeId; 2]>;
         operations(most: usize) -> Vec<OperationView>;
         operations_with(outcome: &str) -> usize;
         operation_count() -> usize;

@@ -99,6 +99,10 @@ pub trait Run {
     fn is_unsupported(&self, _operation: &OperationView) -> bool {
         false
     }
+    /// See [`System::detour`](super::live::System::detour).
+    fn detour(&self, _operation: &OperationView) -> Option<[NodeId; 2]> {
+        None
+    }
     /// The operation of a client that returned last, then its oldest open one, as far as they exist.
     fn latest_operations(&self, _client: NodeId) -> Vec<OperationView> {
         Vec::new()

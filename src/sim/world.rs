@@ -47,6 +47,11 @@ pub trait Deployment: Clone {
 
     /// Parses an operation. The error says what was expected.
     fn parse(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String>;
+
+    /// Parses the operation of an [`Action::Request`], which a client may put before the plan's workload.
+    fn parse_action(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String> {
+        self.parse(operation)
+    }
 }
 
 /// A deployment's message type.
@@ -487,7 +492,7 @@ impl<D: Deployment> World<D> {
                     return Err(Refusal::NothingToDo("not-a-client"));
                 }
                 self.expect(*client, |p| p == Process::Running, "not-running")?;
-                let request = self.deployment.parse(operation).map_err(Refusal::BadOperation)?;
+                let request = self.deployment.parse_action(operation).map_err(Refusal::BadOperation)?;
                 return Ok(self.invoke(*client, request, item, item, sink));
             }
             Action::Slow { node, service_us, queue } => {

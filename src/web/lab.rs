@@ -307,6 +307,17 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.servers_for(&verb.as_string().unwrap_or_default()))
     }
 
+    /// What stands between a client and a server that its request names; null if they are not a client and a server.
+    #[wasm_bindgen(unchecked_return_type = "Route | null")]
+    pub fn route(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "number")] client: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] server: JsValue,
+    ) -> JsValue {
+        let node = |value: &JsValue| value.as_f64().filter(|n| f64::from(*n as u16) == *n).map(|n| crate::base::NodeId(n as u16));
+        self.get(JsValue::NULL, |opened| opened.playback.route(node(&client)?, node(&server)?))
+    }
+
     /// The system's lists of switches.
     #[wasm_bindgen(unchecked_return_type = "Board[]")]
     pub fn boards(&self) -> JsValue {

@@ -602,6 +602,11 @@ export type Cut =
 export interface Ask { verb: string; least: number; most: number; names_server: boolean; target: boolean; usual: boolean; numbers: AskedNumber[] }
 /** `usual` is the initial value: a number, `new` (a value that no request has written yet) or `last` (the last value sent). */
 export interface AskedNumber { name: string; usual: number | "new" | "last" }
+/**
+ * `warning` says why the server will not respond now. If a partition is in the way, `other_client` is a client that it does not
+ * affect, and `moves` are the actions that move this client to the server's side.
+ */
+export interface Route { warning: string | null; other_client: NodeId | null; moves: Action[] }
 /** A list of switches in the system's own terms, offered in the toolbar of `view`. */
 export interface Board { id: string; view: ViewName; title: string; about: string }
 export interface SwitchGroup { name: string; status: string; switches: Switch[] }

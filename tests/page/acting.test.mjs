@@ -114,6 +114,49 @@ test("the form asks for what each system understands, and Enter sends it", async
   }
 });
 
+test("a request to the minority goes at once from that side, and its result names the server that answered", async (t) => {
+  const { page } = await lab.visit(t, calm);
+  const form = page.getByRole("dialog", { name: "Send a request" });
+  const move = form.getByRole("checkbox");
+  const choose = async (server) => {
+    await page.getByRole("button", { name: "Send a request…" }).click();
+    await form.locator("[name=target]").selectOption({ label: server });
+  };
+  await page.getByRole("button", { name: "Partition…" }).click();
+  await page.getByRole("button", { name: "Apply" }).click();
+
+  await choose("S4");
+  assert.equal(await form.getByRole("status").textContent(), "");
+  assert.equal(await move.count(), 0);
+  await form.locator("[name=target]").selectOption({ label: "S1" });
+  await form.getByText("The partition leaves no client on the side of S1.").waitFor();
+  await form.getByLabel("Move client 1 to the side of S1 first").uncheck();
+  await form.getByText("Client 1 cannot reach S1 because of the partition. After a timeout the client tries the other").waitFor();
+  await form.getByRole("button", { name: "Send" }).click();
+  await page.locator(".caption-text", { hasText: "It will not reach S1 because of the partition." }).waitFor();
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await page.locator(".caption-text", { hasText: "has no result from S1 and sends your request to S2 next" }).waitFor();
+  await page.locator(".caption-text", { hasText: /"put x 1001: done at S[345], not S1"/ }).waitFor({ timeout: 60_000 });
+
+  await choose("S1");
+  await form.getByRole("button", { name: "Send" }).click();
+  const sent = /You sent "put x 1002" from client 1 to S1\. (To send .*)?You have moved client 1 to the side of S1\./;
+  await page.locator(".caption-text", { hasText: sent }).waitFor();
+});
+
+test("the form picks the client on the side of the chosen server", async (t) => {
+  const { page } = await lab.visit(t, calm);
+  await go(page, "#raft/minority-partition");
+  await opens(page, "raft/minority-partition");
+  await page.getByRole("button", { name: "Cut off S1, S2 and client 1" }).click();
+  await page.getByRole("button", { name: "Send a request…" }).click();
+  const form = page.getByRole("dialog", { name: "Send a request" });
+  await form.locator("[name=target]").selectOption({ label: "S4" });
+  assert.equal(await form.locator("[name=client] option:checked").innerText(), "client 2");
+  await form.locator("[name=client]").selectOption({ label: "client 1" });
+  await form.getByText("Client 1 cannot reach S4 because of the partition.").waitFor();
+});
+
 /** @param title opens a group of faults, whose contents are loaded with the first */
 async function openFaults(page, title) {
   const details = page.locator("netsplit-faults details", { has: page.locator("summary", { hasText: title }) });

@@ -5,5 +5,6 @@ mod failures;
 mod fork;
 mod pair;
 mod playback;
+mod requests;
 mod search;
 mod time_bar;

@@ -41,6 +41,33 @@ export function openRequest(app: App, client?: number) {
   const server = select("server", []);
   const [keyField, serverField, to] = [field(t("Key"), key), field(t("Server"), server), field(t("To"), target)];
   const numbers = h("div", { class: "fields" });
+  const warning = h("p", { role: "status" });
+  const move = h("input", { type: "checkbox", name: "move", checked: true });
+  const moveText = h("span");
+  const moveField = h("label", { class: "toggle" }, move, moveText);
+  const ends = () => ({ client: from.selectedOptions[0]?.text ?? "", server: target.selectedOptions[0]?.text ?? "" });
+  const route = () => (target.value === "" || to.hidden ? null : app.run.need().route(Number(from.value), Number(target.value)));
+  /** The actions that move the client to the server's side, if no client is there. */
+  const moves = () => {
+    const found = route();
+    return found?.other_client === null ? found.moves : [];
+  };
+  const drawRoute = () => {
+    moveField.hidden = moves().length === 0;
+    moveText.textContent = t("Move {client} to the side of {server} first", ends());
+    const isMoved = move.checked && !moveField.hidden;
+    warning.textContent = isMoved ? t("The partition leaves no client on the side of {server}.", ends()) : (route()?.warning ?? "");
+  };
+  let isClientChosen = client !== undefined;
+  from.addEventListener("change", () => {
+    isClientChosen = true;
+    drawRoute();
+  });
+  target.addEventListener("change", () => {
+    if (!isClientChosen) from.value = String(route()?.other_client ?? from.value);
+    drawRoute();
+  });
+  move.addEventListener("change", drawRoute);
   const draw = () => {
     const { names_server, numbers: asked, target } = chosen();
     const names = app.run.need().serversFor(verb.value);
@@ -49,6 +76,7 @@ export function openRequest(app: App, client?: number) {
     keyField.hidden = key.disabled = names_server;
     serverField.hidden = !names_server;
     to.hidden = !target;
+    drawRoute();
     numbers.replaceChildren(
       ...asked.map(({ name, usual }) =>
         field(
@@ -72,18 +100,25 @@ export function openRequest(app: App, client?: number) {
           // An optional 0 that was left alone would read like a second value: "put x 7 0".
           if (args.length > chosen().least && args.at(-1) === 0 && chosen().numbers.at(-1)?.usual === 0) args.pop();
           nextValue = Math.max(nextValue, ...args) + 1;
+          const first = move.checked ? moves() : [];
           close();
-          app.actions.request(Number(from.value), {
+          const operation = {
             verb: verb.value,
             key: chosen().names_server ? server.value : key.value.trim(),
             args,
             ...(target.value === "" || to.hidden ? {} : { target: Number(target.value) }),
-          });
+          };
+          if (first.length === 0) return app.actions.request(Number(from.value), operation);
+          app.actions.actAll(
+            [...first, { request: { client: Number(from.value), operation } }],
+            t("You have moved {client} to the side of {server}.", ends()),
+          );
         },
       },
       h("div", { class: "fields" }, field(t("Operation"), verb), keyField, serverField),
       numbers,
       h("div", { class: "fields" }, field(t("From"), from), to),
+      h("div", { class: "route" }, warning, moveField),
       h("div", { class: "row" }, h("button", { type: "submit", autofocus: true }, t("Send"))),
     ),
   ]);

@@ -85,7 +85,15 @@ pub struct Headline {
 /// The sentence for a note made at `node`. Prefers the `.one` template when `first` equals `last`, the `.unfenced` template when
 /// the fencing token is 0, and the `.same` template when two arguments name the same node.
 pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) -> String {
-    let Some(template) = template(lang, note) else { return format!("{note:?}") };
+    template(lang, note).map_or_else(|| format!("{note:?}"), |template| fill_note(lang, template, note, node, names))
+}
+
+/// The sentence for notes made while a client worked on a request of the user: that of the last one with a `.you` template.
+pub(crate) fn for_user(lang: Lang, notes: &[Note], node: Option<NodeId>, names: &Names) -> Option<String> {
+    notes.iter().rev().find_map(|note| Some(fill_note(lang, text(lang, &format!("{}.you", note.kind.key))?, note, node, names)))
+}
+
+fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
     let mut args: Vec<(&str, Arg)> =
         note.kind.args.iter().zip(note.args).map(|(&(name, ty), value)| (name, render::typed(lang, ty, value, names))).collect();
     if let Some(node) = node {
@@ -110,7 +118,13 @@ fn template(lang: Lang, note: &Note) -> Option<&'static str> {
 /// later note beats an earlier one, except that a user action is described as such.
 pub fn headline(lang: Lang, event: &Event, context: Context<'_>, notes: &[Note], names: &Names) -> Headline {
     let EventClass { key, level } = event.class();
-    let own = || Headline { key, level, rule: None, weighty: false, text: event_sentence(lang, event, context, names) };
+    let own = || {
+        let mut text = event_sentence(lang, event, context, names);
+        if event.by_hand() && event.kind == EventKind::Invoked {
+            text.extend(for_user(lang, notes, event.node(), names).map(|more| format!(" {more}")));
+        }
+        Headline { key, level, rule: None, weighty: false, text }
+    };
     // `min_by_key` keeps the first of equals.
     let Some(note) = notes.iter().rev().min_by_key(|note| note.kind.level) else { return own() };
     if level < note.kind.level || (level == note.kind.level && event.by_hand()) {
@@ -445,7 +459,7 @@ pub fn node_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
     if let Some((waiting, most)) = node.queue {
         remarks.push(words("node.queue", &[("waiting", Arg::Number(waiting as u64)), ("most", Arg::Number(most as u64))]));
     }
-    remarks.extend(client_remark(lang, node, names));
+    remarks.extend(client_remarks(lang, node, names));
     remarks.extend(stamp(&node.fields));
     if node.wall_skew_us.unsigned_abs() >= 1_000 {
         remarks.push(render::signed_duration(lang, node.wall_skew_us));
@@ -457,24 +471,26 @@ pub fn node_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
     remarks
 }
 
-/// Says which server has not responded to a client, and how many more requests are queued.
-fn client_remark(lang: Lang, node: &NodeView, names: &Names) -> Option<String> {
+/// Says why a client has no response yet, and how many more requests are queued.
+fn client_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
+    if !node.client || node.status != NodeStatus::Running {
+        return Vec::new();
+    }
     let field =
         |name: &str| node.fields.iter().find(|field| field.key.rsplit('.').next() == Some(name)).map(|field| &field.value);
-    let number = |name: &str| if let Some(FieldValue::Int(n)) = field(name) { u64::try_from(*n).ok() } else { None };
-    if !node.client || node.status != NodeStatus::Running {
-        return None;
-    }
-    let asked = field("asked").filter(|_| number("retries").is_some_and(|retries| retries > 0));
-    let waiting = number("queue").filter(|waiting| *waiting > 0);
-    let key = match (asked, waiting) {
-        (Some(_), Some(_)) => "node.unanswered-queue",
-        (Some(_), None) => "node.unanswered",
-        (None, Some(_)) => "node.requests-wait",
-        (None, None) => return None,
+    let server = |name: &str| if let Some(FieldValue::Node(server)) = field(name) { *server } else { None };
+    let number = |name: &str| if let Some(FieldValue::Int(n @ 1..)) = field(name) { Some(n.to_string()) } else { None };
+    let backs_off = field("backs-off") == Some(&FieldValue::Bool(true));
+    let delay = match server("silent").zip(server("asked")).filter(|_| !backs_off) {
+        Some((silent, asked)) => {
+            let key = if silent == asked { "node.unanswered.again" } else { "node.unanswered" };
+            let [silent, asked] = [silent, asked].map(|server| render::node(lang, names.nodes, server));
+            Some(filled(lang, key, &[("silent", &silent), ("server", &asked)]))
+        }
+        None => (backs_off || number("retries").is_some()).then(|| word(lang, "node.no-leader").to_owned()),
     };
-    let server = asked.map(|asked| field_value(lang, asked, names)).unwrap_or_default();
-    Some(fill(text(lang, key)?, &[("server", server.into()), ("n", Arg::Number(waiting.unwrap_or(0)))]))
+    let key = if delay.is_some() { "node.unanswered-queue" } else { "node.requests-wait" };
+    delay.into_iter().chain(number("queue").map(|n| filled(lang, key, &[("n", &n)]))).collect()
 }
 
 fn status_key(status: NodeStatus) -> &'static str {

@@ -47,6 +47,10 @@ pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_u
         known(response).or(systems_own).or_else(|| known(operation.outcome)).unwrap_or_default().to_owned()
     };
     let outcome = if run.is_stale(operation) { filled(lang, "result.stale", &[("result", &outcome)]) } else { outcome };
+    let outcome = match run.detour(operation).map(|servers| servers.map(|server| render::node(lang, run.naming(), server))) {
+        Some([first, server]) => filled(lang, "result.detour", &[("result", &outcome), ("server", &server), ("first", &first)]),
+        None => outcome,
+    };
     let short = format!("{}: {outcome}", operation.request);
     let took_us = operation.returned_us.unwrap_or(now_us).saturating_sub(operation.invoked_us);
     if took_us < 1_000 {

@@ -8,7 +8,7 @@ mod stored;
 mod words;
 
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
-use crate::base::NodeId;
+use crate::base::{NodeId, OpId};
 use crate::base::draw::Sequence;
 use crate::contract::consistency::Meaning;
 use crate::contract::core::{Message as _, TimerName};
@@ -22,7 +22,7 @@ use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
 use crate::contract::stored::Stored;
 use crate::judge::Model;
-use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
@@ -65,16 +65,24 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 2;
+pub const BEHAVIOUR: u32 = 3;
 /// How earlier versions behaved differently.
 pub(super) const CORRECTIONS: &[Correction] =
-    &[Correction { since: 2, mutant: Some("dead_leader_bars"), settings: &[], concerns: Correction::all }];
+    &[Correction { since: 2, mutant: Some("dead_leader_bars"), settings: &[], concerns: Correction::all },
+    Correction { since: 3, mutant: None, settings: &[(KEPT_BEHAVIOUR, 2)], concerns: has_requests_beside_a_generator }];
+
+fn has_requests_beside_a_generator(plan: &Plan) -> bool {
+    let mut actions = plan.faults.iter().map(|planned| &planned.action).chain(plan.interventions.iter().map(|done| &done.action));
+    plan.workload.generator.is_some() && actions.any(|action| matches!(action, Action::Request { .. }))
+}
 
 /// A Raft cluster and its clients.
 #[derive(Clone, Debug)]
 pub struct Raft {
     cluster: Cluster,
     config: Arc<Config>,
+    /// Whether the request of an action goes at once. Behind generated requests it could wait for seconds.
+    actions_are_urgent: bool,
 }
 
 impl Deployment for Raft {
@@ -142,8 +150,12 @@ impl Deployment for Raft {
             Some(target) if self.cluster.is_client(target) || target.index() >= self.cluster.nodes() => {
                 Err("the target must be a server".to_owned())
             }
-            target => Ok(Request { op: op.into(), target }),
+            target => Ok(Request { target, ..Request::new(op) }),
         }
+    }
+
+    fn parse_action(&self, operation: &Operation) -> Result<Request, String> {
+        Ok(Request { urgent: self.actions_are_urgent, ..self.parse(operation)? })
     }
 }
 
@@ -162,7 +174,9 @@ impl System for Raft {
         if plan.cluster.servers > MAX_SERVERS {
             return Err(OpenError::new("cluster.servers", "bad-value", "too many servers for Raft", "at most 1,000"));
         }
-        let raft = Raft { cluster: plan.cluster, config: Arc::new(config(plan)?) };
+        // Up to version 2, every request waited for its turn.
+        let actions_are_urgent = plan.workload.generator.is_some() && !plan.predates(3);
+        let raft = Raft { cluster: plan.cluster, config: Arc::new(config(plan)?), actions_are_urgent };
         check_operations(plan, VERBS, |operation| raft.parse(operation))?;
         Ok(raft)
     }
@@ -185,6 +199,10 @@ impl System for Raft {
 
     fn stored(world: &World<Raft>, node: NodeId) -> Stored {
         show::stored(world, node)
+    }
+
+    fn detour(world: &World<Raft>, op: OpId) -> Option<[NodeId; 2]> {
+        world.hosts().get(op.client.index())?.core.as_client()?.detour(op)
     }
 
     fn is_voter(world: &World<Raft>, node: NodeId) -> bool {

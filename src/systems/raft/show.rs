@@ -60,6 +60,8 @@ pub(super) const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
     ("raft.field.outstanding", FieldKind::Data),
     ("raft.field.asked", FieldKind::Node),
     ("raft.field.retries", FieldKind::Int),
+    ("raft.field.silent", FieldKind::Node),
+    ("raft.field.backs-off", FieldKind::Bool),
 ];
 
 /// What painters draw of a server, whose log is first contradicted at `conflict`.
@@ -132,6 +134,8 @@ fn portray_client(client: &Client) -> Portrait {
         fields.push(field("raft.field.outstanding", FieldValue::Data(op_text(&outstanding.request.op))));
         fields.push(field("raft.field.asked", FieldValue::Node(Some(outstanding.server))));
         fields.push(field("raft.field.retries", FieldValue::Int(outstanding.retries as i64)));
+        fields.push(field("raft.field.silent", FieldValue::Node(outstanding.silent)));
+        fields.push(field("raft.field.backs-off", FieldValue::Bool(outstanding.backs_off)));
     }
     Portrait {
         role: CLIENT,

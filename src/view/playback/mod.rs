@@ -8,11 +8,13 @@ mod drawing;
 mod links;
 mod pair;
 mod reading;
+mod requests;
 mod rows;
 mod time_bar;
 
 pub use controls::BoardRow;
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
+pub use requests::RouteRow;
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
 pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
 
@@ -252,7 +254,7 @@ impl Playback {
 
     /// Continues for one frame: with the job if there is one, otherwise by `elapsed_ms` of real time if playing.
     pub fn tick(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
-        let position = self.session.cursor().position;
+        let (position, from_us) = (self.session.cursor().position, self.session.cursor().moment.at_us);
         let mut row = if self.job.is_some() {
             self.work(spent);
             TickRow { moved: self.session.cursor().position != position || self.job.is_none(), ..TickRow::default() }
@@ -264,6 +266,9 @@ impl Playback {
         self.bring_along(&mut row, spent);
         row.story =
             self.news().map(|newest| if row.events > 0 { self.outcome_since(position).unwrap_or(newest) } else { newest });
+        if row.events > 0 {
+            row.story = self.request_news(position, from_us).or(row.story.take());
+        }
         row
     }
 

@@ -5,7 +5,6 @@ use crate::base::{Level, Note, Which};
 use crate::contract::inspect::{OperationView, SettingInfo};
 use crate::contract::pair::Difference;
 use crate::drawing::words;
-use crate::sim::plan::Action;
 use crate::sim::trace::Event;
 use crate::systems::no_effect::{self, Part};
 use crate::view::report::{EventRow, is_action};
@@ -196,7 +195,7 @@ impl Playback {
     fn outcome(&self, n: u64) -> Option<EventRow> {
         let event = self.session.event(n)?;
         let latest = self.session.part(event.id.which()).latest_operations(event.node()?);
-        let ended = latest.iter().find(|operation| operation.returned_us == Some(event.at_us) && self.user_sent(operation))?;
+        let ended = latest.iter().find(|operation| operation.returned_us == Some(event.at_us) && self.sent_by_user(operation).is_some())?;
         let row = EventRow { weighty: true, ..self.event(n)? };
         if !self.is_pair() {
             return Some(row);
@@ -206,13 +205,6 @@ impl Playback {
         let operations = [first?, second?];
         let stale = [0, 1].map(|at| runs[at].is_stale(&operations[at]));
         Some(EventRow { key: "pair.results", text: self.both_results(&operations, stale), ..row })
-    }
-
-    fn user_sent(&self, operation: &OperationView) -> bool {
-        self.interventions.iter().any(|done| {
-            done.at.at_us == operation.invoked_us
-                && matches!(done.action, Action::Request { client, .. } if client == operation.client)
-        })
     }
 
     fn both_results(&self, operations: &[OperationView; 2], stale: [bool; 2]) -> String {

@@ -51,8 +51,8 @@ pub struct TickRow {
     pub paused_there: bool,
     /// The time for this tick was spent before the cursor got where it should be.
     pub behind: bool,
-    /// The newest story event before the cursor, if it is another one than after the last tick. In stores and pairs, the end of
-    /// a request of the user takes priority.
+    /// The newest story event before the cursor, if it is another one than after the last tick. The end of a request of the
+    /// user takes priority, and so does a change of its server.
     pub story: Option<EventRow>,
 }
 

@@ -1,5 +1,5 @@
 //! A client of the cluster (paper 8, thesis 6.2). It finds the leader, sends one request at a time, and retries until it gets a
-//! response or the deadline passes.
+//! response or the deadline passes. An urgent request replaces all earlier ones.
 
 use super::config::Config;
 use super::message::Message;
@@ -24,6 +24,8 @@ pub struct Client {
     leader_guess: NodeId,
     outstanding: Option<Outstanding>,
     queue: VecDeque<(OpId, Request)>,
+    /// The last urgent or targeted operation that was answered by another server than the first one asked, with both servers.
+    detour: Option<(OpId, [NodeId; 2])>,
 }
 
 /// The request that a client waits for.
@@ -39,6 +41,12 @@ pub struct Outstanding {
     pub retries: u32,
     /// Redirects followed since the last wait; used to end a redirect loop after one round.
     hops: u32,
+    /// The server asked first.
+    first: NodeId,
+    /// The server whose attempt timed out last, unless it has sent something since.
+    pub(crate) silent: Option<NodeId>,
+    /// Whether `server` has responded without naming a usable leader, so that the client waits before its next attempt.
+    pub(crate) backs_off: bool,
 }
 
 /// Accessors.
@@ -46,7 +54,7 @@ impl Client {
     /// A client of the cluster `servers` before its first start.
     pub fn new(id: NodeId, servers: NodeSet, config: Arc<Config>) -> Client {
         let leader_guess = first_guess(id, &servers);
-        Client { id, servers, config, leader_guess, outstanding: None, queue: VecDeque::new() }
+        Client { id, servers, config, leader_guess, outstanding: None, queue: VecDeque::new(), detour: None }
     }
 
     /// The client's node id.
@@ -68,6 +76,11 @@ impl Client {
     pub fn leader_guess(&self) -> NodeId {
         self.leader_guess
     }
+
+    /// The server asked first and the one that answered, if this operation was the last to take such a detour.
+    pub(crate) fn detour(&self, op: OpId) -> Option<[NodeId; 2]> {
+        self.detour.filter(|(own, _)| *own == op).map(|(_, servers)| servers)
+    }
 }
 
 /// Clients begin at different servers, so that none is special.
@@ -79,6 +92,9 @@ fn first_guess(id: NodeId, servers: &NodeSet) -> NodeId {
 impl Client {
     /// Handles one input.
     pub(super) fn handle(&mut self, input: Input<Node>, out: &mut Effects<Node>) {
+        if let (Input::Message { from, .. }, Some(outstanding)) = (&input, &mut self.outstanding) {
+            outstanding.silent.take_if(|silent| silent == from);
+        }
         match input {
             Input::Started { .. } => *self = Client::new(self.id, self.servers.clone(), self.config.clone()),
             Input::Request { op, request } => self.request(op, request, out),
@@ -94,6 +110,9 @@ impl Client {
     }
 
     fn request(&mut self, op: OpId, request: Request, out: &mut Effects<Node>) {
+        if request.urgent {
+            self.abandon_all(out);
+        }
         if self.outstanding.is_none() {
             return self.begin(op, request, out);
         }
@@ -104,9 +123,19 @@ impl Client {
         self.queue.push_back((op, request));
     }
 
+    /// Queued requests cannot be sent after a newer one, because the servers would take them for duplicates. They were never
+    /// sent, so they fail. The outstanding one may still take effect.
+    fn abandon_all(&mut self, out: &mut Effects<Node>) {
+        if self.outstanding.is_some() {
+            out.note(Note::new(&notes::CLIENT_ABANDONS, [self.queue.len() as u64 + 1]));
+            self.queue.drain(..).for_each(|(op, _)| out.reply(op, Outcome::Fail));
+            self.finish(Outcome::Unknown, out);
+        }
+    }
+
     fn begin(&mut self, op: OpId, request: Request, out: &mut Effects<Node>) {
         let server = request.target.filter(|target| self.servers.contains(*target)).unwrap_or(self.leader_guess);
-        self.outstanding = Some(Outstanding { op, request, server, retries: 0, hops: 0 });
+        self.outstanding = Some(Outstanding { op, request, server, retries: 0, hops: 0, first: server, silent: None, backs_off: false });
         out.set_timer(Timer::Deadline, self.config.client_deadline_us, self.config.client_deadline_us);
         out.note(Note::new(&notes::CLIENT_SENDS, [server.0 as u64, op.n as u64]));
         self.send(out);
@@ -122,6 +151,9 @@ impl Client {
         match self.outstanding {
             Some(outstanding) if outstanding.op.n == seq => {
                 self.leader_guess = from;
+                if from != outstanding.first && (outstanding.request.urgent || outstanding.request.target.is_some()) {
+                    self.detour = Some((outstanding.op, [outstanding.first, from]));
+                }
                 self.finish(Outcome::Ok(answer), out);
             }
             _ => out.note(Note::new(&notes::CLIENT_IGNORES_STALE, [from.0 as u64, seq as u64])),
@@ -136,12 +168,14 @@ impl Client {
         match leader.filter(|leader| *leader != from && self.servers.contains(*leader)) {
             Some(leader) if outstanding.hops < self.servers.len() as u32 => {
                 outstanding.hops += 1;
+                outstanding.backs_off = false;
                 outstanding.server = leader;
                 self.leader_guess = leader;
                 out.note(Note::new(&notes::CLIENT_FOLLOWS_REDIRECT, [from.0 as u64, leader.0 as u64, seq as u64]));
                 self.send(out);
             }
             _ => {
+                outstanding.backs_off = true;
                 out.note(Note::new(&notes::CLIENT_BACKS_OFF, [from.0 as u64, seq as u64]));
                 out.set_timer(Timer::Retry, self.config.client_backoff_us, self.config.client_backoff_us);
             }
@@ -150,11 +184,15 @@ impl Client {
 
     fn retry(&mut self, out: &mut Effects<Node>) {
         let Some(outstanding) = &mut self.outstanding else { return };
-        outstanding.server = self.servers.after(outstanding.server).unwrap_or(outstanding.server);
+        let previous = outstanding.server;
+        if !std::mem::take(&mut outstanding.backs_off) {
+            outstanding.silent = Some(previous);
+        }
+        outstanding.server = self.servers.after(previous).unwrap_or(previous);
         outstanding.hops = 0;
         outstanding.retries = outstanding.retries.saturating_add(1);
         self.leader_guess = outstanding.server;
-        let args = [outstanding.server.0 as u64, outstanding.op.n as u64, outstanding.retries as u64 + 1];
+        let args = [outstanding.server.0 as u64, outstanding.op.n as u64, outstanding.retries as u64 + 1, previous.0 as u64];
         out.note(Note::new(&notes::CLIENT_RETRIES, args));
         self.send(out);
     }

@@ -25,16 +25,19 @@ pub struct Request {
     /// The server that the client asks first, instead of the one it believes is the leader. Later attempts go where redirects
     /// and timeouts lead.
     pub target: Option<NodeId>,
+    /// Whether the client sends it at once, and gives up on its earlier requests to do so.
+    pub urgent: bool,
 }
 
 impl Request {
     /// A request to whichever server the client believes is the leader.
     pub fn new(op: kv::Op) -> Request {
-        Request { op: op.into(), target: None }
+        Request { op: op.into(), target: None, urgent: false }
     }
 }
 
 impl Encode for Request {
+    /// Leaves out `urgent`, which has no effect once the client has taken the request.
     fn encode(&self, to: &mut Encoder) {
         to.put(&self.op);
         to.option(self.target.as_ref());

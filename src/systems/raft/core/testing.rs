@@ -294,7 +294,7 @@ impl Cluster {
     /// The client's workload asks for its n-th operation, of `target` first.
     pub(super) fn ask(&mut self, n: u32, op: kv::Op, target: NodeId) -> OpId {
         let id = OpId { client: self.client_id(), n };
-        self.input(self.client_id(), Input::Request { op: id, request: Request { op: op.into(), target: Some(target) } });
+        self.input(self.client_id(), Input::Request { op: id, request: Request { target: Some(target), ..Request::new(op) } });
         id
     }
 

@@ -19,6 +19,7 @@ const SHARED: &[(&str, &str)] = &[
     ("store.field.value", "x (value or size)"),
     ("store.field.read", "last read (value or size)"),
     ("store.result.fail", "refused"),
+    ("store.unanswered", "An AP client keeps asking this replica until it times out. A CP client always asks all replicas."),
     ("store.ask.quorum", "AP quorum (0: as set)"),
     ("store.ask.amount", "Amount"),
     ("store.ask.field", "Field"),

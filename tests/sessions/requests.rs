@@ -1,0 +1,176 @@
+//! A request of the user: when it goes, from where, and what is told of its way.
+
+use netsplit::base::NodeId;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::words::Lang;
+use netsplit::scenario::{compile, library};
+use netsplit::sim::plan::{Action, Cut, Intervention, Operation, Plan};
+use netsplit::systems::corrections::as_of;
+use netsplit::systems::{info, open};
+use netsplit::timeline::{self, Session};
+use netsplit::view::playback::{Goals, Playback};
+
+const S1: NodeId = NodeId(0);
+const S4: NodeId = NodeId(3);
+const CLIENT: NodeId = NodeId(5);
+
+fn opened(plan: Plan, at_us: u64) -> Playback {
+    let session = Session::open(plan, timeline::Config::default(), open).expect("the plan is fine");
+    let mut lab = Playback::new(session, Lang::En, Goals::default(), 100.0);
+    seek(&mut lab, at_us);
+    lab
+}
+
+fn scenario(id: &str, at_us: u64) -> Playback {
+    let scenario = library::find(id).expect("it is built in");
+    opened(compile(scenario, info(&scenario.system).expect("its system")).expect("it compiles").plan, at_us)
+}
+
+fn seek(lab: &mut Playback, at_us: u64) {
+    lab.seek_time(at_us);
+    lab.work(&mut |_| false);
+}
+
+/// The opening run with S1 and S2 cut off from the others and the only client, which has built up a backlog.
+fn partitioned() -> Playback {
+    let mut lab = scenario("raft/leader-crash", 800_000);
+    lab.act(Action::Cut(Cut::Islands(vec![vec![S1, NodeId(1)]]))).expect("it can be done");
+    seek(&mut lab, 2_000_000);
+    assert!(lab.session().run().operations_with("pending") > 3);
+    lab
+}
+
+fn send(lab: &mut Playback, client: NodeId, verb: &str, args: &[u64], target: Option<NodeId>) -> String {
+    let operation = Operation { verb: verb.into(), key: "x".into(), args: args.to_vec(), target };
+    lab.act(Action::Request { client, operation }).expect("a client");
+    lab.latest().expect("it has happened").text
+}
+
+/// Plays until the user's request has its result. Returns the captions about it.
+fn captions(lab: &mut Playback) -> Vec<String> {
+    let mut told: Vec<String> = Vec::new();
+    lab.set_playing(true);
+    for _ in 0..4_000 {
+        told.extend(lab.tick(16.0, &mut |_| false).story.map(|row| row.text).filter(|text| text.contains("your request")));
+        if told.last().is_some_and(|text| text.contains("has the result")) {
+            break;
+        }
+    }
+    told
+}
+
+fn label(lab: &Playback, node: NodeId) -> String {
+    let targets = lab.scene("cluster", &ViewOptions::sized(800.0, 600.0)).expect("a picture").targets();
+    targets.into_iter().find(|target| target.id == format!("node:{}", node.0)).expect("the node").label
+}
+
+#[test]
+fn a_request_to_an_unreachable_server_goes_at_once_and_every_change_of_server_is_told() {
+    let mut lab = partitioned();
+    let backlog = lab.session().run().operations_with("pending");
+    let warning = lab.route(CLIENT, S1).expect("a route").warning.expect("S1 is cut off");
+    assert!(warning.starts_with("Client 1 cannot reach S1 because of the partition. After a timeout the client tries"));
+    assert_eq!(
+        send(&mut lab, CLIENT, "put", &[1_001], Some(S1)),
+        format!(
+            "You sent \"put x 1001\" from client 1 to S1. It will not reach S1 because of the partition. \
+             To send it at once, client 1 gives up on {backlog} earlier requests."
+        )
+    );
+    let count = |outcome| lab.session().run().operations_with(outcome);
+    assert_eq!(["pending", "unknown", "fail"].map(count), [1, 1, backlog - 1], "only one of them was ever sent");
+    let told = captions(&mut lab);
+    assert_eq!(told[0], "Client 1 has no result from S1 and sends your request to S2 next.");
+    assert_eq!(told[1], "Client 1 has no result from S2 and sends your request to S3 next.");
+    let leader = lab.nodes().into_iter().find(|node| node.role.letter == 'L').expect("a leader").name;
+    let result = format!("put x 1001: done at {leader}, not S1");
+    assert_eq!(told.last(), Some(&format!("Client 1 has the result of your request: \"{result}\".")));
+    assert!(label(&lab, CLIENT).contains(&result), "{}", label(&lab, CLIENT));
+    seek(&mut lab, 6_000_000);
+    assert!(lab.verdicts().iter().all(|verdict| verdict.status == "holds"));
+}
+
+#[test]
+fn a_write_from_the_minority_side_is_never_acknowledged() {
+    let mut lab = partitioned();
+    let route = lab.route(CLIENT, S1).expect("a route");
+    assert_eq!(route.other_client, None);
+    lab.act_all(route.moves).expect("the client moves");
+    assert_eq!(lab.route(CLIENT, S1).expect("a route").warning, None);
+    assert!(lab.route(CLIENT, S4).expect("a route").warning.is_some());
+    assert!(lab.links().iter().any(|link| (link.from, link.to, link.cut) == (S1, S4, true)), "the servers stay apart");
+    send(&mut lab, CLIENT, "put", &[1_001], Some(S1));
+    let told = captions(&mut lab);
+    assert_eq!(told.last().expect("a result"), "Client 1 has the result of your request: \"put x 1001: outcome unknown\".");
+
+    lab.act_all(lab.route(CLIENT, S4).expect("a route").moves).expect("the client moves back");
+    let sent_us = lab.cursor().at_us;
+    send(&mut lab, CLIENT, "put", &[1_002], Some(S4));
+    assert!(captions(&mut lab).last().expect("a result").contains("put x 1002: done"));
+    assert!(lab.cursor().at_us - sent_us < 300_000, "a redirect and a commit, with no wait");
+}
+
+#[test]
+fn a_route_names_each_obstacle_and_a_client_that_gets_around_it() {
+    let warning = |lab: &Playback, client| lab.route(client, S1).expect("a route").warning;
+    for (fault, why) in [
+        (Action::Crash(S1), "S1 is down."),
+        (Action::Pause(S1), "S1 is paused"),
+        (Action::Cut(Cut::OneWay { from: vec![S1], to: vec![CLIENT] }), "S1 will get the request, but its response cannot"),
+    ] {
+        let mut lab = scenario("raft/minority-partition", 600_000);
+        assert_eq!(warning(&lab, CLIENT), None);
+        lab.act(fault).expect("it can be done");
+        assert!(warning(&lab, CLIENT).expect("an obstacle").starts_with(why), "{why}");
+    }
+    for (id, then) in [
+        ("raft/minority-partition", "tries the other servers"),
+        ("clock/siblings", "does not try another server"),
+        ("store/one-partition", "An AP client keeps asking this replica"),
+    ] {
+        let mut lab = scenario(id, 10_000);
+        let client = NodeId(lab.session().run().cluster().servers);
+        lab.act(Action::Cut(Cut::Isolate(client))).expect("it can be done");
+        assert!(warning(&lab, client).expect("an obstacle").contains(then), "{id}");
+        assert_eq!(lab.route(client, S1).expect("a route").other_client, Some(NodeId(client.0 + 1)), "{id}");
+        assert_eq!([lab.route(S1, S1), lab.route(client, client), lab.route(NodeId(999), S1)], [None, None, None]);
+    }
+}
+
+#[test]
+fn a_command_that_gets_no_response_reads_sent_and_not_done() {
+    let mut lab = scenario("clock/vectors-tell", 10_000);
+    let client = NodeId(3);
+    lab.act(Action::Crash(S1)).expect("it runs");
+    send(&mut lab, client, "event", &[], Some(S1));
+    assert!(label(&lab, client).ends_with(": sent"), "{}", label(&lab, client));
+}
+
+#[test]
+fn a_request_in_a_plan_of_version_2_waits_for_its_turn() {
+    let mut lab = partitioned();
+    send(&mut lab, CLIENT, "put", &[1_001], Some(S1));
+    let plan = lab.session().plan();
+    let abandoned = |plan| opened(plan, 2_100_000).session().run().operations_with("fail");
+    assert!(abandoned(plan.clone()) > 0);
+    assert_eq!(abandoned(as_of(plan.clone(), 2)), 0);
+    let is_cut = |done: &Intervention| matches!(done.action, Action::Cut(_));
+    let without_request = Plan { interventions: plan.interventions.iter().cloned().filter(is_cut).collect(), ..plan };
+    assert_eq!(as_of(without_request.clone(), 2), without_request);
+}
+
+#[test]
+fn a_client_blames_only_the_server_that_did_not_answer() {
+    for crash_us in (800_000..1_100_000).step_by(50_000) {
+        let mut lab = scenario("raft/leader-crash", crash_us);
+        lab.act(Action::Crash(S1)).expect("it runs");
+        let mut lines = Vec::new();
+        while lab.cursor().at_us < crash_us + 2_000_000 {
+            lab.step();
+            lines.push(lab.node(CLIENT).expect("the client").spoken);
+        }
+        assert!(lines.iter().any(|line| line.contains("S1 did not answer; asking S2")), "{crash_us}");
+        let blames_another = |line: &&String| line.contains("did not answer") && !line.contains("S1 did not answer");
+        assert_eq!(lines.iter().find(blames_another), None, "{crash_us}");
+    }
+}
