@@ -20,6 +20,7 @@ mod router_map;
 mod rpc;
 mod rpc_callers;
 mod rpc_tiers;
+mod sentences;
 mod store_ap;
 mod store_checks;
 mod store_cp;

@@ -469,7 +469,9 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("consistency.not-read-or-write", "{property} is unknown: it is defined only for reads and writes."),
     ("consistency.too-many-orders", "{property} is unknown: the operations have too many possible orders."),
     ("consistency.stale-read", "{property} is violated at {at}: {me} reads {key} = {value} after {writer} wrote {written}."),
+    ("consistency.stale-read.own", "{property} is violated at {at}: {me} reads {key} = {value} after its own write of {written}."),
     ("consistency.missed-write", "{property} is violated at {at}: {me} finds {key} empty after {writer} wrote {written}."),
+    ("consistency.missed-write.own", "{property} is violated at {at}: {me} finds {key} empty after its own write of {written}."),
     (
         "consistency.repeated",
         "{property} is violated at {at}: {me} finds {value} repeated in {key}, but it was written only once.",

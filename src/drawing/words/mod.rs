@@ -82,10 +82,9 @@ pub struct Headline {
     pub text: String,
 }
 
-/// The sentence for a note made at `node`. Prefers the `.one` template when `first` equals `last`, the `.unfenced` template when
-/// the fencing token is 0, and the `.same` template when two arguments name the same node.
+/// The sentence for a note made at `node`, from the variant of its template that fits the arguments.
 pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) -> String {
-    template(lang, note).map_or_else(|| format!("{note:?}"), |template| fill_note(lang, template, note, node, names))
+    template(lang, note, node).map_or_else(|| format!("{note:?}"), |template| fill_note(lang, template, note, node, names))
 }
 
 /// The sentence for notes made while a client worked on a request of the user: that of the last one with a `.you` template.
@@ -102,12 +101,16 @@ fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, name
     capital(fill_counts(lang, template, &args))
 }
 
-fn template(lang: Lang, note: &Note) -> Option<&'static str> {
+/// A key's template, or that of the first variant that fits and exists, such as `raft.accepts.one`.
+fn template(lang: Lang, note: &Note, me: Option<NodeId>) -> Option<&'static str> {
     let arg = |wanted: &str| note.kind.args.iter().position(|(name, _)| *name == wanted).map(|i| note.args[i]);
     let nodes = || note.kind.args.iter().zip(note.args).filter(|((_, ty), _)| *ty == ArgType::Node).map(|(_, node)| node);
     let variants = [
         ("one", arg("first").is_some() && arg("first") == arg("last")),
+        ("fixed", arg("least").is_some() && arg("least") == arg("most")),
         ("unfenced", arg("fence") == Some(0)),
+        ("broken", arg("broken") == Some(1)),
+        ("own", me.is_some_and(|me| nodes().any(|node| node == u64::from(me.0)))),
         ("same", nodes().enumerate().any(|(n, node)| nodes().take(n).any(|earlier| earlier == node))),
     ];
     let mut fitting = variants.into_iter().filter(|(_, fits)| *fits);

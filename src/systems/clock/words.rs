@@ -94,7 +94,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("clock.cannot-write", "{me} shuts down because it can no longer write to its disk."),
     // Interval trees
     ("clock.asks-to-join", "{me} asks {of} for a share of the interval."),
-    ("clock.gives-share", "{me} gives half of its share to {to} (its event {n})."),
+    ("clock.gives-share", "{me} gives {to} a share of the interval (its event {n})."),
     ("clock.joins", "{me} joins with a share from {from} (its event {n})."),
     ("clock.leaves", "{me} leaves and hands its share over to {to}."),
     ("clock.takes-over", "{me} takes over {from}'s share (its event {n})."),

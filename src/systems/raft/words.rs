@@ -148,9 +148,11 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "{me} rejects new entries: its entry {prev_index} is from term {term}, but {leader}'s is from term {its_term}.",
     ),
     ("raft.truncates", "{me} deletes entries from {from} onward; they conflict with leader {leader}'s log."),
+    ("raft.truncates.broken", "{me} deletes entries from {from} onward, although leader {leader}'s message shows no conflict there."),
     ("raft.backtracks", "{me} learns that {follower}'s log does not match at entry {refused} and retries from entry {next}."),
     ("raft.probes-again", "{me} is still waiting for {follower} to respond and will then resend from entry {next}."),
     ("raft.commits", "{me} commits entry {index}, which is now on {count} of {voters} {voters|server|servers} ({copies})."),
+    ("raft.commits.broken", "{me} commits entry {index}, which it believes is on {count} of {voters} {voters|server|servers} ({copies})."),
     ("raft.learns-commit", "{me} learns that entries up to {index} are committed."),
     ("raft.lost-acknowledged", "{follower} acknowledged entries up to {match_index}, but its disk no longer has all of them."),
     // Raft: state machine and clients

@@ -111,7 +111,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("rpc.reads", "{me} reads {key} = {value} for {client}'s call {n}."),
     (
         "rpc.replays",
-        "{me} recognizes {client}'s call {n} (attempt {attempt}) as a duplicate and returns the stored result, {value}.",
+        "{me} recognizes {client}'s call {n} (attempt {attempt}) as a duplicate and replies {value} without running it.",
     ),
     ("rpc.joins", "{me} already has {client}'s call {n} in progress, so attempt {attempt} waits for that result."),
     ("rpc.turns-away", "{me} rejects {client}'s call {n} (attempt {attempt}) because the queue is full."),
@@ -147,7 +147,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("rpc.ok-means-done.violated", "False success at {at}: {node} is told that call {n} succeeded, but it never took effect."),
     (
         "rpc.ok-means-done.violated-other",
-        "Wrong result at {at}: {node} receives {value} for call {n}, but the actual result was {result}.",
+        "Wrong result at {at}: {node} receives {value} for call {n}, whose first execution gave {result}.",
     ),
     ("rpc.fail-means-none.holds", "No call that was reported as failed took effect in this run."),
     (
@@ -156,7 +156,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ),
     ("rpc.fail-means-none.violated", "False failure at {at}: {node} reports call {n} as failed, but it took effect."),
     ("rpc.within-deadline.holds", "No call ran past its deadline in this run."),
-    ("rpc.within-deadline.violated", "Deadline exceeded at {at}: {node}'s call {n} took {took}, but the limit is {most}."),
+    ("rpc.within-deadline.violated", "Deadline exceeded at {at}: {node}'s call {n} has taken longer than its limit of {most}."),
     ("rpc.bounded-attempts.holds", "No call exceeded the attempt limit in this run."),
     (
         "rpc.bounded-attempts.violated",
@@ -185,6 +185,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "rpc.backoff-bounds.violated",
         "Backoff out of range at {at}: {node} waits {delay}, but the allowed range is {least} to {most}.",
     ),
+    ("rpc.backoff-bounds.violated.fixed", "Backoff out of range at {at}: {node} waits {delay} instead of {most}."),
+    ("rpc.backoff-bounds.violated-draw", "Wrong jitter at {at}: {node} waits {delay} instead of picking at random from {least} to {most}."),
     (
         "rpc.backoff-bounds.violated-early",
         "Early retry at {at}: {node} retries after {waited}, but its backoff delay was {delay}.",

@@ -6,6 +6,7 @@ use super::node::Node;
 use super::node_set::NodeSet;
 use super::notes;
 use super::role::Role;
+use super::rules::Rules;
 use super::server::Server;
 use super::sessions::Session;
 use crate::base::{NodeId, Note, sorted};
@@ -53,7 +54,9 @@ impl Server {
             return;
         }
         let copies: NodeSet = self.voters.iter().filter(|voter| has(*voter) >= index).collect();
-        out.note(Note::new(&notes::COMMITS, [index, copies.for_note(&self.voters), copies.len() as u64, count as u64]));
+        // With a broken rule, a server that has acknowledged an entry may not have it.
+        let broken = u64::from(rules != Rules::RIGHT);
+        out.note(Note::new(&notes::COMMITS, [index, copies.for_note(&self.voters), copies.len() as u64, count as u64, broken]));
         self.commit_index = index;
         self.apply_committed(out);
     }

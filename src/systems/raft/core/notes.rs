@@ -90,7 +90,7 @@ note_kinds! {
     REFUSES_CONFLICT = "raft.refuses-conflict", Protocol, Some("logs_agree_at"),
         ["leader": Node, "prev_index": Int, "its_term": Int, "term": Int];
     /// Removes entries that are not the leader's.
-    TRUNCATES = "raft.truncates", Story, Some("truncates_from"), ["leader": Node, "from": Int, "last": Int];
+    TRUNCATES = "raft.truncates", Story, Some("truncates_from"), ["leader": Node, "from": Int, "last": Int, "broken": Int];
     /// A leader goes back in a follower's log to find where they agree.
     BACKTRACKS = "raft.backtracks", Protocol, None, ["follower": Node, "refused": Int, "next": Int];
     /// A leader assumes that the entries in flight are lost and probes again.
@@ -98,7 +98,7 @@ note_kinds! {
     /// A follower no longer has entries that it acknowledged.
     LOST_ACKNOWLEDGED = "raft.lost-acknowledged", Story, None, ["follower": Node, "match_index": Int];
     /// A leader's entry is on a majority: everything up to it is committed.
-    COMMITS = "raft.commits", Story, Some("commits_by_counting"), ["index": Int, "copies": Nodes, "count": Int, "voters": Int] { mark: Some(Milestone::Commit) };
+    COMMITS = "raft.commits", Story, Some("commits_by_counting"), ["index": Int, "copies": Nodes, "count": Int, "voters": Int, "broken": Int] { mark: Some(Milestone::Commit) };
     /// A follower learns what is committed.
     LEARNS_COMMIT = "raft.learns-commit", Protocol, Some("follower_commit"), ["index": Int];
 

@@ -201,7 +201,7 @@ impl Server {
                 out.violation(Note::new(&notes::TRUNCATES_COMMITTED, [leader, first, known_committed]));
                 return false;
             }
-            out.note(Note::new(&notes::TRUNCATES, [leader, first, last_index]));
+            out.note(Note::new(&notes::TRUNCATES, [leader, first, last_index, u64::from(cut != conflict)]));
         }
         let first = cut.unwrap_or(last_index + 1);
         let last = prev_index + append.entries.len() as u64;

@@ -69,6 +69,9 @@ note_kinds! {
     BACKOFF_BOUNDS_HOLDS = "rpc.backoff-bounds.holds", [];
     /// A backoff delay is out of range.
     BACKOFF_BOUNDS_VIOLATED = "rpc.backoff-bounds.violated", ["at": TimeUs, "node": Node, "delay": DurationUs, "least": DurationUs, "most": DurationUs];
+    /// The delay is within the range, but was drawn from another one.
+    BACKOFF_BOUNDS_VIOLATED_DRAW = "rpc.backoff-bounds.violated-draw",
+        ["at": TimeUs, "node": Node, "delay": DurationUs, "least": DurationUs, "most": DurationUs];
 
     /// An attempt leaves before its delay is over.
     BACKOFF_BOUNDS_VIOLATED_EARLY = "rpc.backoff-bounds.violated-early", ["at": TimeUs, "node": Node, "waited": DurationUs, "delay": DurationUs];

@@ -178,7 +178,9 @@ impl Account {
         // Check the range too: a client that always picks the maximum has no jitter.
         if drawn_from_us != range_us || !(least..=most).contains(&delay_us) {
             let args = [event.at_us, id.client.0.into(), delay_us, least, most];
-            falls.at(P::BackoffBounds, event, Note::new(&notes::BACKOFF_BOUNDS_VIOLATED, args), &[], &[id.client]);
+            let is_within = least < most && (least..=most).contains(&delay_us);
+            let kind = if is_within { &notes::BACKOFF_BOUNDS_VIOLATED_DRAW } else { &notes::BACKOFF_BOUNDS_VIOLATED };
+            falls.at(P::BackoffBounds, event, Note::new(kind, args), &[], &[id.client]);
         }
     }
 }
