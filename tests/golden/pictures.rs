@@ -722,5 +722,5 @@ fn goodput_and_how_long_calls_took() {
         }
     }
     let label = picture(360.0, 300.0, Lang::En).label;
-    assert!(label.ends_with("Half of the calls took at most 25.2 ms, 95% at most 75.6 ms, and 99% at most 176 ms."), "{label}");
+    assert!(label.ends_with("successful calls took at most 25.2 ms, 95% at most 75.6 ms, and 99% at most 176 ms."), "{label}");
 }

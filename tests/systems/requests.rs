@@ -95,7 +95,8 @@ fn the_plot_says_the_last_whole_second() {
     let last = load[19];
     assert!(last.offered > 250 && last.goodput == 0 && !last.trouble, "{last:?}");
     assert!(load[11].trouble, "the trigger is on");
-    let said = format!("In second 20, {} calls began, {} attempts reached the server and 0 calls succeeded.", last.demand, last.offered);
+    let said =
+        format!("In second 20, {} calls began, {} attempts reached the server and 0 calls succeeded.", last.demand, last.offered);
     assert_eq!(labels(&drawn(&lab, "plot"), "plot"), [said]);
 }
 

@@ -158,8 +158,7 @@ class Properties extends TabPart {
     const property = this.#property;
     const searched = await searchFrom(this.app, property, ({ runs, events }) => {
       const wanted = this.#under === under && lab === this.app.lab;
-      if (wanted)
-        this.#told.textContent = t("{runs} {runs|run|runs}, {events} {events|event|events} so far.", { runs, events });
+      if (wanted) this.#told.textContent = t("{runs} {runs|run|runs}, {events} {events|event|events} so far.", { runs, events });
       return wanted;
     });
     if (!this.isConnected) return;
@@ -184,7 +183,11 @@ class Properties extends TabPart {
   #nothingFound({ runs, events }: Searched) {
     const property = this.app.lab?.verdicts().find(({ property }) => property === this.#property)?.name;
     if (property)
-      return t("No violation of {property} in {runs} {runs|run|runs}, {events} {events|event|events}. This is not a proof.", { property, runs, events });
+      return t("No violation of {property} in {runs} {runs|run|runs}, {events} {events|event|events}. This is not a proof.", {
+        property,
+        runs,
+        events,
+      });
     return this.#hasViolation
       ? t("No other violation in {runs} {runs|run|runs}, {events} {events|event|events}. This is not a proof.", { runs, events })
       : t("No violation in {runs} {runs|run|runs}, {events} {events|event|events}. This is not a proof.", { runs, events });

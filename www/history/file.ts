@@ -8,7 +8,7 @@ import { h } from "../ui/dom.ts";
 import { field, select } from "../ui/fields.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
-import { count, refusal } from "../ui/words.ts";
+import { refusal } from "../ui/words.ts";
 import { Lanes } from "./lanes.ts";
 import { drawVerdict, modelNames } from "./verdict.ts";
 

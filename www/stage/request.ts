@@ -56,7 +56,9 @@ export function openRequest(app: App, client?: number) {
     moveField.hidden = moves().length === 0;
     moveText.textContent = t("Move {client} to the side of {server} first", ends());
     const isMoved = move.checked && !moveField.hidden;
-    warning.textContent = isMoved ? t("The partition leaves no client on the side of {server}.", ends()) : (route()?.warning ?? "");
+    warning.textContent = isMoved
+      ? t("The partition leaves no client on the side of {server}.", ends())
+      : (route()?.warning ?? "");
   };
   let isClientChosen = client !== undefined;
   from.addEventListener("change", () => {

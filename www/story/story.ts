@@ -219,7 +219,11 @@ class Story extends Part {
     const failed = verdicts.filter(({ status }) => status === "violated");
     const all = verdicts.length;
     const found = failed.length
-      ? t("{n} of {all} {all|check|checks} failed: {names}.", { n: failed.length, all, names: list(failed.map(({ name }) => name)) })
+      ? t("{n} of {all} {all|check|checks} failed: {names}.", {
+          n: failed.length,
+          all,
+          names: list(failed.map(({ name }) => name)),
+        })
       : t("None of the {all} checks failed.", { all });
     return happened ? `${found} ${t("The scenario's explanation applies only to its original rules.")}` : found;
   }

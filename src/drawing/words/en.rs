@@ -463,13 +463,19 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("monotonicity.name", "Monotonicity"),
     ("monotonicity.about", "A server's term, commit index and applied index never decrease."),
     ("consistency.passes", "{property} passes in this run: the answers to all clients fit together."),
-    ("consistency.passes-up-to", "{property} passes for the first {operations} {operations|operation|operations}; the rest is not judged yet."),
+    (
+        "consistency.passes-up-to",
+        "{property} passes for the first {operations} {operations|operation|operations}; the rest is not judged yet.",
+    ),
     ("consistency.unsupported", "{property} is unknown: {client} used an operation or a number that cannot be judged."),
     ("consistency.mixed-types", "{property} is unknown: {key} is used as two data types. Give each type its own key."),
     ("consistency.not-read-or-write", "{property} is unknown: it is defined only for reads and writes."),
     ("consistency.too-many-orders", "{property} is unknown: the operations have too many possible orders."),
     ("consistency.stale-read", "{property} is violated at {at}: {me} reads {key} = {value} after {writer} wrote {written}."),
-    ("consistency.stale-read.own", "{property} is violated at {at}: {me} reads {key} = {value} after its own write of {written}."),
+    (
+        "consistency.stale-read.own",
+        "{property} is violated at {at}: {me} reads {key} = {value} after its own write of {written}.",
+    ),
     ("consistency.missed-write", "{property} is violated at {at}: {me} finds {key} empty after {writer} wrote {written}."),
     ("consistency.missed-write.own", "{property} is violated at {at}: {me} finds {key} empty after its own write of {written}."),
     (

@@ -582,7 +582,11 @@ pub fn link_words(lang: Lang, fault: &str, from: NodeId, to: NodeId, names: &Nam
 
 /// The same fault on many links: `20 links: 30 % lost`.
 pub fn links_summary(lang: Lang, fault: &str, count: usize) -> String {
-    fill_counts(lang, text(lang, "link.summary").unwrap_or_default(), &[("fault", fault.into()), ("n", Arg::Number(count as u64))])
+    fill_counts(
+        lang,
+        text(lang, "link.summary").unwrap_or_default(),
+        &[("fault", fault.into()), ("n", Arg::Number(count as u64))],
+    )
 }
 
 /// A link's fault without the direction: `30 % lost`.

@@ -218,13 +218,17 @@ fn a_total_of_one_is_followed_by_the_singular() {
     let nouns = ["votes", "servers", "replicas", "disks", "copies", "attempts", "operations", "calls", "requests", "nodes"];
     for (key, template) in texts().filter(|(key, _)| !key.starts_with("judge.")) {
         for (before, after) in template.split('}').zip(template.split('}').skip(1)) {
-            let is_total = before.rsplit_once('{').is_some_and(|(words, _)| words.ends_with(" of ") || words.ends_with(" of the "));
+            let is_total =
+                before.rsplit_once('{').is_some_and(|(words, _)| words.ends_with(" of ") || words.ends_with(" of the "));
             assert!(!(is_total && nouns.iter().any(|noun| after.starts_with(&format!(" {noun}")))), "{key}: {template}");
         }
     }
     let leads = Note::new(&notes::BECOMES_LEADER, [1, 1, 1, 1]);
     let told = Lang::ALL.map(|lang| sentence(lang, &leads, Some(NodeId(0)), &names()));
-    assert_eq!(told, ["S1 becomes leader of term 1 with 1 of 1 vote (S1).", "S1 wird Leader von Term 1 mit 1 von 1 Stimme (S1)."]);
+    assert_eq!(
+        told,
+        ["S1 becomes leader of term 1 with 1 of 1 vote (S1).", "S1 wird Leader von Term 1 mit 1 von 1 Stimme (S1)."]
+    );
 }
 
 #[test]

@@ -165,14 +165,26 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "clock.exact-order.violated",
         "Exact order is violated at {at}: timestamps do not show that an event at {a} preceded one at {b}.",
     ),
-    ("clock.exact-order.violated.same", "Exact order is violated at {at}: timestamps do not show that {a}'s event at {since} preceded this one."),
+    (
+        "clock.exact-order.violated.same",
+        "Exact order is violated at {at}: timestamps do not show that {a}'s event at {since} preceded this one.",
+    ),
     (
         "clock.exact-order.violated-ordered",
         "Exact order is violated at {at}: timestamps show concurrent events at {a} and {b} as ordered.",
     ),
-    ("clock.exact-order.violated-ordered.same", "Exact order is violated at {at}: timestamps order {a}'s events at {since} and {at} despite a restart."),
-    ("clock.exact-order.violated-equal", "Exact order is violated at {at}: {a}'s event at {since} and {b}'s event at {at} compare as equal."),
-    ("clock.exact-order.violated-equal.same", "Exact order is violated at {at}: {a}'s events at {since} and {at} compare as equal."),
+    (
+        "clock.exact-order.violated-ordered.same",
+        "Exact order is violated at {at}: timestamps order {a}'s events at {since} and {at} despite a restart.",
+    ),
+    (
+        "clock.exact-order.violated-equal",
+        "Exact order is violated at {at}: {a}'s event at {since} and {b}'s event at {at} compare as equal.",
+    ),
+    (
+        "clock.exact-order.violated-equal.same",
+        "Exact order is violated at {at}: {a}'s events at {since} and {at} compare as equal.",
+    ),
     ("clock.clock-condition.holds", "The Clock Condition passes in this run: every cause has a lower timestamp than its effect."),
     (
         "clock.clock-condition.unknown-far",
@@ -182,7 +194,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "clock.clock-condition.violated",
         "The Clock Condition is violated at {at}: an event at {b} is timestamped no later than its cause at {a}.",
     ),
-    ("clock.clock-condition.violated.same", "The Clock Condition is violated at {at}: {a}'s event is timestamped no later than its event at {since}."),
+    (
+        "clock.clock-condition.violated.same",
+        "The Clock Condition is violated at {at}: {a}'s event is timestamped no later than its event at {since}.",
+    ),
     ("clock.own-entry.holds", "Own entry passes in this run: each event increments its process's own vector entry by one."),
     (
         "clock.own-entry.violated",
@@ -247,20 +262,17 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "Sibling accuracy is unknown: the same value was written twice, or there were too many writes.",
     ),
     ("clock.siblings.unknown-disk", "Sibling accuracy is unknown: a disk lost a value that its replica had acknowledged."),
-    (
-        "clock.siblings.violated-lost",
-        "Lost sibling at {at}: {node} loses {key} = {value}, which no later writer had read.",
-    ),
-    (
-        "clock.siblings.violated-false",
-        "False sibling at {at}: {node} keeps {key} = {value} twice or after it was overwritten.",
-    ),
+    ("clock.siblings.violated-lost", "Lost sibling at {at}: {node} loses {key} = {value}, which no later writer had read."),
+    ("clock.siblings.violated-false", "False sibling at {at}: {node} keeps {key} = {value} twice or after it was overwritten."),
     ("clock.external-consistency.holds", "External consistency passes in this run: later transactions get later timestamps."),
     (
         "clock.external-consistency.violated",
         "External consistency is violated at {at}: {b}'s commit follows {a}'s, but is timestamped {earlier} earlier.",
     ),
-    ("clock.external-consistency.violated.same", "External consistency is violated at {at}: {b}'s new commit is timestamped {earlier} before its previous one."),
+    (
+        "clock.external-consistency.violated.same",
+        "External consistency is violated at {at}: {b}'s new commit is timestamped {earlier} before its previous one.",
+    ),
     ("clock.interval.holds", "TrueTime bound passes in this run: every interval contains the true time."),
     ("clock.interval.violated", "TrueTime bound is violated at {at}: {node}'s clock is off by {off} but claims at most {most}."),
     ("clock.offset-bound.holds", "Error bound passes in this run: no clock estimate is off by more than it claims."),

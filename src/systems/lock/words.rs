@@ -150,7 +150,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "Mutual exclusion as clients see it passes in this run: at most one client believes it holds the lock.",
     ),
     ("lock.exclusion-by-belief.violated", "Mutual exclusion is violated at {at}: {a} and {b} both believe they hold {key}."),
-    ("lock.exclusion-by-belief.violated.same", "Mutual exclusion is violated at {at}: two tasks of {a} both believe they hold {key}."),
+    (
+        "lock.exclusion-by-belief.violated.same",
+        "Mutual exclusion is violated at {at}: two tasks of {a} both believe they hold {key}.",
+    ),
     (
         "lock.exclusion-by-effect.holds",
         "Mutual exclusion as the resource sees it passes in this run: no old holder overwrote a newer holder's write.",
@@ -163,7 +166,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "lock.exclusion-by-effect.violated",
         "Mutual exclusion is violated at {at}: {a} overwrites {key} after {b}, the newer holder, wrote it.",
     ),
-    ("lock.exclusion-by-effect.violated.same", "Mutual exclusion is violated at {at}: {a}'s write under an old lock on {key} overwrites its newer write."),
+    (
+        "lock.exclusion-by-effect.violated.same",
+        "Mutual exclusion is violated at {at}: {a}'s write under an old lock on {key} overwrites its newer write.",
+    ),
     ("lock.covered-belief.holds", "Majority backing passes in this run: every holder is backed by a majority of nodes."),
     (
         "lock.covered-belief.violated",
@@ -180,31 +186,25 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "lock.unique-tokens.violated-fence",
         "Fencing tokens fail to increase at {at}: {node} gets {fence}, but {other} already had {greatest}.",
     ),
-    ("lock.unique-tokens.violated-fence.same", "Fencing tokens fail to increase at {at}: {node} gets {fence}, but its earlier lock already had {greatest}."),
+    (
+        "lock.unique-tokens.violated-fence.same",
+        "Fencing tokens fail to increase at {at}: {node} gets {fence}, but its earlier lock already had {greatest}.",
+    ),
     ("lock.own-release.holds", "Owner-only release passes in this run: no lock was released by anyone but its owner."),
+    ("lock.own-release.violated-owner", "Wrong release at {at}: on {node}, owner {asker} releases owner {owner}'s lock."),
+    ("lock.own-release.violated-token", "Wrong release at {at}: {node} deletes {holder}'s key at {client}'s request."),
     (
-        "lock.own-release.violated-owner",
-        "Wrong release at {at}: on {node}, owner {asker} releases owner {owner}'s lock.",
+        "lock.own-release.violated-token.same",
+        "Wrong release at {at}: {client} releases one lock, but {node} deletes the key of its other attempt.",
     ),
-    (
-        "lock.own-release.violated-token",
-        "Wrong release at {at}: {node} deletes {holder}'s key at {client}'s request.",
-    ),
-    ("lock.own-release.violated-token.same", "Wrong release at {at}: {client} releases one lock, but {node} deletes the key of its other attempt."),
     ("lock.clean-failure.holds", "Cleanup after failure passes in this run: no key from a failed attempt blocks the lock."),
     (
         "lock.clean-failure.open",
         "Cleanup after failure is undecided: a delete was lost, so {node} keeps {client}'s key {key} for {left}.",
     ),
-    (
-        "lock.clean-failure.violated",
-        "Leftover key at {at}: {node}'s failed attempt leaves a key on {missed}.",
-    ),
+    ("lock.clean-failure.violated", "Leftover key at {at}: {node}'s failed attempt leaves a key on {missed}."),
     ("lock.leases-end.holds", "Lease expiry passes in this run: no expired key blocks a client."),
-    (
-        "lock.leases-end.violated",
-        "Expired key at {at}: {holder}'s key expired {since} ago but still blocks the lock on {node}.",
-    ),
+    ("lock.leases-end.violated", "Expired key at {at}: {holder}'s key expired {since} ago but still blocks the lock on {node}."),
     ("lock.bounded-extension.holds", "Renewal limit passes in this run: no lock is renewed more often than allowed."),
     (
         "lock.bounded-extension.violated",
@@ -397,12 +397,18 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "lock.queue-order.violated",
         "Queue order is violated at {at}: {node} (entry {created}) gets the lock after {other} (entry {greatest}).",
     ),
-    ("lock.queue-order.violated.same", "Queue order is violated at {at}: {node}'s entry {created} gets the lock after its later entry {greatest}."),
+    (
+        "lock.queue-order.violated.same",
+        "Queue order is violated at {at}: {node}'s entry {created} gets the lock after its later entry {greatest}.",
+    ),
     (
         "lock.queue-order.violated-before",
         "Queue order is violated at {at}: {node} (entry {created}) should still wait for {other} (entry {before}).",
     ),
-    ("lock.queue-order.violated-before.same", "Queue order is violated at {at}: {node}'s entry {created} should still wait for its earlier entry {before}."),
+    (
+        "lock.queue-order.violated-before.same",
+        "Queue order is violated at {at}: {node}'s entry {created} should still wait for its earlier entry {before}.",
+    ),
     ("lock.one-woken.holds", "No thundering herd in this run: a release wakes no client needlessly."),
     ("lock.one-woken.violated", "Thundering herd at {at}: {node} wakes {woken} clients, but only one can get the lock."),
     ("lock.one-entry.holds", "One entry per lease passes in this run: no client queues behind itself."),
@@ -415,7 +421,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "lock.same-table.violated",
         "Lock tables differ at {at}: {node} and {other} both applied {applied} {applied|entry|entries} but have different locks.",
     ),
-    ("lock.same-table.violated.same", "Lock tables differ at {at}: {node} applies {applied} {applied|entry|entries} again and gets different locks than before."),
+    (
+        "lock.same-table.violated.same",
+        "Lock tables differ at {at}: {node} applies {applied} {applied|entry|entries} again and gets different locks than before.",
+    ),
     (
         "lock.valid-sequencer.holds",
         "Valid sequencer passes in this run: no write that arrived after its lock had ended was accepted.",

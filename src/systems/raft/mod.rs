@@ -8,8 +8,8 @@ mod stored;
 mod words;
 
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
-use crate::base::{NodeId, OpId};
 use crate::base::draw::Sequence;
+use crate::base::{NodeId, OpId};
 use crate::contract::consistency::Meaning;
 use crate::contract::core::{Message as _, TimerName};
 use crate::contract::corrections::Correction;
@@ -67,9 +67,10 @@ pub static ENTRY: Entry = Entry {
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 3;
 /// How earlier versions behaved differently.
-pub(super) const CORRECTIONS: &[Correction] =
-    &[Correction { since: 2, mutant: Some("dead_leader_bars"), settings: &[], concerns: Correction::all },
-    Correction { since: 3, mutant: None, settings: &[(KEPT_BEHAVIOUR, 2)], concerns: has_requests_beside_a_generator }];
+pub(super) const CORRECTIONS: &[Correction] = &[
+    Correction { since: 2, mutant: Some("dead_leader_bars"), settings: &[], concerns: Correction::all },
+    Correction { since: 3, mutant: None, settings: &[(KEPT_BEHAVIOUR, 2)], concerns: has_requests_beside_a_generator },
+];
 
 fn has_requests_beside_a_generator(plan: &Plan) -> bool {
     let mut actions = plan.faults.iter().map(|planned| &planned.action).chain(plan.interventions.iter().map(|done| &done.action));

@@ -148,11 +148,17 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "{me} rejects new entries: its entry {prev_index} is from term {term}, but {leader}'s is from term {its_term}.",
     ),
     ("raft.truncates", "{me} deletes entries from {from} onward; they conflict with leader {leader}'s log."),
-    ("raft.truncates.broken", "{me} deletes entries from {from} onward, although leader {leader}'s message shows no conflict there."),
+    (
+        "raft.truncates.broken",
+        "{me} deletes entries from {from} onward, although leader {leader}'s message shows no conflict there.",
+    ),
     ("raft.backtracks", "{me} learns that {follower}'s log does not match at entry {refused} and retries from entry {next}."),
     ("raft.probes-again", "{me} is still waiting for {follower} to respond and will then resend from entry {next}."),
     ("raft.commits", "{me} commits entry {index}, which is now on {count} of {voters} {voters|server|servers} ({copies})."),
-    ("raft.commits.broken", "{me} commits entry {index}, which it believes is on {count} of {voters} {voters|server|servers} ({copies})."),
+    (
+        "raft.commits.broken",
+        "{me} commits entry {index}, which it believes is on {count} of {voters} {voters|server|servers} ({copies}).",
+    ),
     ("raft.learns-commit", "{me} learns that entries up to {index} are committed."),
     ("raft.lost-acknowledged", "{follower} acknowledged entries up to {match_index}, but its disk no longer has all of them."),
     // Raft: state machine and clients
@@ -210,7 +216,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "raft.log-matching.violated",
         "Log Matching is violated at {at}: {a} and {b} share entry {index} of term {term}, but their logs differ up to there.",
     ),
-    ("raft.log-matching.violated.same", "Log Matching is violated at {at}: {a} gets entry {index} of term {term} again, but its log now differs up to there."),
+    (
+        "raft.log-matching.violated.same",
+        "Log Matching is violated at {at}: {a} gets entry {index} of term {term} again, but its log now differs up to there.",
+    ),
     (
         "raft.leader-completeness.violated",
         "Leader Completeness is violated at {at}: {leader} leads term {term} without entry {index}, committed in term {committed_term}.",
@@ -223,7 +232,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "raft.state-machine-safety.violated",
         "State Machine Safety is violated at {at}: {a} and {b} apply different entries at index {index}.",
     ),
-    ("raft.state-machine-safety.violated.same", "State Machine Safety is violated at {at}: {a} applies a different entry at index {index} than it did before."),
+    (
+        "raft.state-machine-safety.violated.same",
+        "State Machine Safety is violated at {at}: {a} applies a different entry at index {index} than it did before.",
+    ),
     (
         "raft.state-machine-safety.violated-by-gap",
         "State Machine Safety is violated at {at}: {node} must apply entries up to {commit_index}, but its log ends at {last_index}.",
@@ -237,7 +249,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "raft.monotonic-term.violated-vote",
         "Monotonic term is violated at {at}: {node} forgets its vote for {voted_for} in term {term}.",
     ),
-    ("raft.monotonic-term.violated-vote.same", "Monotonic term is violated at {at}: {node} forgets that it voted for itself in term {term}."),
+    (
+        "raft.monotonic-term.violated-vote.same",
+        "Monotonic term is violated at {at}: {node} forgets that it voted for itself in term {term}.",
+    ),
     ("raft.monotonic-commit.violated", "Monotonic commit index is violated at {at}: {node} goes back from {before} to {after}."),
     (
         "raft.monotonic-applied.violated",

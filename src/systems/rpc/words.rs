@@ -186,7 +186,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "Backoff out of range at {at}: {node} waits {delay}, but the allowed range is {least} to {most}.",
     ),
     ("rpc.backoff-bounds.violated.fixed", "Backoff out of range at {at}: {node} waits {delay} instead of {most}."),
-    ("rpc.backoff-bounds.violated-draw", "Wrong jitter at {at}: {node} waits {delay} instead of picking at random from {least} to {most}."),
+    (
+        "rpc.backoff-bounds.violated-draw",
+        "Wrong jitter at {at}: {node} waits {delay} instead of picking at random from {least} to {most}.",
+    ),
     (
         "rpc.backoff-bounds.violated-early",
         "Early retry at {at}: {node} retries after {waited}, but its backoff delay was {delay}.",
@@ -274,7 +277,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("requests.row.aside", "Dead letters"),
     ("requests.works", "{server} is processing a request."),
     ("requests.idle", "{server} is idle."),
-    ("requests.queue", "{server} has {waiting} of at most {capacity} {capacity|request|requests} queued, {late} of them expired."),
+    (
+        "requests.queue",
+        "{server} has {waiting} of at most {capacity} {capacity|request|requests} queued, {late} of them expired.",
+    ),
     ("requests.knows", "remembers {known}"),
     (
         "requests.effects",
@@ -298,7 +304,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("plot.trouble", "fault"),
     ("plot.unit", "per second"),
     ("plot.nothing", "No data yet."),
-    ("plot.label", "In second {n}, {demand} {demand|call|calls} began, {offered} {offered|attempt|attempts} reached the server and {goodput} {goodput|call|calls} succeeded."),
+    (
+        "plot.label",
+        "In second {n}, {demand} {demand|call|calls} began, {offered} {offered|attempt|attempts} reached the server and {goodput} {goodput|call|calls} succeeded.",
+    ),
     ("plot.latency", "latency"),
     ("plot.spread", "the last {for}"),
     ("plot.p50", "p50"),
@@ -402,7 +411,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("requests.breaker.half-open", "breaker half-open"),
     ("rpc.hedges", "{me} has waited {after} for call {n} and hedges by sending a second copy."),
     ("rpc.has-no-budget-to-hedge", "{me} does not hedge call {n} because its retry budget is used up."),
-    ("rpc.breaker-opens", "{me} opens its circuit breaker because {failed} of {of} {of|attempt|attempts} {failed|has|have} failed."),
+    (
+        "rpc.breaker-opens",
+        "{me} opens its circuit breaker because {failed} of {of} {of|attempt|attempts} {failed|has|have} failed.",
+    ),
     ("rpc.breaker-half-opens", "{me} sets its circuit breaker to half-open to see whether the server has recovered."),
     ("rpc.breaker-reopens", "{me} reopens its circuit breaker because a trial call failed."),
     ("rpc.breaker-closes", "{me} closes its circuit breaker because the trial calls succeeded."),

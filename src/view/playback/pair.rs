@@ -195,7 +195,9 @@ impl Playback {
     fn outcome(&self, n: u64) -> Option<EventRow> {
         let event = self.session.event(n)?;
         let latest = self.session.part(event.id.which()).latest_operations(event.node()?);
-        let ended = latest.iter().find(|operation| operation.returned_us == Some(event.at_us) && self.sent_by_user(operation).is_some())?;
+        let ended = latest
+            .iter()
+            .find(|operation| operation.returned_us == Some(event.at_us) && self.sent_by_user(operation).is_some())?;
         let row = EventRow { weighty: true, ..self.event(n)? };
         if !self.is_pair() {
             return Some(row);

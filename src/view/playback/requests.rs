@@ -76,7 +76,9 @@ impl Playback {
             self.sent_by_user(operation).is_some_and(|sent| sent.target.is_some() || run.detour(operation).is_some())
         })?;
         let is_end = |n: &u64| {
-            self.session.event(*n).is_some_and(|event| Some(event.at_us) == ended.returned_us && event.node() == Some(ended.client))
+            self.session
+                .event(*n)
+                .is_some_and(|event| Some(event.at_us) == ended.returned_us && event.node() == Some(ended.client))
         };
         let row = self.event((from..self.session.cursor().position).rev().find(is_end)?)?;
         let [_, result] = words::stage::result(lang, run, &ended, row.at_us);
@@ -100,7 +102,9 @@ impl Playback {
     /// The user's request that started an operation.
     pub(super) fn sent_by_user(&self, operation: &OperationView) -> Option<&Operation> {
         self.interventions.iter().rev().find_map(|done| match &done.action {
-            Action::Request { client, operation: sent } if (*client, done.at.at_us) == (operation.client, operation.invoked_us) => {
+            Action::Request { client, operation: sent }
+                if (*client, done.at.at_us) == (operation.client, operation.invoked_us) =>
+            {
                 Some(sent)
             }
             _ => None,

@@ -123,7 +123,13 @@ impl Truth {
 
     /// An event happens at a process; `cause` is the event in which the message was sent that it receives. `None` if there is
     /// nothing to compare it with, because too much was forgotten.
-    pub(super) fn add(&mut self, node: NodeId, (event, at_us): (EventId, u64), cause: Option<EventId>, stamp: Stamp) -> Option<Around<'_>> {
+    pub(super) fn add(
+        &mut self,
+        node: NodeId,
+        (event, at_us): (EventId, u64),
+        cause: Option<EventId>,
+        stamp: Stamp,
+    ) -> Option<Around<'_>> {
         let own = (*self.current.get(node.index())?)?;
         let mut past: Vec<u32> = self.lanes[own].kept.back().map_or(Vec::new(), |seen| seen.past.to_vec());
         past.resize(self.lanes.len(), 0);

@@ -135,7 +135,8 @@ impl Client {
 
     fn begin(&mut self, op: OpId, request: Request, out: &mut Effects<Node>) {
         let server = request.target.filter(|target| self.servers.contains(*target)).unwrap_or(self.leader_guess);
-        self.outstanding = Some(Outstanding { op, request, server, retries: 0, hops: 0, first: server, silent: None, backs_off: false });
+        self.outstanding =
+            Some(Outstanding { op, request, server, retries: 0, hops: 0, first: server, silent: None, backs_off: false });
         out.set_timer(Timer::Deadline, self.config.client_deadline_us, self.config.client_deadline_us);
         out.note(Note::new(&notes::CLIENT_SENDS, [server.0 as u64, op.n as u64]));
         self.send(out);

@@ -39,7 +39,10 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("convergence.about", "Once writes and faults stop, all copies of a key become equal within a bounded number of rounds."),
     ("store.convergence.holds", "All copies agree."),
     ("store.convergence.pending", "{a} and {b} have different copies of {key}. They may still converge."),
-    ("store.convergence.violated", "At {at}, {a} and {b} still differ on {key}, after {rounds} {rounds|round|rounds} without a write or fault."),
+    (
+        "store.convergence.violated",
+        "At {at}, {a} and {b} still differ on {key}, after {rounds} {rounds|round|rounds} without a write or fault.",
+    ),
     ("no-lost-writes.name", "No lost writes"),
     (
         "no-lost-writes.about",

@@ -14,8 +14,14 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("store.cp.written", "{me} has written {key}: {count} of {of} {of|replica|replicas} acknowledged."),
     ("store.cp.reads", "{me} reads {key} = {value} after hearing from {count} of {of} {of|replica|replicas}."),
     ("store.cp.reads-nothing", "{me} finds no value for {key} after hearing from {count} of {of} {of|replica|replicas}."),
-    ("store.cp.refused", "The request of {me} for {key} is refused: it has {count} of the {needs} {needs|reply|replies} it needs."),
-    ("store.cp.unknown", "{me} has {count} of {needs} {needs|acknowledgment|acknowledgments} for {key}. The write may or may not take effect."),
+    (
+        "store.cp.refused",
+        "The request of {me} for {key} is refused: it has {count} of the {needs} {needs|reply|replies} it needs.",
+    ),
+    (
+        "store.cp.unknown",
+        "{me} has {count} of {needs} {needs|acknowledgment|acknowledgments} for {key}. The write may or may not take effect.",
+    ),
     ("store.cp.only-registers", "{me} cannot send its request: the CP store has registers, but no counters, sets or maps."),
     ("write-on-majority.name", "Write quorum"),
     (
@@ -23,7 +29,10 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
         "A majority has saved every acknowledged write, or a newer one. A replica that loses it stops serving.",
     ),
     ("store.write-on-majority.holds", "Every acknowledged write was saved by a majority."),
-    ("store.write-on-majority.violated", "At {at}, an acknowledged write of {key} is missing on {count} of {of} {of|disk|disks}."),
+    (
+        "store.write-on-majority.violated",
+        "At {at}, an acknowledged write of {key} is missing on {count} of {of} {of|disk|disks}.",
+    ),
     ("read-on-majority.name", "Read durability"),
     ("read-on-majority.about", "Once a read has returned a value, a majority has saved that value or a newer one."),
     ("store.read-on-majority.holds", "Every value that was read was saved by a majority."),
