@@ -71,8 +71,13 @@ pub(crate) fn excuse(info: &SystemInfo, plan: &Plan, kind: &str, earlier: &[Mish
         }
         // The payment service keeps its idempotency keys on its disk only.
         ("router", "charged-once") => role_wiped("router.role.payments"),
-        // The AP store acknowledges a write that is on W disks, and these may all be gone.
-        ("store", "acknowledged-stored") => server_wiped,
+        // The AP store acknowledges a write that is on W disks, and these may all lose it. Stand-ins may hand it to one home.
+        ("store", "acknowledged-stored") => {
+            let lost = |node| earlier.iter().any(|it| it.node == NodeId(node) && matches!(it.harm, Harm::Wiped | Harm::Damaged));
+            let [n, w, sloppy] = ["n", "w", "sloppy"].map(|name| plan.setting(name).map_or(default(name), |value| value as u64));
+            let copies = if sloppy == 1 && n < plan.cluster.servers.into() { 1 } else { w };
+            (0..plan.cluster.servers).filter(|node| lost(*node)).count() as u64 >= copies
+        }
         _ => false,
     }
 }

@@ -169,6 +169,21 @@ test("a request from the form leaves out the quorum that was not chosen", async 
   await says(page, 'You sent "put x 1001" from');
 });
 
+test("a counter is not refused by CP, and is not an empty register in AP", async (t) => {
+  const { page } = await lab.visit(t, pair);
+  const send = async (verb) => {
+    await button(page, "Send a request…").click();
+    await page.getByRole("dialog").locator("select[name=verb]").selectOption(verb);
+    await button(page, "Send").click();
+  };
+  await send("add");
+  await says(page, "CP does not support that data type, but AP acknowledges it.");
+  await shows(page, "CP", /not supported/);
+  await counts(page, "CP", "refused", 0);
+  await send("get");
+  await says(page, "CP finds no value, but AP finds another data type under that key.");
+});
+
 test("an extra write does not tick the step that reads", async (t) => {
   const { page } = await lab.visit(t, pair);
   await button(page, "Send a request…").click();

@@ -159,3 +159,11 @@ fn session_guarantees_do_not_pass_while_the_answers_violate_one() {
     assert!(violated_guarantees(&*run).contains(&Model::ReadYourWrites));
     assert_eq!(status(&*run, "session-guarantees"), Status::Unknown);
 }
+
+#[test]
+fn convergence_does_not_say_that_all_copies_agree_while_only_a_hint_has_the_write() {
+    let mut plan = three(&[AP, ("n", 2)], &[(100, C1, "put", &[1])]);
+    plan.faults = vec![at(50, Action::Cut(Cut::Islands(vec![vec![R3, C1]]))), at(2_000, Action::Heal(vec![]))];
+    let says = |at_us| run(&plan, at_us).verdicts().into_iter().find(|it| it.property == "convergence").unwrap().note.kind.key;
+    assert_eq!([SECOND, 5 * SECOND].map(says), ["store.convergence.homes", "store.convergence.holds"]);
+}

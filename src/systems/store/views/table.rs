@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 pub(super) struct Key {
     pub(super) name: String,
-    /// Whether all replicas that the key belongs on have the same versions, and no stand-in has any.
+    /// Whether all replicas that the key belongs on have the same versions and have seen the same writes, and no stand-in has any.
     pub(super) agreed: bool,
     pub(super) holders: Vec<Holder>,
 }
@@ -57,7 +57,9 @@ pub(super) fn keys(look: &Look<'_>) -> Option<Vec<Key>> {
     let key = |(key, mut holders): (u32, Vec<Holder>)| {
         let is_home = |holder: &Holder| world.core(holder.node).ap().is_none() || ring.is_home(holder.node, key);
         holders.retain(|holder| is_home(holder) || !holder.values.is_empty());
-        let agreed = holders.iter().all(is_home) && holders.windows(2).all(|pair| pair[0].values == pair[1].values);
+        let object = |holder: &Holder| world.core(holder.node).ap()?.replica()?.object(key);
+        let agree = |pair: &[Holder]| pair[0].values == pair[1].values && object(&pair[0]) == object(&pair[1]);
+        let agreed = holders.iter().all(is_home) && holders.windows(2).all(agree);
         Key { name: keys::name(key), agreed, holders }
     };
     Some(table.into_iter().map(key).collect())

@@ -38,6 +38,7 @@ pub(super) const TEXTS: &[(&str, &str)] = &[
     ("convergence.name", "Copies converge"),
     ("convergence.about", "Once writes and faults stop, all copies of a key become equal within a bounded number of rounds."),
     ("store.convergence.holds", "All copies agree."),
+    ("store.convergence.homes", "The home replicas of each key agree, but a stand-in still keeps a hint."),
     ("store.convergence.pending", "{a} and {b} have different copies of {key}. They may still converge."),
     (
         "store.convergence.violated",

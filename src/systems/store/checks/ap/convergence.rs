@@ -2,6 +2,7 @@
 
 use super::{Falls, P, Step, notes, replica, replicas};
 use crate::base::{Encode, Encoder, NodeId, Note};
+use crate::contract::verdict::{Status, Verdict};
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::systems::store::checks::AnyStore;
@@ -81,8 +82,14 @@ fn hint(world: &World<impl AnyStore>) -> Option<(u32, NodeId, NodeId)> {
     replicas(world).find_map(|(node, replica)| replica.hints().next().map(|(home, key, _)| (key, node, home)))
 }
 
-pub(super) fn copies_pending(world: &World<impl AnyStore>) -> Option<Note> {
-    difference(world).map(|(key, a, b)| Note::new(&notes::CONVERGENCE_PENDING, [key.into(), a.0.into(), b.0.into()]))
+/// The verdict on the copies as they are now.
+pub(super) fn of_copies(mut verdict: Verdict, world: &World<impl AnyStore>) -> Verdict {
+    if verdict.status == Status::Holds && hint(world).is_some() {
+        verdict.note = Note::new(&notes::CONVERGENCE_HOMES, []);
+    }
+    let pending =
+        |(key, a, b): (u32, NodeId, NodeId)| Note::new(&notes::CONVERGENCE_PENDING, [key.into(), a.0.into(), b.0.into()]);
+    verdict.open_because(difference(world).map(pending))
 }
 
 pub(super) fn hints_pending(world: &World<impl AnyStore>) -> Option<Note> {

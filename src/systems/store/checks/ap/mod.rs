@@ -141,7 +141,7 @@ impl<D: AnyStore> Checker<D> for Checks {
         let config = &world.deployment().config().ap;
         let verdicts = self.falls.verdicts(&TABLE, world.kernel().executed() - self.seen);
         let shown = verdicts.filter_map(|verdict| match verdict.property {
-            "convergence" => Some(verdict.open_because(convergence::copies_pending(world))),
+            "convergence" => Some(convergence::of_copies(verdict, world)),
             "hints-drain" => Some(verdict.open_because(convergence::hints_pending(world))),
             "no-lost-writes" | "true-conflicts" | "merge-laws" if config.conflicts.by_clock() => None,
             "no-resurrection" if verdict.status == Status::Holds => {

@@ -13,6 +13,8 @@ note_kinds! {
     STORED_UNCONFIRMED = "store.acknowledged-stored.unconfirmed", ["at": TimeUs, "key": Key, "client": Node];
     /// The check passes.
     CONVERGENCE_HOLDS = "store.convergence.holds", [];
+    /// The check passes, while a stand-in keeps a hint.
+    CONVERGENCE_HOMES = "store.convergence.homes", [];
     /// Copies differ for now.
     CONVERGENCE_PENDING = "store.convergence.pending", ["key": Key, "a": Node, "b": Node];
     /// Copies differ for too long.
