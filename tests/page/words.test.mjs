@@ -61,6 +61,20 @@ for (const file of await readdir(WORDS)) {
   });
 }
 
+test("a count that can be one has a singular", async () => {
+  const neverOne = [
+    "None of the {all} checks failed.",
+    "All {n} checks pass",
+    "The shortest chain has {messages} {messages|message|messages} and {events} events.",
+    "{n} so far, {read} of {all} events",
+  ];
+  const plural = /\{\w+\} (more )?(entries|runs|events|links|checks|nodes|servers|messages|operations|requests|are)\b/;
+  assert.deepEqual(
+    [...(await english())].filter((text) => plural.test(text) && !neverOne.includes(text)),
+    [],
+  );
+});
+
 test("t is called with a text, not with something computed: otherwise nobody could find what to translate", async () => {
   for (const path of await modules()) {
     for (const [call] of (await source(path)).matchAll(/(?<![\w.])t\(\s*[^"'\s)][^)]*\)/g)) assert.fail(`${path}: ${call}`);

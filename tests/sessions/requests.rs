@@ -74,7 +74,7 @@ fn a_request_to_an_unreachable_server_goes_at_once_and_every_change_of_server_is
         send(&mut lab, CLIENT, "put", &[1_001], Some(S1)),
         format!(
             "You sent \"put x 1001\" from client 1 to S1. It will not reach S1 because of the partition. \
-             To send it at once, client 1 gives up on {backlog} earlier requests."
+             It displaces {backlog} earlier requests."
         )
     );
     let count = |outcome| lab.session().run().operations_with(outcome);

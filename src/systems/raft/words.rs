@@ -186,7 +186,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("raft.client-retries.you", "{me} has no result from {previous} and sends your request to {server} next."),
     ("raft.client-gives-up", "{me} gives up on request {seq} after {after}; the request may or may not take effect."),
     ("raft.client-abandons", "{me} gives up on {n} earlier {n|request|requests} to send a new one at once."),
-    ("raft.client-abandons.you", "To send it at once, {me} gives up on {n} earlier {n|request|requests}."),
+    ("raft.client-abandons.you", "It displaces {n} earlier {n|request|requests}."),
     ("raft.client-ignores-stale", "{me} is no longer waiting for request {seq} and ignores {server}'s response."),
     // Raft: verdicts
     ("raft.election-safety.holds", "Election Safety passes in this run: no term has more than one leader."),
