@@ -20,7 +20,7 @@ test("with a broken rule the search finds a run in which a property falls, opens
   });
   await page.getByRole("button", { name: "Search for a failure from here" }).click();
   await told(page)
-    .getByText(/^Found in run [\d,]+: .* violated at .*\. Your previous timeline is saved\.$/)
+    .getByText(/^Found in run [\d,]+: violation at .*: .*\. Your previous timeline is saved\.$/)
     .waitFor();
   assert.match(await caption(page), /is violated at/);
   await page.locator("netsplit-properties li.violated").first().waitFor();

@@ -67,7 +67,7 @@ test("the time bar names leaders, faults and violations without overlaps", async
     const { app } = document.querySelector("netsplit-lab");
     return app.time.seekTime(app.run.scenario.end_us);
   });
-  for (const hasText of [/term \d/, /violated/, /Crash S\d|partition/])
+  for (const hasText of [/term \d/, /Violated: /, /Crash S\d|partition/])
     await page.locator(".scrubber .marks text", { hasText }).first().waitFor();
   for (const size of [{ width: 1440, height: 900 }, sizes.phone]) {
     await page.setViewportSize(size);
