@@ -258,6 +258,7 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
             seen.all("MessageRow", &lab.messages());
             seen.all("LinkRow", &lab.links());
             seen.all("CutRow", &lab.cuts());
+            seen.all("FaultRow", &lab.faults());
             seen.all("VerdictRow", &lab.verdicts());
             let history = lab.history(Model::Linearizable);
             seen.check("StandingRow", &history.standing());

@@ -12,6 +12,8 @@ pub struct NodeNames {
     cluster: Cluster,
     /// By number; empty where a node has no name of its own.
     given: &'static [String],
+    /// By number: the id of the system if that chose the node's name, otherwise empty.
+    chosen_by: &'static [String],
 }
 
 /// The most characters that a name has.
@@ -23,7 +25,9 @@ impl NodeNames {
     pub fn of(plan: &Plan, by_system: impl Fn(NodeId) -> Option<String>) -> NodeNames {
         let given = names(plan, by_system);
         let given = if problem(plan.cluster, &given).is_none() { kept(given) } else { &[] };
-        NodeNames { cluster: plan.cluster, given }
+        let by_plan = names(plan, |_| None);
+        let system = |(name, by_plan): (&String, String)| if *name == by_plan { String::new() } else { plan.system.clone() };
+        NodeNames { cluster: plan.cluster, given, chosen_by: kept(given.iter().zip(by_plan).map(system).collect()) }
     }
 
     /// Why the node names from the plan or its system are invalid, if they are.
@@ -34,6 +38,11 @@ impl NodeNames {
     /// The name that a node was given.
     pub fn given(&self, node: NodeId) -> Option<&'static str> {
         self.given.get(node.index()).map(String::as_str).filter(|name| !name.is_empty())
+    }
+
+    /// The system that named a node, and so can translate the name. Names from a plan are never translated.
+    pub(crate) fn chosen_by(&self, node: NodeId) -> Option<&'static str> {
+        self.chosen_by.get(node.index()).map(String::as_str).filter(|system| !system.is_empty())
     }
 
     /// The name that a node goes by in every language-free place: `Ireland`, `S1`, `client 1`.
@@ -93,7 +102,7 @@ impl Deref for NodeNames {
 
 impl From<Cluster> for NodeNames {
     fn from(cluster: Cluster) -> NodeNames {
-        NodeNames { cluster, given: &[] }
+        NodeNames { cluster, given: &[], chosen_by: &[] }
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::drawing::words::Lang;
-use crate::sim::plan::{Action, Plan};
+use crate::sim::plan::{Action, Operation, Plan};
 use serde::Serialize;
 
 /// The controls that a system offers beyond the faults and settings that all systems share.
@@ -15,11 +15,30 @@ pub struct Controls {
     pub uses_setting: fn(&dyn Run, NodeId, &str) -> bool,
     /// The settings with named values that the page offers beside the name of a run with this plan.
     pub featured: fn(&Plan) -> &'static [&'static str],
+    /// The faults at the cursor that only the system can name.
+    pub faults: fn(&dyn Run, Lang) -> Vec<Fault>,
+    /// The words for a request that injects or ends a fault. The suffix of their key is `.title`, `.you` or empty, as for any action.
+    pub request_words: fn(&Operation, Lang, &str) -> Option<String>,
 }
 
 impl Controls {
     /// No switches, and every per-node setting applies to every node.
-    pub const NONE: Controls = Controls { boards: &[], uses_setting: |_, _, _| true, featured: |_| &[] };
+    pub const NONE: Controls = Controls {
+        boards: &[],
+        uses_setting: |_, _, _| true,
+        featured: |_| &[],
+        faults: |_, _| Vec::new(),
+        request_words: |_, _, _| None,
+    };
+}
+
+/// An active fault in a system's own terms.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fault {
+    /// The sentence about it.
+    pub text: String,
+    /// The cut links that it consists of, which are not listed again.
+    pub links: Vec<(NodeId, NodeId)>,
 }
 
 /// A list of switches behind one toolbar button.

@@ -508,6 +508,8 @@ pub struct NameRow {
     pub id: NodeId,
     /// Display name, such as `S1`.
     pub name: String,
+    /// The name that requests and predicates use, in every language.
+    pub key: String,
     /// True for clients.
     pub client: bool,
 }
@@ -872,6 +874,7 @@ impl Speech {
                 .map(|id| NameRow {
                     id: NodeId(id),
                     name: words::node_name(self.lang, NodeId(id), self.names.nodes),
+                    key: self.names.nodes.name(NodeId(id)),
                     client: self.names.cluster.is_client(NodeId(id)),
                 })
                 .collect(),

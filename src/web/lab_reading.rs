@@ -67,6 +67,12 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.links())
     }
 
+    /// Nodes that are down or paused, faults in the system's own terms, and cuts, each in a sentence.
+    #[wasm_bindgen(unchecked_return_type = "FaultRow[]")]
+    pub fn faults(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.faults())
+    }
+
     /// Active partitions.
     #[wasm_bindgen(unchecked_return_type = "CutRow[]")]
     pub fn cuts(&self) -> JsValue {

@@ -126,7 +126,8 @@ export interface SystemText {
   views: ViewName[];
   /** Descriptions of the views, in the same order. */
   view_texts: ViewText[];
-  nodes: { id: NodeId; name: string; client: boolean }[];
+  /** `key` is the name that requests and predicates use, in every language. */
+  nodes: { id: NodeId; name: string; key: string; client: boolean }[];
 }
 /**
  * A view of the stage. `axis` is what it pans along: the stage, log positions, time, or time ahead of the cursor (unless
@@ -607,6 +608,8 @@ export interface AskedNumber { name: string; usual: number | "new" | "last" }
  * affect, and `moves` are the actions that move this client to the server's side.
  */
 export interface Route { warning: string | null; other_client: NodeId | null; moves: Action[] }
+/** An active fault. Healing all links ends it if it is a `cut`. */
+export interface FaultRow { spoken: string; cut: boolean }
 /** A list of switches in the system's own terms, offered in the toolbar of `view`. */
 export interface Board { id: string; view: ViewName; title: string; about: string }
 export interface SwitchGroup { name: string; status: string; switches: Switch[] }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
-import { drawn, pause, twin, until } from "./reading.mjs";
+import { caption, drawn, pause, twin, until } from "./reading.mjs";
 
 const lab = laboratory();
 
@@ -26,4 +26,60 @@ test("take a region down by keyboard on a small screen, and read when its last u
     (text) => text.includes("gets 0 requests"),
   );
   assert.match(said, /The last user left after 1\d\d s: \d+ s for health checks and \d+ s for DNS caches\. .* 162 s\./);
+});
+
+test("the lesson stops when no request fails any more, and says so in German without English names", async (t) => {
+  const { page } = await lab.visit(t, { path: "?lang=de#router/fast-checks", calm: true });
+  assert.match(await page.locator("netsplit-story h2").first().innerText(), /30\u00a0s/, "a number stays with its unit");
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.run.need().setSpeed(60_000));
+  for (let done = 1; done <= 3; done++) {
+    await page.locator("[data-key=step]").click();
+    await page.waitForFunction((done) => {
+      const { app } = document.querySelector("netsplit-lab");
+      return !app.run.playing && document.querySelectorAll(".steps li.done").length >= done;
+    }, done);
+  }
+  await drawn(page);
+  assert.match(await caption(page), /Alle Anfragen von Nutzern in .* keine mehr an Virginia/);
+  const said = (await twin(page)).join(" ");
+  assert.match(said, /us-east-1\) bekommt 0 Anfragen/);
+  assert.doesNotMatch(said, /pro Sekunde fehl|Ireland|users/);
+});
+
+test("each fault is listed by name, and the time bar names a failing region", async (t) => {
+  const { page } = await lab.visit(t, { path: "#router/region-down", calm: true });
+  await pause(page);
+  for (const [board, group, name] of [
+    ["Fail a region…", "Ireland", "Failing"],
+    ["Fail a region…", "Oregon", "Down"],
+    ["Break a link…", "Virginia", "Tokyo"],
+  ]) {
+    await page.getByRole("button", { name: board }).click();
+    await page.getByRole("group", { name: group, exact: true }).getByRole("button", { name }).click();
+    await page.keyboard.press("Escape");
+  }
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(80e6));
+  await page.getByRole("button", { name: "Details" }).click();
+  await page.getByRole("tab", { name: "Faults" }).click();
+  await page.getByText("Ireland is failing").first().waitFor({ state: "attached" });
+  assert.deepEqual(await page.locator("netsplit-faults > div li").allInnerTexts(), [
+    "Oregon is crashed.",
+    "Ireland is failing 100 % of its requests.",
+    "The link between Virginia and Tokyo is broken.",
+  ]);
+  const bar = await page.evaluate(() => JSON.stringify(document.querySelector("netsplit-lab").app.lab.timeBar()));
+  assert.match(bar, /Ireland starts failing/);
+});
+
+test("the German request form shows translated regions and sends their names", async (t) => {
+  const { page } = await lab.visit(t, { path: "?lang=de#router/canary", calm: true });
+  await page.keyboard.press("c");
+  await page.locator("[name=verb]").selectOption("drain");
+  await page.locator("[name=server]").selectOption({ label: "Irland" });
+  await page.locator("dialog[open] form").evaluate((form) => form.requestSubmit());
+  await until(
+    page,
+    () => caption(page),
+    (text) => text.includes("Irland"),
+  );
 });

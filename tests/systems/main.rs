@@ -17,6 +17,7 @@ mod router;
 mod router_controls;
 mod router_faults;
 mod router_map;
+mod router_words;
 mod rpc;
 mod rpc_callers;
 mod rpc_tiers;

@@ -71,16 +71,23 @@ class Faults extends TabPart {
     }
     for (const draw of this.#groups) draw();
     // A partition's description already covers its links.
-    const spoken = [...lab.cuts(), ...lab.links().filter((link) => !isOnlyCut(link))].map((row) => row.spoken);
-    redraw(this.#wrong, spoken, () => [spoken.length > 0 && fragment(this.#active(spoken))]);
+    const [faults, links] = [lab.faults(), lab.links().filter((link) => !isOnlyCut(link))];
+    const spoken = [...faults, ...links].map((row) => row.spoken);
+    const ofLinks = links.length > 0 || faults.some(({ cut }) => cut);
+    redraw(this.#wrong, spoken, () => [spoken.length > 0 && fragment(this.#active(spoken, ofLinks))]);
   }
 
-  #active(faults: string[]) {
+  #active(faults: string[], ofLinks: boolean) {
     const more = faults.length - LISTED;
     return html`
       <h3>${t("Active faults")}</h3>
       <ul>${faults.slice(0, LISTED).map((text) => html`<li>${text}</li>`)}</ul>
-      ${more > 0 ? html`<p class="muted">${t("{n} more {n|link is|links are} faulty.", { n: more })}</p>` : null}
+      ${more > 0 ? html`<p class="muted">${t("{n} more {n|fault is|faults are} active.", { n: more })}</p>` : null}
+      ${ofLinks ? this.#repairs() : null}`;
+  }
+
+  #repairs() {
+    return html`
       <div class="row">
         ${button(t("Heal all links"), () => this.app.actions.act({ heal: [] }), { key: "heal" })}
         ${button(t("Reset all link settings"), () => this.app.actions.act("reset-channels"), { key: "reset" })}

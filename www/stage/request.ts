@@ -39,6 +39,7 @@ export function openRequest(app: App, client?: number) {
   ];
   const target = select("target", targets, "");
   const server = select("server", []);
+  const shown = (key: string) => servers.find((node) => node.key === key)?.name ?? key;
   const [keyField, serverField, to] = [field(t("Key"), key), field(t("Server"), server), field(t("To"), target)];
   const numbers = h("div", { class: "fields" });
   const warning = h("p", { role: "status" });
@@ -74,7 +75,7 @@ export function openRequest(app: App, client?: number) {
     const { names_server, numbers: asked, target } = chosen();
     const names = app.run.need().serversFor(verb.value);
     const name = names.includes(server.value) ? server.value : names.at(-1);
-    server.replaceChildren(...names.map((each) => h("option", { selected: each === name }, each)));
+    server.replaceChildren(...names.map((value) => h("option", { value, selected: value === name }, shown(value))));
     keyField.hidden = key.disabled = names_server;
     serverField.hidden = !names_server;
     to.hidden = !target;

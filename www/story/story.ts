@@ -10,7 +10,7 @@ import { h, redraw, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { language, t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
-import { list } from "../ui/words.ts";
+import { list, unbroken } from "../ui/words.ts";
 
 class Story extends Part {
   #head = h("div", { class: "story-head" });
@@ -50,9 +50,9 @@ class Story extends Part {
         h(
           "button",
           { type: "button", class: "unfold", "aria-expanded": "false", onclick: () => this.#unfold() },
-          scenario.question,
+          unbroken(scenario.question),
         ),
-        h("span", { class: "question" }, scenario.question),
+        h("span", { class: "question" }, unbroken(scenario.question)),
       ),
       h(
         "p",

@@ -29,7 +29,7 @@ const OUTCOMES: [&str; 4] = ["ok", "fail", "unknown", "pending"];
 
 /// Plays each seed until nothing is pending, at most to `end_us`, and prints the mean of each figure with its standard error.
 pub(super) fn run(mut plan: Plan, runs: u32, end_us: u64, lang: Lang, out: &mut impl Write) -> Done {
-    let (first, cluster) = (plan.seed, plan.cluster);
+    let (first, (names, _)) = (plan.seed, netsplit::systems::naming(&plan));
     let mut all: Vec<(Label, Vec<f64>)> = Vec::new();
     for n in 0..runs {
         plan.seed = first.wrapping_add(n.into());
@@ -49,7 +49,7 @@ pub(super) fn run(mut plan: Plan, runs: u32, end_us: u64, lang: Lang, out: &mut 
         let text = match label {
             Label::Last => "ms until the last operation returned".to_owned(),
             Label::Outcome(outcome) => format!("operations {outcome}"),
-            Label::Field(node, key) => format!("{}: {}", words::node_name(lang, node, cluster), words::word(lang, key)),
+            Label::Field(node, key) => format!("{}: {}", words::node_name(lang, node, names), words::word(lang, key)),
         };
         writeln!(out, "{mean:>12.1} ± {error:<8.1} {text}")?;
     }

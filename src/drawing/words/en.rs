@@ -62,6 +62,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("node.unanswered.again", "{silent} did not answer; asking again"),
     ("node.no-leader", "no leader found yet"),
     ("node.unanswered-queue", "{n} more queued"),
+    ("fault.node", "{node} is {status}."),
     ("node.requests-wait", "{n} {n|request|requests} queued"),
     ("node.conflict.short", "logs differ at {from}"),
     ("stored.label", "stores {items}"),

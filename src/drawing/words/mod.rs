@@ -8,6 +8,7 @@ mod english;
 mod everyday;
 mod judge;
 pub(crate) mod lang;
+mod names;
 pub(crate) mod render;
 pub(crate) mod stage;
 mod world;

@@ -1,5 +1,6 @@
 //! Templates and their arguments. Numbers are formatted from integers, so every platform prints the same digits.
 
+use super::names::{push_declined, translated};
 use super::{Lang, Names, text};
 use crate::base::{ArgType, NodeId, NodesArg};
 use crate::sim::naming::NodeNames;
@@ -42,7 +43,7 @@ pub(crate) fn fill(template: &str, args: &[(&str, Arg)]) -> String {
         match (args.iter().find(|(known, _)| *known == name).map(|(_, arg)| arg), parts.next(), parts.next()) {
             (Some(Arg::Number(n)), Some(one), Some(many)) => out.push_str(if *n == 1 { one } else { many }),
             (Some(Arg::Number(n)), ..) => out.push_str(&n.to_string()),
-            (Some(Arg::Words(words)), ..) => out.push_str(words),
+            (Some(Arg::Words(words)), ..) => push_declined(&mut out, words),
             (None, ..) => out.push_str(&rest[open..=open + length]),
         }
         rest = &rest[open + length + 1..];
@@ -92,7 +93,8 @@ pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
 /// `S1`, `client 1`.
 pub(crate) fn node(lang: Lang, naming: NodeNames, node: NodeId) -> String {
     if naming.given(node).is_some() || !naming.is_client(node) {
-        return naming.name(node);
+        let name = naming.name(node);
+        return naming.chosen_by(node).and_then(|system| translated(lang, system, &name)).unwrap_or(name);
     }
     let n = u64::from(node.0) + 1 - u64::from(naming.servers);
     fill(text(lang, "name.client").unwrap_or("{n}"), &[("n", Arg::Number(n))])

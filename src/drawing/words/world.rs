@@ -12,6 +12,7 @@ use crate::contract::core::Class;
 use crate::contract::inspect::{Fill, NodeBefore, NodeView, RequestWay};
 use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation};
 use crate::sim::trace::{Event, EventKind};
+use crate::systems::entry;
 
 type Args = Vec<(&'static str, Arg)>;
 
@@ -226,18 +227,28 @@ fn choose_words(lang: Lang, item: EventId, names: &Names) -> (&'static str, Args
 /// Describes an action, in the second person if the user performed it.
 pub fn action_sentence(lang: Lang, action: &Action, by_hand: bool, before: Option<&NodeBefore>, names: &Names) -> String {
     let (key, args) = action_words(lang, action, before.map(|before| &before.node), names);
-    let told = ended(lang, key, if by_hand { ".you" } else { "" }, &args);
+    let ending = if by_hand { ".you" } else { "" };
+    let own = own_words(lang, action, ending, names);
     if let (Action::Request { client, operation }, true, Some(way)) = (action, by_hand, before.and_then(|b| b.request.as_ref())) {
-        return request_way(lang, *client, operation, way, names);
+        return request_way(lang, *client, operation, way, own, names);
     }
+    let told = own.unwrap_or_else(|| ended(lang, key, ending, &args));
     match before.filter(|_| matches!(action, Action::Crash(_))).and_then(|before| last_write(lang, before, names)) {
         Some(more) => format!("{told} {more}"),
         None => told,
     }
 }
 
-/// Describes a request that the user made: where it was sent, and why it is delayed or will not arrive.
-fn request_way(lang: Lang, client: NodeId, operation: &Operation, way: &RequestWay, names: &Names) -> String {
+/// Describes a request that the user made: where it was sent, and why it is delayed or will not arrive. The system's
+/// `own` sentence replaces the first part.
+fn request_way(
+    lang: Lang,
+    client: NodeId,
+    operation: &Operation,
+    way: &RequestWay,
+    own: Option<String>,
+    names: &Names,
+) -> String {
     let group = |ids: &[NodeId]| Arg::from(nodes(lang, ids, names.nodes));
     let mut args = vec![("node", node(lang, names.nodes, client).into()), ("operation", operation_words(operation).into())];
     let (key, more) = match way {
@@ -253,7 +264,7 @@ fn request_way(lang: Lang, client: NodeId, operation: &Operation, way: &RequestW
         }
     };
     let sentence = |key| capital(fill(text(lang, key).unwrap_or(key), &args));
-    [key].into_iter().chain(more).map(sentence).collect::<Vec<_>>().join(" ")
+    [own.unwrap_or_else(|| sentence(key))].into_iter().chain(more.map(sentence)).collect::<Vec<_>>().join(" ")
 }
 
 /// Says which servers hold a crashing leader's last write, which determines whether the write survives.
@@ -275,10 +286,16 @@ fn last_write(lang: Lang, before: &NodeBefore, names: &Names) -> Option<String> 
     Some(fill(text(lang, key).unwrap_or(key), &args))
 }
 
+/// The system's own words for a request that injects or ends a fault.
+fn own_words(lang: Lang, action: &Action, ending: &str, names: &Names) -> Option<String> {
+    let Action::Request { operation, .. } = action else { return None };
+    (entry(names.system)?.controls.request_words)(operation, lang, ending)
+}
+
 /// An action in words, for menus and lists: `Crash S1`.
 pub fn action_title(lang: Lang, action: &Action, names: &Names) -> String {
     let (key, args) = action_words(lang, action, None, names);
-    ended(lang, key, ".title", &args)
+    own_words(lang, action, ".title", names).unwrap_or_else(|| ended(lang, key, ".title", &args))
 }
 
 fn ended(lang: Lang, key: &str, ending: &str, args: &Args) -> String {

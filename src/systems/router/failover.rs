@@ -1,5 +1,6 @@
-//! How long users take to leave a region that is down: first health checks must fail, then cached answers must expire.
+//! How long users take to leave a region that is down or fails its health checks: first health checks must fail, then cached answers must expire.
 
+use super::checks::seconds::fails_checks;
 use super::core::config::{CheckerConfig, Config, Regions, UsersConfig};
 use super::core::dns::Dns;
 use super::core::policy::{self, Records};
@@ -10,13 +11,13 @@ use crate::base::time::SECOND;
 /// A failover, finished or in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Failover {
-    /// The region that is down.
+    /// The region that users are leaving.
     pub region: NodeId,
     /// The time taken so far.
     pub elapsed: Wait,
     /// The worst case that the settings allow if no rule is broken.
     pub limit: Wait,
-    /// DNS has noticed, and no resolver in use still has the region in its cache.
+    /// DNS has noticed, no resolver in use still has the region in its cache, and the last second had no request to it.
     pub is_over: bool,
 }
 
@@ -41,7 +42,7 @@ impl Wait {
     }
 }
 
-/// The failover from the region that went down last. `None` if that region had no users, or DNS has nowhere else to send them.
+/// The failover from the region whose outage began last. `None` if that region had no users, or DNS has nowhere else to send them.
 pub(super) fn latest(
     config: &Config,
     dns: &Dns,
@@ -50,9 +51,12 @@ pub(super) fn latest(
     now_us: u64,
 ) -> Option<Failover> {
     let numbered = || regions.iter().zip(0u8..);
-    let (region, at) = numbered().filter(|(region, _)| !region.runs).max_by_key(|(region, _)| region.trouble.since_us)?;
+    let is_out = |(region, at): &(&RegionTraffic, u8)| {
+        !region.runs || !region.is_healthy || fails_checks(config, *at, region.fails_percent, region.slower_us)
+    };
+    let (region, at) = numbered().filter(is_out).max_by_key(|(region, _)| region.trouble.since_us)?;
     let (since_us, last_us) = (region.trouble.since_us?, region.trouble.last_request_us?);
-    let healthy = numbered().fold(Regions::default(), |set, (region, at)| set.set(at, region.runs && region.is_healthy));
+    let healthy = numbered().fold(Regions::default(), |set, each| set.set(each.1, !is_out(&each)));
     let records = Records { listed: dns.listed(), healthy, weights: dns.weights() };
     let fails_open = config.users.iter().any(|users| policy::answer(config, &records, users.place, 0).has(at));
     if healthy.is_empty() || fails_open || last_us + SECOND < since_us {
@@ -62,18 +66,22 @@ pub(super) fn latest(
     Some(Failover {
         region: region.node,
         elapsed: Wait::new(noticed_us.unwrap_or(now_us).saturating_sub(since_us), last_us.saturating_sub(since_us)),
-        limit: limit(config),
-        is_over: noticed_us.is_some() && !is_cached(at),
+        limit: limit(config, region.runs),
+        is_over: noticed_us.is_some() && !is_cached(at) && region.rate.requests == 0,
     })
 }
 
-/// Open connections add nothing here: a connection to a region that is down closes at its first timeout.
-fn limit(config: &Config) -> Wait {
+/// The worst case for a region that still `runs`, and so accepts connections, or for one that is down.
+fn limit(config: &Config, runs: bool) -> Wait {
     let detects_us = |checker: &CheckerConfig| match u64::from(checker.threshold) {
         threshold if config.is_version_1 => threshold * checker.interval_us + checker.timeout_us,
-        threshold => threshold * (checker.interval_us + checker.connect_timeout_us),
+        threshold => threshold * (checker.interval_us + if runs { checker.timeout_us } else { checker.connect_timeout_us }),
     };
-    let least_ttl_us = |users: &UsersConfig| if users.late_resolvers > 0 { users.least_ttl_us } else { 0 };
+    let stays_us = |users: &UsersConfig| {
+        let cached_us = config.ttl_us.max(if users.late_resolvers > 0 { users.least_ttl_us } else { 0 });
+        // Errors leave a connection open. One to a region that is down closes at its first timeout.
+        cached_us + if runs { users.connection_us } else { 0 }
+    };
     let checks_us = config.checkers.iter().map(detects_us).max().unwrap_or(0);
-    Wait::new(checks_us, checks_us + config.users.iter().map(least_ttl_us).fold(config.ttl_us, u64::max))
+    Wait::new(checks_us, checks_us + config.users.iter().map(stays_us).max().unwrap_or(config.ttl_us))
 }

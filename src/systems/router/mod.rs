@@ -2,6 +2,7 @@
 //! and health checkers that probe the regions.
 
 pub mod checks;
+mod conditions;
 mod controls;
 pub mod core;
 pub mod failover;

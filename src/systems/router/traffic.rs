@@ -6,6 +6,7 @@
 use crate::base::NodeId;
 use crate::contract::live::Live;
 use crate::contract::run::Run;
+use crate::drawing::words::{self, Lang};
 use crate::sim::kernel::Process;
 use crate::systems::router::Router;
 pub use crate::systems::router::checks::seconds::{PlaceSecond, Rate, Trouble};
@@ -34,7 +35,7 @@ pub struct Traffic {
     pub checkers: Vec<CheckerTraffic>,
     /// Users, by their nodes.
     pub users: Vec<UsersTraffic>,
-    /// The failover from the region that went down last, while it is down.
+    /// The failover from the region whose outage began last, while that lasts.
     pub failover: Option<Failover>,
 }
 
@@ -51,13 +52,15 @@ pub struct RegionTraffic {
     pub is_healthy: bool,
     /// An operator has removed it from DNS answers.
     pub is_drained: bool,
-    /// For each checker in [`Traffic::checkers`], whether it considers the region healthy.
+    /// For each checker in [`Traffic::checkers`], whether it votes for the region.
     pub health: Vec<bool>,
+    /// How many checkers have a vote. One that is not running has none.
+    pub voters: usize,
     /// Its record's weight.
     pub weight: u32,
     /// Under weighted routing, the share of requests that it should get, parts per million.
     pub expected_ppm: Option<u64>,
-    /// Requests that users sent there, and errors that they got from there.
+    /// Requests that users sent there, and how many of them fail.
     pub rate: Rate,
     /// How many requests it can serve in a second.
     pub capacity: u32,
@@ -71,6 +74,23 @@ pub struct RegionTraffic {
     pub trouble: Trouble,
 }
 
+impl RegionTraffic {
+    /// How many checkers vote for it.
+    pub(super) fn votes(&self) -> usize {
+        self.health.iter().filter(|healthy| **healthy).count()
+    }
+
+    /// Its requests as a share of its capacity, percent.
+    pub(super) fn load_percent(&self) -> u64 {
+        u64::from(self.rate.requests) * 100 / u64::from(self.capacity.max(1))
+    }
+
+    /// It runs, and gets more requests than it can serve.
+    pub(super) fn is_overloaded(&self) -> bool {
+        self.runs && self.rate.requests > self.capacity
+    }
+}
+
 /// A health checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CheckerTraffic {
@@ -80,6 +100,8 @@ pub struct CheckerTraffic {
     pub place: u8,
     /// The process runs.
     pub runs: bool,
+    /// It runs, and has reported since its start or is still counted by DNS.
+    pub has_vote: bool,
 }
 
 /// The users of a place, or a single one.
@@ -130,11 +152,12 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
     let config = world.deployment().config();
     let Role::Dns(dns) = world.core(Config::DNS) else { return None };
     let runs = |node| world.process(node) == Process::Running;
-    let sees = |checker| match world.core(config.checker(checker)) {
-        Role::Checker(checker) => checker.healthy(),
-        _ => Regions::default(),
+    let vote = |at| match world.core(config.checker(at)) {
+        _ if !runs(config.checker(at)) => None,
+        Role::Checker(checker) if checker.has_reported() => Some(checker.healthy()),
+        _ => dns.counted_report(at),
     };
-    let views: Vec<Regions> = (0..config.checkers.len()).map(sees).collect();
+    let votes: Vec<Option<Regions>> = (0..config.checkers.len()).map(vote).collect();
     let users = |at: usize| UsersTraffic {
         node: config.users(at),
         place: config.users[at].place,
@@ -152,6 +175,8 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
         let node = config.region(at);
         let settings = &config.regions[usize::from(at)];
         let Role::Region(region) = world.core(node) else { return None };
+        // A crash ends a region's other faults.
+        let is_alive = world.process(node) != Process::Crashed;
         let flows = users.iter().flat_map(|users| &users.flows).filter(|(to, _)| *to == at);
         Some(RegionTraffic {
             node,
@@ -159,20 +184,21 @@ pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
             runs: runs(node),
             is_healthy: dns.healthy().has(at),
             is_drained: dns.drained().has(at),
-            health: views.iter().map(|healthy| healthy.has(at)).collect(),
+            health: votes.iter().map(|vote| vote.is_some_and(|healthy| healthy.has(at))).collect(),
+            voters: votes.iter().flatten().count(),
             weight: dns.weights()[usize::from(at)],
             expected_ppm: (config.policy == Policy::Weighted).then(|| expected_ppm(dns, at)),
             rate: flows.fold(Rate::default(), |sum, (_, rate)| sum.and(*rate)),
             capacity: settings.capacity,
             queue: (region.waiting(world.local_time(node)), settings.queue),
-            fails_percent: region.fails_percent(),
-            slower_us: region.slower_us(),
+            fails_percent: if is_alive { region.fails_percent() } else { 0 },
+            slower_us: if is_alive { region.slower_us() } else { 0 },
             trouble: seconds.trouble(at),
         })
     };
     let checker = |at| {
         let node = config.checker(at);
-        CheckerTraffic { node, place: config.checkers[at].place, runs: runs(node) }
+        CheckerTraffic { node, place: config.checkers[at].place, runs: runs(node), has_vote: votes[at].is_some() }
     };
     let regions: Vec<RegionTraffic> = config.all_regions().iter().filter_map(region).collect();
     let is_cached = |region: u8| {
@@ -211,6 +237,12 @@ pub fn seconds_of(run: &dyn Run, since: u64) -> Vec<Second> {
     let seconds = live.checks().seconds();
     let places = || seconds.places().iter().copied();
     seconds.since(since).map(|(n, regions, seen)| Second { n, regions, places: places().zip(seen).collect() }).collect()
+}
+
+/// The name of a place in a language.
+pub(super) fn place_name(lang: Lang, place: u8) -> &'static str {
+    let name = PLACES[usize::from(place)].name;
+    words::text(lang, &format!("router.setting.place.{name}")).unwrap_or(name)
 }
 
 /// The key of a policy's name.

@@ -10,11 +10,10 @@ use crate::drawing::words::{self, render::capital};
 
 pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, spot: Spot) {
     let text = |down: f64, content: &str, size: f64| Shape::text(spot.center.by(0.0, down), content, size).filled(role_ink(node));
-    // A server's own name, such as R1, replaces S1 if it takes no more room.
-    let name = || {
-        let plain = words::node_name(frame.options.lang, node.id, frame.cluster());
-        let own = frame.names.nodes.given(node.id).filter(|own| !node.client && own.chars().count() <= plain.len());
-        own.map_or(plain, str::to_owned)
+    // A server whose name stands beside it shows the letter of its role, never a number that no sentence uses.
+    let name = || match long_name(frame, node, spot) {
+        Some(_) if !node.client => node.role.letter.to_string(),
+        _ => words::node_name(frame.options.lang, node.id, frame.names.nodes),
     };
     let epoch = node.epoch.filter(|_| node.status != NodeStatus::NotStarted);
     let letter = if is_down(node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
@@ -47,6 +46,19 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
             [first, second] => shapes.extend([text(-6.5, first, 12.0).bold(), text(6.5, second, 12.0)]),
         }
     }
+}
+
+/// A node's own name, if that is too long to be written on it.
+pub(super) fn long_name(frame: &Frame<'_>, node: &NodeView, spot: Spot) -> Option<String> {
+    frame.names.nodes.given(node.id)?;
+    let name = words::node_name(frame.options.lang, node.id, frame.names.nodes);
+    let (size, room) = match spot.radius {
+        _ if node.client => (13.0, 2.0 * spot.client_half_width() - 2.0),
+        radius if radius >= Spot::TITLED => ((radius * 0.46).round().max(15.0), 1.7 * radius),
+        radius => (12.0, 2.0 * radius - 2.0),
+    };
+    // A name such as R1 goes wherever S1 would.
+    (name.chars().count() > 2 && Text::width_of(&name, size) * Text::BOLD > room).then_some(name)
 }
 
 /// A node's role or, because a node that is down has none, its status.

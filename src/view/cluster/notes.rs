@@ -17,7 +17,7 @@ const UNBROKEN: usize = 12;
 /// Height of a line of text.
 const LINE: f64 = 15.0;
 
-/// Draws the notes of these nodes. All data comes first, so that no remark takes its place.
+/// Draws the notes of these nodes. Names and data come first, so that no remark takes their place.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {
     let has_notes = |node: &&NodeView| {
         let crowded = if node.client { frame.panel(node.id).has_many_clients() } else { frame.is_crowd() };
@@ -25,6 +25,7 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
             && frame.spots[node.id.index()].radius >= if crowded { Spot::NAMED } else { Spot::LETTERED }
     };
     let mut columns: Vec<Column<'_>> = nodes.iter().copied().filter(has_notes).map(|node| Column::new(frame, node)).collect();
+    columns.iter_mut().for_each(|column| column.draw_name(labels));
     columns.iter_mut().for_each(|column| column.draw_items(labels));
     // Backward, so that the results of clients go before the remarks of servers.
     columns.iter_mut().rev().for_each(|column| column.draw_remarks(labels));
@@ -45,6 +46,8 @@ struct Column<'a> {
     stored: Stored,
     /// The number of items that are drawn.
     shown: usize,
+    /// The first row is the node's name.
+    has_name: bool,
     /// The top of the next row.
     at: Point,
 }
@@ -60,7 +63,33 @@ impl<'a> Column<'a> {
             Notes::Right => Point::new(area.right() + 5.0, top),
             Notes::Below(_) => Point::new(spot.center.x, area.bottom() + 2.0),
         };
-        Column { frame, node, spot, notes, stored, shown: 0, at }
+        Column { frame, node, spot, notes, stored, shown: 0, has_name: false, at }
+    }
+
+    fn draw_name(&mut self, labels: &mut Labels) {
+        let Some(name) = inscription::long_name(self.frame, self.node, self.spot) else { return };
+        self.has_name = true;
+        if self.node.client || !matches!(self.notes, Notes::Below(_)) {
+            return self.write(labels, Role::Ink, &[name]);
+        }
+        // On a tight ring, a name goes only where it is clearly nearest to its own node.
+        let (area, center) = (self.frame.area(self.node), self.spot.center);
+        let places = [
+            (Point::new(center.x, area.bottom() + 9.0), Anchor::Middle),
+            (Point::new(center.x, area.top - 9.0), Anchor::Middle),
+            (Point::new(area.left - 4.0, center.y), Anchor::End),
+            (Point::new(area.right() + 4.0, center.y), Anchor::Start),
+        ];
+        for (n, (at, anchor)) in places.into_iter().enumerate() {
+            let text = Shape::text(at, &*name, 12.0).anchored(anchor).rimmed().faded(self.frame.strength(self.node.id));
+            let area = text.area();
+            let distance = |p: Point| p.distance(area.nearest(p));
+            let near = self.frame.spots.iter().filter(|spot| distance(spot.center) < distance(center) + 6.0);
+            if near.count() == 1 && labels.put_within(self.frame.panel(self.node.id).area, vec![text]) {
+                self.at.y += if n == 0 { LINE + 2.0 } else { 0.0 };
+                return;
+            }
+        }
     }
 
     fn draw_items(&mut self, labels: &mut Labels) {
@@ -78,7 +107,7 @@ impl<'a> Column<'a> {
 
     fn draw_remarks(&mut self, labels: &mut Labels) {
         let remarks = self.remarks();
-        if self.shown == 0 && !matches!(self.notes, Notes::Below(_)) {
+        if self.shown == 0 && !self.has_name && !matches!(self.notes, Notes::Below(_)) {
             let lines = if self.node.client { remarks.len().max(2) } else { remarks.len() };
             self.at.y = self.spot.center.y - (LINE * lines as f64 / 2.0).min(self.spot.radius) + 1.0;
         }

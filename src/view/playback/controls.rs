@@ -2,8 +2,9 @@
 
 use super::Playback;
 use crate::base::NodeId;
-use crate::contract::inspect::Scope;
+use crate::contract::inspect::{NodeStatus, Scope};
 use crate::drawing::words;
+use crate::sim::plan::Cut;
 use crate::systems::controls::{Board, Controls, SwitchGroup};
 use crate::systems::entry;
 use crate::view::notices::NoticeRow;
@@ -22,7 +23,39 @@ pub struct BoardRow {
     pub about: String,
 }
 
+/// An active fault.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct FaultRow {
+    /// The sentence about it.
+    pub spoken: String,
+    /// Healing all links ends it.
+    pub cut: bool,
+}
+
 impl Playback {
+    /// The nodes that are down or paused, the faults that the system names itself, and all other cuts.
+    pub fn faults(&self) -> Vec<FaultRow> {
+        let (run, lang) = (self.session.run(), self.speech.lang);
+        let stopped = (0..run.cluster().nodes() as u16).map(NodeId).filter_map(|node| {
+            let status = run.status(node).filter(|status| !matches!(status, NodeStatus::Running | NodeStatus::NotStarted))?;
+            let args =
+                [("node", &*words::node_name(lang, node, self.speech.names.nodes)), ("status", words::status(lang, status))];
+            Some(FaultRow { spoken: words::told(lang, "fault.node", &args), cut: false })
+        });
+        let (mut cuts, mut named) = (run.cuts(), (self.controls().faults)(run, lang));
+        // A partition is one fault, even if it happens to blind a checker.
+        let single: Vec<_> =
+            cuts.iter().flat_map(|cut| if let Cut::Links(links) = cut { &links[..] } else { &[] }).copied().collect();
+        named.retain(|fault| fault.links.iter().all(|link| single.contains(link)));
+        cuts.retain_mut(|cut| {
+            let Cut::Links(links) = cut else { return true };
+            links.retain(|link| named.iter().all(|fault| !fault.links.contains(link)));
+            !links.is_empty()
+        });
+        let named = named.into_iter().map(|fault| FaultRow { spoken: fault.text, cut: !fault.links.is_empty() });
+        stopped.chain(named).chain(cuts.iter().map(|cut| FaultRow { spoken: self.speech.cut(cut).spoken, cut: true })).collect()
+    }
+
     /// The system's lists of switches.
     pub fn boards(&self) -> Vec<BoardRow> {
         let lang = self.speech.lang;

@@ -12,7 +12,7 @@ mod requests;
 mod rows;
 mod time_bar;
 
-pub use controls::BoardRow;
+pub use controls::{BoardRow, FaultRow};
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
 pub use requests::RouteRow;
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};

@@ -264,13 +264,12 @@ impl Playback {
         asks
     }
 
-    /// The names of the servers that a verb accepts as its key.
+    /// The untranslated names of the servers that a verb accepts as its key.
     pub fn servers_for(&self, verb: &str) -> Vec<String> {
         let Some(ask) = self.asks().into_iter().find(|ask| ask.verb == verb && ask.names_server) else { return Vec::new() };
         let run = self.session.run();
         let operation = |key: &str| Operation { verb: verb.into(), key: key.into(), args: vec![5; ask.least], target: None };
-        let names =
-            (0..run.cluster().servers).map(|node| words::node_name(self.speech.lang, NodeId(node), self.speech.names.nodes));
+        let names = (0..run.cluster().servers).map(|node| self.speech.names.nodes.name(NodeId(node)));
         names.filter(|name| run.understands(&operation(name))).collect()
     }
 

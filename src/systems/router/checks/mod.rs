@@ -102,7 +102,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         let Some(node) = event.node() else { return };
         let (config, falls) = (&*self.config, &mut self.falls);
         if let Some(region) = config.region_at(node) {
-            self.seconds.region(event, region, world.process(node) == Process::Running, world.core(node));
+            self.seconds.region(event, config, region, world.process(node) == Process::Running, world.core(node));
         }
         if node == Config::DNS {
             self.dns_writes.added(event, node, world).into_iter().for_each(|record| self.answers.save(config, record));

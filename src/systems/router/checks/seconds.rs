@@ -1,7 +1,8 @@
 //! Traffic by the second of true time: for each region requests and errors, for each place where users live also latencies. It is
 //! shown, and no verdict rests on it.
 //!
-//! Requests count in the second in which they are sent, errors and latencies in that in which users learn of them.
+//! Requests count in the second in which they are sent, errors and latencies in that in which users learn of them. The exception is
+//! [`Seconds::flow`], whose two figures are read as a part and its whole.
 
 use crate::base::NodeId;
 use crate::base::chunked::Chunked;
@@ -11,6 +12,10 @@ use crate::sim::trace::Event;
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::role::Role;
 use crate::systems::router::core::users::{Step, Users};
+
+/// For so many seconds, the outcome of a flow's last requests stands for its next ones. Under a multivalue answer, a single user
+/// returns to a region only every eighth second.
+const OUTCOME_LASTS_S: u64 = 10;
 
 /// Requests and errors.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -33,12 +38,36 @@ pub struct PlaceSecond {
 /// When a region's trouble began and how it went on, microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Trouble {
-    /// Since when it is down, fails requests or is slow.
+    /// Since when it is down, fails requests or is slow; if that got bad enough to fail every health check, since then.
     pub since_us: Option<u64>,
-    /// Since when answers do not name it.
+    /// Since when DNS considers it unhealthy.
     pub out_since_us: Option<u64>,
     /// When users last sent requests there.
     pub last_request_us: Option<u64>,
+}
+
+/// The requests of one group of users to one region.
+#[derive(Clone, Copy, Debug, Default)]
+struct Flow {
+    /// Requests that were sent in this second.
+    sent: u32,
+    /// Requests that ended in this second, and the errors among them.
+    ended: Rate,
+    /// The same for the last second in which any ended, and its number.
+    outcome: (Rate, u64),
+    /// See [`Seconds::flow`].
+    last: Rate,
+}
+
+impl Flow {
+    fn end(&mut self, second: u64) {
+        if self.ended.requests > 0 {
+            self.outcome = (std::mem::take(&mut self.ended), second);
+        }
+        let (requests, (ended, at)) = (std::mem::take(&mut self.sent), self.outcome);
+        let errors = (u64::from(requests) * u64::from(ended.errors)).div_ceil(ended.requests.max(1).into()) as u32;
+        self.last = Rate { requests, errors: if second - at <= OUTCOME_LASTS_S { errors } else { 0 } };
+    }
 }
 
 /// The seconds up to now. A clone shares those that are over.
@@ -58,11 +87,13 @@ pub struct Seconds {
     place_rates: Vec<Rate>,
     /// For each place, how long replies took, microseconds, above how many did.
     latencies: Vec<Vec<u64>>,
-    /// By users and region: those of this second, and those of the last that is over.
-    flows: [Vec<Rate>; 2],
+    /// By users and region.
+    flows: Vec<Flow>,
     /// Requests without an address, by user group: in this second, and in the last full one.
     unresolved: [Vec<u32>; 2],
     troubles: Vec<Trouble>,
+    /// The regions that fail every health check.
+    failing: Regions,
 }
 
 impl Seconds {
@@ -73,7 +104,6 @@ impl Seconds {
                 places.push(users.place);
             }
         }
-        let flows = vec![Rate::default(); config.users.len() * config.regions.len()];
         Seconds {
             numbers: Chunked::new(),
             regions: Chunked::new(),
@@ -82,9 +112,10 @@ impl Seconds {
             rates: vec![Rate::default(); config.regions.len()],
             place_rates: vec![Rate::default(); places.len()],
             latencies: vec![Vec::new(); places.len()],
-            flows: [flows.clone(), flows],
+            flows: vec![Flow::default(); config.users.len() * config.regions.len()],
             unresolved: [vec![0; config.users.len()], vec![0; config.users.len()]],
             troubles: vec![Trouble::default(); config.regions.len()],
+            failing: Regions::default(),
             places,
         }
     }
@@ -119,9 +150,10 @@ impl Seconds {
         self.by_place.get((self.numbers.len().checked_sub(1)?) * self.places.len() + column)
     }
 
-    /// Requests of some users to a region in the last second that is over, and how many of them failed in it.
+    /// Requests of some users to a region in the last second that is over, and how many of them fail. Those may still be waiting
+    /// for their timeout, so the errors are the same share as among the requests that ended last.
     pub fn flow(&self, users: usize, region: u8) -> Rate {
-        self.flows[1].get(users * self.rates.len() + usize::from(region)).copied().unwrap_or_default()
+        self.flows.get(users * self.rates.len() + usize::from(region)).map_or(Rate::default(), |flow| flow.last)
     }
 
     /// Requests of a user group that failed in the last full second because DNS gave no address.
@@ -151,8 +183,7 @@ impl Seconds {
             self.by_place.push(PlaceSecond { rate: std::mem::take(rate), latency_us: percentiles(latencies) });
             latencies.clear();
         }
-        self.flows.swap(0, 1);
-        self.flows[0].fill(Rate::default());
+        self.flows.iter_mut().for_each(|flow| flow.end(self.now));
         self.unresolved.swap(0, 1);
         self.unresolved[0].fill(0);
     }
@@ -188,17 +219,29 @@ impl Seconds {
             self.place_rates[column] = self.place_rates[column].and(rate);
             if let Some(region) = region.map(usize::from) {
                 self.rates[region] = self.rates[region].and(rate);
-                let flow = &mut self.flows[0][at * regions + region];
-                *flow = flow.and(rate);
+                let flow = &mut self.flows[at * regions + region];
+                let served = if let Step::Gets { served, .. } = *step { served } else { 0 };
+                flow.sent = flow.sent.saturating_add(rate.requests);
+                flow.ended = flow.ended.and(Rate { requests: served + rate.errors, errors: rate.errors });
             }
         }
     }
 
     /// Something happened at a region.
-    pub(super) fn region(&mut self, event: &Event, region: u8, runs: bool, core: &Role) {
-        let is_well = runs && matches!(core, Role::Region(region) if region.fails_percent() == 0 && region.slower_us() == 0);
-        let since_us = &mut self.troubles[usize::from(region)].since_us;
-        *since_us = if is_well { None } else { since_us.or(Some(event.at_us)) };
+    pub(super) fn region(&mut self, event: &Event, config: &Config, at: u8, runs: bool, core: &Role) {
+        let Role::Region(region) = core else { return };
+        let (percent, slower_us) = (region.fails_percent(), region.slower_us());
+        let trouble = &mut self.troubles[usize::from(at)];
+        if runs && percent == 0 && slower_us == 0 {
+            (trouble.since_us, self.failing) = (None, self.failing.set(at, false));
+            return;
+        }
+        let is_failing = !runs || fails_checks(config, at, percent, slower_us);
+        // A failover is not timed from a small delay that came before the outage.
+        if trouble.since_us.is_none() || (is_failing && !self.failing.has(at) && trouble.out_since_us.is_none()) {
+            trouble.since_us = Some(event.at_us);
+        }
+        self.failing = self.failing.set(at, is_failing);
     }
 
     /// The DNS service considers these regions healthy.
@@ -214,6 +257,13 @@ impl Rate {
     pub fn and(self, other: Rate) -> Rate {
         Rate { requests: self.requests.saturating_add(other.requests), errors: self.errors.saturating_add(other.errors) }
     }
+}
+
+/// Whether a running region with these faults fails every health check.
+pub(crate) fn fails_checks(config: &Config, region: u8, fails_percent: u32, slower_us: u64) -> bool {
+    let region = &config.regions[usize::from(region)];
+    let is_too_slow = || config.checkers.iter().all(|checker| region.service_us + slower_us >= checker.timeout_us);
+    region.deep_check && (fails_percent == 100 || is_too_slow())
 }
 
 /// The median, the 95th and the 99th percentile of times, each above the number of replies that took so long.

@@ -4,9 +4,10 @@ use super::{command, config_of, nodes_at, place_name};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
-use crate::drawing::words::{self, Lang};
+use crate::drawing::words::{self, Lang, render::count};
 use crate::sim::plan::{Action, Cut, Operation, Plan};
 use crate::systems::controls::{Change, Switch, SwitchGroup};
+use crate::systems::router::conditions;
 use crate::systems::router::core::config::{Config, REGIONS_MAX};
 use crate::systems::router::traffic::{CheckerTraffic, PLACES, RegionTraffic, Traffic, traffic_of};
 
@@ -19,7 +20,7 @@ const RECENT: usize = 200;
 pub(super) fn regions(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
     let Some(traffic) = traffic_of(run) else { return Vec::new() };
     let group = |region: &RegionTraffic| {
-        let (node, name) = (region.node, place_name(region.place));
+        let (node, name) = (region.node, place_name(lang, region.place));
         let is_down = matches!(run.status(node), Some(NodeStatus::Crashed | NodeStatus::Halted));
         let action = if is_down { Action::Restart { node, empty: false } } else { Action::Crash(node) };
         let mut switches = vec![switch(lang, "down", (node, name), is_down, Some(action))];
@@ -45,7 +46,7 @@ fn orders(run: &dyn Run, traffic: &Traffic, region: &RegionTraffic, lang: Lang) 
         let is_on = ordered(run, &on, &off).unwrap_or(is_on);
         let operation = if is_on { off } else { on };
         let action = client.filter(|_| runs(receiver)).map(|client| Action::Request { client, operation });
-        switch(lang, kind, (region.node, place.name), is_on, action)
+        switch(lang, kind, (region.node, place_name(lang, region.place)), is_on, action)
     })
 }
 
@@ -59,12 +60,11 @@ fn ordered(run: &dyn Run, on: &Operation, off: &Operation) -> Option<bool> {
 }
 
 fn status(region: &RegionTraffic, lang: Lang) -> String {
-    let votes = region.health.iter().filter(|healthy| **healthy).count();
     let args = [
-        ("requests", &*region.rate.requests.to_string()),
-        ("errors", &*region.rate.errors.to_string()),
-        ("votes", &*votes.to_string()),
-        ("checkers", &*region.health.len().to_string()),
+        ("requests", &*count(lang, region.rate.requests.into())),
+        ("errors", &*count(lang, region.rate.errors.into())),
+        ("votes", &*region.votes().to_string()),
+        ("checkers", &*region.voters.to_string()),
     ];
     ["router.map.rate", "router.map.errors", "router.map.health"].map(|key| words::filled(lang, key, &args)).join(", ")
 }
@@ -74,29 +74,35 @@ pub(super) fn links(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
     let Some(config) = config_of(run) else { return Vec::new() };
     let cut = run.cut_links();
     let served: Vec<u8> = config.regions.iter().map(|region| region.place).collect();
-    let only_users = |place: &u8| !served.contains(place) && config.users.iter().any(|users| users.place == *place);
-    let places: Vec<u8> = served.iter().copied().chain((0..REGIONS_MAX).filter(only_users)).collect();
+    let places = linked_places(config);
     let group = |region: u8| {
         let (node, here) = (config.region(region), served[usize::from(region)]);
         let link = |&there: &u8| {
             let (on, action) = cut_or_heal(&cut, between(config, here, there));
             Switch {
-                label: place_name(there).to_owned(),
-                command: command(lang, "link", on, place_name(there)),
+                label: place_name(lang, there).to_owned(),
+                command: command(lang, "link", on, place_name(lang, there)),
                 on,
                 nodes: if served.contains(&there) { vec![node] } else { Vec::new() },
                 change: Some(Change::Action(action)),
             }
         };
         let switches = places.iter().filter(|there| **there != here).map(link).collect();
-        SwitchGroup { name: place_name(here).to_owned(), status: String::new(), switches }
+        SwitchGroup { name: place_name(lang, here).to_owned(), status: String::new(), switches }
     };
     config.all_regions().iter().map(group).collect()
 }
 
+/// The places of the regions, and then those where only users are.
+pub(super) fn linked_places(config: &Config) -> Vec<u8> {
+    let served = || config.regions.iter().map(|region| region.place);
+    let only_users = |place: &u8| served().all(|other| other != *place) && config.users.iter().any(|users| users.place == *place);
+    served().chain((0..REGIONS_MAX).filter(only_users)).collect()
+}
+
 /// The links between a region at either place and the nodes at the other. A checker loses only its replies here, and only its
 /// probes when it is blinded, so neither switch undoes the other.
-fn between(config: &Config, here: u8, there: u8) -> Vec<Link> {
+pub(super) fn between(config: &Config, here: u8, there: u8) -> Vec<Link> {
     let there: Vec<NodeId> = nodes_at(config, there).collect();
     let is_region = |node: NodeId| config.region_at(node).is_some();
     let links = nodes_at(config, here).flat_map(|a| there.iter().flat_map(move |&b| [(a, b), (b, a)]));
@@ -105,22 +111,30 @@ fn between(config: &Config, here: u8, there: u8) -> Vec<Link> {
 
 /// For each checker: blind, so that it reaches no region but still reports to DNS.
 pub(super) fn checkers(run: &dyn Run, _: &Plan, lang: Lang) -> Vec<SwitchGroup> {
-    let Some(Traffic { regions, checkers, .. }) = traffic_of(run) else { return Vec::new() };
+    let Some(traffic) = traffic_of(run) else { return Vec::new() };
     let (cut, names) = (run.cut_links(), run.naming());
     let group = |(at, &CheckerTraffic { node, .. }): (usize, &CheckerTraffic)| {
         let name = words::node_name(lang, node, names);
-        let (is_blind, action) = cut_or_heal(&cut, regions.iter().map(|region| (node, region.node)).collect());
-        let healthy = regions.iter().filter(|region| region.health[at]).count();
-        let args = [("n", &*healthy.to_string()), ("regions", &*regions.len().to_string())];
+        let (is_blind, action) = cut_or_heal(&cut, probes(&traffic.regions, node));
         let switches = vec![switch(lang, "blind", (node, &name), is_blind, Some(action))];
-        SwitchGroup { name, status: words::filled(lang, "router.map.reaches", &args), switches }
+        SwitchGroup { name, status: conditions::vote(lang, &traffic, at), switches }
     };
-    checkers.iter().enumerate().map(group).collect()
+    traffic.checkers.iter().enumerate().map(group).collect()
 }
 
-/// Whether all these links are in the sorted list `cut`, and the action that changes that.
+/// The links from a checker to all regions.
+pub(super) fn probes(regions: &[RegionTraffic], checker: NodeId) -> Vec<Link> {
+    regions.iter().map(|region| (checker, region.node)).collect()
+}
+
+/// Whether all these links are in the sorted list `cut`.
+pub(super) fn is_cut(cut: &[Link], links: &[Link]) -> bool {
+    links.iter().all(|link| cut.binary_search(link).is_ok())
+}
+
+/// Whether these links are cut, and the action that changes that.
 fn cut_or_heal(cut: &[Link], links: Vec<Link>) -> (bool, Action) {
-    let is_cut = links.iter().all(|link| cut.binary_search(link).is_ok());
+    let is_cut = is_cut(cut, &links);
     (is_cut, if is_cut { Action::Heal(links) } else { Action::Cut(Cut::Links(links)) })
 }
 

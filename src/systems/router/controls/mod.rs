@@ -1,11 +1,13 @@
 //! The map's switches, and which settings belong to which kind of node.
 
+mod active;
 mod faults;
+mod orders;
 mod serving;
 
 use super::Router;
 use super::core::config::Config;
-use super::core::places::PLACES;
+use super::traffic::place_name;
 use crate::base::NodeId;
 use crate::contract::live::Live;
 use crate::contract::run::Run;
@@ -20,6 +22,8 @@ pub(super) const CONTROLS: Controls = Controls {
         Board { id: "router.board.serving", view: "map", groups: serving::places },
     ],
     uses_setting,
+    faults: active::faults,
+    request_words: orders::words,
     ..Controls::NONE
 };
 
@@ -34,10 +38,6 @@ fn uses_setting(run: &dyn Run, node: NodeId, name: &str) -> bool {
 
 fn config_of(run: &dyn Run) -> Option<&Config> {
     Live::<Router>::of(run).map(|live| live.world().deployment().config())
-}
-
-fn place_name(place: u8) -> &'static str {
-    PLACES[usize::from(place)].name
 }
 
 /// The nodes at a place. DNS is everywhere, so it is never among them.

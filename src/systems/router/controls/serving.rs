@@ -26,8 +26,8 @@ pub(super) fn places(run: &dyn Run, plan: &Plan, lang: Lang) -> Vec<SwitchGroup>
             None => Some(with_region(&plan, config, place)),
         };
         Switch {
-            label: place_name(place).to_owned(),
-            command: command(lang, "serving", region.is_some(), place_name(place)),
+            label: place_name(lang, place).to_owned(),
+            command: command(lang, "serving", region.is_some(), place_name(lang, place)),
             on: region.is_some(),
             nodes: nodes_at(config, place).filter(is_on_map).collect(),
             change: changed.map(Box::new).map(Change::Plan),

@@ -8,7 +8,7 @@ use crate::drawing::scale::{mark_text, nice_step};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::drawing::thing::Thing;
 use crate::drawing::words::{self, Names};
-use crate::systems::router::traffic::{PLACES, Second, Traffic, seconds_of, traffic_of};
+use crate::systems::router::traffic::{Second, Traffic, place_name, seconds_of, traffic_of};
 use crate::systems::{Axis, Look, View};
 
 /// The view.
@@ -135,7 +135,9 @@ fn label(input: &RegionsInput<'_>) -> String {
     let all = last.rate();
     let numbers = [last.n + 1, all.requests.into(), all.errors.into()].map(|n: u64| n.to_string());
     let args = [("n", &*numbers[0]), ("requests", &*numbers[1]), ("errors", &*numbers[2])];
-    words::told(input.options.lang, "router.regions.says", &args)
+    // Timeouts of earlier seconds can outnumber the requests of this one.
+    let key = if all.errors > all.requests { "router.regions.says.earlier" } else { "router.regions.says" };
+    words::told(input.options.lang, key, &args)
 }
 
 fn columns(input: &RegionsInput<'_>, panels: &Panels) -> Vec<Column> {
@@ -227,7 +229,7 @@ fn draw_latency_lines(scene: &mut Scene, input: &RegionsInput<'_>, panels: &Pane
         }
         if labeled == Some(at) && last.latencies_us[at] > 0 {
             let end = Point::new(point(last).x + 10.0, point(last).y.clamp(top + 4.0, bottom - 4.0));
-            scene.push(Shape::text(end, PLACES[usize::from(*place)].name, SIZE).anchored(Anchor::Start).rimmed());
+            scene.push(Shape::text(end, place_name(input.options.lang, *place), SIZE).anchored(Anchor::Start).rimmed());
         }
     }
 }
@@ -297,7 +299,7 @@ fn draw_latencies(scene: &mut Scene, input: &RegionsInput<'_>, left: f64) {
             break;
         }
         let [half, most, nearly_all] = latency_us.map(|us| Point::new(x(f64::from(us)), y));
-        let name = PLACES[usize::from(place)].name;
+        let name = place_name(lang, place);
         scene.push(Shape::text(Point::new(left, y), name, SIZE).anchored(Anchor::Start));
         scene.push(Shape::line(half, nearly_all).outlined(Role::Muted, 1.5));
         scene.push(Shape::circle(nearly_all, 3.5).filled(Role::Paper).outlined(Role::Ink, 1.5));

@@ -1,14 +1,15 @@
 //! Labels next to nodes: a card per region, the names of users, and details on hover. No label covers another label or
 //! a node.
 
-use super::{Frame, TRAFFIC, says, votes};
+use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, Spot, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
 use crate::drawing::thing::Thing;
-use crate::drawing::words;
-use crate::systems::router::traffic::{PLACES, RegionTraffic, UsersTraffic};
+use crate::drawing::words::{self, Lang, render::count};
+use crate::systems::router::conditions;
+use crate::systems::router::traffic::{PLACES, RegionTraffic, UsersTraffic, place_name};
 use std::cmp::Reverse;
 
 const SIZE: f64 = 12.0;
@@ -144,8 +145,11 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
         let rim = if is_troubled(frame, region) { Role::Ink } else { Role::Line };
         let most = if !is_short { card.lines.len() } else { usize::from(is_troubled(frame, region)) };
         let card = if is_short { Card { lines: card.lines[1..].to_vec(), ..card } } else { card };
+        // On a card of one line, a fault takes the place of the rate.
+        let fault = conditions::labels(frame.input.options.lang, region).into_iter().next().filter(|_| region.runs);
+        let brief = Card { figure: fault.map_or(card.figure.clone(), |fault| (fault, Role::Ink)), ..card.cut(0) };
         let found = (0..=most).rev().find_map(|lines| {
-            let card = card.cut(lines);
+            let card = if lines == 0 { brief.clone() } else { card.cut(lines) };
             room.find(frame.spots[region.node.index()], card.size(), &[5.0, 14.0]).map(|area| (card, area))
         });
         if let Some((card, area)) = found {
@@ -153,7 +157,14 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
             card.draw(scene, area, rim);
         } else if traffic.regions.len() <= FEW {
             let name = Card { figure: (String::new(), Role::Ink), ..card.cut(0) };
-            draw_farther(scene, &mut room, frame.spots[region.node.index()], name, rim);
+            let has_fault = brief.figure.1 != TRAFFIC;
+            draw_farther(
+                scene,
+                &mut room,
+                frame.spots[region.node.index()],
+                has_fault.then_some(brief).into_iter().chain([name]),
+                rim,
+            );
         }
     }
     // Users without an address have no band that could show their errors.
@@ -169,10 +180,10 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
     }
 }
 
-/// A card in a crowded part of the map, with a line that leads to its node.
-fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Spot, card: Card, rim: Role) {
-    let found = room.find(spot, card.size(), &[5.0, 14.0, 24.0]).or_else(|| room.find_farther(spot, card.size()));
-    let Some(area) = found else { return };
+/// The first of these cards that fits into a crowded part of the map, with a line that leads to its node.
+fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Spot, mut cards: impl Iterator<Item = Card>, rim: Role) {
+    let place = |size| room.find(spot, size, &[5.0, 14.0, 24.0]).or_else(|| room.find_farther(spot, size));
+    let Some((area, card)) = cards.find_map(|card| Some((place(card.size())?, card))) else { return };
     let end = Point::new(spot.center.x.clamp(area.0, area.2), spot.center.y.clamp(area.1, area.3));
     let start = spot.center.along(spot.center.direction(end), spot.radius + 1.0);
     scene.push(Shape::line(start, end).outlined(Role::Muted, 1.0));
@@ -193,7 +204,7 @@ fn draw_failover(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
     let title = if failover.is_over { "router.map.moved" } else { "router.map.moving" };
     let card = Card {
         title: words::filled(lang, title, &[("region", &*region)]),
-        figure: (format!("{} s", failover.elapsed.total_s()), TRAFFIC),
+        figure: (format!("{} s", count(lang, failover.elapsed.total_s())), TRAFFIC),
         lines: vec![
             (says::wait(input, "router.map.wait.checks", failover.elapsed), Role::Ink),
             (says::wait(input, "router.map.wait.caches", failover.elapsed), Role::Ink),
@@ -214,7 +225,7 @@ fn draw_names(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
         if told.contains(&users.place) {
             continue;
         }
-        let name = PLACES[usize::from(users.place)].name;
+        let name = place_name(frame.input.options.lang, users.place);
         let size = (Text::width_of(name, SIZE), SIZE + 2.0);
         if let Some(area) = room.find(frame.spots[users.node.index()], size, &[3.0]) {
             room.take(area);
@@ -256,9 +267,9 @@ fn draw_pointed(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
 fn is_troubled(frame: &Frame<'_>, region: &RegionTraffic) -> bool {
     !frame.runs(region.node)
         || !region.is_healthy
-        || region.is_drained
+        || !conditions::labels(frame.input.options.lang, region).is_empty()
         || region.rate.errors > 0
-        || votes(region) < region.health.len()
+        || region.votes() < region.voters
 }
 
 /// A region: its name and rate, its AWS name, and then what is wrong with it, or its load.
@@ -266,24 +277,24 @@ fn region_card(frame: &Frame<'_>, region: &RegionTraffic) -> Card {
     let (lang, place) = (frame.input.options.lang, &PLACES[usize::from(region.place)]);
     let say = |key: &str, args: &[(&str, &str)]| (words::filled(lang, key, args), Role::Ink);
     let mut lines = vec![(place.code.to_owned(), Role::Muted)];
-    if votes(region) < region.health.len() {
-        let (votes, checkers) = (votes(region).to_string(), region.health.len().to_string());
-        lines.push(say("router.map.health", &[("votes", &*votes), ("checkers", &*checkers)]));
+    // The cause comes first, because a small card has room for one line only.
+    let conditions = conditions::labels(lang, region);
+    if !conditions.is_empty() {
+        lines.push((conditions.join(", "), Role::Ink));
     }
-    if region.is_drained {
-        lines.push(say("router.map.drained", &[]));
+    if region.votes() < region.voters {
+        lines.push(say("router.map.health", &[("votes", &region.votes().to_string()), ("checkers", &region.voters.to_string())]));
     }
     if region.rate.errors > 0 {
-        lines.push(say("router.map.errors", &[("errors", &region.rate.errors.to_string())]));
+        lines.push((errors(lang, region.rate.errors), Role::Ink));
     }
-    if lines.len() == 1 && frame.runs(region.node) {
-        let percent = u64::from(region.rate.requests) * 100 / u64::from(region.capacity.max(1));
-        lines.push(say("router.map.percent", &[("percent", &percent.to_string())]));
+    if region.is_overloaded() || (lines.len() == 1 && frame.runs(region.node)) {
+        lines.push(say("router.map.percent", &[("percent", &count(lang, region.load_percent()))]));
     }
     lines.extend(says::share(frame.input, "router.map.share", region).map(|line| (line, Role::Ink)));
-    let rate = || words::filled(lang, "router.map.rate", &[("requests", &region.rate.requests.to_string())]);
-    let figure = if frame.runs(region.node) { (rate(), TRAFFIC) } else { status_figure(frame, region.node) };
-    Card { title: place.name.to_owned(), figure, lines }
+    let figure =
+        if frame.runs(region.node) { (rate(lang, region.rate.requests), TRAFFIC) } else { status_figure(frame, region.node) };
+    Card { title: words::node_name(lang, region.node, frame.input.names.nodes), figure, lines }
 }
 
 fn users_card(frame: &Frame<'_>, users: &UsersTraffic) -> Card {
@@ -298,18 +309,26 @@ fn users_card(frame: &Frame<'_>, users: &UsersTraffic) -> Card {
         lines.push((words::word(lang, "router.map.unresolved").to_owned(), Role::Ink));
     }
     if all.errors > 0 {
-        lines.push((words::filled(lang, "router.map.errors", &[("errors", &all.errors.to_string())]), Role::Ink));
+        lines.push((errors(lang, all.errors), Role::Ink));
     }
-    let figure = words::filled(lang, "router.map.rate", &[("requests", &all.requests.to_string())]);
-    Card { title: words::node_name(lang, users.node, frame.input.names.nodes), figure: (figure, TRAFFIC), lines }
+    Card {
+        title: words::node_name(lang, users.node, frame.input.names.nodes),
+        figure: (rate(lang, all.requests), TRAFFIC),
+        lines,
+    }
+}
+
+fn rate(lang: Lang, requests: u32) -> String {
+    words::filled(lang, "router.map.rate", &[("requests", &count(lang, requests.into()))])
+}
+
+fn errors(lang: Lang, errors: u32) -> String {
+    words::filled(lang, "router.map.errors", &[("errors", &count(lang, errors.into()))])
 }
 
 fn checker_card(frame: &Frame<'_>, at: usize) -> Card {
-    let (lang, regions) = (frame.input.options.lang, &frame.input.traffic.regions);
-    let node = frame.input.traffic.checkers[at].node;
-    let reached = regions.iter().filter(|region| region.health.get(at) == Some(&true)).count();
-    let args = [("n", &*reached.to_string()), ("regions", &*regions.len().to_string())];
-    let lines = vec![(words::filled(lang, "router.map.reaches", &args), Role::Ink)];
+    let (lang, node) = (frame.input.options.lang, frame.input.traffic.checkers[at].node);
+    let lines = vec![(conditions::vote(lang, frame.input.traffic, at), Role::Ink)];
     Card { title: words::node_name(lang, node, frame.input.names.nodes), figure: status_figure(frame, node), lines }
 }
 

@@ -18,7 +18,7 @@ use crate::drawing::layout::{Naming, Spot, ViewOptions};
 use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::thing::Thing;
 use crate::drawing::words::Names;
-use crate::systems::router::traffic::{Rate, RegionTraffic, Traffic, traffic_of};
+use crate::systems::router::traffic::{Rate, Traffic, traffic_of};
 use crate::systems::{Axis, Look, View};
 use foot::Foot;
 use stage::Stage;
@@ -101,11 +101,6 @@ impl Frame<'_> {
             Naming::None => shape,
         }
     }
-}
-
-/// How many checkers find a region healthy.
-fn votes(region: &RegionTraffic) -> usize {
-    region.health.iter().filter(|healthy| **healthy).count()
 }
 
 /// All requests and errors of these.

@@ -1,9 +1,10 @@
 //! Text descriptions of the map and its elements.
 
-use super::{MapInput, sum, votes};
+use super::{MapInput, sum};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
-use crate::drawing::words;
+use crate::drawing::words::{self, render::count};
+use crate::systems::router::conditions;
 use crate::systems::router::failover::Wait;
 use crate::systems::router::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic};
 
@@ -49,7 +50,7 @@ pub(super) fn map(input: &MapInput<'_>) -> String {
 pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeStatus) -> String {
     let mut said = String::new();
     add_status(input, &mut said, region.node, status);
-    let (requests, capacity) = (region.rate.requests.to_string(), region.capacity.to_string());
+    let (requests, capacity) = (region.rate.requests.to_string(), count(input.options.lang, region.capacity.into()));
     let args = [
         ("region", &*name(input, region.node)),
         ("code", PLACES[usize::from(region.place)].code),
@@ -61,7 +62,7 @@ pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeS
     if region.queue.0 > 0 {
         add(input, &mut said, "router.map.says.queue", &[("n", &region.queue.0.to_string())]);
     }
-    let health = [("votes", &*votes(region).to_string()), ("checkers", &*region.health.len().to_string())];
+    let health = [("votes", &*region.votes().to_string()), ("checkers", &*region.voters.to_string())];
     add(input, &mut said, "router.map.says.health", &health);
     if region.is_drained {
         add(input, &mut said, "router.map.says.drained", &[]);
@@ -69,6 +70,9 @@ pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeS
         add(input, &mut said, "router.map.says.unhealthy", &[]);
     }
     let mut sentences = vec![said];
+    // A drain has had its sentence.
+    let conditions = conditions::sentences(input.options.lang, region, &name(input, region.node));
+    sentences.extend(conditions.into_iter().skip(region.is_drained.into()));
     sentences.extend(share(input, "router.map.says.share", region));
     if let Some(failover) = input.traffic.failover.filter(|failover| failover.region == region.node) {
         let key = if failover.is_over { "router.map.says.moved" } else { "router.map.says.moving" };
@@ -79,7 +83,8 @@ pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeS
 
 /// A text about the duration of a failover and its parts.
 pub(super) fn wait(input: &MapInput<'_>, key: &str, wait: Wait) -> String {
-    let [checks, caches, total] = [wait.checks_s, wait.caches_s, wait.total_s()].map(|seconds| format!("{seconds} s"));
+    let [checks, caches, total] =
+        [wait.checks_s, wait.caches_s, wait.total_s()].map(|seconds| format!("{} s", count(input.options.lang, seconds)));
     words::filled(input.options.lang, key, &[("checks", &*checks), ("caches", &*caches), ("total", &*total)])
 }
 
@@ -108,7 +113,7 @@ pub(super) fn flows(input: &MapInput<'_>, users: &UsersTraffic) -> String {
     let regions = &input.traffic.regions;
     let flow = |(at, rate): &(u8, Rate)| {
         let region = name(input, regions.get(usize::from(*at))?.node);
-        let args = [("requests", &*rate.requests.to_string()), ("region", &*region)];
+        let args = [("requests", &*count(input.options.lang, rate.requests.into())), ("region", &*region)];
         Some(words::filled(input.options.lang, "router.map.flow", &args))
     };
     users.flows.iter().filter_map(flow).collect::<Vec<_>>().join(", ")
@@ -130,7 +135,12 @@ pub(super) fn checker(input: &MapInput<'_>, at: usize, status: NodeStatus) -> St
     let missed: Vec<String> =
         regions.iter().filter(|region| region.health.get(at) != Some(&true)).map(|region| name(input, region.node)).collect();
     let args = [("checker", &*name(input, node)), ("regions", &*missed.join(", "))];
-    add(input, &mut said, if missed.is_empty() { "router.map.says.sees-all" } else { "router.map.says.misses" }, &args);
+    let key = match missed.len() {
+        _ if !input.traffic.checkers[at].has_vote => "router.map.says.no-vote",
+        0 => "router.map.says.sees-all",
+        _ => "router.map.says.misses",
+    };
+    add(input, &mut said, key, &args);
     said
 }
 

@@ -1,0 +1,34 @@
+//! The state of regions and checkers in words, shared by the cards on the map, their descriptions, the switches and the list of
+//! active faults.
+
+use super::traffic::{RegionTraffic, Traffic};
+use crate::drawing::words::{self, Lang, render};
+
+/// A region's conditions as a word or two each: `failing`, `overloaded`.
+pub(super) fn labels(lang: Lang, region: &RegionTraffic) -> Vec<String> {
+    conditions(region).map(|name| words::filled(lang, &format!("router.map.{name}"), &[])).collect()
+}
+
+/// The same as sentences with their figures, about the region with this name.
+pub(super) fn sentences(lang: Lang, region: &RegionTraffic, name: &str) -> Vec<String> {
+    let (percent, by) = (region.fails_percent.to_string(), words::duration(lang, region.slower_us));
+    let args = [("region", name), ("percent", &percent), ("by", &by), ("load", &render::count(lang, region.load_percent()))];
+    conditions(region).map(|name| words::told(lang, &format!("router.fault.{name}"), &args)).collect()
+}
+
+/// A checker's vote, by its place among the checkers: `finds 2 of 3 healthy`.
+pub(super) fn vote(lang: Lang, traffic: &Traffic, checker: usize) -> String {
+    let healthy = traffic.regions.iter().filter(|region| region.health[checker]).count();
+    let key = if traffic.checkers[checker].has_vote { "router.map.reaches" } else { "router.map.no-vote" };
+    words::filled(lang, key, &[("n", &healthy.to_string()), ("regions", &traffic.regions.len().to_string())])
+}
+
+fn conditions(region: &RegionTraffic) -> impl Iterator<Item = &'static str> {
+    let all = [
+        ("drained", region.is_drained),
+        ("erring", region.fails_percent > 0),
+        ("slow", region.slower_us > 0),
+        ("overloaded", region.is_overloaded()),
+    ];
+    all.into_iter().filter_map(|(name, applies)| applies.then_some(name))
+}

@@ -1,0 +1,38 @@
+//! The faults that are on, by the names that the map's switches give them.
+
+use super::faults::{between, is_cut, linked_places, probes};
+use super::{config_of, place_name};
+use crate::contract::run::Run;
+use crate::drawing::words::{self, Lang};
+use crate::systems::controls::Fault;
+use crate::systems::router::conditions;
+use crate::systems::router::traffic::traffic_of;
+
+/// The conditions of regions, then broken links, then blind checkers.
+pub(super) fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
+    let (Some(config), Some(traffic)) = (config_of(run), traffic_of(run)) else { return Vec::new() };
+    let name = |node| words::node_name(lang, node, run.naming());
+    let conditions = traffic.regions.iter().flat_map(|region| conditions::sentences(lang, region, &name(region.node)));
+    let mut faults: Vec<Fault> = conditions.map(|text| Fault { text, links: Vec::new() }).collect();
+    let cut = run.cut_links();
+    if cut.is_empty() {
+        return faults;
+    }
+    let mut add = |links: Vec<_>, key: &str, args: &[(&str, &str)]| {
+        if is_cut(&cut, &links) {
+            faults.push(Fault { text: words::told(lang, key, args), links });
+        }
+    };
+    // Regions come first among the places, so each pair is named once.
+    let places = linked_places(config);
+    for (at, &here) in places.iter().enumerate().take(config.regions.len()) {
+        for &there in &places[at + 1..] {
+            let ends = [("here", place_name(lang, here)), ("there", place_name(lang, there))];
+            add(between(config, here, there), "router.fault.link", &ends);
+        }
+    }
+    for checker in &traffic.checkers {
+        add(probes(&traffic.regions, checker.node), "router.fault.blind", &[("checker", &name(checker.node))]);
+    }
+    faults
+}

@@ -1,0 +1,241 @@
+//! What the page says about a router run agrees with the run, in English and in German.
+
+use crate::common::{at, run};
+use netsplit::base::NodeId;
+use netsplit::base::time::SECOND;
+use netsplit::contract::run::Run;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::scene::{Form, Scene};
+use netsplit::drawing::words::{Lang, Names, action_sentence, action_title, node_name};
+use netsplit::scenario::{Compiled, library};
+use netsplit::sim::plan::{Action, Cut, NodePlan, Operation, Plan, Setting};
+use netsplit::sim::trace::NoTrace;
+use netsplit::systems::controls::Change;
+use netsplit::systems::router::ENTRY;
+use netsplit::systems::router::traffic::traffic_of;
+use netsplit::systems::{Look, open};
+use netsplit::timeline::Session;
+use netsplit::view::playback::{Goals, Playback};
+
+const VIRGINIA: NodeId = NodeId(2);
+const PARIS: NodeId = NodeId(22);
+
+/// Four regions, 16 checkers, and users in 12 places.
+fn world(settings: &[(&str, i64)]) -> Plan {
+    let mut plan = Plan::new("router", 22, 1);
+    plan.cluster.clients = 12;
+    let setting = |(name, value): &(&str, i64)| Setting { name: (*name).to_owned(), value: *value };
+    plan.settings = [("regions", 4)].iter().chain(settings).map(setting).collect();
+    plan
+}
+
+fn order(verb: &str, region: &str, args: &[u64]) -> Action {
+    Action::Request {
+        client: PARIS,
+        operation: Operation { verb: verb.into(), key: region.into(), args: args.into(), target: None },
+    }
+}
+
+/// The plan with the first switch for each command flipped after 1 s.
+fn switched(mut plan: Plan, commands: &[&str]) -> Plan {
+    let start = run(&plan, SECOND / 2);
+    let switches = ENTRY.controls.boards.iter().flat_map(|board| (board.groups)(&*start, &plan, Lang::En));
+    let switches: Vec<_> = switches.flat_map(|group| group.switches).collect();
+    for command in commands {
+        let found = switches.iter().find(|switch| switch.command == *command).and_then(|switch| switch.change.clone());
+        let Some(Change::Action(action)) = found else { panic!("no switch says {command}") };
+        plan.faults.push(at(1_000, action));
+    }
+    plan
+}
+
+fn playback(plan: &Plan, until_s: u64, lang: Lang) -> Playback {
+    let mut session = Session::open(plan.clone(), Default::default(), open).expect("it opens");
+    session.seek_time(until_s * SECOND);
+    Playback::new(session, lang, Goals::default(), 1.0)
+}
+
+fn view(id: &str, run: &dyn Run, lang: Lang) -> Scene {
+    let view = ENTRY.views.iter().find(|view| view.id == id).expect("a view");
+    let options = ViewOptions { lang, ..ViewOptions::sized(1140.0, 600.0) };
+    (view.draw)(&Look { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options })
+}
+
+fn texts(scene: &Scene) -> Vec<&str> {
+    scene.shapes.iter().filter_map(|shape| if let Form::Text(text) = &shape.form { Some(&*text.content) } else { None }).collect()
+}
+
+#[test]
+fn no_flow_has_more_failures_than_requests_and_the_last_user_has_left_only_when_none_is_drawn() {
+    for settings in [&[][..], &[("late_resolvers", 3), ("least_ttl_us", 150_000_000)], &[("timeout_us", 9_000_000)]] {
+        let mut plan = world(settings);
+        plan.faults = vec![at(10_000, Action::Crash(VIRGINIA))];
+        let (mut run, mut is_over, mut most_errors) = (run(&plan, 11 * SECOND), false, 0);
+        for tenth in 110..2_800 {
+            while run.next_due_us().is_some_and(|due| due <= tenth * SECOND / 10) {
+                run.step(&mut NoTrace);
+            }
+            let traffic = traffic_of(&*run).expect("a router");
+            let flows = || traffic.users.iter().flat_map(|users| &users.flows);
+            assert!(flows().all(|(_, rate)| rate.errors <= rate.requests), "at {tenth}");
+            is_over = traffic.failover.is_some_and(|failover| failover.is_over);
+            assert!(!is_over || flows().all(|(region, rate)| *region != 0 && rate.errors == 0), "at {tenth}");
+            most_errors = most_errors.max(traffic.regions[0].rate.errors);
+        }
+        assert_eq!((is_over, most_errors), (true, 300), "{settings:?}");
+    }
+}
+
+#[test]
+fn lessons_about_leaving_a_region_end_when_the_map_shows_no_request_to_it() {
+    for (id, region) in [("region-down", 0), ("fast-checks", 0), ("no-cache", 0), ("one-vote", 1), ("nearest", 0)] {
+        let Compiled { plan, lesson } = library::compiled(&format!("router/{id}")).expect("it is built in").expect("it compiles");
+        let mut session = Session::open(plan, Default::default(), open).expect("it opens");
+        session.seek_time(lesson.start_us);
+        for (n, step) in lesson.steps.iter().enumerate() {
+            if let Some(action) = lesson.action(n, session.run()) {
+                session.act(action.expect("it compiles")).expect("it is accepted");
+            }
+            session.run_until(step.until.clone(), lesson.end_us);
+        }
+        assert!(session.run().now_us() < lesson.end_us, "{id}");
+        assert_eq!(traffic_of(session.run()).expect("a router").regions[region].rate, Default::default(), "{id}");
+    }
+}
+
+#[test]
+fn a_failing_or_slow_region_has_its_failover_timed() {
+    let failover = |settings, faults: &[(u64, Action)]| {
+        let mut plan = world(settings);
+        plan.faults = faults.iter().map(|(at_s, action)| at(at_s * 1_000, action.clone())).collect();
+        traffic_of(&*run(&plan, 240 * SECOND)).expect("a router").failover
+    };
+    let (fail, slow) = (order("fail", "Ireland", &[100]), |ms| order("slow", "Ireland", &[ms]));
+    for faults in [&[(60, fail.clone())][..], &[(60, slow(4_000))], &[(1, slow(500)), (60, fail.clone())]] {
+        let timed = failover(&[], faults).expect("Ireland fails its checks");
+        assert_eq!((timed.region, timed.is_over, timed.limit.total_s()), (NodeId(3), true, 156));
+        assert!((60..=96).contains(&timed.elapsed.checks_s) && timed.elapsed.total_s() <= 156, "{timed:?}");
+    }
+    assert_eq!(failover(&[], &[(60, slow(500))]), None, "its checks pass");
+    assert_eq!(failover(&[("deep_check", 0)], &[(60, fail.clone())]), None, "its checks pass");
+    let connected = failover(&[("connection_us", 600_000_000)], &[(60, fail)]).expect("Ireland fails its checks");
+    assert_eq!((connected.is_over, connected.limit.total_s()), (false, 756));
+}
+
+#[test]
+fn a_request_that_breaks_a_region_is_told_as_that() {
+    let names = Names::of(&*run(&world(&[]), 0));
+    let title = |action: Action| action_title(Lang::En, &action, &names);
+    assert_eq!(title(order("fail", "eu-west-1", &[100])), "Ireland starts failing");
+    assert_eq!(title(order("fail", "Ireland", &[0])), "Ireland stops failing");
+    assert_eq!(title(order("slow", "ap-northeast-1", &[500])), "Tokyo slows down by 500 ms");
+    assert_eq!(title(order("pay", "x", &[5])), "Users in Paris: pay x 5");
+    for (verb, args) in [("fail", &[1][..]), ("fail", &[0]), ("slow", &[1]), ("slow", &[0]), ("drain", &[]), ("undrain", &[])] {
+        let action = order(verb, "eu-west-1", args);
+        for (lang, name) in [(Lang::En, "Ireland"), (Lang::De, "Irland")] {
+            let [planned, own] = [false, true].map(|by_hand| action_sentence(lang, &action, by_hand, None, &names));
+            for text in [planned, own, action_title(lang, &action, &names)] {
+                assert!(text.contains(name) && !text.contains("Paris") && !text.contains('{'), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_fault_is_named_on_its_card_and_in_the_list() {
+    let commands =
+        ["Take Virginia down", "Drain Oregon", "Break the link to Ireland", "Break the link to Ohio", "Blind checker Sydney"];
+    let mut plan = switched(world(&[("capacity", 160)]), &commands);
+    plan.faults.extend([at(1_000, order("fail", "Ireland", &[100])), at(1_000, order("slow", "Tokyo", &[500]))]);
+    plan.faults.push(at(1_000, Action::Cut(Cut::Links(vec![(NodeId(0), NodeId(1))]))));
+    let listed: Vec<String> = playback(&plan, 5, Lang::En).faults().into_iter().map(|row| row.spoken).collect();
+    assert_eq!(
+        listed,
+        [
+            "Virginia is crashed.",
+            "Ireland is failing 100 % of its requests.",
+            "Ireland is overloaded, at 375 % of its capacity.",
+            "Tokyo is slow: each request takes 500 ms longer.",
+            "Tokyo is overloaded, at 125 % of its capacity.",
+            "Oregon is drained.",
+            "The link between Virginia and Ireland is broken.",
+            "The link between Virginia and Ohio is broken.",
+            "Checker Sydney is blind: it reaches no region.",
+            "Part of the network is disconnected: DNS to payments.",
+        ]
+    );
+    let map = view("map", &*run(&plan, 5 * SECOND), Lang::En);
+    for line in ["crashed", "failing, overloaded", "slow, overloaded", "125 % of capacity", "drained"] {
+        assert!(texts(&map).contains(&line), "{line}: {:?}", texts(&map));
+    }
+    let mut split = world(&[]);
+    split.faults = vec![at(1_000, Action::Cut(Cut::Isolate(NodeId(6))))];
+    assert_eq!(playback(&split, 2, Lang::En).faults().len(), 1, "an isolated checker is not also listed as blind");
+}
+
+#[test]
+fn a_checker_that_is_down_has_no_vote_on_the_map() {
+    let mut plan = world(&[]);
+    plan.faults = [VIRGINIA, NodeId(6), NodeId(7), NodeId(8)].map(|node| at(40_000, Action::Crash(node))).into();
+    assert!(texts(&view("map", &*run(&plan, 150 * SECOND), Lang::En)).contains(&"0 of 13 vote healthy"));
+}
+
+#[test]
+fn large_rates_have_separators() {
+    let run = run(&world(&[("requests", 1_000_000)]), 3 * SECOND);
+    for (lang, rate) in [(Lang::En, "3,000,000 /s"), (Lang::De, "3.000.000 /s")] {
+        let map = view("map", &*run, lang);
+        assert!(texts(&map).contains(&rate), "{:?}", texts(&map));
+        for text in texts(&map).into_iter().chain(map.shapes.iter().filter_map(|shape| shape.label.as_deref())) {
+            assert!(text.split(|letter: char| !letter.is_ascii_digit()).all(|digits| digits.len() < 5), "{text}");
+        }
+    }
+}
+
+#[test]
+fn the_cluster_view_uses_the_names_of_the_map() {
+    let scene = playback(&world(&[]), 2, Lang::En).scene("cluster", &ViewOptions::sized(1140.0, 600.0)).expect("a view");
+    let written = texts(&scene);
+    assert!(["DNS", "Virginia", "Ireland", "Tokyo", "Oregon"].iter().all(|name| written.contains(name)), "{written:?}");
+    assert!((1..=22).all(|n| !written.contains(&&*format!("S{n}"))), "{written:?}");
+}
+
+#[test]
+fn german_has_no_english_names_and_declines_the_users() {
+    let mut plan = switched(
+        world(&[("check_interval_us", 2_000_000), ("ttl_us", 2_000_000)]),
+        &["Take Virginia down", "Break the link to Cape Town"],
+    );
+    plan.faults.extend([at(2_000, order("slow", "Tokyo", &[500])), at(3_000, order("pay", "x", &[5]))]);
+    let (run, mut playback) = (run(&plan, 25 * SECOND), playback(&plan, 25, Lang::De));
+    let mut said: Vec<String> = playback.events(0..10_000).into_iter().map(|row| row.text).collect();
+    assert!(
+        said.iter().any(|text| text == "Alle Anfragen von Nutzern in São Paulo gehen jetzt an Irland, keine mehr an Virginia.")
+    );
+    said.extend(playback.faults().into_iter().map(|row| row.spoken));
+    for scene in ["map", "regions"].map(|id| view(id, &*run, Lang::De)) {
+        said.extend(
+            texts(&scene).into_iter().map(str::to_owned).chain(scene.shapes.iter().filter_map(|shape| shape.label.clone())),
+        );
+    }
+    for group in playback.boards().iter().flat_map(|board| playback.switches(board.id)) {
+        said.extend(
+            group.switches.into_iter().flat_map(|switch| [switch.label, switch.command]).chain([group.name, group.status]),
+        );
+    }
+    for text in said {
+        let english =
+            ["Ireland", "Tokyo", "California", "Cape Town", "Singapore", "users", "payments", "checker ", "von Nutzer "];
+        assert!(english.iter().all(|word| !text.contains(word)), "{text}");
+    }
+    assert_eq!(playback.servers_for("drain"), ["Virginia", "Ireland", "Tokyo", "Oregon"], "requests take the untranslated names");
+}
+
+#[test]
+fn only_the_names_that_the_router_chose_are_translated() {
+    let mut plan = world(&[]);
+    plan.nodes = vec![NodePlan { node: VIRGINIA, name: Some("Milan".to_owned()), settings: Vec::new() }];
+    let names = run(&plan, 0).naming();
+    let german = [1, 2, 3, 7, 15, 22].map(|node| node_name(Lang::De, NodeId(node), names));
+    assert_eq!(german, ["Zahlungsdienst", "Milan", "Irland", "Checker Kalifornien", "Checker Kalifornien 2", "Nutzer in Paris"]);
+}
