@@ -71,6 +71,8 @@ pub(crate) fn excuse(info: &SystemInfo, plan: &Plan, kind: &str, earlier: &[Mish
         }
         // The payment service keeps its idempotency keys on its disk only.
         ("router", "charged-once") => role_wiped("router.role.payments"),
+        // So does DNS with drains, weights and the last known health of regions.
+        ("router", "answers-by-policy" | "health-by-votes") => role_wiped("router.role.dns"),
         // The AP store acknowledges a write that is on W disks, and these may all lose it. Stand-ins may hand it to one home.
         ("store", "acknowledged-stored") => {
             let lost = |node| earlier.iter().any(|it| it.node == NodeId(node) && matches!(it.harm, Harm::Wiped | Harm::Damaged));
