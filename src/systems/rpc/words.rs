@@ -170,6 +170,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("rpc.no-late-work.holds", "No server started work on an expired request in this run."),
     ("rpc.no-late-work.violated", "Late work at {at}: {node} starts on {client}'s call {n}, which timed out {late} ago."),
     ("rpc.recovers.holds", "Calls succeeded again soon after every fault in this run."),
+    ("rpc.recovers.at", "The system recovered at {at}: calls have been succeeding again since then."),
     ("rpc.recovers.not-due", "Recovery cannot be checked yet because a fault is still active."),
     ("rpc.recovers.not-yet", "Recovery is still unknown: hardly any calls have succeeded for {for}, and the limit is {most}."),
     (

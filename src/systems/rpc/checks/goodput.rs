@@ -47,6 +47,10 @@ pub struct Goodput {
     seconds: VecDeque<Arc<Second>>,
     /// Consecutive bad seconds, up to the last complete one.
     bad: u64,
+    /// Whether any second so far had a fault or was bad.
+    was_disturbed: bool,
+    /// The number of the first second with successes after the latest such second.
+    recovered: Option<u64>,
     /// Latencies of the calls that succeeded in the latest second, microseconds.
     times_us: Vec<u64>,
 }
@@ -124,6 +128,11 @@ impl Goodput {
         }
         let is_bad = !second.trouble && u64::from(second.goodput) * 10 < u64::from(second.demand);
         self.bad = if is_bad { self.bad + 1 } else { 0 };
+        if is_bad || second.trouble {
+            (self.was_disturbed, self.recovered) = (true, None);
+        } else if self.was_disturbed && second.goodput > 0 {
+            self.recovered.get_or_insert(self.first + self.seconds.len() as u64 - 1);
+        }
         let bad_us = self.bad_us();
         if bad_us > config.recovery_us {
             let args = [event.at_us, bad_us, second.goodput.into(), second.demand.into(), second.offered.into()];
@@ -134,6 +143,11 @@ impl Goodput {
     /// Total of the consecutive bad seconds up to the last complete one, microseconds.
     pub(super) fn bad_us(&self) -> u64 {
         self.bad.saturating_mul(SECOND)
+    }
+
+    /// When calls began to succeed again after the latest fault or bad second, microseconds.
+    pub(super) fn recovered_us(&self) -> Option<u64> {
+        self.recovered.map(|second| second * SECOND)
     }
 
     fn now(&mut self) -> Option<&mut Second> {

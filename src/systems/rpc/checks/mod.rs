@@ -28,7 +28,7 @@ mod work;
 use crate::base::{Encoder, EventId, LocalTime, NodeId, Note};
 use crate::contract::checker::Checker;
 use crate::contract::fall::properties;
-use crate::contract::verdict::Verdict;
+use crate::contract::verdict::{Status, Verdict};
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
@@ -221,6 +221,11 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
         let forgot = self.effects.has_forgotten().then(|| Note::new(&notes::FAIL_MEANS_NONE_UNKNOWN_CRASH, []));
         open(&mut told, P::FailMeansNone, forgot);
         open(&mut told, P::Recovers, not_due);
+        if let (Verdict { status: Status::Holds, note, .. }, Some(at_us)) =
+            (&mut told[P::Recovers as usize], self.goodput.recovered_us())
+        {
+            *note = Note::new(&notes::RECOVERS_AT, [at_us]);
+        }
         open(&mut told, P::BoundedWork, self.tiers.is_lost().then(|| Note::new(&notes::BOUNDED_WORK_UNKNOWN_FAR, [])));
         told
     }

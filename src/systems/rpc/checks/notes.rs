@@ -48,6 +48,8 @@ note_kinds! {
 
     /// Goodput recovered in time after every fault.
     RECOVERS_HOLDS = "rpc.recovers.holds", [];
+    /// The same, with the time of the latest recovery.
+    RECOVERS_AT = "rpc.recovers.at", ["at": TimeUs];
     /// A fault is still active, so recovery is not due.
     RECOVERS_NOT_DUE = "rpc.recovers.not-due", [];
     /// Goodput has not recovered, but there is still time.
