@@ -5,6 +5,7 @@
 use super::branch::{Branch, BranchId, BranchName, Divergence};
 use super::session::{Error, Job, Place, Progress, Session, Stop, Target};
 use crate::sim::plan::Intervention;
+use crate::sim::trace::Event;
 
 /// Maximum number of events played for a graft: about a second of work.
 const GRAFT_EVENTS_MAX: u64 = 2_000_000;
@@ -103,17 +104,39 @@ impl Session {
         progress
     }
 
-    /// Where the shorter of two branches, which are equal that far, has been played past an event that only the longer one has.
+    /// Where the longer of two branches, which are equal as far as both were played, has an event that the shorter one lacks: the
+    /// shorter one was played past its time, or it is an action that only the longer one has.
     pub(super) fn lacked(&mut self, a: BranchId, b: BranchId) -> Option<Divergence> {
-        let (end_a, end_b) = (self.tree.end(a), self.tree.end(b));
-        let (longer, shorter, position) = if end_a > end_b { (a, b, end_b) } else { (b, a, end_a) };
-        self.tree.recall(longer, position..position + 1);
-        let event = *self.tree.event(longer, position)?;
+        let (longer, shorter) = if self.tree.end(a) > self.tree.end(b) { (a, b) } else { (b, a) };
+        let (position, event) = self.passed(longer, shorter).or_else(|| self.own_action(longer, shorter))?;
+        let of = |branch| (branch == longer).then_some(event);
+        Some(Divergence { position, at_us: event.at_us, a: of(a), b: of(b) })
+    }
+
+    /// The longer branch's next event, if the shorter one was played past its time.
+    fn passed(&mut self, longer: BranchId, shorter: BranchId) -> Option<(u64, Event)> {
+        let position = self.tree.end(shorter);
+        let event = self.recalled(longer, position)?;
         let end = self.tree.player_at(shorter, position)?;
         let Branch { script, end_us, .. } = self.tree.branch(shorter);
-        let past = *end_us >= event.at_us && end.next_us(script).is_none_or(|next_us| next_us > event.at_us);
-        let of = |branch| (branch == longer).then_some(event);
-        past.then_some(Divergence { position, at_us: event.at_us, a: of(a), b: of(b) })
+        (*end_us >= event.at_us && end.next_us(script).is_none_or(|next_us| next_us > event.at_us)).then_some((position, event))
+    }
+
+    /// The first action that only the longer branch has taken, unless the shorter one has one of its own to take before that.
+    fn own_action(&mut self, longer: BranchId, shorter: BranchId) -> Option<(u64, Event)> {
+        let (Branch { script, done, missed, .. }, other) = (self.tree.branch(longer), &self.tree.branch(shorter).script);
+        let common = script.iter().zip(other).take_while(|(ours, theirs)| ours == theirs).count();
+        let was_taken = |action: &Intervention| missed.iter().all(|missed| missed.n != action.n);
+        let (action, &position) = script.iter().zip(done).skip(common).find(|(action, _)| was_taken(action))?;
+        if other.get(common).is_some_and(|own| own.at < action.at) || position < self.tree.end(shorter) {
+            return None;
+        }
+        Some((position, self.recalled(longer, position)?))
+    }
+
+    fn recalled(&mut self, branch: BranchId, index: u64) -> Option<Event> {
+        self.tree.recall(branch, index..index + 1);
+        self.tree.event(branch, index).copied()
     }
 
     /// Begins a new branch with this script of interventions, which leaves the current one where their scripts part; as far as that

@@ -279,6 +279,24 @@ fn a_branch_that_was_played_past_an_event_without_it_differs_there() {
 }
 
 #[test]
+fn an_action_beyond_the_end_of_the_other_branch_is_the_first_difference() {
+    let mut lab = lab(plan(7));
+    seek(&mut lab, 1_500_000);
+    seek(&mut lab, 1_000_000);
+    let fork = lab.fork(None);
+    seek(&mut lab, 2_378_000);
+    assert_eq!(lab.divergence(0, fork).expect("both exist"), None, "a longer branch is not a different one");
+    lab.act(Action::Crash(NodeId(0))).expect("it runs");
+    seek(&mut lab, 3_378_000);
+    let early = lab.divergence(0, fork).expect("both exist").expect("only one has the crash");
+    assert_eq!(early.text, "The first difference is at 2.378 s, in B: ".to_owned() + &early.event_b.expect("played").text);
+    lab.compare(Some(0)).expect("it exists");
+    settle(&mut lab);
+    let played = lab.divergence(0, fork).expect("both exist").expect("they differ");
+    assert_eq!((played.position, played.text), (early.position, early.text));
+}
+
+#[test]
 fn the_first_difference_fits_into_a_sentence_whatever_caused_it() {
     let mut lab = lab(plan(7));
     seek(&mut lab, 1_000_000);
