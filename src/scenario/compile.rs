@@ -17,7 +17,6 @@ use crate::sim::plan::{
 };
 use crate::sim::second::SecondRun;
 use crate::systems;
-use crate::systems::corrections::corrections;
 use crate::timeline::predicate::Predicate;
 use std::collections::BTreeMap;
 
@@ -37,32 +36,6 @@ pub struct Compiled {
     pub plan: Plan,
     /// The scenario's texts, steps and expectations.
     pub lesson: Lesson,
-}
-
-impl Compiled {
-    /// Adapts the lesson to a modified plan. With different rules a step's condition may never come true, so steps also end when
-    /// the scenario's time is up. Once a broken rule is fixed, no violation is expected any more, so any violation pauses
-    /// playback. A rule that was corrected after the run was made does not count as a modification.
-    pub fn lesson_of(self, plan: &Plan) -> Lesson {
-        let all_in = |these: &[String], others: &[String]| these.iter().all(|mutant| others.contains(mutant));
-        let runs: Vec<_> =
-            plan.runs().iter().map(|which| (self.plan.alone(*which).mutants, plan.alone(*which).mutants)).collect();
-        let as_broken = runs.iter().all(|(planned, on)| all_in(planned, on));
-        let kept = |mutant: &String| corrections(&plan.system).iter().any(|known| known.mutant == Some(mutant));
-        if as_broken && runs.iter().all(|(planned, on)| on.iter().all(|mutant| planned.contains(mutant) || kept(mutant))) {
-            return self.lesson;
-        }
-        let end = Predicate::Time { at_us: self.lesson.end_us };
-        let in_time = |until: Predicate| Predicate::Or(vec![until, end.clone()]);
-        let steps = self.lesson.steps.into_iter().map(|step| LessonStep { until: in_time(step.until), ..step });
-        Lesson {
-            steps: steps.collect(),
-            goal: in_time(self.lesson.goal),
-            plays_on: if as_broken { self.lesson.plays_on } else { Vec::new() },
-            other_rules: true,
-            ..self.lesson
-        }
-    }
 }
 
 /// Resolves all names. Reports every error it finds, each with the path of its value.

@@ -10,7 +10,9 @@ use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::contract::run::Run;
 use crate::sim::plan::Action;
 use crate::timeline::predicate::Predicate;
+use crate::timeline::steps::Steps;
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 
 /// The scenario's texts, steps and expectations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,7 +70,7 @@ pub struct LessonStep {
     pub text: String,
     /// The action that a button offers, in the words of the scenario; see [`Lesson::action`].
     pub action: Option<schema::Action>,
-    /// It is done when this holds, however that came about.
+    /// The step is done when this holds after the previous step has ended, however that came about.
     pub until: Predicate,
 }
 
@@ -120,6 +122,18 @@ impl Lesson {
         let action = self.steps.get(step)?.action.as_ref()?;
         let nodes = run.nodes();
         Some(compile::action(action, run.naming(), run.info(), &roles(&nodes)))
+    }
+
+    /// The steps and the goal as their judge takes them.
+    pub(crate) fn judged(&self) -> Steps {
+        let lesson = self.clone();
+        Steps {
+            untils: self.steps.iter().map(|step| step.until.clone()).collect(),
+            goal: Some(self.goal.clone()),
+            start_us: self.start_us,
+            limit_us: None,
+            action_of: Some(Arc::new(move |step, run| lesson.action(step, run)?.ok())),
+        }
     }
 }
 

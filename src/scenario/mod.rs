@@ -13,6 +13,7 @@
 //!
 //! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
 
+pub(crate) mod changes;
 pub mod compile;
 pub mod diagnostic;
 pub mod file;

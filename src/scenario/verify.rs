@@ -1,7 +1,8 @@
 //! Runs a scenario headless, as an attentive reader would, and checks that it behaves as expected.
 //!
-//! The reader performs each step's action, at the opening moment or as soon as the previous step is done, and nothing else. All
-//! steps, and then the goal, must be reached before the end. Every expectation must be true when it is due. Each mutant must
+//! The reader performs each step's action, at the opening moment or as soon as the previous step is done, and nothing else. The
+//! steps have the same judge as in the page, `timeline::steps`.
+//! All steps, and then the goal, must be reached before the end. Every expectation must be true when it is due. Each mutant must
 //! violate its property, and without mutants no property may be violated, unless the scenario expects a violation: a fault
 //! outside the system's model, such as a wiped disk, needs no mutant to do harm.
 //!
@@ -17,10 +18,11 @@ use crate::contract::inspect::{Status, Verdict};
 use crate::contract::open::OpenError;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
-use crate::sim::plan::{Intervention, Moment, Plan};
+use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::sim::trace::{Event, Sink};
 use crate::systems;
 use crate::systems::open;
+use crate::timeline::steps::{Findings, Judge, Point, Steps};
 use crate::timeline::{Predicate, Watch};
 
 /// The result of verifying a run.
@@ -164,14 +166,15 @@ fn falls_of(verdicts: &[Verdict], falls: &[&str]) -> Vec<Check> {
 struct Reader<'a> {
     scenario: &'a Compiled,
     run: Box<dyn Run>,
-    /// The condition of each step, then of the goal, with the time at which it was met.
-    untils: Vec<(Watch, Option<u64>)>,
-    /// The step that the reader is at.
-    step: usize,
-    /// The step that was open when the goal was reached.
-    open_at_goal: Option<usize>,
-    /// That step's action has been carried out, or was refused.
-    acted: bool,
+    steps: Steps,
+    judge: Judge,
+    findings: Findings,
+    /// Whether the judge has seen the latest event or alarm.
+    judged: bool,
+    /// The latest step whose action was carried out or refused.
+    tried: Option<usize>,
+    /// The points at which the reader took an action.
+    acted_at: Vec<Point>,
     refused: Option<String>,
     interventions: Vec<Intervention>,
     /// The moment after the latest event.
@@ -199,14 +202,16 @@ impl<'a> Reader<'a> {
             that: Watch::new(expectation.that.clone()),
             found: None,
         };
-        let untils = lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]);
+        let steps = lesson.judged();
         Ok(Reader {
             scenario,
             run: open(plan)?,
-            untils: untils.map(|until| (Watch::new(until.clone()), None)).collect(),
-            step: 0,
-            open_at_goal: None,
-            acted: false,
+            judge: Judge::new(&steps),
+            steps,
+            findings: Findings::default(),
+            judged: false,
+            tried: None,
+            acted_at: Vec::new(),
             refused: None,
             interventions: Vec::new(),
             latest: Moment::default(),
@@ -227,7 +232,7 @@ impl<'a> Reader<'a> {
                 self.run.step(&mut heard);
                 self.hear(&heard);
             } else if now < stop {
-                self.run.advance_to(stop);
+                self.advance_to(stop);
             } else {
                 break;
             }
@@ -252,24 +257,24 @@ impl<'a> Reader<'a> {
                 watched.found = Some((now, watched.that.holds(&*self.run, now)));
             }
         }
-        let steps = self.untils.len() - 1;
-        // The nodes start at time 0, and a reader cannot act before that.
-        let started = now > 0 || self.run.next_due_us() != Some(0);
-        while started && now >= self.scenario.lesson.start_us && self.step < steps {
+        while !std::mem::replace(&mut self.judged, true) {
+            let point = self.point();
+            self.judge.look(&self.steps, &mut self.findings, &*self.run, point);
             self.act();
-            let (until, reached) = &mut self.untils[self.step];
-            if !until.holds(&*self.run, now) {
-                break;
-            }
-            *reached = Some(now);
-            self.step += 1;
-            self.acted = false;
         }
-        let (goal, reached) = &mut self.untils[steps];
-        if reached.is_none() && goal.holds(&*self.run, now) {
-            *reached = Some(now);
-            self.open_at_goal = (self.step < steps).then_some(self.step);
-        }
+    }
+
+    fn point(&self) -> Point {
+        Point { position: self.run.executed(), at_us: self.run.now_us() }
+    }
+
+    fn alarm_us(&self) -> Option<u64> {
+        self.judge.alarm_us(&self.steps, &self.findings, &*self.run, self.run.now_us())
+    }
+
+    fn advance_to(&mut self, at_us: u64) {
+        self.judged = self.alarm_us() != Some(at_us);
+        self.run.advance_to(at_us);
     }
 
     /// The next action of a saved run, unless an event comes first.
@@ -280,40 +285,43 @@ impl<'a> Reader<'a> {
 
     fn replay(&mut self, recorded: &Intervention) {
         if recorded.at.at_us > self.run.now_us() {
-            self.run.advance_to(recorded.at.at_us);
+            self.advance_to(recorded.at.at_us);
             // A step that waits for this time is done before the next step's action.
             self.look();
         }
-        let mut heard = Heard::default();
         // As in the page, an action whose target is missing is skipped.
-        if self.run.act(recorded.n, &recorded.action, &mut heard).is_ok() {
-            self.hear(&heard);
-        }
+        let _ = self.apply(recorded.n, &recorded.action);
         self.interventions.push(recorded.clone());
     }
 
-    /// Performs the step's action once. In a saved run the recorded actions take its place.
+    /// Performs the open step's action once. In a saved run the recorded actions take its place.
     fn act(&mut self) {
-        if std::mem::replace(&mut self.acted, true) || !self.scenario.plan.interventions.is_empty() {
+        let Some(step) = self.findings.open(&self.steps).filter(|_| self.findings.has_begun()) else { return };
+        if self.tried.replace(step) == Some(step) || !self.scenario.plan.interventions.is_empty() {
             return;
         }
-        let mut heard = Heard::default();
-        let done = match self.scenario.lesson.action(self.step, &*self.run) {
+        let (at, n) = (self.moment(self.run.now_us()), self.interventions.len() as u32);
+        let done = match self.scenario.lesson.action(step, &*self.run) {
             None => return,
             Some(Err(wrong)) => Err(wrong.message),
-            Some(Ok(action)) => {
-                let (at, n) = (self.moment(self.run.now_us()), self.interventions.len() as u32);
-                let done = self.run.act(n, &action, &mut heard);
-                done.map(|_| Intervention { at, n, action }).map_err(|refusal| refusal.to_string())
-            }
+            Some(Ok(action)) => self.apply(n, &action).map(|()| Intervention { at, n, action }),
         };
         match done {
-            Ok(intervention) => {
-                self.interventions.push(intervention);
-                self.hear(&heard);
-            }
-            Err(why) => self.refused = Some(format!("step {}: {why}", self.step + 1)),
+            Ok(intervention) => self.interventions.push(intervention),
+            Err(why) => self.refused = Some(format!("step {}: {why}", step + 1)),
         }
+    }
+
+    fn apply(&mut self, n: u32, action: &Action) -> Result<(), String> {
+        let step = self.findings.step_of(&self.steps, &*self.run, action);
+        let (point, mut heard) = (self.point(), Heard::default());
+        self.run.act(n, action, &mut heard).map_err(|refusal| refusal.to_string())?;
+        self.acted_at.push(point);
+        self.hear(&heard);
+        if let Some(step) = step {
+            self.findings.acted(step, self.point());
+        }
+        Ok(())
     }
 
     fn moment(&self, at_us: u64) -> Moment {
@@ -324,6 +332,7 @@ impl<'a> Reader<'a> {
         let Some(event) = &heard.event else { return };
         self.latest = self.moment(event.at_us);
         self.latest.executed += 1;
+        self.judged = false;
         let key = event.class().key;
         for watch in self.watches() {
             watch.event(event, key);
@@ -333,47 +342,59 @@ impl<'a> Reader<'a> {
 
     fn watches(&mut self) -> impl Iterator<Item = &mut Watch> {
         let expectations = self.expectations.iter_mut().flat_map(|watched| watched.when.iter_mut().chain([&mut watched.that]));
-        self.untils.iter_mut().map(|(until, _)| until).chain(expectations)
+        self.judge.watches.iter_mut().chain(expectations)
     }
 
     /// The next time, in microseconds, at which a condition must be evaluated even if no event occurs.
     fn next_look_us(&self, now: u64) -> u64 {
-        let untils = self.untils.iter().filter(|(_, reached)| reached.is_none()).filter_map(|(until, _)| until.next_time(now));
         let open = || self.expectations.iter().filter(|watched| watched.found.is_none());
         let whens = open().filter_map(|watched| watched.when.as_ref()?.next_time(now));
         let times = open().filter_map(|watched| match watched.expectation.when {
             When::At(at_us) => Some(at_us),
             _ => None,
         });
-        let start = Some(self.scenario.lesson.start_us);
-        untils.chain(whens).chain(times).chain(start).filter(|at_us| *at_us > now).min().unwrap_or(u64::MAX)
+        whens.chain(times).chain(self.alarm_us()).filter(|at_us| *at_us > now).min().unwrap_or(u64::MAX)
     }
 
     /// Checks that the steps and the goal were reached. The goal must come last because it reveals the explanation.
     fn reached(&self) -> Vec<Check> {
         let texts = self.scenario.lesson.steps.iter().map(|step| format!("step: {}", step.text)).chain(["goal".to_owned()]);
-        let check = |(what, (until, reached)): (String, &(Watch, Option<u64>))| Check {
+        let check = |(index, (what, until)): (usize, (String, &Watch))| Check {
             what,
-            at_us: *reached,
-            failure: reached.is_none().then(|| match &self.refused {
+            at_us: self.reached_us(index),
+            failure: self.reached_us(index).is_none().then(|| match &self.refused {
                 Some(why) => why.clone(),
                 None => format!("never became true: {}", self.text(until.predicate())),
             }),
         };
-        let mut checks: Vec<Check> = texts.zip(&self.untils).map(check).collect();
-        if let (Some(goal), Some(step)) = (checks.last_mut(), self.open_at_goal) {
+        let mut checks: Vec<Check> = texts.zip(&self.judge.watches).enumerate().map(check).collect();
+        if let (Some(goal), Some(step)) = (checks.last_mut(), self.open_at_goal()) {
             goal.failure = Some(format!("reached before step {} was done", step + 1));
         }
         checks
     }
 
+    /// When the step with this index, or after the last one the goal, was reached.
+    fn reached_us(&self, index: usize) -> Option<u64> {
+        self.findings.end(index).map(|end| end.point.at_us)
+    }
+
+    /// The step that was open when the goal was reached, after the actions that the reader took at that very moment.
+    fn open_at_goal(&self) -> Option<usize> {
+        let mut point = self.findings.end(self.steps.untils.len())?.point;
+        while self.acted_at.contains(&point) {
+            point.position += 1;
+        }
+        self.findings.until(point).open(&self.steps)
+    }
+
     /// The goal is the harm that a mutant does, and was not reached without it.
     fn spared(&self) -> Check {
-        let (goal, reached) = &self.untils[self.untils.len() - 1];
+        let reached = self.reached_us(self.steps.untils.len());
         Check {
             what: "the goal is not reached".to_owned(),
-            at_us: *reached,
-            failure: reached.map(|_| format!("reached anyway: {}", self.text(goal.predicate()))),
+            at_us: reached,
+            failure: reached.map(|_| format!("reached anyway: {}", self.text(&self.scenario.lesson.goal))),
         }
     }
 

@@ -475,6 +475,7 @@ impl<D: Deployment> World<D> {
                 return Ok(self.start(*node, 1 + *empty as u32, item, sink));
             }
             Action::Pause(node) => {
+                self.expect(*node, |p| p != Process::Paused, "already-paused")?;
                 self.expect(*node, |p| p == Process::Running, "not-running")?;
                 if let Some(state) = self.kernel.node_mut(*node) {
                     state.process = Process::Paused;
@@ -482,6 +483,7 @@ impl<D: Deployment> World<D> {
                 return Ok(self.at_node(EventKind::Paused, *node, item, sink));
             }
             Action::Resume(node) => {
+                self.expect(*node, |p| matches!(p, Process::Running | Process::Paused), "not-running")?;
                 self.expect(*node, |p| p == Process::Paused, "not-paused")?;
                 self.kernel.run(*node);
                 return Ok(self.at_node(EventKind::Resumed, *node, item, sink));
@@ -491,7 +493,8 @@ impl<D: Deployment> World<D> {
                 if !self.plan.cluster.is_client(*client) {
                     return Err(Refusal::NothingToDo("not-a-client"));
                 }
-                self.expect(*client, |p| p == Process::Running, "not-running")?;
+                self.expect(*client, |p| p != Process::Paused, "client-paused")?;
+                self.expect(*client, |p| p == Process::Running, "client-down")?;
                 let request = self.deployment.parse_action(operation).map_err(Refusal::BadOperation)?;
                 return Ok(self.invoke(*client, request, item, item, sink));
             }
@@ -622,7 +625,10 @@ impl<D: Deployment> World<D> {
 
     fn expect(&self, node: NodeId, right: impl Fn(Process) -> bool, otherwise: &'static str) -> Result<(), Refusal> {
         self.node(node)?;
-        if right(self.process(node)) { Ok(()) } else { Err(Refusal::NothingToDo(otherwise)) }
+        if right(self.process(node)) {
+            return Ok(());
+        }
+        Err(Refusal::NothingToDo(if self.has_started(node) { otherwise } else { "not-started" }))
     }
 
     // ---- cores and their effects

@@ -1,8 +1,8 @@
 //! The tree of branches.
 
 use super::player::{Player, Stepped};
-use super::predicate::Predicate;
 use super::spans::Spans;
+use super::steps::{Findings, Judge, Point, Steps};
 use super::trace::{Body, Collector, Kinds, Mark, MarkShape, Reading, Recorder, Trace};
 use super::watch::Watch;
 use crate::base::{EventId, Level, NodeId, Note, Which};
@@ -123,8 +123,8 @@ pub(super) struct Branch {
     pub(super) spans: [Spans; 2],
     checkpoints: Vec<Checkpoint>,
     pub(super) end_us: u64,
-    /// For each goal, where it was first reached.
-    pub(super) goals: Vec<Option<u64>>,
+    /// The results of the lesson's steps and goal.
+    pub(super) findings: Findings,
     /// Violated properties, each with the index of the violating event.
     pub(super) violations: Vec<(&'static str, u64)>,
     /// The run of each violation.
@@ -137,20 +137,14 @@ struct Checkpoint {
     bytes: usize,
 }
 
-/// Branches whose goals are being watched at the same time.
-const WATCHED: usize = 2;
+/// Number of branches whose steps are being judged at the same time.
+const JUDGED: usize = 2;
 
-/// Goals being watched at the furthest moment of one branch.
-struct GoalWatch {
+/// The judge of steps at the furthest position of one branch.
+struct Judging {
     branch: BranchId,
     position: u64,
-    watches: Vec<Option<Watch>>,
-}
-
-/// What happened at the furthest moment of a branch while one step was executed.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct News {
-    pub(super) goal: Option<usize>,
+    judge: Judge,
 }
 
 /// All branches of a session, and the caches that replay can rebuild.
@@ -163,9 +157,9 @@ pub(super) struct Tree {
     checkpoint_bytes: usize,
     trace_budget: usize,
     stamp: u64,
-    pub(super) goals: Vec<Predicate>,
+    pub(super) steps: Steps,
     /// Kept for the most recently played branches, because compared branches take turns.
-    watching: Vec<GoalWatch>,
+    judging: Vec<Judging>,
 }
 
 impl Tree {
@@ -181,8 +175,8 @@ impl Tree {
             checkpoint_bytes: 0,
             trace_budget,
             stamp: 0,
-            goals: Vec::new(),
-            watching: Vec::new(),
+            steps: Steps::default(),
+            judging: Vec::new(),
         };
         tree.branches.push(Branch {
             name: BranchName::Original,
@@ -196,7 +190,7 @@ impl Tree {
             spans: Default::default(),
             checkpoints: Vec::new(),
             end_us: start.moment().at_us,
-            goals: Vec::new(),
+            findings: Findings::default(),
             violations: Vec::new(),
             violated_in: Vec::new(),
             difference: None,
@@ -237,7 +231,7 @@ impl Tree {
             spans: old.spans.each_ref().map(|spans| spans.before(from)),
             checkpoints: Vec::new(),
             end_us: player.moment().at_us,
-            goals: old.goals.iter().map(|goal| goal.filter(|position| *position <= from)).collect(),
+            findings: old.findings.until(player.point()),
             violations: old.violations[..violations].to_vec(),
             violated_in: old.violated_in[..violations].to_vec(),
             difference: old.difference.clone().filter(|difference| difference.position < from),
@@ -285,48 +279,48 @@ impl Tree {
     // ---- executing
 
     /// Executes the next step of a branch with `player`. At the branch's furthest moment everything is recorded.
-    pub(super) fn step(&mut self, id: BranchId, player: &mut Player, mut extra: Option<&mut Watch>) -> (Stepped, News) {
+    pub(super) fn step(&mut self, id: BranchId, player: &mut Player, mut extra: Option<&mut Watch>) -> Stepped {
         if player.position() != self.end(id) {
             let script = &self.branches[id.0 as usize].script;
-            let stepped = match &mut extra {
+            return match &mut extra {
                 Some(watch) => player.step(script, &mut Ear { watch }),
                 None => player.step(script, &mut NoTrace),
             };
-            return (stepped, News::default());
         }
-        self.prime_goals(id, player);
+        if !self.steps.is_empty()
+            && let Some(next_us) = player.next_us(&self.branch(id).script)
+        {
+            while self.wait(id, player, next_us).is_some() {}
+        }
+        let acts = player.next_action(&self.branch(id).script).and_then(|next| self.step_of(id, player, &next.action));
+        let judging = self.judge(id, player);
         let branch = &mut self.branches[id.0 as usize];
-        let trace = &mut branch.trace;
-        let mut watches: Vec<&mut Watch> = match self.watching.iter_mut().find(|watching| watching.branch == id) {
-            Some(watching) => watching.watches.iter_mut().flatten().collect(),
-            None => Vec::new(),
-        };
-        watches.extend(extra);
-        let record = Recorder { trace, kinds: &mut self.kinds, reading: self.reading };
-        let stepped = player.step(&branch.script, &mut Ears { record, watches });
-        let news = self.record(id, player, &stepped);
-        (stepped, news)
+        let watches = judging.map_or(&mut [][..], |at| &mut self.judging[at].judge.watches);
+        let record = Recorder { trace: &mut branch.trace, kinds: &mut self.kinds, reading: self.reading };
+        let stepped = player.step(&branch.script, &mut Ears { record, watches, extra });
+        self.record(id, player, &stepped, acts);
+        stepped
     }
 
     /// Executes an action at a branch's furthest moment that is not in its script yet, and puts it there.
-    pub(super) fn act(&mut self, id: BranchId, player: &mut Player, act: Intervention) -> Result<(Event, News), Refusal> {
-        self.prime_goals(id, player);
+    pub(super) fn act(&mut self, id: BranchId, player: &mut Player, act: Intervention) -> Result<Event, Refusal> {
+        // Time may have passed further than the cursor without an event. The action replaces what was found there.
+        let findings = self.branch(id).findings.until(player.point());
+        let acts = findings.step_of(&self.steps, player.run(), &act.action);
+        let judging = self.judge(id, player);
         let branch = &mut self.branches[id.0 as usize];
-        let watches: Vec<&mut Watch> = match self.watching.iter_mut().find(|watching| watching.branch == id) {
-            Some(watching) => watching.watches.iter_mut().flatten().collect(),
-            None => Vec::new(),
-        };
+        let watches = judging.map_or(&mut [][..], |at| &mut self.judging[at].judge.watches);
         let record = Recorder { trace: &mut branch.trace, kinds: &mut self.kinds, reading: self.reading };
-        let event = player.act(&act, &mut Ears { record, watches })?;
+        let event = player.act(&act, &mut Ears { record, watches, extra: None })?;
         let index = player.next_intervention().saturating_sub(1).min(branch.script.len());
         branch.script.insert(index, act);
-        let news = self.record(id, player, &Stepped::Acted(event));
-        Ok((event, news))
+        branch.findings = findings;
+        self.record(id, player, &Stepped::Acted(event), acts);
+        Ok(event)
     }
 
-    /// Records a step executed at the end of a branch.
-    fn record(&mut self, id: BranchId, player: &Player, stepped: &Stepped) -> News {
-        let mut news = News::default();
+    /// Records a step executed at the end of a branch. `acts` is the lesson's step whose action it was.
+    fn record(&mut self, id: BranchId, player: &Player, stepped: &Stepped, acts: Option<usize>) {
         let branch = &mut self.branches[id.0 as usize];
         branch.end_us = branch.end_us.max(player.moment().at_us);
         let position = player.position();
@@ -334,17 +328,20 @@ impl Tree {
             branch.done.push(position - matches!(stepped, Stepped::Acted(_)) as u64);
         }
         match stepped {
-            Stepped::Quiet => return news,
+            Stepped::Quiet => return,
             Stepped::Missed { n, refusal } => {
                 if branch.missed.iter().all(|missed| missed.n != *n) {
                     branch.missed.push(Missed { n: *n, position, refusal: refusal.clone() });
                 }
-                return news;
+                return;
             }
             Stepped::Acted(event) => {
                 let shape = MarkShape::Intervention;
                 let mark = Mark { position: position - 1, at_us: event.at_us, shape, event: *event, note: None };
                 branch.trace.mark(mark);
+                if let Some(step) = acts {
+                    branch.findings.acted(step, player.point());
+                }
             }
             Stepped::Event(_) => {}
         }
@@ -367,8 +364,10 @@ impl Tree {
             }
             self.record_violations(id, player, event);
         }
-        news.goal = self.check_goals(id, player);
-        news
+        if let Some(judging) = self.judging.iter_mut().find(|judging| judging.branch == id) {
+            judging.position = position;
+        }
+        self.look(id, player);
     }
 
     /// Marks the event just executed if properties were violated in it.
@@ -395,67 +394,73 @@ impl Tree {
         }
     }
 
-    // ---- goals
+    // ---- the lesson's steps
 
-    pub(super) fn set_goals(&mut self, goals: Vec<Predicate>) {
-        self.branches.iter_mut().for_each(|branch| branch.goals = vec![None; goals.len()]);
-        self.goals = goals;
-        self.watching.clear();
+    pub(super) fn set_steps(&mut self, steps: Steps) {
+        self.branches.iter_mut().for_each(|branch| branch.findings = Findings::default());
+        self.steps = steps;
+        self.judging.clear();
     }
 
-    fn prime_goals(&mut self, id: BranchId, player: &Player) {
+    /// The index in `judging` of the judge for a player at the end of a branch. `None` elsewhere, or without a lesson.
+    fn judge(&mut self, id: BranchId, player: &Player) -> Option<usize> {
         let position = player.position();
-        if self.goals.is_empty() || self.watching.iter().any(|w| w.branch == id && w.position == position) {
-            return;
-        }
-        let reached = &self.branch(id).goals;
-        let open = |(index, goal): (usize, &Predicate)| {
-            if reached.get(index).copied().flatten().is_some() {
-                return None;
-            }
-            let mut watch = Watch::new(goal.clone());
-            self.recount(id, position, &mut watch);
-            Some(watch)
-        };
-        let watches = self.goals.iter().enumerate().map(open).collect();
-        self.watching.retain(|w| w.branch != id);
-        self.watching.truncate(WATCHED - 1);
-        self.watching.insert(0, GoalWatch { branch: id, position, watches });
-    }
-
-    /// Evaluates the goals at the end of a branch. Returns the first newly reached goal.
-    pub(super) fn check_goals(&mut self, id: BranchId, player: &Player) -> Option<usize> {
-        if self.goals.is_empty() || player.position() != self.end(id) {
+        if self.steps.is_empty() || position != self.end(id) {
             return None;
         }
-        let watching = self.watching.iter_mut().find(|watching| watching.branch == id)?;
-        watching.position = player.position();
-        let mut first = None;
-        for (index, slot) in watching.watches.iter_mut().enumerate() {
-            if slot.as_mut().is_some_and(|watch| watch.holds(player.run(), player.moment().at_us)) {
-                *slot = None;
-                first = first.or(Some(index));
-                if let Some(goal) = self.branches[id.0 as usize].goals.get_mut(index) {
-                    *goal = Some(player.position());
-                }
-            }
+        if let Some(known) = self.judging.iter().position(|judging| (judging.branch, judging.position) == (id, position)) {
+            return Some(known);
         }
-        first
+        let mut judge = Judge::new(&self.steps);
+        judge.watches.iter_mut().for_each(|watch| self.recount(id, position, watch));
+        self.judging.retain(|judging| judging.branch != id);
+        self.judging.truncate(JUDGED - 1);
+        self.judging.insert(0, Judging { branch: id, position, judge });
+        Some(0)
     }
 
-    /// Looks at the goals without a step: after `set_goals`, or when only time passed.
-    pub(super) fn look_at_goals(&mut self, id: BranchId, player: &Player) -> Option<usize> {
-        if player.position() != self.end(id) {
+    fn step_of(&self, id: BranchId, player: &Player, action: &Action) -> Option<usize> {
+        self.branch(id).findings.step_of(&self.steps, player.run(), action)
+    }
+
+    /// Judges the steps, if the player is at the end of the branch.
+    pub(super) fn look(&mut self, id: BranchId, player: &Player) {
+        let Some(at) = self.judge(id, player) else { return };
+        self.judging[at].judge.look(&self.steps, &mut self.branches[id.0 as usize].findings, player.run(), player.point());
+    }
+
+    /// The next time at which a step or the goal may end without an event, if the player is at the end of the branch.
+    pub(super) fn alarm_us(&mut self, id: BranchId, player: &Player) -> Option<u64> {
+        let at = self.judge(id, player)?;
+        self.judging[at].judge.alarm_us(&self.steps, &self.branch(id).findings, player.run(), player.moment().at_us)
+    }
+
+    /// Lets time pass up to where it ends a step or the goal, and returns that one's index. `None` if that does not happen by
+    /// `until_us` or before the next event; some of the time may then have passed.
+    pub(super) fn wait(&mut self, id: BranchId, player: &mut Player, until_us: u64) -> Option<usize> {
+        if self.steps.is_empty() {
             return None;
         }
-        self.prime_goals(id, player);
-        self.check_goals(id, player)
+        let from = player.point();
+        let until = Point { at_us: player.next_us(&self.branch(id).script).map_or(until_us, |next| next.min(until_us)), ..from };
+        loop {
+            let Branch { findings, script, .. } = self.branch(id);
+            if let Some((index, end)) = findings.ends().find(|(_, end)| from < end.point && end.point <= until) {
+                player.advance_to(end.point.at_us, script);
+                return Some(index);
+            }
+            let alarm_us = self.alarm_us(id, player).filter(|alarm_us| *alarm_us <= until.at_us)?;
+            player.advance_to(alarm_us, &self.branch(id).script);
+            self.look(id, player);
+        }
     }
 
-    /// The next time at which a goal may be reached without an event, at the end of a branch.
-    pub(super) fn alarm_us(&self, id: BranchId, now_us: u64) -> Option<u64> {
-        let watching = self.watching.iter().find(|watching| watching.branch == id)?;
-        watching.watches.iter().flatten().filter_map(|watch| watch.next_time(now_us)).min()
+    /// Lets time pass up to `until_us` or the next event, and judges the steps on the way.
+    pub(super) fn let_time_pass(&mut self, id: BranchId, player: &mut Player, until_us: u64) {
+        while self.wait(id, player, until_us).is_some() {}
+        let branch = self.branch_mut(id);
+        player.advance_to(until_us, &branch.script);
+        branch.end_us = branch.end_us.max(player.moment().at_us);
     }
 
     /// Sets a watch's counts to what they are at a position.
@@ -522,7 +527,7 @@ impl Tree {
     pub(super) fn player_at(&mut self, id: BranchId, position: u64) -> Option<Player> {
         let mut player = self.checkpoint(id, |player| player.position() <= position)?.clone();
         while player.position() < position.min(self.end(id)) {
-            if self.step(id, &mut player, None).0 == Stepped::Quiet {
+            if self.step(id, &mut player, None) == Stepped::Quiet {
                 break;
             }
         }
@@ -684,8 +689,8 @@ impl Tree {
         while ours.position() < high && theirs.position() < high {
             let before = ours.position();
             // Interventions with missing targets execute nothing.
-            while ours.position() == before && self.step(a, &mut ours, None).0 != Stepped::Quiet {}
-            while theirs.position() == before && self.step(b, &mut theirs, None).0 != Stepped::Quiet {}
+            while ours.position() == before && self.step(a, &mut ours, None) != Stepped::Quiet {}
+            while theirs.position() == before && self.step(b, &mut theirs, None) != Stepped::Quiet {}
             if ours.fingerprint() != theirs.fingerprint() {
                 return before;
             }
@@ -724,20 +729,21 @@ impl Sink for Ear<'_> {
 /// Records new events and notifies the watches.
 struct Ears<'a> {
     record: Recorder<'a>,
-    watches: Vec<&'a mut Watch>,
+    watches: &'a mut [Watch],
+    extra: Option<&'a mut Watch>,
 }
 
 impl Sink for Ears<'_> {
     fn event(&mut self, event: &Event) {
         self.record.event(event);
-        if !self.watches.is_empty() {
+        if !self.watches.is_empty() || self.extra.is_some() {
             let key = event.class().key;
-            self.watches.iter_mut().for_each(|watch| watch.event(event, key));
+            self.watches.iter_mut().chain(self.extra.as_deref_mut()).for_each(|watch| watch.event(event, key));
         }
     }
 
     fn note(&mut self, note: &Note) {
         self.record.note(note);
-        self.watches.iter_mut().for_each(|watch| watch.note(note));
+        self.watches.iter_mut().chain(self.extra.as_deref_mut()).for_each(|watch| watch.note(note));
     }
 }

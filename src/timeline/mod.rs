@@ -25,6 +25,7 @@ pub mod replay;
 pub mod session;
 pub mod shortest;
 pub mod spans;
+pub(crate) mod steps;
 pub mod trace;
 pub mod watch;
 

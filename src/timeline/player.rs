@@ -1,5 +1,6 @@
 //! A run together with its script of interventions. A checkpoint is a clone of a player.
 
+use super::steps::Point;
 use crate::base::Fingerprint;
 use crate::contract::run::Run;
 use crate::sim::plan::{Intervention, Moment, Refusal};
@@ -88,6 +89,16 @@ impl Player {
         }
     }
 
+    /// The intervention that the next step will carry out, if it is one.
+    pub(super) fn next_action<'a>(&self, script: &'a [Intervention]) -> Option<&'a Intervention> {
+        script.get(self.next).filter(|next| self.reaches(next, self.due_us()))
+    }
+
+    /// The number of executed events and the time.
+    pub(super) fn point(&self) -> Point {
+        Point { position: self.position, at_us: self.at.at_us }
+    }
+
     /// True if the next step happens before a moment.
     pub fn is_before(&self, moment: Moment, script: &[Intervention]) -> bool {
         let Some(next_us) = self.next_us(script) else { return false };
@@ -102,9 +113,7 @@ impl Player {
 
     /// Executes what comes next: the script's next intervention if its moment has come, otherwise the earliest due item.
     pub fn step(&mut self, script: &[Intervention], sink: &mut dyn Sink) -> Stepped {
-        if let Some(next) = script.get(self.next)
-            && self.reaches(next, self.due_us())
-        {
+        if let Some(next) = self.next_action(script) {
             self.next += 1;
             self.advance(next.at.at_us);
             return match self.run.act(next.n, &next.action, sink) {

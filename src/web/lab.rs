@@ -9,7 +9,7 @@ use super::panic::{self, PanicContext};
 use crate::contract::open::MAX_NODES;
 use crate::drawing::words;
 use crate::drawing::words::Lang;
-use crate::scenario::{self, Lesson, Link, library};
+use crate::scenario::{Compiled, Lesson, Link, library};
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
 use crate::systems;
@@ -119,10 +119,10 @@ impl Lab {
             (None, None) => (empty_cluster(read, source)?, None),
             (None, Some(id)) => {
                 let compiled = built_in(read, &id)?;
-                (compiled.plan, Some(compiled.lesson))
+                (compiled.plan.clone(), Some(compiled))
             }
             (Some(plan), id) => {
-                let lesson = lesson_for(read, &plan, id.as_deref(), own.as_deref())?;
+                let lesson = lesson_for(read, id.as_deref(), own.as_deref())?;
                 (plan, lesson)
             }
         };
@@ -154,16 +154,15 @@ fn empty_cluster(read: Arguments, source: &JsValue) -> Fallible<Plan> {
     system.and_then(library::empty_cluster).ok_or_else(|| read.problem("bad-source", "source", &[]))
 }
 
-/// The run's own lesson or the built-in one with this id, adapted to the plan.
-pub(super) fn lesson_for(read: Arguments, plan: &Plan, id: Option<&str>, own: Option<&OwnLesson>) -> Fallible<Option<Lesson>> {
-    let compiled = match own {
-        Some(own) => Some(own.compiled.clone()),
-        None => id.map(|id| built_in(read, id)).transpose()?,
-    };
-    Ok(compiled.map(|compiled| compiled.lesson_of(plan)))
+/// The run's own scenario, or the built-in one with this id.
+pub(super) fn lesson_for(read: Arguments, id: Option<&str>, own: Option<&OwnLesson>) -> Fallible<Option<Compiled>> {
+    match own {
+        Some(own) => Ok(Some(own.compiled.clone())),
+        None => id.map(|id| built_in(read, id)).transpose(),
+    }
 }
 
-fn built_in(read: Arguments, id: &str) -> Fallible<scenario::Compiled> {
+fn built_in(read: Arguments, id: &str) -> Fallible<Compiled> {
     let unknown = || read.problem("unknown-scenario", "source.scenario", &[("scenario", id)]);
     library::compiled(id).ok_or_else(unknown)?.map_err(|wrong| match wrong.first() {
         Some(wrong) => Problem::of_text("bad-scenario", "source.scenario", wrong),
@@ -173,7 +172,7 @@ fn built_in(read: Arguments, id: &str) -> Fallible<scenario::Compiled> {
 
 impl OpenLab {
     fn open_link(read: Arguments, link: Link, own: Option<Rc<OwnLesson>>) -> Fallible<OpenLab> {
-        let lesson = lesson_for(read, &link.plan, link.scenario.as_deref(), own.as_deref())?;
+        let lesson = lesson_for(read, link.scenario.as_deref(), own.as_deref())?;
         let mut opened = OpenLab::open_at(read.lang, link.plan.clone(), lesson, own, 0)?;
         opened.playback.follow(&link);
         opened.playback.set_out();
@@ -181,19 +180,29 @@ impl OpenLab {
         Ok(opened)
     }
 
-    pub(super) fn open(lang: Lang, plan: Plan, lesson: Option<Lesson>, own: Option<Rc<OwnLesson>>) -> Fallible<OpenLab> {
-        let start_us = lesson.as_ref().map_or(0, |lesson| lesson.start_us);
-        OpenLab::open_at(lang, plan, lesson, own, start_us)
+    pub(super) fn open(lang: Lang, plan: Plan, scenario: Option<Compiled>, own: Option<Rc<OwnLesson>>) -> Fallible<OpenLab> {
+        let start_us = scenario.as_ref().map_or(0, |scenario| scenario.lesson.start_us);
+        OpenLab::open_at(lang, plan, scenario, own, start_us)
     }
 
-    fn open_at(lang: Lang, plan: Plan, lesson: Option<Lesson>, own: Option<Rc<OwnLesson>>, start_us: u64) -> Fallible<OpenLab> {
+    fn open_at(
+        lang: Lang,
+        plan: Plan,
+        scenario: Option<Compiled>,
+        own: Option<Rc<OwnLesson>>,
+        start_us: u64,
+    ) -> Fallible<OpenLab> {
+        let lesson = scenario.clone().map(|scenario| scenario.lesson_of(&plan));
         let seed = plan.seed.to_string();
         let session =
             Session::open(plan, timeline::Config::default(), systems::open).map_err(|error| Problem::of_plan(lang, error))?;
-        let goals = lesson.as_ref().map(Goals::from);
-        let usual_pace = || library::template(session.run().info().id).map_or(33, |template| template.lesson.pace_us_per_ms);
-        let pace = lesson.as_ref().map_or_else(usual_pace, |lesson| lesson.pace_us_per_ms);
-        let mut playback = Playback::new(session, lang, goals.unwrap_or_default(), pace as f64);
+        let mut playback = match scenario {
+            Some(scenario) => Playback::of_lesson(session, lang, scenario),
+            None => {
+                let pace = library::template(session.run().info().id).map_or(33, |template| template.lesson.pace_us_per_ms);
+                Playback::new(session, lang, Goals::default(), pace as f64)
+            }
+        };
         if start_us > 0 {
             playback.seek_time(start_us);
             playback.set_out();

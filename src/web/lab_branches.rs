@@ -133,7 +133,7 @@ impl Lab {
             }
             plan.set_rules(focus, &own);
             let (cursor, pauses) = (opened.playback.cursor(), opened.playback.pause_on());
-            let lesson = lesson_for(read, &plan, opened.built_in_id(), opened.own.as_deref())?;
+            let lesson = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
             let mut fresh = OpenLab::open(read.lang, plan, lesson, opened.own.clone())?;
             fresh.playback.set_focus(focus);
             fresh.playback.set_playing(cursor.playing);

@@ -4,7 +4,7 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, WHOLE_MAX};
 use super::lab::{Lab, OpenLab, empty_list, with};
 use super::promises::promise;
-use crate::base::{Level, NodeId};
+use crate::base::{Level, NodeId, Which};
 use crate::scenario::predicate::Shown;
 use crate::sim::plan::Action;
 use crate::view::playback::TimeBarRow;
@@ -21,6 +21,8 @@ struct StepRow {
     text: String,
     until: String,
     action: Option<Action>,
+    due: bool,
+    missed_us: Option<u64>,
 }
 
 #[wasm_bindgen]
@@ -172,14 +174,17 @@ impl Lab {
     pub fn steps(&self) -> JsValue {
         self.get(empty_list(), |opened| {
             let Some(lesson) = &opened.lesson else { return Vec::new() };
-            let run = opened.playback.session().run();
+            let run = opened.playback.session().part(Which::First);
             let cluster = &opened.playback.speech().names.nodes;
             let done = opened.playback.steps_done();
+            let (open, ends) = (done.iter().position(|done| !done), opened.playback.step_ends());
             let step = |(i, done): (usize, bool)| StepRow {
                 done,
                 text: report::step_text(opened.read().lang, lesson, i),
                 until: lesson.steps.get(i).map(|step| Shown { predicate: &step.until, cluster }.to_string()).unwrap_or_default(),
                 action: lesson.action(i, run).and_then(Result::ok),
+                due: open == Some(i) && opened.playback.due_action().is_some(),
+                missed_us: ends[i].filter(|end| !end.met).map(|end| end.at_us),
             };
             done.into_iter().enumerate().map(step).collect()
         })
@@ -188,6 +193,23 @@ impl Lab {
     /// The scenario's goal was reached, at or before the cursor.
     pub fn goal(&self) -> bool {
         self.with(|opened, _| Ok(opened.playback.goal_reached())).unwrap_or_default()
+    }
+
+    /// Whether a step or the goal did not come true in time, so that the scenario's explanation does not describe this run.
+    pub fn missed(&self) -> bool {
+        self.with(|opened, _| Ok(opened.playback.step_ends().iter().flatten().any(|end| !end.met))).unwrap_or_default()
+    }
+
+    /// The settings and rules in which this run differs from its scenario or, without one, from the empty cluster.
+    #[wasm_bindgen(unchecked_return_type = "Change[]")]
+    pub fn changes(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.changes())
+    }
+
+    /// The results at the cursor, as sentences: all violations, and the verdicts and fields that the scenario's conditions name.
+    #[wasm_bindgen(unchecked_return_type = "string[]")]
+    pub fn measured(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.measured())
     }
 
     /// Everything that can happen next: `act({choose: item})` lets it happen now.

@@ -460,7 +460,18 @@ export interface VerdictRow {
  * `until` is the predicate that completes the step, as `runUntil` takes it. `action` performs the step in the current state;
  * it is null if no action can, or if the step is only to watch.
  */
-export interface StepState { done: boolean; text: string; until: string; action: Action | null }
+export interface StepState {
+  done: boolean;
+  text: string;
+  until: string;
+  action: Action | null;
+  /** It is this step's turn, and its action has yet to be taken. */
+  due: boolean;
+  /** When the step was given up, if `until` did not come true in time. Only a run with a modified plan gives steps up. */
+  missed_us: Microseconds | null;
+}
+/** A setting, or a broken or corrected rule, with its value in this run. */
+export interface Change { rule: boolean; text: string }
 export interface EnabledRow { item: Id; due_us: Microseconds; kind: EventKind; node: NodeId; text: string }
 
 /** Display options for a picture. Sizes are in logical pixels. */

@@ -3,6 +3,7 @@
 mod compare;
 mod failures;
 mod fork;
+mod lessons;
 mod pair;
 mod playback;
 mod requests;

@@ -10,7 +10,7 @@ use netsplit::drawing::words::Lang;
 use netsplit::scenario::{Compiled, Diagnostic, library};
 use netsplit::sim::plan::Action;
 use netsplit::timeline::Session;
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::view::playback::Playback;
 use netsplit::view::report::ScenarioText;
 use serde_json::json;
 use std::fs;
@@ -81,8 +81,7 @@ fn words(scenario: &Compiled, playback: &Playback, options: &ViewOptions) -> Str
 fn opened(scenario: &Compiled) -> Result<Playback, Failure> {
     let lesson = &scenario.lesson;
     let session = Session::open(scenario.plan.clone(), Default::default(), netsplit::systems::open).map_err(Failure::from)?;
-    let goals = Goals::from(lesson);
-    let mut playback = Playback::new(session, Lang::En, goals, lesson.pace_us_per_ms as f64);
+    let mut playback = Playback::of_lesson(session, Lang::En, scenario.clone());
     playback.seek_time(lesson.start_us);
     playback.work(&mut |_| false);
     Ok(playback)

@@ -3,6 +3,7 @@
 mod layout;
 mod plan;
 
+use super::changes::changes;
 use super::diagnostic::Diagnostic;
 use super::schema::{Scenario, Time};
 use super::{compile, file, library};
@@ -18,7 +19,7 @@ pub fn lesson(scenario: &Scenario) -> String {
 
 /// A scenario file that replays a run with the same fingerprint. It lasts at least until `until_us`.
 ///
-/// It has the texts and steps of `story` unless the run has other broken rules or lacks a node that they name. It has the
+/// It has the texts and steps of `story` unless the run has other settings or broken rules. It has the
 /// expectations only if the run is unchanged. Fails if the format cannot express the plan.
 pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<String, Diagnostic> {
     let info = systems::info(&plan.system).ok_or_else(|| unwritable(&format!("unknown system `{}`", plan.system)))?;
@@ -35,7 +36,7 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
         if original.plan == *plan && original.lesson.end_us == end_us {
             return Some(story.clone());
         }
-        let applies = !original.lesson_of(plan).other_rules;
+        let applies = changes(&original.plan, plan).is_empty();
         applies.then(|| Scenario { plan: written.clone(), expect: Vec::new(), twin: None, ..story.clone() })
     });
     let bare = Scenario { system: plan.system.clone(), plan: written, ..Scenario::default() };

@@ -3,7 +3,6 @@
 use super::{Job, Progress, RECENT, RECENT_GAP, Session, Stop, Target};
 use crate::base::Level;
 use crate::sim::trace::NoTrace;
-use crate::timeline::branch::News;
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::watch::Watch;
 
@@ -35,7 +34,7 @@ impl Session {
             if worker.position() >= near && worker.position().is_multiple_of(RECENT_GAP) && !worker.is_between_events() {
                 keep_recent(&mut recent, &worker);
             }
-            match self.tree.step(self.here.branch, &mut worker, None).0 {
+            match self.tree.step(self.here.branch, &mut worker, None) {
                 Stepped::Quiet => {
                     quiet = true;
                     break;
@@ -46,12 +45,8 @@ impl Session {
         }
         self.settle(&mut worker);
         if let Target::Moment(moment) = target {
-            let script = &self.tree.branch(self.here.branch).script;
-            worker.advance_to(moment.at_us, script);
-            let end_us = &mut self.tree.branch_mut(self.here.branch).end_us;
-            *end_us = (*end_us).max(worker.moment().at_us);
+            self.tree.let_time_pass(self.here.branch, &mut worker, moment.at_us);
         }
-        self.tree.look_at_goals(self.here.branch, &worker);
         self.here.recent.retain(|player| player.position() < worker.position());
         recent.into_iter().for_each(|player| keep_recent(&mut self.here.recent, &player));
         self.here.player = worker;
@@ -73,33 +68,28 @@ impl Session {
         self.here.fraction_ppm = 0;
         let mut events = 0;
         loop {
-            let script = &self.tree.branch(self.here.branch).script;
-            let quiet = match self.here.player.next_us(script) {
-                Some(next_us) if next_us <= until_us => {
-                    if events == budget {
-                        return Progress { events, stop: None };
-                    }
-                    let (stepped, news) = self.tree.step(self.here.branch, &mut self.here.player, None);
-                    match stepped {
-                        Stepped::Event(_) | Stepped::Acted(_) => events += 1,
-                        Stepped::Missed { .. } => continue,
-                        Stepped::Quiet => return Progress { events, stop: Some(Stop::Quiet) },
-                    }
-                    if let Some(stop) = self.stop_for(news) {
-                        return Progress { events, stop: Some(stop) };
-                    }
-                    continue;
-                }
-                next_us => next_us.is_none(),
-            };
-            // A goal may be reached by time alone. While such a goal is pending, an idle run is not over, and event-by-event
-            // playback without a limit advances no further than that time.
-            let met = self.tree.look_at_goals(self.here.branch, &self.here.player);
-            let alarm_us = self.tree.alarm_us(self.here.branch, self.here.player.moment().at_us);
-            self.let_time_pass(if until_us == u64::MAX { alarm_us.unwrap_or_default() } else { until_us });
-            let goal = met.or_else(|| self.tree.look_at_goals(self.here.branch, &self.here.player)).map(Stop::Goal);
-            let quiet = quiet && alarm_us.is_none();
-            return Progress { events, stop: goal.or(Some(if quiet { Stop::Quiet } else { Stop::Reached })) };
+            if let Some(index) = self.tree.wait(self.here.branch, &mut self.here.player, until_us) {
+                self.let_time_pass(self.here.player.moment().at_us);
+                return Progress { events, stop: Some(Stop::Goal(index)) };
+            }
+            let next_us = self.here.player.next_us(&self.tree.branch(self.here.branch).script);
+            if next_us.is_none_or(|next_us| next_us > until_us) {
+                // An idle run is not over while time alone may end a step. Event-by-event playback has no time to reach.
+                let quiet = next_us.is_none() && self.tree.alarm_us(self.here.branch, &self.here.player).is_none();
+                self.let_time_pass(if until_us == u64::MAX { 0 } else { until_us });
+                return Progress { events, stop: Some(if quiet { Stop::Quiet } else { Stop::Reached }) };
+            }
+            if events == budget {
+                return Progress { events, stop: None };
+            }
+            match self.tree.step(self.here.branch, &mut self.here.player, None) {
+                Stepped::Event(_) | Stepped::Acted(_) => events += 1,
+                Stepped::Missed { .. } => continue,
+                Stepped::Quiet => return Progress { events, stop: Some(Stop::Quiet) },
+            }
+            if let Some(stop) = self.stop_after_event() {
+                return Progress { events, stop: Some(stop) };
+            }
         }
     }
 
@@ -129,7 +119,7 @@ impl Session {
                 let stop = if next_us.is_none() { Stop::Quiet } else { Stop::Limit };
                 return Progress { events, stop: Some(stop) };
             }
-            match self.tree.step(self.here.branch, &mut self.here.player, Some(watch)).0 {
+            match self.tree.step(self.here.branch, &mut self.here.player, Some(watch)) {
                 Stepped::Event(_) | Stepped::Acted(_) => events += 1,
                 Stepped::Missed { .. } => {}
                 Stepped::Quiet => return Progress { events, stop: Some(Stop::Quiet) },
@@ -149,7 +139,7 @@ impl Session {
             if self.here.player.position().is_multiple_of(RECENT_GAP) {
                 self.remember();
             }
-            match self.tree.step(self.here.branch, &mut self.here.player, None).0 {
+            match self.tree.step(self.here.branch, &mut self.here.player, None) {
                 Stepped::Event(_) | Stepped::Acted(_) => events += 1,
                 Stepped::Missed { .. } => continue,
                 Stepped::Quiet => return Progress { events, stop: Some(Stop::Quiet) },
@@ -161,22 +151,19 @@ impl Session {
     }
 
     pub(super) fn let_time_pass(&mut self, until_us: u64) {
-        let branch = self.tree.branch(self.here.branch);
-        self.here.player.advance_to(until_us, &branch.script);
-        let end_us = &mut self.tree.branch_mut(self.here.branch).end_us;
-        *end_us = (*end_us).max(self.here.player.moment().at_us);
+        self.tree.let_time_pass(self.here.branch, &mut self.here.player, until_us);
     }
 
     /// Why playback stops after a step, if it does. Replaying the past stops at the same points as the first time.
-    pub(super) fn stop_for(&self, news: News) -> Option<Stop> {
+    fn stop_after_event(&self) -> Option<Stop> {
         let branch = self.tree.branch(self.here.branch);
         let position = self.here.player.position();
         let stops = |property: &str| self.plays_on.iter().all(|known| known != property);
         let fell = branch.violations.iter().any(|(property, index)| index + 1 == position && stops(property));
-        let reached = || branch.goals.iter().position(|goal| *goal == Some(position));
+        let reached = || branch.findings.ends().find(|(_, end)| end.point == self.here.player.point());
         match fell && self.pause_on_violation {
             true => Some(Stop::Violation),
-            false => news.goal.or_else(reached).map(Stop::Goal),
+            false => reached().map(|(index, _)| Stop::Goal(index)),
         }
     }
 }

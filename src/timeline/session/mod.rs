@@ -8,6 +8,7 @@ pub use reading::Before;
 use super::branch::{Branch, BranchId, BranchInfo, BranchName, Divergence, Tree};
 use super::player::{Opened, Player, Stepped};
 use super::predicate::Predicate;
+use super::steps::{End, Steps};
 use super::trace::Reading;
 use super::watch::Watch;
 use crate::base::{Fingerprint, Level, Note, Which};
@@ -325,7 +326,7 @@ impl Session {
             self.remember();
         }
         loop {
-            match self.tree.step(self.here.branch, &mut self.here.player, None).0 {
+            match self.tree.step(self.here.branch, &mut self.here.player, None) {
                 Stepped::Quiet => return Stop::Quiet,
                 Stepped::Missed { .. } => {}
                 Stepped::Event(_) | Stepped::Acted(_) => return Stop::Reached,
@@ -479,16 +480,40 @@ impl Session {
 
     // ---- goals
 
-    /// Predicates to be watched from now on, at every new event: steps and goal of a scenario.
-    pub fn set_goals(&mut self, goals: Vec<Predicate>) {
-        self.tree.set_goals(goals);
-        self.tree.look_at_goals(self.here.branch, &self.here.player);
+    /// Predicates to be watched from now on: a scenario's steps, each judged from the end of the previous one, and last its goal.
+    pub fn set_goals(&mut self, mut goals: Vec<Predicate>) {
+        let goal = goals.pop();
+        self.set_steps(Steps { untils: goals, goal, ..Steps::default() });
+    }
+
+    pub(crate) fn set_steps(&mut self, steps: Steps) {
+        self.tree.set_steps(steps);
+        self.tree.look(self.here.branch, &self.here.player);
     }
 
     /// For each goal, the position at which it was first reached on this branch, if at or before the cursor.
     pub fn goals(&self) -> Vec<Option<u64>> {
-        let goals = self.tree.branch(self.here.branch).goals.iter();
-        goals.map(|goal| goal.filter(|position| *position <= self.here.player.position())).collect()
+        self.step_ends().into_iter().map(|end| Some(end?.point.position)).collect()
+    }
+
+    /// The number of steps, without the goal.
+    pub(crate) fn step_count(&self) -> usize {
+        self.tree.steps.untils.len()
+    }
+
+    /// For each step and the goal, its end if that is at or before the cursor.
+    pub(crate) fn step_ends(&self) -> Vec<Option<End>> {
+        let found = self.tree.branch(self.here.branch).findings.until(self.here.player.point());
+        (0..self.step_count() + usize::from(self.tree.steps.goal.is_some())).map(|index| found.end(index)).collect()
+    }
+
+    /// The open step's action, if the reader has yet to take it.
+    pub(crate) fn due_action(&self) -> Option<Action> {
+        let (Branch { findings, script, .. }, player) = (self.tree.branch(self.here.branch), &self.here.player);
+        let action = findings.until(player.point()).due(&self.tree.steps, player.run())?;
+        // Acting at the end of a branch keeps the rest of its script, so the action would happen twice.
+        let is_replayed = self.at_end() && script.iter().skip(player.next_intervention()).any(|next| next.action == action);
+        (!is_replayed).then_some(action)
     }
 
     /// True if the predicate holds at the cursor.
@@ -507,7 +532,7 @@ impl Session {
         let n = intervention.n;
         let position = self.here.player.position();
         if self.at_end() {
-            let (event, _) = self.tree.act(self.here.branch, &mut self.here.player, intervention).map_err(Error::Refused)?;
+            let event = self.tree.act(self.here.branch, &mut self.here.player, intervention).map_err(Error::Refused)?;
             return Ok(Acted { branched: false, branch: self.here.branch, event, position, n });
         }
         // Try it on a copy first: a refusal must not leave a branch behind.
@@ -517,7 +542,7 @@ impl Session {
         let name = BranchName::Acted { action: intervention.action.clone(), at_us: at.at_us };
         let branch = self.tree.add(self.here.branch, &self.here.player, name, script);
         self.enter(branch);
-        let (event, _) = self.tree.act(branch, &mut self.here.player, intervention).map_err(Error::Refused)?;
+        let event = self.tree.act(branch, &mut self.here.player, intervention).map_err(Error::Refused)?;
         Ok(Acted { branched: true, branch, event, position, n })
     }
 
@@ -654,7 +679,7 @@ impl Session {
     }
 
     /// Where two branches first differ; `None` if they are equal as far as both were played. An event on one branch also counts
-    /// as a difference if the other was played past its time without it.
+    /// as a difference if the other was played past its time without it, and so does an action that only one has taken.
     pub fn divergence(&mut self, a: BranchId, b: BranchId) -> Result<Option<Divergence>, Error> {
         for branch in [a, b] {
             self.tree.get(branch).ok_or(Error::NoSuchBranch(branch))?;

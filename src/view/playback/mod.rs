@@ -5,6 +5,7 @@
 
 mod controls;
 mod drawing;
+mod lesson;
 mod links;
 mod pair;
 mod reading;
@@ -13,6 +14,7 @@ mod rows;
 mod time_bar;
 
 pub use controls::{BoardRow, FaultRow};
+pub use lesson::{ChangeRow, EndRow};
 pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
 pub use requests::RouteRow;
 pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
@@ -25,8 +27,9 @@ use crate::base::{EventId, Level, NodeId, Which};
 use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use crate::drawing::words;
 use crate::drawing::words::Names;
-use crate::scenario::lesson::Lesson;
+use crate::scenario::{Compiled, Lesson};
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
+use crate::timeline::steps::Steps;
 use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -84,7 +87,8 @@ pub struct Playback {
     /// The space-time graph and diagram, created on first use.
     pub(super) space_time: Option<Box<LiveDiagram>>,
     pub(super) speech: Speech,
-    goals: Goals,
+    /// The scenario whose lesson is played, with its own plan.
+    scenario: Option<Box<Compiled>>,
     pub(super) playing: bool,
     speed: f64,
     /// Events come one by one, however far apart they are.
@@ -113,7 +117,8 @@ pub struct Playback {
     taken: links::Taken,
 }
 
-/// The predicates that a scenario watches: its steps, and last its goal.
+/// The predicates that a scenario watches: its steps, and last its goal. [`Playback::of_lesson`] also knows the lesson's start
+/// and actions.
 #[derive(Clone, Debug, Default)]
 pub struct Goals {
     /// One for each step.
@@ -155,8 +160,8 @@ impl Playback {
     /// Watches a session; `speed` is virtual microseconds for each real millisecond.
     pub fn new(mut session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
         let names = Names::of(session.run());
-        session.set_goals(goals.steps.iter().cloned().chain(goals.goal.clone()).collect());
-        session.play_on(goals.plays_on.clone());
+        session.set_steps(Steps { untils: goals.steps, goal: goals.goal, ..Steps::default() });
+        session.play_on(goals.plays_on);
         let plan = session.plan();
         let mut playback = Playback {
             plans: plan.runs().iter().map(|which| plan.alone(*which)).collect(),
@@ -164,7 +169,7 @@ impl Playback {
             session,
             space_time: None,
             speech: Speech { lang, names },
-            goals,
+            scenario: None,
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),
             by_event: false,
@@ -294,7 +299,7 @@ impl Playback {
                     self.session.drop_job();
                 }
                 None => continue,
-                Some(Stop::Goal(n)) if self.pause_on.step && n < self.goals.steps.len() => {
+                Some(Stop::Goal(n)) if self.pause_on.step && n < self.session.step_count() => {
                     row.paused_by = Some(PausedBy::Step);
                 }
                 // The last step may be the goal itself.

@@ -173,7 +173,7 @@ impl Playback {
         settings.chain(broken.map(|id| words::broken_rule(self.speech.lang, info.id, id))).collect()
     }
 
-    fn setting_text(&self, setting: &SettingInfo, value: i64) -> String {
+    pub(super) fn setting_text(&self, setting: &SettingInfo, value: i64) -> String {
         let row = self.speech.setting(self.session.run().info(), setting);
         format!("{}: {}", row.label, self.speech.setting_value(&row, value))
     }

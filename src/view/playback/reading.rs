@@ -277,28 +277,4 @@ impl Playback {
     pub fn rules(&self) -> RulesText {
         self.speech.rules(self.session.run().info(), self.mutants())
     }
-
-    /// For each step of the scenario: it and all before it are done, at or before the cursor. What comes true before its turn
-    /// is ticked in its turn.
-    pub fn steps_done(&self) -> Vec<bool> {
-        let goals = self.session.goals();
-        let in_turn = goals.iter().take_while(|reached| reached.is_some()).count();
-        (0..self.goals.steps.len()).map(|n| n < in_turn).collect()
-    }
-
-    /// All steps are done and the goal was reached, at or before the cursor.
-    pub fn goal_reached(&self) -> bool {
-        self.answered_at().is_some()
-    }
-
-    /// The last of the steps and the goal was reached just now.
-    pub(super) fn goal_is_new(&self) -> bool {
-        self.answered_at() == Some(self.session.cursor().position)
-    }
-
-    fn answered_at(&self) -> Option<u64> {
-        let goals = self.session.goals();
-        goals.get(self.goals.steps.len())?;
-        goals.into_iter().collect::<Option<Vec<u64>>>()?.into_iter().max()
-    }
 }

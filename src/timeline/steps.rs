@@ -1,0 +1,221 @@
+//! Judges a lesson's steps and goal along a run. The page and `netsplit verify` both use this judge.
+//!
+//! - The first step has its turn once everything due at the lesson's start has happened, and every other step when the previous one
+//!   ends. A step is met at the first moment of its turn at which its condition holds. Counts of events start with the run.
+//! - If the condition already holds when the turn comes, the step waits for its action, which later steps may depend on.
+//! - The goal is watched from the start of the run.
+//! - With a time limit, a step or goal that does not come true in time is missed, and the lesson goes on.
+//!
+//! Callers [`look`](Judge::look) after every event and at every [alarm](Judge::alarm_us), and at no other time. So the results do
+//! not depend on how a run was played.
+
+use super::predicate::Predicate;
+use super::watch::Watch;
+use crate::contract::run::Run;
+use crate::sim::plan::Action;
+use crate::sim::trace::NoTrace;
+use std::sync::Arc;
+
+/// Resolves the action of the step with this index in the current state, where `leader` means the current leader.
+pub(crate) type ActionOf = Arc<dyn Fn(usize, &dyn Run) -> Option<Action> + Send + Sync>;
+
+/// Number of events after which a waiting step's action is tried again. A trial copies the world.
+const TRIAL_GAP: u64 = 256;
+/// The number of a trial action, above those of recorded actions.
+const TRIAL_N: u32 = 3 << 29;
+
+/// The conditions and actions of a lesson.
+#[derive(Clone, Default)]
+pub(crate) struct Steps {
+    /// The condition of each step.
+    pub(crate) untils: Vec<Predicate>,
+    /// Its index is the one after the last step.
+    pub(crate) goal: Option<Predicate>,
+    pub(crate) start_us: u64,
+    /// The longest wait after the latest met step or step action, microseconds.
+    pub(crate) limit_us: Option<u64>,
+    pub(crate) action_of: Option<ActionOf>,
+}
+
+impl Steps {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.untils.is_empty() && self.goal.is_none()
+    }
+
+    fn action(&self, step: usize, run: &dyn Run) -> Option<Action> {
+        self.action_of.as_ref()?(step, run)
+    }
+}
+
+/// A point of a branch. Time may pass between two events.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Point {
+    /// Number of events executed.
+    pub(crate) position: u64,
+    pub(crate) at_us: u64,
+}
+
+/// What the judge found out about the step, or the goal, with this index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Fact {
+    /// The first step has its turn.
+    Began,
+    /// The condition was false during the step's turn.
+    Unmet(usize),
+    /// The reader took the step's action, possibly before its turn.
+    Acted(usize),
+    Met(usize),
+    Missed(usize),
+}
+
+/// The end of a step or the goal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct End {
+    pub(crate) point: Point,
+    /// False if the time limit ended it.
+    pub(crate) met: bool,
+}
+
+/// The judge's findings on one branch, in order. A fork inherits a prefix.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Findings(Vec<(Point, Fact)>);
+
+impl Findings {
+    /// The findings up to and at a point.
+    pub(crate) fn until(&self, point: Point) -> Findings {
+        Findings(self.0.iter().copied().take_while(|(found, _)| *found <= point).collect())
+    }
+
+    /// The point of the latest finding.
+    pub(crate) fn latest(&self) -> Option<Point> {
+        self.0.last().map(|(point, _)| *point)
+    }
+
+    /// How the step or goal with this index ended.
+    pub(crate) fn end(&self, index: usize) -> Option<End> {
+        self.ends().find(|(ended, _)| *ended == index).map(|(_, end)| end)
+    }
+
+    /// The ends of steps and of the goal, with their indexes.
+    pub(crate) fn ends(&self) -> impl Iterator<Item = (usize, End)> + '_ {
+        self.0.iter().filter_map(|&(point, fact)| match fact {
+            Fact::Met(index) => Some((index, End { point, met: true })),
+            Fact::Missed(index) => Some((index, End { point, met: false })),
+            _ => None,
+        })
+    }
+
+    /// Whether the first step has had its turn.
+    pub(crate) fn has_begun(&self) -> bool {
+        self.has(Fact::Began)
+    }
+
+    /// The index of the first step that has not ended.
+    pub(crate) fn open(&self, steps: &Steps) -> Option<usize> {
+        let ended = self.ends().filter(|(index, _)| *index < steps.untils.len()).count();
+        (ended < steps.untils.len()).then_some(ended)
+    }
+
+    /// The open step's action, unless the reader has taken it during the step's turn.
+    pub(crate) fn due(&self, steps: &Steps, run: &dyn Run) -> Option<Action> {
+        steps.action(self.open(steps).filter(|step| !self.acted_in_turn(*step))?, run)
+    }
+
+    /// The first step that still lacks this action, which is about to be applied to `run`.
+    pub(crate) fn step_of(&self, steps: &Steps, run: &dyn Run, action: &Action) -> Option<usize> {
+        let open = self.open(steps)?;
+        let lacks = |step: usize| if step == open { !self.acted_in_turn(step) } else { !self.has(Fact::Acted(step)) };
+        (open..steps.untils.len()).find(|step| lacks(*step) && steps.action(*step, run).as_ref() == Some(action))
+    }
+
+    /// Notes that the event before `point` was this step's action.
+    pub(crate) fn acted(&mut self, step: usize, point: Point) {
+        self.0.push((point, Fact::Acted(step)));
+    }
+
+    fn has(&self, fact: Fact) -> bool {
+        self.0.iter().any(|(_, known)| *known == fact)
+    }
+
+    fn acted_in_turn(&self, step: usize) -> bool {
+        let before_turn = |fact: &Fact| matches!(fact, Fact::Met(ended) | Fact::Missed(ended) if ended + 1 == step);
+        self.0.iter().rev().map(|(_, fact)| fact).take_while(|fact| !before_turn(fact)).any(|fact| *fact == Fact::Acted(step))
+    }
+
+    fn deadline_us(&self, steps: &Steps) -> Option<u64> {
+        let limit_us = steps.limit_us?;
+        let (progress, _) = self.0.iter().rfind(|(_, fact)| matches!(fact, Fact::Began | Fact::Acted(_) | Fact::Met(_)))?;
+        Some(progress.at_us.max(steps.start_us).saturating_add(limit_us))
+    }
+}
+
+/// The watched conditions at the furthest point of a run.
+pub(crate) struct Judge {
+    /// One for each step, then one for the goal. The caller tells them every event.
+    pub(crate) watches: Vec<Watch>,
+    /// The step whose action was possible at the latest trial, and the position of that trial.
+    trial: Option<(usize, u64)>,
+}
+
+impl Judge {
+    /// A judge at the beginning of a run.
+    pub(crate) fn new(steps: &Steps) -> Judge {
+        Judge { watches: steps.untils.iter().chain(&steps.goal).cloned().map(Watch::new).collect(), trial: None }
+    }
+
+    /// Judges the run, which stands at `point`.
+    pub(crate) fn look(&mut self, steps: &Steps, found: &mut Findings, run: &dyn Run, point: Point) {
+        // A time is past when everything due at it has happened. The nodes start at time 0.
+        let is_past = |at_us: u64| point.at_us > at_us || point.at_us == at_us && run.next_due_us().is_none_or(|due| due > at_us);
+        let is_overdue = |found: &Findings| found.deadline_us(steps).is_some_and(is_past);
+        if !found.has_begun() && is_past(steps.start_us) {
+            found.0.push((point, Fact::Began));
+        }
+        while let Some(step) = found.open(steps).filter(|_| found.has_begun()) {
+            let holds = self.watches[step].holds(run, point.at_us);
+            if !holds && !found.has(Fact::Unmet(step)) {
+                found.0.push((point, Fact::Unmet(step)));
+            }
+            let is_earned = holds && (found.has(Fact::Unmet(step)) || found.has(Fact::Acted(step)));
+            let may_end = holds || is_overdue(found);
+            if !is_earned && (!may_end || self.can_act(steps, found, run, (step, point.position))) {
+                break;
+            }
+            found.0.push((point, if holds { Fact::Met(step) } else { Fact::Missed(step) }));
+        }
+        let goal = steps.untils.len();
+        let Some(watch) = self.watches.get_mut(goal).filter(|_| found.end(goal).is_none()) else { return };
+        if watch.holds(run, point.at_us) {
+            found.0.push((point, Fact::Met(goal)));
+        } else if found.open(steps).is_none() && is_overdue(found) {
+            found.0.push((point, Fact::Missed(goal)));
+        }
+    }
+
+    /// The next time after `now_us`, and before the run's next event, at which time alone may change a result.
+    pub(crate) fn alarm_us(&self, steps: &Steps, found: &Findings, run: &dyn Run, now_us: u64) -> Option<u64> {
+        let goal = Some(steps.untils.len()).filter(|goal| steps.goal.is_some() && found.end(*goal).is_none());
+        let step = found.open(steps);
+        // A cursor that went back without passing an event must not judge that time again.
+        let now_us = found.latest().map_or(now_us, |latest| latest.at_us.max(now_us));
+        let watched = step.filter(|_| found.has_begun()).into_iter().chain(goal);
+        let times = watched.filter_map(|index| self.watches[index].next_time(now_us));
+        let limits = step.or(goal).and_then(|_| if found.has_begun() { found.deadline_us(steps) } else { Some(steps.start_us) });
+        let alarm_us = times.chain(limits).filter(|at_us| *at_us > now_us).min()?;
+        run.next_due_us().is_none_or(|due| alarm_us < due).then_some(alarm_us)
+    }
+
+    /// Whether the open step has an action due that the world would accept.
+    fn can_act(&mut self, steps: &Steps, found: &Findings, run: &dyn Run, (step, position): (usize, u64)) -> bool {
+        if found.acted_in_turn(step) {
+            return false;
+        }
+        if self.trial.is_some_and(|(tried, at)| tried == step && position < at + TRIAL_GAP) {
+            return true;
+        }
+        let is_possible =
+            steps.action(step, run).is_some_and(|action| run.boxed_clone().act(TRIAL_N, &action, &mut NoTrace).is_ok());
+        self.trial = is_possible.then_some((step, position));
+        is_possible
+    }
+}
