@@ -2,7 +2,7 @@
 
 import type { Acted, Action, Operation } from "../netsplit.js";
 import { t } from "../ui/language.ts";
-import { sentence } from "../ui/words.ts";
+import { refusal, sentence } from "../ui/words.ts";
 import { currentBranchOf } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Frames } from "./frames.ts";
@@ -12,6 +12,8 @@ import type { Time } from "./time.ts";
 export class Actions {
   /** Fork navigation, available while there are several branches. */
   forks: { here(): string; jump(way: 1 | -1): void } | null = null;
+  /** The place at which a step's action was last refused. */
+  #refusedAt = "";
 
   constructor(
     private readonly frames: Frames,
@@ -23,35 +25,30 @@ export class Actions {
   /** Performs a step's action once and plays until the step is done. A run that was playing keeps playing. */
   async doStep(n: number) {
     const lab = this.run.need();
-    // The nodes start at time 0, and a step cannot act on them before that.
-    if (lab.cursor().event === 0 && this.isDue(n)) await this.time.seekTime(0);
+    const start_us = this.run.scenario?.start_us ?? 0;
+    // The first step has its turn at the scenario's start, and never before the nodes have started.
+    if (this.isDue(n) && (lab.cursor().at_us < start_us || lab.census().not_started > 0)) await this.time.seekTime(start_us);
     if (lab !== this.run.lab) return;
     const action = lab.steps()[n]?.action;
-    if (action && this.isDue(n)) {
-      const before = this.#timesDone(action);
-      const { playing } = this.run;
-      await this.act(action);
-      if (lab !== this.run.lab || playing || lab.steps()[n]?.done || this.#timesDone(action) === before) return;
-    }
-    this.time.playUntilStep(n);
+    if (!action || !this.isDue(n)) return this.time.playUntilStep(n);
+    // In a pair, a step's message or timer is the first run's.
+    if (typeof action === "object" && ("choose" in action || "message" in action)) this.run.setFocus("first");
+    const playsOn = this.run.playing && this.time.watched === null;
+    if (!playsOn) this.time.pause();
+    if (!this.act(action)) {
+      this.#refusedAt = this.#place;
+      this.frames.changed("moment");
+    } else if (!playsOn && !lab.steps()[n]?.done) this.time.playUntilStep(n);
   }
 
-  /** Whether a step's action has yet to be taken. Several steps may send the same request. */
+  /** Whether a step's button takes its action. After a refusal it plays on instead, because the step may be met without it. */
   isDue(n: number) {
-    const actions = this.run
-      .need()
-      .steps()
-      .map(({ action }) => action);
-    const action = actions[n];
-    if (!action) return false;
-    const earlier = typeof action === "object" && "request" in action ? actions.slice(0, n) : [];
-    return this.#timesDone(action) <= earlier.filter((each) => JSON.stringify(each) === JSON.stringify(action)).length;
+    return (this.run.need().steps()[n]?.due ?? false) && this.#refusedAt !== this.#place;
   }
 
-  /** How often the user took this action at or before the cursor. */
-  #timesDone(action: Action) {
-    const same = JSON.stringify(action);
-    return this.doneUntil(this.run.need().cursor().at_us).filter((each) => JSON.stringify(each.action) === same).length;
+  get #place() {
+    const { branch, event } = this.run.need().cursor();
+    return `${this.run.n} ${branch} ${event}`;
   }
 
   /** The user's actions on this branch up to a time. */
@@ -59,28 +56,34 @@ export class Actions {
     return (this.run.lab && currentBranchOf(this.run.lab)?.interventions.filter(({ at_us }) => at_us <= us)) ?? [];
   }
 
-  /** @param action in plan format */
+  /**
+   * @param action in plan format
+   * @returns whether it was applied
+   */
   act(action: Action) {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
     const acted = this.caption.accept(lab.act(action), () => this.act(action));
     if (acted) this.#acted(acted.value, parent);
+    return acted !== null;
   }
 
   /**
    * Applies several actions as one undo step.
    * @param told added to the caption if all succeed
+   * @returns false if some were applied and others rejected
    */
-  actAll(actions: Action[], told?: string) {
+  actAll(actions: Action[], told?: string): boolean {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
     const acted = this.caption.accept(lab.actAll(actions), () => this.actAll(actions, told));
-    if (!acted) return;
+    if (!acted) return true;
     this.#acted(acted.value, parent);
     const { done } = acted.value;
     if (done < actions.length)
       this.#add(t("Applied {done} of {n} actions. The rest were rejected.", { done, n: actions.length }));
     else if (told) this.#add(told);
+    return done === actions.length;
   }
 
   /** Appends a sentence to the caption. */
@@ -90,11 +93,14 @@ export class Actions {
     this.frames.changed("caption");
   }
 
-  request(client: number, operation: Operation) {
+  /** @returns why the request was refused, or null */
+  request(client: number, operation: Operation): string | null {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
-    const asked = this.caption.accept(lab.request(client, operation), () => this.request(client, operation));
+    const result = lab.request(client, operation);
+    const asked = this.caption.accept(result, () => this.request(client, operation));
     if (asked) this.#acted(asked.value, parent);
+    return result.ok || result.error.code === "other-behind" ? null : refusal(result.error);
   }
 
   /** @param parent the branch on which it was done */

@@ -1,11 +1,27 @@
 /** Chooses the caption, one sentence at a time. */
 
 import type { EventRow, Result, VerdictRow } from "../netsplit.js";
-import { refusal } from "../ui/words.ts";
+import { t } from "../ui/language.ts";
+import { refusal, time } from "../ui/words.ts";
 import type { Frames } from "./frames.ts";
 import type { OpenRun } from "./run.ts";
 
-export type Caption = { text: string; event: EventRow | null; verdict: VerdictRow | null };
+export type Caption = {
+  text: string;
+  event: EventRow | null;
+  verdict: VerdictRow | null;
+  /** The time that the sentence is about, if it describes the state of the run. */
+  at_us?: number;
+};
+
+/** The age, in virtual microseconds, from which a sentence always carries its time. */
+const OLD_US = 1_000_000;
+
+/** Puts its time before a sentence that the picture at `now_us` may have overtaken. */
+export const dated = (text: string, at_us: number, now_us: number, superseded = false) =>
+  now_us - at_us >= OLD_US || (superseded && time(at_us) !== time(now_us))
+    ? t("At {time}: {sentence}", { time: time(at_us), sentence: text })
+    : text;
 
 const CAPTION_MS_MIN = 1500;
 /** Minimum display time of a priority caption, long enough to be announced (`story/caption.ts`). */
@@ -29,14 +45,29 @@ export class Captions {
     private readonly run: OpenRun,
   ) {}
 
-  /** Shows a sentence that is not an event: why something was refused, what a click did. */
+  /** The caption as it is shown at the cursor. */
+  get text() {
+    const { text, event, at_us } = this.current;
+    const { lab, playing } = this.run;
+    if (!lab || at_us === undefined) return text;
+    // During playback, a newer key event replaces the caption in a moment.
+    const superseded = !playing && (!event || (lab.recentEvents("story", 1)[0]?.n ?? 0) > event.n);
+    return dated(text, at_us, lab.cursor().at_us, superseded);
+  }
+
+  /** Shows why an action is impossible at the cursor. */
+  refuse(text: string) {
+    this.show({ text, event: null, verdict: null, at_us: this.run.lab?.cursor().at_us ?? 0 });
+  }
+
+  /** Shows a sentence that is not an event, such as what a click did. */
   say(text: string) {
     this.show({ text, event: null, verdict: null });
   }
 
   tell(event: EventRow) {
     this.#played = event.n;
-    this.show({ text: event.text, event, verdict: null });
+    this.show({ text: event.text, event, verdict: null, at_us: event.at_us });
   }
 
   /** Shows a user action in the caption. */
@@ -140,7 +171,7 @@ export class Captions {
     // The request that replaced this one reports its own result.
     if (["replaced", "aborted"].includes(result.error.code)) return null;
     if (again && this.run.comparing?.postpones(result.error, again)) return null;
-    this.say(refusal(result.error));
+    this.refuse(refusal(result.error));
     return null;
   }
 }

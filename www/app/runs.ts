@@ -1,10 +1,11 @@
 /** The open run, and earlier runs that were saved because the user acted in them. */
 
-import type { Lab, ScenarioText, SystemText, TraceFile } from "../netsplit.js";
+import type { Lab, ScenarioText, TraceFile } from "../netsplit.js";
 import { language, t } from "../ui/language.ts";
-import { list, refusal } from "../ui/words.ts";
+import { list, refusal, time } from "../ui/words.ts";
 import { alone } from "./address.ts";
 import type { AddressBar } from "./address-bar.ts";
+import { currentBranchOf } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Core, Source } from "./core.ts";
 import type { Frames } from "./frames.ts";
@@ -37,7 +38,10 @@ export type Run = {
   kept: Kept;
   scenario: ScenarioText;
   hash: string;
+  /** The scenario's title, or the settings and rules that differ from it. */
   name: string;
+  /** The user's last action. */
+  actions: string;
 };
 
 /** Limits on saved runs, and on how many keep their Lab in memory. The others are rebuilt on demand. */
@@ -90,14 +94,17 @@ export class Runs {
     this.#adopt(opened.value, scenario);
     if (kept) this.caption.say(t("Your previous run is saved."));
     if (event !== undefined) void this.time.seekEvent(event);
-    else this.#plays = play;
+    else {
+      this.#startNodes();
+      this.#plays = play;
+    }
     this.title();
     return true;
   }
 
   /** Opens a run that has no URL, at its start. */
   async openWithoutAddress(source: Source) {
-    if (await this.open(source, { event: 0 })) this.run.hasNoAddress = true;
+    if (await this.open(source, { play: false })) this.run.hasNoAddress = true;
   }
 
   /** Updates the window title. */
@@ -119,6 +126,7 @@ export class Runs {
     const kept = this.#leave();
     this.address.hash = this.address.opened;
     this.#adopt(opened.value, scenario);
+    this.#startNodes();
     this.run.hasNoAddress = true;
     this.caption.say(
       [t("Opened {file} at the start of the run.", { file: name }), ...(kept ? [t("Your previous run is saved.")] : [])].join(
@@ -142,8 +150,9 @@ export class Runs {
     if (this.run.isPair) opened.value.setFocus(this.run.focus);
     const hadLesson = this.run.need().scenario() !== null;
     this.#leave(true);
-    // The scenario's texts depend on the rules.
+    // The scenario's texts depend on the settings and rules.
     this.#adopt(opened.value, lessonOf(opened.value) ?? (hadLesson ? untold(opened.value) : scenario));
+    this.#startNodes();
     this.run.hasNoAddress = true;
     void this.look.setView(view);
     opened.value.setSpeed(speed);
@@ -182,6 +191,13 @@ export class Runs {
     this.#plays = false;
   }
 
+  /** Plays time 0, when the nodes start, unless the run opens later or a link names its cursor. */
+  #startNodes() {
+    const lab = this.run.need();
+    if (this.run.busy || this.run.provenance || lab.cursor().event > 0) return;
+    void lab.seekTime(0).then(() => lab === this.run.lab && this.run.moved());
+  }
+
   /** Called when the run reaches its opening position, which can take a few frames. */
   opened() {
     if (!this.#opening) return;
@@ -198,10 +214,10 @@ export class Runs {
    * @returns whether it was saved
    */
   #leave(keep = false) {
-    const { lab, kept, scenario, system } = this.run;
+    const { lab, kept, scenario } = this.run;
     if (lab) this.run.keepPlan();
     this.run.lab = null;
-    if (!lab || !kept || !scenario || !system) return false;
+    if (!lab || !kept || !scenario) return false;
     lab.pause();
     lab.compare(null);
     const branches = lab.branches();
@@ -209,10 +225,9 @@ export class Runs {
       lab.free();
       return false;
     }
-    const name = distinct(this.#nameOf(scenario, system), this.run.n, this.saved);
     // A saved run reopens without its comparison.
     const hash = alone(this.address.hash);
-    this.saved.push({ n: this.run.n, lab, kept, scenario, hash, name });
+    this.saved.push({ n: this.run.n, lab, kept, scenario, hash, ...describe(lab, scenario) });
     if (this.saved.length > RUNS_MAX) this.saved.shift()?.lab?.free();
     for (const run of this.saved.filter((run) => run.lab && run.kept.link).slice(0, -LABS_MAX)) {
       run.lab?.free();
@@ -223,23 +238,14 @@ export class Runs {
 
   /** Renames the saved runs in the page's language. */
   translate() {
-    for (const [at, run] of this.saved.entries()) {
+    for (const run of this.saved) {
       const lab = run.lab ?? this.#made(run.kept);
       if (!lab) continue;
       lab.setLanguage(language());
       run.scenario = toldOf(lab);
-      run.name = distinct(this.#nameOf(run.scenario, lab.system()), run.n, this.saved.slice(0, at));
+      Object.assign(run, describe(lab, run.scenario));
       if (!run.lab) lab.free();
     }
-  }
-
-  /** Names a saved run after its scenario, or after its rules if the user changed them. */
-  #nameOf(scenario: ScenarioText, { broken }: SystemText) {
-    if (!scenario.id && scenario.steps.length > 0 && !scenario.other_rules) return scenario.title;
-    const original = this.wasm.catalogue.find(({ id }) => id === scenario.id)?.mutants ?? [];
-    if (broken.length === original.length && broken.every(({ id }) => original.includes(id))) return scenario.title;
-    if (broken.length > 1) return t("the run with {n} broken rules", { n: broken.length });
-    return broken[0] ? t('the run with "{rule}"', { rule: broken[0].name }) : t("the run with correct rules");
   }
 
   /**
@@ -300,20 +306,46 @@ export class Runs {
   }
 }
 
-/** Adds a run's number to its title if another run has that name. */
-const distinct = (title: string, n: number, others: Run[]) =>
-  others.some(({ name }) => name === title) ? `${title} (${n})` : title;
+/** The name and the last action of a run that is being saved. */
+function describe(lab: Lab, { title }: ScenarioText) {
+  const changes = lab.changes().map(({ text }) => text);
+  const last = currentBranchOf(lab)?.interventions.at(-1);
+  return {
+    name: changes.length > 0 ? t("the run with {changes}", { changes: list(changes) }) : title,
+    actions: last ? t("{action} at {time}", { action: last.text, time: time(last.at_us) }) : t("no actions"),
+  };
+}
 
 /** The scenario's texts, or generic ones. */
 export const toldOf = (lab: Lab): ScenarioText => lessonOf(lab) ?? untold(lab);
 
-/** The scenario's texts. A scenario file may have no question and no introduction. */
+/** The scenario's texts, without those that describe other settings or rules. A file may have no question or introduction. */
 function lessonOf(lab: Lab): ScenarioText | null {
   const lesson = lab.scenario();
   if (!lesson) return null;
   const invitation =
     lesson.steps.length > 0 ? "" : t("Press Play to watch the run. You can add faults and requests at any time.");
-  return { ...lesson, question: lesson.question || t("What happens in this run?"), sentences: lesson.sentences || invitation };
+  const texts = {
+    ...lesson,
+    question: lesson.question || t("What happens in this run?"),
+    sentences: lesson.sentences || invitation,
+  };
+  const changes = lab.changes();
+  if (changes.length === 0) return texts;
+  if (changes.every(({ rule }) => rule))
+    return {
+      ...texts,
+      prediction: null,
+      sentences: t("You changed the rules of this run. Finish the steps to see which checks pass."),
+    };
+  return {
+    ...texts,
+    prediction: null,
+    question: t("What happens with the changed settings?"),
+    sentences: t("Settings changed. Unlike the scenario, this run has {changes}.", {
+      changes: list(changes.map(({ text }) => text)),
+    }),
+  };
 }
 
 /** Texts for a run that belongs to no scenario. */

@@ -54,11 +54,13 @@ export class Time {
       if (watched !== null && !lab.steps()[watched]?.done) return lab.play();
       this.#watch(null);
       if (watched === null) return;
+      const n = watched + 1;
+      if (lab.steps()[watched]?.missed_us !== null) return this.caption.say(t("Step {n} did not happen in this run.", { n }));
       // Caused by the event at the cursor, which may not be a story event.
       if (!this.caption.isUnread) this.caption.tellLatest("everything");
       this.caption.show({
         ...this.caption.current,
-        text: `${this.caption.current.text} ${t("Step {n} is done.", { n: watched + 1 })}`,
+        text: `${this.caption.current.text} ${t("Step {n} is done.", { n })}`,
       });
     }
   }

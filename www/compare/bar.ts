@@ -5,13 +5,14 @@
 
 import { html } from "lit-html";
 import { currentBranchOf, letterOf } from "../app/branches.ts";
-import type { Compared, Divergence, Lab } from "../netsplit.js";
+import { dated } from "../app/caption.ts";
+import type { Compared, Divergence, EventRow, Lab } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { fragment } from "../ui/templates.ts";
 import { time } from "../ui/words.ts";
-import { differenceOf, eventOf, linksIn, linksOf, type Pair, pairOf, same } from "./pair.ts";
+import { differenceOf, eventOf, likenessOf, linksIn, linksOf, type Pair, pairOf, same } from "./pair.ts";
 
 type Here = { branch: number; event: number; at_us: number };
 
@@ -36,6 +37,7 @@ export class CompareBar extends Part {
     t("End the comparison"),
   );
   #found: Divergence | null = null;
+  #likeness = "";
   #pair: Pair | null = null;
   #soughtAt = 0;
   #timer = 0;
@@ -58,13 +60,14 @@ export class CompareBar extends Part {
     const here = lab && currentBranchOf(lab);
     if (!lab || !comparing || !there || !here) return;
     const side = comparing.stage.parentElement?.dataset.split ?? "here";
-    const latest = lab.recentEvents("story", 1).at(-1);
+    const told = (event?: EventRow | null) => (event ? dated(event.text, event.at_us, lab.cursor().at_us) : "");
+    const [latest, latestThere] = [told(lab.recentEvents("story", 1).at(-1)), told(there.latest)];
     const thereFirst = there.branch < here.id;
     comparing.stage.parentElement?.toggleAttribute("data-there-first", thereFirst);
-    redraw(this.#sides, [here.id, here.name, there.branch, there.name, latest?.text, there.latest?.text, side], () => {
+    redraw(this.#sides, [here.id, here.name, there.branch, there.name, latest, latestThere, side], () => {
       const sides = [
-        this.#side("here", letterOf(here.id), here.name, latest?.text ?? "", side),
-        this.#side("there", letterOf(there.branch), there.name, there.latest?.text ?? "", side),
+        this.#side("here", letterOf(here.id), here.name, latest, side),
+        this.#side("there", letterOf(there.branch), there.name, latestThere, side),
       ];
       return thereFirst ? sides.reverse() : sides;
     });
@@ -147,7 +150,13 @@ export class CompareBar extends Part {
     // The caption already shows this sentence.
     this.#text.hidden = this.#found !== null;
     this.#go.hidden = this.#found === null;
-    setText(this.#text, t("Both branches have the same events so far."));
+    const likeness = pair ? likenessOf(this.app.run.need(), pair.there) : "";
+    const { caption } = this.app;
+    // The caption may be from before the other branch caught up.
+    if (this.#likeness && caption.current.text === this.#likeness && (this.#found || likeness !== this.#likeness))
+      caption.say(this.#found?.text ?? likeness);
+    this.#likeness = likeness;
+    setText(this.#text, this.#found ? "" : likeness);
     if (this.#found) setText(this.#go, t("Go to the first difference, {at}", { at: time(this.#found.at_us) }));
     this.#go.title = this.#found?.text ?? "";
   }

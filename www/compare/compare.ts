@@ -13,7 +13,7 @@ import type { Stage } from "../stage/stage.ts";
 import { t } from "../ui/language.ts";
 import { refusal, sentence } from "../ui/words.ts";
 import type { CompareBar } from "./bar.ts";
-import { differenceOf, linksIn, linksOf, pairOf, same } from "./pair.ts";
+import { differenceOf, likenessOf, linksIn, linksOf, pairOf, same } from "./pair.ts";
 import "./bar.ts";
 
 /** How long a comparison's caption stays after it ends. */
@@ -141,8 +141,8 @@ function enter(app: App, branch: number) {
 
 /** Shows the first difference in the caption. */
 function tellDifference(app: App) {
-  const found = differenceOf(app);
-  app.caption.say(found?.text ?? t("Both branches have the same events so far."));
+  const pair = pairOf(app);
+  if (pair) app.caption.say(differenceOf(app)?.text ?? likenessOf(app.run.need(), pair.there));
 }
 
 // ---- URL

@@ -7,8 +7,10 @@
 
 import { BETWEEN, isLink } from "../app/address.ts";
 import type { App } from "../app/app.ts";
+import { branchesOf } from "../app/branches.ts";
 import { textOf } from "../app/link.ts";
-import type { Divergence } from "../netsplit.js";
+import type { Divergence, Lab } from "../netsplit.js";
+import { t } from "../ui/language.ts";
 
 export type Pair = { run: number; since: number; here: number; there: number };
 
@@ -26,6 +28,17 @@ export function differenceOf(app: App): Divergence | null {
   const pair = pairOf(app);
   const found = pair && app.lab?.divergence(Math.min(pair.here, pair.there), Math.max(pair.here, pair.there));
   return found?.ok ? found.value : null;
+}
+
+/** The sentence for the current branch and another one, while no difference between them is known. */
+export function likenessOf(lab: Lab, other: number) {
+  const [ours, theirs] = [lab.cursor().branch, other].map((branch) => {
+    const actions = branchesOf(lab).find(({ id }) => id === branch)?.interventions ?? [];
+    return JSON.stringify(actions.filter(({ missed }) => !missed).map(({ at_us, action }) => [at_us, action]));
+  });
+  return ours === theirs
+    ? t("Both branches have the same events so far.")
+    : t("The branches have different actions. Play on to reach the first difference.");
 }
 
 /** The number of events on this branch up to and including the difference. */

@@ -1,6 +1,7 @@
 /** The branch that a run's diagram is compared with. */
 
 import type { App } from "../app/app.ts";
+import { likenessOf } from "../compare/pair.ts";
 import { t } from "../ui/language.ts";
 import { count } from "../ui/words.ts";
 
@@ -53,8 +54,10 @@ export class CompareBranch {
     if (!lab || this.branch === null || !this.#of.isConnected()) return;
     const diff = lab.spaceTimeDiff();
     if (!diff) return void requestAnimationFrame(() => this.#tell());
-    if (diff.first === null) app.caption.say(t("Both branches have the same events so far."));
-    else {
+    if (diff.first === null) {
+      const found = lab.divergence(lab.cursor().branch, this.branch);
+      app.caption.say((found.ok && found.value?.text) || likenessOf(lab, this.branch));
+    } else {
       app.caption.say(
         t("The branches diverge at event {n}: {here} {here|event is|events are} only in this one, {there} only in the other.", {
           n: count(diff.first + 1),

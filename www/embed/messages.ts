@@ -160,7 +160,7 @@ function stateOf(app: App | null) {
     event,
     events,
     end_us,
-    caption: app.caption.current.text,
+    caption: app.caption.text,
     steps: lab.steps().map((step) => step.done),
     goal: lab.goal(),
     verdicts: { holds: many("holds"), violated: many("violated"), unknown: many("unknown") },

@@ -11,7 +11,9 @@ const MOST = 12;
 
 export function openCrash(app: App, at: Element) {
   const up = app.lab?.nodes().filter((node) => node.status === "running" || node.status === "paused") ?? [];
-  if (up.length === 0) return app.caption.say(t("No node is running, so there is nothing to crash."));
+  if (up.length === 0 && app.lab?.census().not_started)
+    return app.caption.refuse(t("No node has started yet. Play the run for a moment first."));
+  if (up.length === 0) return app.caption.refuse(t("No node is running, so there is nothing to crash."));
   // In a large cluster, list only nodes with an unusual role. The rest can be picked on the stage.
   const isUsual = (key: string) => up.filter(({ role }) => role.key === key).length > up.length / 2;
   const some = up.length > CROWD ? up.filter(({ client, role }) => client || !isUsual(role.key)).slice(0, MOST) : up;

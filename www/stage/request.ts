@@ -71,6 +71,7 @@ export function openRequest(app: App, client?: number) {
     drawRoute();
   });
   move.addEventListener("change", drawRoute);
+  const refused = h("p", { class: "setting-refused", role: "alert", hidden: true });
   const draw = () => {
     const { names_server, numbers: asked, target } = chosen();
     const names = app.run.need().serversFor(verb.value);
@@ -102,26 +103,32 @@ export function openRequest(app: App, client?: number) {
           const args = [...numbers.querySelectorAll("input")].map((input) => Number(input.value));
           // An optional 0 that was left alone would read like a second value: "put x 7 0".
           if (args.length > chosen().least && args.at(-1) === 0 && chosen().numbers.at(-1)?.usual === 0) args.pop();
-          nextValue = Math.max(nextValue, ...args) + 1;
           const first = move.checked ? moves() : [];
-          close();
           const operation = {
             verb: verb.value,
             key: chosen().names_server ? server.value : key.value.trim(),
             args,
             ...(target.value === "" || to.hidden ? {} : { target: Number(target.value) }),
           };
-          if (first.length === 0) return app.actions.request(Number(from.value), operation);
-          app.actions.actAll(
-            [...first, { request: { client: Number(from.value), operation } }],
-            t("You have moved {client} to the side of {server}.", ends()),
-          );
+          const request = { client: Number(from.value), operation };
+          const moved = t("You have moved {client} to the side of {server}.", ends());
+          // If only the move succeeds, sending the request again gives the reason.
+          const isSent = first.length > 0 && app.actions.actAll([...first, { request }], moved);
+          const why = isSent ? null : app.actions.request(request.client, operation);
+          refused.hidden = why === null;
+          refused.textContent = why;
+          if (why !== null) return drawRoute();
+          nextValue = Math.max(nextValue, ...args) + 1;
+          close();
+          // Closing resumes the run, but a request that waits for the compared branch needs it paused.
+          if (app.run.comparing?.bar.waits) app.time.pause();
         },
       },
       h("div", { class: "fields" }, field(t("Operation"), verb), keyField, serverField),
       numbers,
       h("div", { class: "fields" }, field(t("From"), from), to),
       h("div", { class: "route" }, warning, moveField),
+      refused,
       h("div", { class: "row" }, h("button", { type: "submit", autofocus: true }, t("Send"))),
     ),
   ]);

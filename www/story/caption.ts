@@ -29,6 +29,7 @@ class CaptionBar extends Part {
       if (!this.app.lab && !this.app.run.failure && !this.app.caption.current.text) setText(this.#text, t("Loading the lab"));
     }, LOADING_MS);
     this.on(["open", "caption"], () => this.#draw());
+    this.on(["moment"], () => this.app.caption.current.at_us !== undefined && this.#drawText(), { slow: true });
     // No newer sentence will come while the run is paused.
     this.on(["moment"], () => this.#waits && !this.app.run.playing && this.#speak());
   }
@@ -38,9 +39,13 @@ class CaptionBar extends Part {
     clearTimeout(this.#waits);
   }
 
+  #drawText() {
+    setText(this.#text, unbroken(this.app.caption.text));
+  }
+
   #draw() {
     const { text, event, verdict } = this.app.caption.current;
-    setText(this.#text, unbroken(text));
+    this.#drawText();
     this.classList.toggle("violated", verdict !== null);
     const seen = verdict?.witness ? verdict : null;
     // A run without user actions cannot be shortened.
@@ -88,7 +93,7 @@ class CaptionBar extends Part {
     // Autoplay does not interrupt a screen reader until the user has interacted with the page.
     if (this.app.run.playing && navigator.userActivation?.hasBeenActive === false) return;
     this.#spokenAt = performance.now();
-    setText(this.#status, this.app.caption.current.text);
+    setText(this.#status, this.app.caption.text);
   }
 }
 customElements.define("netsplit-caption", CaptionBar);

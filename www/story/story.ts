@@ -1,16 +1,16 @@
 /**
- * `<netsplit-story>`: the scenario's question, steps and outcome. A step is done once its predicate is true, whatever caused
- * that. The next step is the page's only primary button.
+ * `<netsplit-story>`: the scenario's question, steps and outcome. The lab judges the steps, as in `netsplit verify`. The
+ * next step is the page's only primary button.
  */
 
 import { HOME, isLink, linkTo, parseAddress } from "../app/address.ts";
-import type { Action, ScenarioText } from "../netsplit.js";
+import type { Change, ScenarioText, StepState } from "../netsplit.js";
 import { drawChoices } from "../pair/featured.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { language, t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
-import { list, unbroken } from "../ui/words.ts";
+import { list, time, unbroken } from "../ui/words.ts";
 
 class Story extends Part {
   #head = h("div", { class: "story-head" });
@@ -18,6 +18,9 @@ class Story extends Part {
   #steps = h("ol", { class: "steps" });
   #end = h("div", { class: "story-end" });
   #choices = h("div", { class: "story-choices" });
+  /** What was measured, in a run that the scenario's explanation does not describe. */
+  #measured = h("div", { class: "story-measured" });
+  #changes: Change[] = [];
   /** Tells screen readers that the goal is met. */
   #said = h("p", { role: "status", class: "hidden" });
   /** Index of the chosen answer. */
@@ -37,13 +40,14 @@ class Story extends Part {
   #opened() {
     const { scenario } = this.app.run;
     if (!scenario) return;
+    this.#changes = this.app.lab?.scenario() ? this.app.lab.changes() : [];
     this.#answer = null;
     this.#asked = false;
     this.removeAttribute("data-unfolded");
     this.querySelector(".opening-story")?.remove();
     // After following a link in the previous story, focus the new story's heading.
     const focused = this.contains(document.activeElement);
-    const other = redraw(this.#head, [scenario.question, scenario.sentences, scenario.other_rules], () => [
+    const other = redraw(this.#head, [scenario.question, scenario.sentences], () => [
       h(
         "h2",
         { tabindex: -1 },
@@ -54,13 +58,7 @@ class Story extends Part {
         ),
         h("span", { class: "question" }, unbroken(scenario.question)),
       ),
-      h(
-        "p",
-        null,
-        scenario.other_rules
-          ? t("You changed the rules of this run. Finish the steps to see which checks pass.")
-          : scenario.sentences,
-      ),
+      h("p", null, scenario.sentences),
     ]);
     if (focused && other) this.#head.querySelector("h2")?.focus();
   }
@@ -76,18 +74,23 @@ class Story extends Part {
     const { scenario } = this.app.run;
     if (!lab || !scenario) return;
     const goal = lab.goal();
-    const steps: { done: boolean; text: string; action: Action | null }[] = lab.steps();
+    const steps: Pick<StepState, "done" | "text" | "missed_us">[] = lab.steps();
     // The goal may be reached some time after the last step.
     if (steps[0] && !goal && steps.every((step) => step.done))
-      steps.push({ done: false, text: t("Watch how it ends"), action: null });
+      steps.push({ done: false, text: t("Watch how it ends"), missed_us: null });
     const done = steps.map((step) => step.done);
     const open = done.indexOf(false);
     const acts = this.app.actions.isDue(open);
     const focused = this.contains(document.activeElement);
     const pressed = document.activeElement?.matches("[data-key=step]");
-    const watched = this.app.run.playing && this.app.time.watched !== null;
-    const advanced = redraw(this.#steps, [scenario.steps, done, goal, acts, watched], () =>
+    const watched = !acts && this.app.run.playing && this.app.time.watched !== null;
+    const missed = steps.map((step) => step.missed_us);
+    const advanced = redraw(this.#steps, [scenario.steps, done, missed, goal, acts, watched], () =>
       steps.map((step, n) => {
+        if (step.missed_us !== null) {
+          const result = unbroken(t("Did not happen by {time}.", { time: time(step.missed_us) }));
+          return h("li", { class: "done missed" }, icon("close"), h("span", null, h("s", null, step.text), " ", result));
+        }
         if (done[n])
           return h(
             "li",
@@ -116,9 +119,9 @@ class Story extends Part {
     );
     // Hide the explanation until the goal is met or the user asks.
     const told = goal || this.#asked;
-    // The explanation replaces the introduction.
-    this.#head.querySelector("p")?.toggleAttribute("hidden", told);
-    this.#drawGuess(scenario, told);
+    // The explanation replaces the introduction, but not the notice of changed settings.
+    this.#head.querySelector("p")?.toggleAttribute("hidden", told && this.#changes.every(({ rule }) => rule));
+    this.#drawGuess(lab.missed() ? null : scenario.prediction, told);
     if (told) drawChoices(this.app, this.#choices, () => this.#focusChoice());
     this.#drawEnd(scenario, told, done.includes(true));
     // This is the primary button only when no step is left.
@@ -162,10 +165,9 @@ class Story extends Part {
   }
 
   /** @param told whether the answer is revealed */
-  #drawGuess(scenario: ScenarioText, told: boolean) {
-    const { prediction } = scenario;
-    redraw(this.#guess, [prediction, this.#answer, told, scenario.other_rules], () => {
-      if (!prediction || scenario.other_rules || (told && this.#answer === null)) return [];
+  #drawGuess(prediction: ScenarioText["prediction"], told: boolean) {
+    redraw(this.#guess, [prediction, this.#answer, told], () => {
+      if (!prediction || (told && this.#answer === null)) return [];
       if (told && this.#answer !== null) {
         const right = this.#answer === prediction.right;
         const answer = prediction.answers[prediction.right] ?? "";
@@ -213,19 +215,27 @@ class Story extends Part {
     this.#draw();
   }
 
-  /** The check results, for a run that the scenario's explanation does not cover. */
-  #checks({ happened }: ScenarioText) {
+  /** The check results and measurements at the cursor. */
+  #drawMeasured({ happened }: ScenarioText) {
     const verdicts = this.app.run.verdicts();
     const failed = verdicts.filter(({ status }) => status === "violated");
     const all = verdicts.length;
-    const found = failed.length
+    const checks = failed.length
       ? t("{n} of {all} {all|check|checks} failed: {names}.", {
           n: failed.length,
           all,
           names: list(failed.map(({ name }) => name)),
         })
       : t("None of the {all} checks failed.", { all });
-    return happened ? `${found} ${t("The scenario's explanation applies only to its original rules.")}` : found;
+    const paragraphs = [this.app.run.need().measured().join(" "), happened ? `${checks} ${this.#whyUnexplained()}` : checks];
+    redraw(this.#measured, paragraphs, () => paragraphs.map((text) => text !== "" && h("p", null, unbroken(text))));
+  }
+
+  #whyUnexplained() {
+    if (this.#changes.length === 0) return t("This run did not go as the scenario describes, so its explanation does not apply.");
+    return this.#changes.every(({ rule }) => rule)
+      ? t("The scenario's explanation applies only to its original rules.")
+      : t("The scenario's explanation applies only to its original settings.");
   }
 
   #drawEnd(scenario: ScenarioText, told: boolean, begun: boolean) {
@@ -234,7 +244,8 @@ class Story extends Part {
       this.#asked = true;
       this.#draw();
     };
-    const happened = told && (scenario.other_rules || !scenario.happened) ? this.#checks(scenario) : scenario.happened;
+    const happened = this.#changes.length > 0 || this.app.lab?.missed() ? "" : scenario.happened;
+    if (told && !happened) this.#drawMeasured(scenario);
     const drawn = redraw(this.#end, [scenario.next, scenario.sources, told ? catalogue.length : begun, told && happened], () => {
       if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
       const [next, ...others] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
@@ -242,7 +253,7 @@ class Story extends Part {
         // Expands the story when it is collapsed to a strip.
         h("button", { type: "button", class: "told", onclick: () => this.#unfold() }, t("What happened")),
         h("h3", { tabindex: -1 }, t("What happened")),
-        h("p", null, happened),
+        happened ? h("p", null, happened) : this.#measured,
         this.#choices,
         next && h("a", { class: "next", href: linkTo(next.id) }, t("Next:"), " ", next.title),
         others.length > 0 &&

@@ -10,6 +10,7 @@ import { icon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { count, speed, speeds, time } from "../ui/words.ts";
+import { drawSavedRuns } from "./saved-runs.ts";
 import "./branch-tree.ts";
 
 /** The speed option for stepping event by event. */
@@ -101,7 +102,7 @@ class TimeBar extends Part {
     const { at_us, event, events } = lab.cursor();
     this.#range.setAttribute(
       "aria-valuetext",
-      `${t("event {n} of {all}", { n: count(event), all: count(events) })}, ${time(at_us)}, ${this.app.actions.forks?.here() || this.app.caption.current.text}`,
+      `${t("event {n} of {all}", { n: count(event), all: count(events) })}, ${time(at_us)}, ${this.app.actions.forks?.here() || this.app.caption.text}`,
     );
   }
 
@@ -115,24 +116,7 @@ class TimeBar extends Part {
     this.#branches.classList.toggle("away", branches.length < 2 && this.#undo.hidden && runs.length === 0);
     if (branches.length < 2) this.#tree?.remove();
     else if (!this.#tree) this.#branches.prepend(document.createElement("netsplit-branches"));
-    redraw(
-      this.#kept,
-      runs.map(({ n, name }) => [n, name]),
-      () =>
-        runs.map((run, n) =>
-          h(
-            "button",
-            {
-              type: "button",
-              class: "quiet",
-              key: `run${n}`,
-              title: run.scenario.title,
-              onclick: () => this.app.runs.backTo(run),
-            },
-            t("Back to {run}", { run: run.name }),
-          ),
-        ),
-    );
+    drawSavedRuns(this.app, this.#kept);
     // Fork, Undo and Back can disappear when pressed.
     if (focused && !this.querySelector(":focus")?.checkVisibility({ visibilityProperty: true })) this.#play.focus();
   }

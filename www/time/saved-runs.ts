@@ -1,0 +1,43 @@
+/** The way back to saved runs: a button for one run with a short name, otherwise a menu. */
+
+import type { App } from "../app/app.ts";
+import type { Run } from "../app/runs.ts";
+import { h, redraw } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { openMenu } from "../ui/menu.ts";
+
+/** The longest name on a button, in characters. */
+const NAME_MAX = 45;
+
+export function drawSavedRuns(app: App, element: HTMLElement) {
+  const runs = app.runs.saved;
+  const labels = runs.map((run) => labelOf(app, run));
+  redraw(element, [runs.map(({ n }) => n), labels], () => {
+    const items = runs.map((run, at) => ({ label: labels[at] ?? "", run: () => app.runs.backTo(run) })).reverse();
+    const [newest] = items;
+    if (!newest) return [];
+    const button = { type: "button", class: "quiet", key: "runs" };
+    if (items.length === 1 && newest.label.length <= NAME_MAX)
+      return [h("button", { ...button, onclick: newest.run }, t("Back to {run}", { run: newest.label }))];
+    const open = ({ currentTarget }: MouseEvent) => openMenu(t("Back to…"), items, currentTarget as Element);
+    return [h("button", { ...button, "aria-haspopup": "menu", onclick: open }, t("Back to…"))];
+  });
+}
+
+/** A run's name, with as much as it takes to tell it from the open run's scenario and from other saved runs. */
+function labelOf(app: App, run: Run) {
+  const { title } = run.scenario;
+  let alike = app.runs.saved.filter((other) => other !== run && other.name === run.name && other.scenario.title === title);
+  const details = title !== run.name && title !== app.run.scenario?.title ? [title] : [];
+  const traits = [
+    ({ kept }: Run) => t("seed {seed}", { seed: kept.seed }),
+    ({ actions }: Run) => actions,
+    ({ n }: Run) => `${n}`,
+  ];
+  for (const trait of traits) {
+    const same = alike.filter((other) => trait(other) === trait(run));
+    if (same.length < alike.length) details.push(trait(run));
+    alike = same;
+  }
+  return details.length > 0 ? `${run.name} (${details.join(", ")})` : run.name;
+}
