@@ -60,7 +60,7 @@ export class Actions {
    * @param action in plan format
    * @returns whether it was applied
    */
-  act(action: Action) {
+  act(action: Action): boolean {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
     const acted = this.caption.accept(lab.act(action), () => this.act(action));

@@ -131,7 +131,7 @@ export class Navigation {
     // A bare system id opens that system's empty cluster.
     const named = this.wasm.catalogue.some(({ system }) => system === scenario) ? { system: scenario } : { scenario };
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
-    if (!(await this.runs.open(source, left ? { event: left.event } : {}))) await this.#openHome();
+    if (!(await this.runs.open(source, left ? { event: left.event, at_us: left.at_us } : {}))) await this.#openHome();
     else if (left?.playing) this.time.play();
     void this.address.report(address.problems);
   }

@@ -11,6 +11,7 @@ import type { Kept } from "./run.ts";
 export type Left = {
   address: string;
   event: number;
+  at_us: number;
   playing: boolean;
   branch: number;
   /** Number, name, and link as text. */
@@ -32,6 +33,7 @@ export function keepForReload(app: App) {
     const left: Left = {
       address: location.hash,
       event: lab.cursor().event,
+      at_us: lab.cursor().at_us,
       playing,
       branch: kept.branch,
       branches: branches.map(([id, { name, link }]) => [id, name, link && textNow(link)]),
@@ -57,12 +59,13 @@ export function leftAt(address: string): Left | null {
 }
 
 /** Restores the cursor, the other branches and all branch names. */
-export async function regrowLeft(app: App, { event, branch, branches }: Left) {
+export async function regrowLeft(app: App, { event, at_us, branch, branches }: Left) {
   const read: Kept["branches"] = new Map();
   for (const [id, name, text] of branches) {
     const packed = text === null ? null : await packedOf(text);
     read.set(id, { name, link: packed?.ok ? packed.value : null });
   }
-  if (app.lab && app.lab.cursor().event !== event) await app.time.seekEvent(event);
+  const cursor = app.lab?.cursor();
+  if (cursor && (cursor.event !== event || cursor.at_us < at_us)) await app.time.seekEvent(event, at_us);
   if (app.run.kept) await app.runs.regrow({ ...app.run.kept, event, branch, branches: read });
 }

@@ -80,7 +80,11 @@ export class Runs {
   /** Returns false after reporting an error. */
   async open(
     source: Source,
-    { event, play = this.opensPlaying && !this.settings.reducedMotion }: { event?: number; play?: boolean } = {},
+    {
+      event,
+      at_us,
+      play = this.opensPlaying && !this.settings.reducedMotion,
+    }: { event?: number; at_us?: number; play?: boolean } = {},
   ): Promise<boolean> {
     if (!this.wasm.core) return false;
     const opened = this.wasm.core.open(source);
@@ -93,7 +97,7 @@ export class Runs {
     this.address.hash = this.address.opened;
     this.#adopt(opened.value, scenario);
     if (kept) this.caption.say(t("Your previous run is saved."));
-    if (event !== undefined) void this.time.seekEvent(event);
+    if (event !== undefined) void this.time.seekEvent(event, at_us);
     else {
       this.#startNodes();
       this.#plays = play;

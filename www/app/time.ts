@@ -146,11 +146,15 @@ export class Time {
     }
   }
 
-  /** @param n events before the cursor */
-  async seekEvent(n: number) {
+  /**
+   * @param n events before the cursor
+   * @param at_us a time before the next event to go on to, because time alone may have ended a step
+   */
+  async seekEvent(n: number, at_us = 0) {
     const lab = this.run.need();
     lab.pause();
-    const reached = await lab.seekEvent(n);
+    let reached = await lab.seekEvent(n);
+    if (reached.ok && lab === this.run.lab && lab.cursor().at_us < at_us) reached = await lab.seekTime(at_us);
     if (lab !== this.run.lab) return;
     if (this.caption.accept(reached)) this.caption.tellLatest("everything");
     this.run.moved();

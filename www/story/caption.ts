@@ -57,7 +57,7 @@ class CaptionBar extends Part {
       from &&
         h(
           "button",
-          { type: "button", key: "back", onclick: () => void this.app.time.seekEvent(from.event) },
+          { type: "button", key: "back", onclick: () => void this.app.time.seekEvent(from.event, from.at_us) },
           t("Back to {time}", { time: time(from.at_us) }),
         ),
       why && h("button", { type: "button", class: "quiet", key: "why", onclick: () => openWhy(this.app, why) }, t("Why?")),
