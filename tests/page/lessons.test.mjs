@@ -104,6 +104,19 @@ test("a cured storm is not told as a storm", async (t) => {
   await visit.assertAccessible();
 });
 
+test("a finished lesson stays finished when a setting of the second run prevents a step", async (t) => {
+  const { page } = await lab.visit(t, { path: "?tab=settings#store/one-partition", calm: true });
+  await press(page);
+  await call(page, "look", "focusOn", "second");
+  const quorum = page.locator("#setting-w");
+  await quorum.fill("3");
+  await quorum.press("Enter");
+  await page.locator(".steps li.missed").first().waitFor();
+  await page.getByRole("heading", { name: "What happened" }).waitFor();
+  assert.match(await story(page), /Settings changed\..*: 3 \(AP\)\./);
+  assert.doesNotMatch(await story(page), /AP always answered/);
+});
+
 test("earlier runs are in one menu, which names their settings", async (t) => {
   const visit = await lab.visit(t, { path: "?tab=settings#rpc/metastable", calm: true });
   const { page } = visit;

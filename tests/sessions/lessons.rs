@@ -187,7 +187,8 @@ fn a_cured_storm_ends_with_its_recovery() {
     let mut lab = opened(&scenario, &plan);
     finish(&mut lab);
     assert_eq!(met(&lab)[1..], [None; 3], "there is no storm");
-    let recovered = lab.measured().into_iter().find(|text| text.contains("recovered at")).expect("the check of recovery");
+    let recovered = lab.measured().remove(0);
+    assert!(recovered.starts_with("The system recovered at"), "{recovered}");
     // The plot counts successes per second: the recovery is in the first of the good seconds that last to the end.
     let seconds: f64 = recovered.split(' ').find_map(|word| word.parse().ok()).expect("a time");
     let successes = |lab: &mut Playback, seconds: f64| {

@@ -31,11 +31,15 @@ export async function replayWith(app: App, plan: object, change: string) {
   const { at_us, playing } = app.run.need().cursor();
   const said = t("{change}. Your actions were replayed with this setting.", { change });
   const hasBranches = app.run.need().branches().length > 1;
+  const wasFinished = app.run.need().goal();
   if (!restart(app, plan, said)) return false;
   // Changing the setting back restores the previous run, except for its other branches.
   if (!hasBranches) app.runs.saved.pop()?.lab?.free();
   const { lab } = app;
   await app.time.seekTime(at_us);
+  // A finished lesson stays finished: go on until the steps that this setting prevents are given up.
+  const { start_us = 0, end_us = 0 } = app.run.scenario ?? {};
+  if (app.lab === lab && wasFinished && !lab?.goal()) await app.time.seekTime(at_us + end_us - start_us);
   if (app.lab === lab) {
     app.caption.say(said);
     if (playing) app.time.play();

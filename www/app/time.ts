@@ -58,9 +58,10 @@ export class Time {
       if (lab.steps()[watched]?.missed_us !== null) return this.caption.say(t("Step {n} did not happen in this run.", { n }));
       // Caused by the event at the cursor, which may not be a story event.
       if (!this.caption.isUnread) this.caption.tellLatest("everything");
+      const { current } = this.caption;
       this.caption.show({
-        ...this.caption.current,
-        text: `${this.caption.current.text} ${t("Step {n} is done.", { n })}`,
+        ...current,
+        text: `${current.event?.text ?? current.text} ${t("Step {n} is done.", { n })}`,
       });
     }
   }

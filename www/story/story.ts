@@ -21,6 +21,7 @@ class Story extends Part {
   /** What was measured, in a run that the scenario's explanation does not describe. */
   #measured = h("div", { class: "story-measured" });
   #changes: Change[] = [];
+  #title = "";
   /** Tells screen readers that the goal is met. */
   #said = h("p", { role: "status", class: "hidden" });
   /** Index of the chosen answer. */
@@ -47,7 +48,9 @@ class Story extends Part {
     this.querySelector(".opening-story")?.remove();
     // After following a link in the previous story, focus the new story's heading.
     const focused = this.contains(document.activeElement);
-    const other = redraw(this.#head, [scenario.question, scenario.sentences], () => [
+    const other = scenario.title !== this.#title;
+    this.#title = scenario.title;
+    redraw(this.#head, [scenario.question, scenario.sentences], () => [
       h(
         "h2",
         { tabindex: -1 },
@@ -227,8 +230,8 @@ class Story extends Part {
           names: list(failed.map(({ name }) => name)),
         })
       : t("None of the {all} checks failed.", { all });
-    const paragraphs = [this.app.run.need().measured().join(" "), happened ? `${checks} ${this.#whyUnexplained()}` : checks];
-    redraw(this.#measured, paragraphs, () => paragraphs.map((text) => text !== "" && h("p", null, unbroken(text))));
+    const paragraphs = [...this.app.run.need().measured(), happened ? `${checks} ${this.#whyUnexplained()}` : checks];
+    redraw(this.#measured, paragraphs, () => paragraphs.map((text) => h("p", null, unbroken(text))));
   }
 
   #whyUnexplained() {

@@ -68,6 +68,7 @@ class TimeBar extends Part {
     this.#drawTime();
     this.on(["open", "moment"], () => this.#describe(), { slow: true });
     this.on(["open", "branches"], () => this.#drawBranches());
+    this.onResize(() => drawSavedRuns(this.app, this.#kept));
   }
 
   #choose() {

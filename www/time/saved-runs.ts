@@ -6,18 +6,20 @@ import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { openMenu } from "../ui/menu.ts";
 
-/** The longest name on a button, in characters. */
-const NAME_MAX = 45;
+/** The longest name on a button, in characters: on a phone, and elsewhere. */
+const NAME_MAX = { narrow: 16, wide: 45 };
+
+const narrow = matchMedia("(width < 768px)");
 
 export function drawSavedRuns(app: App, element: HTMLElement) {
   const runs = app.runs.saved;
   const labels = runs.map((run) => labelOf(app, run));
-  redraw(element, [runs.map(({ n }) => n), labels], () => {
+  redraw(element, [runs.map(({ n }) => n), labels, narrow.matches], () => {
     const items = runs.map((run, at) => ({ label: labels[at] ?? "", run: () => app.runs.backTo(run) })).reverse();
     const [newest] = items;
     if (!newest) return [];
     const button = { type: "button", class: "quiet", key: "runs" };
-    if (items.length === 1 && newest.label.length <= NAME_MAX)
+    if (items.length === 1 && newest.label.length <= NAME_MAX[narrow.matches ? "narrow" : "wide"])
       return [h("button", { ...button, onclick: newest.run }, t("Back to {run}", { run: newest.label }))];
     const open = ({ currentTarget }: MouseEvent) => openMenu(t("Back to…"), items, currentTarget as Element);
     return [h("button", { ...button, "aria-haspopup": "menu", onclick: open }, t("Back to…"))];

@@ -1,11 +1,12 @@
 //! A lesson at the cursor: its steps, how the run differs from its scenario, and what was measured.
 
 use super::{Goals, Playback};
+use crate::base::sorted::sort_few;
 use crate::base::{NodeId, Which};
-use crate::contract::inspect::Status;
+use crate::contract::inspect::{Status, Verdict};
 use crate::drawing::words;
 use crate::scenario::changes::{Change, Owner, changes};
-use crate::scenario::{Compiled, library};
+use crate::scenario::{Compiled, When, library};
 use crate::sim::plan::Action;
 use crate::timeline::steps::{End, Point};
 use crate::timeline::{Predicate, Session};
@@ -34,7 +35,7 @@ pub struct ChangeRow {
     pub text: String,
 }
 
-/// What a lesson's conditions name.
+/// What a lesson's conditions name, the goal's first.
 #[derive(Default)]
 struct Named<'a> {
     properties: Vec<(Which, &'a str)>,
@@ -127,8 +128,9 @@ impl Playback {
     pub fn measured(&self) -> Vec<String> {
         let mut named = Named::default();
         if let Some(Compiled { lesson, .. }) = self.scenario.as_deref() {
-            let expected = lesson.expect.iter().map(|expectation| &expectation.that);
-            expected.chain([&lesson.goal]).chain(lesson.steps.iter().map(|step| &step.until)).for_each(|each| named.add(each));
+            let at_end = lesson.expect.iter().filter(|expectation| expectation.when == When::End);
+            let steps = lesson.steps.iter().map(|step| &step.until);
+            [&lesson.goal].into_iter().chain(steps).chain(at_end.map(|expected| &expected.that)).for_each(|each| named.add(each));
         }
         let mut sentences = Vec::new();
         for &run in if self.is_pair() { &Which::BOTH[..] } else { &[Which::First] } {
@@ -140,10 +142,11 @@ impl Playback {
 
     fn verdicts_measured(&self, run: Which, named: &Named<'_>) -> Vec<String> {
         let verdicts = self.session.part(run).verdicts();
-        let (asked, others): (Vec<_>, Vec<_>) =
-            verdicts.iter().partition(|verdict| named.properties.contains(&(run, verdict.property)));
-        let told = asked.into_iter().chain(others.into_iter().filter(|verdict| verdict.status == Status::Violated));
-        told.map(|verdict| words::verdict_sentence(self.speech.lang, verdict, &self.speech.names)).collect()
+        let rank = |verdict: &Verdict| named.properties.iter().position(|property| *property == (run, verdict.property));
+        let mut told: Vec<&Verdict> =
+            verdicts.iter().filter(|told| rank(told).is_some() || told.status == Status::Violated).collect();
+        sort_few(&mut told, |a, b| rank(a).unwrap_or(usize::MAX) < rank(b).unwrap_or(usize::MAX));
+        told.into_iter().map(|verdict| words::verdict_sentence(self.speech.lang, verdict, &self.speech.names)).collect()
     }
 
     fn fields_measured(&self, run: Which, named: &Named<'_>) -> Vec<String> {
