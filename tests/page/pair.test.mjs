@@ -176,12 +176,13 @@ test("a counter is not refused by CP, and is not an empty register in AP", async
     await page.getByRole("dialog").locator("select[name=verb]").selectOption(verb);
     await button(page, "Send").click();
   };
+  await button(page, "Play").click();
   await send("add");
   await says(page, "CP does not support that data type, but AP acknowledges it.");
   await shows(page, "CP", /not supported/);
   await counts(page, "CP", "refused", 0);
   await send("get");
-  await says(page, "CP finds no value, but AP finds another data type under that key.");
+  await says(page, 'CP answers "1", but AP finds another data type under that key.');
 });
 
 test("an extra write does not tick the step that reads", async (t) => {
