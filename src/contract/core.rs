@@ -30,6 +30,10 @@ pub trait Core: Clone + Encode {
     /// have to run, and when messages and writes arrive; of other cores only which timers are armed counts.
     const COMPARES_LOCAL_TIME: bool = false;
 
+    /// True for a core that uses only the time since its timers were set. Of any other core that compares local times, the state
+    /// for search includes what its clocks show.
+    const USES_ONLY_DURATIONS: bool = false;
+
     /// Handles one input at local time `now`. Everything that happens as a consequence is an effect in `out`.
     ///
     /// `Encode` of a core is its canonical state for state fingerprints: no absolute time, no ids, no counters.

@@ -59,7 +59,7 @@ pub trait Run {
     fn enabled(&self) -> Vec<Enabled>;
     /// Fingerprint of all events executed so far.
     fn run_fingerprint(&self) -> Fingerprint;
-    /// Fingerprint of the state, property monitors included, for search: no absolute time, ids, counters.
+    /// Fingerprint of the state, property monitors included, for search: see [`World::encode_state`](crate::sim::World::encode_state).
     fn state_fingerprint(&self) -> Fingerprint;
     /// Turns the live checkers on or off (they are on at the start). Turned off, verdicts stay *unknown*.
     fn set_checking(&mut self, on: bool);

@@ -3,7 +3,7 @@
 //! Three outcomes, never two. After *unknown* the client continues under a new process id, so that no process ever has two
 //! operations open and an open one stays open to the end.
 
-use crate::base::{Chunked, EventId, NodeId, OpId};
+use crate::base::{Chunked, Encoder, EventId, NodeId, OpId};
 use crate::contract::core::Outcome;
 
 /// The outcome label of an operation that has not returned.
@@ -56,6 +56,11 @@ impl<Q: Clone, A: Clone> History<Q, A> {
             returned: [0; 3],
             returns: Chunked::new(),
         }
+    }
+
+    /// Appends the number of each client's next operation, which its messages will carry.
+    pub(super) fn encode_next_numbers(&self, to: &mut Encoder) {
+        self.clients.iter().for_each(|client| to.u32(client.invoked));
     }
 
     /// Records an invocation and names it. `None` if the node is no client.

@@ -728,8 +728,9 @@ impl<D: Deployment> World<D> {
 
     // ---- the state as a whole
 
-    /// Appends the canonical state: nodes, disks, messages in flight, armed timers, faults. No absolute time, no ids. If the
-    /// cores compare local times, it includes the remaining time of each pending item.
+    /// Appends the canonical state: nodes, disks, messages in flight, armed timers, faults, and what remains of the plan. No event
+    /// ids. If the cores compare local times, it includes the remaining time of each pending item, and their clock readings
+    /// unless they use only durations.
     pub fn encode_state(&self, to: &mut Encoder) {
         let now_us = self.kernel.now_us();
         let timed = <D::Node as Core>::COMPARES_LOCAL_TIME;
@@ -737,6 +738,11 @@ impl<D: Deployment> World<D> {
             let id = NodeId(node as u16);
             to.u8(self.process(id) as u8);
             to.put(&host.core);
+            if timed && !<D::Node as Core>::USES_ONLY_DURATIONS {
+                let LocalTime { monotonic_us, wall_us } = self.local_time(id);
+                to.u64(monotonic_us);
+                to.i64(wall_us);
+            }
             host.disk.encode_state(to);
             if timed {
                 host.disk.pending().for_each(|pending| to.u64(pending.due_us.saturating_sub(now_us)));
@@ -769,6 +775,15 @@ impl<D: Deployment> World<D> {
         let mut flying: Vec<u128> = self.kernel.flights().map(|(slot, flight)| self.encode_flight(slot, flight)).collect();
         sorted::sort_pairs(&mut flying);
         to.list(flying.iter());
+        let scheduled = self.kernel.scheduled();
+        to.len(scheduled.len());
+        for (item, due_us) in scheduled {
+            to.u64(item.0);
+            if timed {
+                to.u64(due_us.saturating_sub(now_us));
+            }
+        }
+        self.history.encode_next_numbers(to);
         self.kernel.links.encode_faults(now_us, to);
         to.option(self.budgets.as_ref());
     }
@@ -788,6 +803,9 @@ impl<D: Deployment> World<D> {
         to.put(&flight.envelope.to);
         to.bool(flight.lost.is_some());
         to.bool(flight.held);
+        to.bool(flight.queued);
+        // A copy cannot be duplicated again.
+        to.bool(flight.id.place().kind() == crate::base::ids::PlaceKind::Link);
         if <D::Node as Core>::COMPARES_LOCAL_TIME {
             to.u64(flight.due_us.saturating_sub(self.kernel.now_us()));
         }

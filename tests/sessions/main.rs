@@ -8,4 +8,5 @@ mod pair;
 mod playback;
 mod requests;
 mod search;
+mod states;
 mod time_bar;

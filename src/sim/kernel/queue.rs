@@ -250,6 +250,24 @@ impl Kernel {
         !self.early.contains(id) && self.heap.iter().any(|Reverse(entry)| entry.id == id)
     }
 
+    /// The first starts, planned actions and operations that are still to come, by id, each with its due time in microseconds.
+    pub(crate) fn scheduled(&self) -> Vec<(EventId, u64)> {
+        let remains = |id: EventId| {
+            let (place, node) = (id.place(), self.nodes.get(id.place().node().index()));
+            match place.kind() {
+                PlaceKind::Node => node.is_some_and(|state| !state.has_started()),
+                PlaceKind::Workload if place.to() == GENERATED => node.is_some_and(|state| state.generated == id.n()),
+                PlaceKind::Workload | PlaceKind::Plan => !self.early.contains(id),
+                _ => false,
+            }
+        };
+        let entries = self.heap.iter().map(|Reverse(entry)| entry).chain(self.nodes.iter().flat_map(|state| &state.parked));
+        let pair = |entry: &Entry| u128::from(entry.id.0) << 64 | u128::from(entry.due_us);
+        let mut order: Vec<u128> = entries.filter(|entry| remains(entry.id)).map(pair).collect();
+        sorted::sort_pairs(&mut order);
+        order.into_iter().map(|item| (EventId((item >> 64) as u64), item as u64)).collect()
+    }
+
     /// Everything that can happen next: (due, id), in that order.
     pub fn enabled(&self) -> Vec<(u64, EventId)> {
         let mut items: Vec<(u64, EventId)> = self.flights().map(|(_, flight)| (flight.due_us, flight.id)).collect();

@@ -99,6 +99,7 @@ impl Core for Node {
 
     /// Whether a leader blocks elections depends on when the election timer was set.
     const COMPARES_LOCAL_TIME: bool = true;
+    const USES_ONLY_DURATIONS: bool = true;
 
     fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
         match self {
