@@ -50,21 +50,19 @@ pub(crate) fn excuse(info: &SystemInfo, plan: &Plan, kind: &str, earlier: &[Mish
     let role_wiped = |role: &str| any(Harm::Wiped, &|mishap| mishap.role.starts_with(role));
     let server_wiped = any(Harm::Wiped, &|mishap| !plan.cluster.is_client(mishap.node));
     let last_server_wiped = any(Harm::Wiped, &|mishap| mishap.node.0 + 1 == plan.cluster.servers);
-    let later_than = |most_us| earlier.iter().any(|mishap| matches!(mishap.harm, Harm::Late(delay_us) if delay_us > most_us));
     let default = |name| info.settings.iter().find(|own| own.name == name).expect("a setting").default as u64;
     match (plan.system.as_str(), kind) {
         ("raft", _) => RAFT_ON_DISK.contains(&kind) && server_wiped,
         // The resource keeps the highest fencing token on its disk only.
         ("lock", "exclusion-by-effect") if role_wiped("lock.role.resource") => true,
         ("lock", _) => (RAFT_ON_DISK.contains(&kind) || LOCKS_ON_RAFT.contains(&kind)) && role_wiped("raft.role."),
-        // Request ids expire. An attempt takes one hop for each tier, and the server's clock may be a fifth too fast.
-        ("rpc", "effect-once") if later_than(default("dedup_window_us") * 4 / 5 / u64::from(plan.cluster.servers)) => true,
+        ("rpc", "effect-once" | "ok-means-done") if outlives_its_id(info, plan, earlier) => true,
         // A middle tier keeps its rejections and the attempts that it has forwarded in memory only.
         ("rpc", "fail-means-none") if any(Harm::Restarted, &|mishap| mishap.node.0 + 1 < plan.cluster.servers) => true,
         // The last tier keeps balances and request ids on its disk only.
         ("rpc", "effect-once" | "ok-means-done" | "fail-means-none" | "reads-own-writes") => last_server_wiped,
         // A broadcaster or a replica without its records uses its message numbers or dots again.
-        ("clock", "causal-delivery" | "siblings") => server_wiped,
+        ("clock", "causal-delivery" | "delivery" | "siblings") => server_wiped,
         // This setting makes a process take its name from its disk.
         ("clock", "unique-dots" | "own-entry" | "exact-order" | "identities") => {
             server_wiped && plan.setting("names_from_disk") == Some(1)
@@ -82,4 +80,14 @@ pub(crate) fn excuse(info: &SystemInfo, plan: &Plan, kind: &str, earlier: &[Mish
         }
         _ => false,
     }
+}
+
+/// Whether an RPC request may have arrived after its id had expired: the network was that slow, or a late call reuses an id.
+fn outlives_its_id(info: &SystemInfo, plan: &Plan, earlier: &[Mishap]) -> bool {
+    let window = info.settings.iter().find(|own| own.name == "dedup_window_us").expect("RPC has this setting");
+    // The server's clock may be a fifth too fast, and an attempt takes one hop for each tier.
+    let window_us = plan.setting(window.name).unwrap_or(window.default) as u64 * 4 / 5;
+    let hop_us = window_us / u64::from(plan.cluster.servers);
+    earlier.iter().any(|mishap| matches!(mishap.harm, Harm::Late(delay_us) if delay_us > hop_us))
+        || plan.workload.operations.iter().any(|planned| planned.operation.verb == "reuse" && planned.at_us > window_us)
 }

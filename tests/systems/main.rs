@@ -8,6 +8,7 @@ mod jitter;
 mod large_clusters;
 mod leases;
 mod locks;
+mod lost_data;
 mod metastable;
 mod no_effect;
 mod raft;

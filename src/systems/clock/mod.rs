@@ -23,7 +23,7 @@ use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting, special_setting};
 use crate::contract::stored::Stored;
 use crate::sim::naming::NodeNames;
-use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::clock::checks::{ClockChecks, PROPERTIES};
 use crate::systems::clock::core::config::{Config, ConfigError, Mode};
@@ -58,15 +58,18 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// Version of the behaviour: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 3;
+pub const BEHAVIOUR: u32 = 4;
 /// Behavior that differs from earlier versions.
-pub(super) const CORRECTIONS: &[Correction] = &[Correction {
-    since: 3,
-    mutant: None,
-    settings: &[("names_from_disk", 1)],
-    // Only plain processes use these ids.
-    concerns: |plan| KINDS.iter().all(|(name, _)| plan.setting(name).is_none_or(|on| on == 0)),
-}];
+pub(super) const CORRECTIONS: &[Correction] = &[
+    Correction {
+        since: 3,
+        mutant: None,
+        settings: &[("names_from_disk", 1)],
+        // Only plain processes use these ids.
+        concerns: |plan| KINDS.iter().all(|(name, _)| plan.setting(name).is_none_or(|on| on == 0)),
+    },
+    Correction { since: 4, mutant: None, settings: &[(KEPT_BEHAVIOUR, 3)], concerns: Correction::all },
+];
 
 /// Nodes with clocks, and their clients.
 #[derive(Clone, Debug)]
@@ -299,6 +302,7 @@ fn config(plan: &Plan) -> Result<Config, OpenError> {
             Some(members) => u16::try_from(members).unwrap_or(u16::MAX),
         },
         rules: Rules::named(&plan.mutants),
+        is_version_3: plan.predates(4),
         ..settings::config(SETTINGS, plan)
     };
     let place = |error: &ConfigError| match error {

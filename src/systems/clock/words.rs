@@ -83,6 +83,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     // Processes
     ("clock.begins", "{me} starts counting its events."),
     ("clock.begins-empty", "{me} restarts with an empty disk and derives a new process id from its clock."),
+    ("clock.begins-damaged", "{me} restarts with a corrupt record on its disk and derives a new process id from its clock."),
     ("clock.begins-again", "{me} restarts and has lost its counters ({starts} previous {starts|start|starts})."),
     ("clock.acts", "{me} performs a local event, which no other process sees (its event {n})."),
     ("clock.sends", "{me} sends a message to {to} (its event {n})."),
@@ -92,6 +93,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("clock.no-such-process", "{me} ignores a command that is unsupported or names an unknown process."),
     ("clock.ignores-foreign", "{me} ignores an unexpected type of message from {from}."),
     ("clock.cannot-write", "{me} shuts down because it can no longer write to its disk."),
+    ("clock.disk-corrupt", "{me} refuses to start: a record on its disk is corrupt and may contain an acknowledged write."),
     // Interval trees
     ("clock.asks-to-join", "{me} asks {of} for a share of the interval."),
     ("clock.gives-share", "{me} gives {to} a share of the interval (its event {n})."),
@@ -160,6 +162,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "clock.exact-order.holds",
         "Exact order passes in this run: timestamps order every pair correctly ({events} {events|event|events}).",
     ),
+    (
+        "clock.exact-order.holds-restarted",
+        "Exact order passes in this run if a restarted process counts as a new one: every pair is ordered correctly.",
+    ),
     ("clock.exact-order.unknown-far", "Exact order is unknown: there are more events and restarts than this check can compare."),
     (
         "clock.exact-order.violated",
@@ -187,6 +193,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ),
     ("clock.clock-condition.holds", "The Clock Condition passes in this run: every cause has a lower timestamp than its effect."),
     (
+        "clock.clock-condition.holds-restarted",
+        "The Clock Condition passes in this run if a restarted process counts as a new one: its clock starts over.",
+    ),
+    (
         "clock.clock-condition.unknown-far",
         "The Clock Condition is unknown: there are more messages and restarts than this check can follow.",
     ),
@@ -203,13 +213,13 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "clock.own-entry.violated",
         "Miscounted event at {at}: it takes {node}'s own entry from {before} to {after} instead of adding one.",
     ),
-    ("clock.monotone-stamps.holds", "Monotonicity passes in this run: no vector entry ever decreases."),
+    ("clock.monotone-stamps.holds", "Monotonicity passes in this run: no running process lowers a vector entry."),
     ("clock.monotone-stamps.violated", "Monotonicity is violated at {at}: an entry in {node}'s vector decreases."),
     ("clock.unique-dots.holds", "Dot uniqueness passes in this run: no two events have the same process id and event number."),
     ("clock.unique-dots.violated", "Dot uniqueness is violated at {at}: {node} uses event number {n} a second time."),
     (
         "clock.hybrid-bounds.holds",
-        "Hybrid bound passes in this run: no hybrid clock is behind its physical clock or too far ahead.",
+        "Hybrid bound passes in this run: no hybrid timestamp is behind its physical clock or too far ahead.",
     ),
     (
         "clock.hybrid-bounds.violated-behind",
@@ -244,7 +254,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "clock.delivery.violated",
         "Stuck message at {at}: {node} holds back {origin}'s message {n} although no earlier one is missing.",
     ),
-    ("clock.stability.holds", "Stability passes in this run: no message is dropped while a process still needs it."),
+    ("clock.stability.holds", "Stability passes in this run: no message is dropped before every process has delivered it."),
     (
         "clock.stability.violated",
         "Stability is violated at {at}: {node} drops {origin}'s message {n}, which {lacks} is still missing.",

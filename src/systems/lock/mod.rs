@@ -24,7 +24,7 @@ use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
 use crate::contract::stored::Stored;
 use crate::judge::{Call, Model};
-use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::lock::checks::{LockChecks, PROPERTIES};
@@ -63,14 +63,12 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 3;
+pub const BEHAVIOUR: u32 = 4;
 /// Changes in behavior since earlier versions.
-pub(super) const CORRECTIONS: &[Correction] = &[Correction {
-    since: 3,
-    mutant: None,
-    settings: &[("dead_leader_bars", 1)],
-    concerns: |plan| plan.setting("raft") == Some(1),
-}];
+pub(super) const CORRECTIONS: &[Correction] = &[
+    Correction { since: 3, mutant: None, settings: &[("dead_leader_bars", 1)], concerns: |plan| plan.setting("raft") == Some(1) },
+    Correction { since: 4, mutant: None, settings: &[(KEPT_BEHAVIOUR, 3)], concerns: Correction::all },
+];
 
 /// Lock nodes, a resource, and clients.
 #[derive(Clone, Debug)]
@@ -320,6 +318,7 @@ fn config(plan: &Plan) -> Result<Config, OpenError> {
         servers: plan.cluster.servers,
         luck: mix(plan.seed, Purpose::Backoff, 0, 0),
         rules: Rules::named(&plan.mutants),
+        is_version_3: plan.predates(4),
         ..settings::config(SETTINGS, plan)
     };
     if plan.setting("dead_leader_bars") == Some(1) {

@@ -76,6 +76,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lock.stays-away", "{me} has lost its keys and waits {for} before voting again, until they would all have expired."),
     ("lock.has-lost-fences", "{me} finds no startup record on its disk. It may have lost fencing tokens, so it stops voting."),
     ("lock.cannot-write", "{me} cannot write to its disk and exits."),
+    ("lock.disk-corrupt", "{me} refuses to start: a record on its disk is corrupt and may contain the highest fencing token."),
     ("lock.has-forgotten", "{me} has lost its keys but starts voting again immediately."),
     ("lock.stays-silent", "{me} ignores {client} because it is still waiting after its restart."),
     ("lock.comes-back", "{me} votes again, now that any keys it lost have expired."),
@@ -87,6 +88,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "lock.rejects",
         "{me} rejects {key} = {value} from {client}: its fencing token is {fence}, and {me} has already seen {greatest}.",
     ),
+    ("lock.ignores-copy", "{me} ignores {key} = {value} from {client}: it has received the same write before."),
     ("lock.accepts-shown", "{me} accepts {key} = {value} from {client}: it considers sequencer {generation} valid."),
     ("lock.asks-about", "{me} asks the lock service whether {client} still holds {key} with sequencer {generation}."),
     ("lock.refuses-shown", "{me} rejects {key} = {value} from {client}: sequencer {generation} is no longer valid."),
@@ -170,16 +172,29 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "lock.exclusion-by-effect.violated.same",
         "Mutual exclusion is violated at {at}: {a}'s write under an old lock on {key} overwrites its newer write.",
     ),
-    ("lock.covered-belief.holds", "Majority backing passes in this run: every holder is backed by a majority of nodes."),
+    (
+        "lock.covered-belief.holds",
+        "Majority backing passes in this run: no majority of nodes would grant a held lock to another client.",
+    ),
     (
         "lock.covered-belief.violated",
         "Lock without a majority at {at}: {node} holds {key}, but it is free on {free} of {nodes} {nodes|node|nodes}.",
     ),
-    ("lock.valid-grant.holds", "Valid grant passes in this run: every lock was granted by a majority, with time left to use it."),
+    (
+        "lock.valid-grant.holds",
+        "Valid grant passes in this run: every lock was granted by a majority, for no longer than its time to live.",
+    ),
+    (
+        "lock.valid-grant.holds-lease",
+        "Valid grant passes in this run: no client relies on a lease for longer than its time to live.",
+    ),
     ("lock.valid-grant.violated-votes", "Invalid grant at {at}: {node} has only {votes} of {nodes} {nodes|vote|votes}."),
     ("lock.valid-grant.violated-long", "Invalid grant at {at}: {node} overestimates the time left on its lock by {by}."),
     ("lock.valid-grant.violated-over", "Invalid grant at {at}: {node} renews a lock that has already expired."),
-    ("lock.unique-tokens.holds", "Lock values are unique: none is used twice, and fencing tokens always increase."),
+    (
+        "lock.unique-tokens.holds",
+        "Lock values are unique: none is used twice, and no exclusive holder gets an old fencing token.",
+    ),
     ("lock.unique-tokens.unknown-far", "Whether lock values are unique is unknown: some were used too long ago to compare."),
     ("lock.unique-tokens.violated", "Duplicate lock value at {at}: {node} uses lock value {n} a second time."),
     (
@@ -212,7 +227,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ),
     (
         "lock.bounded-attempt.holds",
-        "Bounded attempt passes in this run: every attempt asks all nodes in parallel and ends within its timeout.",
+        "Bounded attempt passes in this run: attempts ask all nodes in parallel and end in time unless paused.",
     ),
     ("lock.bounded-attempt.violated", "Attempt too slow at {at}: {node} has waited {open}, but the limit is {most}."),
     (
@@ -392,7 +407,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("lock.expires", "{me} has not renewed {client}'s lease for {ttl} and starts to expire it."),
     ("lock.undelays", "{me} proposes to end the lock delay on {key} after {for}."),
     ("lock.wakes", "{me} notifies {client} that the queue for {key} has moved."),
-    ("lock.queue-order.holds", "Queue order passes in this run: the lock always goes to the oldest entry."),
+    ("lock.queue-order.holds", "Queue order passes in this run: no entry gets the lock while an older one blocks it."),
     (
         "lock.queue-order.violated",
         "Queue order is violated at {at}: {node} (entry {created}) gets the lock after {other} (entry {greatest}).",

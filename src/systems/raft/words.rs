@@ -201,6 +201,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "State Machine Safety passes in this run: all servers apply the same entry at each index.",
     ),
     ("raft.monotonic-term.holds", "Monotonic term passes in this run: no server lowers its term or forgets its vote."),
+    (
+        "raft.monotonic-term.unknown-disk",
+        "Monotonic term is unknown: it assumes that disks keep their data, but {node} lost term {term} with its disk.",
+    ),
     ("raft.monotonic-commit.holds", "Monotonic commit index passes in this run: no running server lowers its commit index."),
     ("raft.monotonic-applied.holds", "Monotonic applied index passes in this run: no running server lowers its applied index."),
     (

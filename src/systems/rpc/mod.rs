@@ -20,7 +20,7 @@ use crate::contract::promises::{Premise, Promises, Recovery};
 use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::stored::Stored;
-use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
@@ -66,7 +66,7 @@ pub static ENTRY: Entry = Entry {
 };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 4;
+pub const BEHAVIOUR: u32 = 5;
 /// Differences from earlier versions.
 pub(super) const CORRECTIONS: &[Correction] = &[
     // Only middle tiers pass calls on under ids of their own.
@@ -84,6 +84,7 @@ pub(super) const CORRECTIONS: &[Correction] = &[
         ],
         concerns: Correction::all,
     },
+    Correction { since: 5, mutant: None, settings: &[(KEPT_BEHAVIOUR, 4)], concerns: Correction::all },
 ];
 
 /// A server, and clients.
@@ -337,6 +338,7 @@ fn config(plan: &Plan) -> Result<Config, OpenError> {
     let mut config = Config {
         luck: mix(plan.seed, Purpose::Backoff, 0, 0),
         rules: Rules::named(&plan.mutants),
+        is_version_4: plan.predates(5),
         ..settings::config(SETTINGS, plan)
     };
     // Keep the base delay after throttling between the normal base delay and the cap.

@@ -130,6 +130,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("rpc.remembers", "{me} starts and remembers {count} finished {count|request|requests}."),
     ("rpc.has-forgotten", "{me} starts and has forgotten that it finished {count} {count|request|requests}."),
     ("rpc.cannot-write", "{me} cannot write to its disk and crashes."),
+    ("rpc.disk-corrupt", "{me} refuses to start: a record on its disk is corrupt and may contain an acknowledged charge."),
     ("rpc.ignores-foreign", "{me} ignores an unexpected message from {from}."),
     // Message deliveries and disk writes
     ("rpc.called.Call", "a call"),
@@ -143,7 +144,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     // Verdicts
     ("rpc.effect-once.holds", "No call took effect more than once in this run."),
     ("rpc.effect-once.violated", "Duplicate effect at {at}: {client}'s call {n} has now run {times} times on {node}."),
-    ("rpc.ok-means-done.holds", "Every acknowledged call in this run took effect exactly once and returned its own result."),
+    ("rpc.ok-means-done.holds", "Every acknowledged charge in this run took effect and returned its own result."),
     ("rpc.ok-means-done.violated", "False success at {at}: {node} is told that call {n} succeeded, but it never took effect."),
     (
         "rpc.ok-means-done.violated-other",
@@ -155,7 +156,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "Whether failure means no effect is unknown: after a crash, the server executed a call it had rejected.",
     ),
     ("rpc.fail-means-none.violated", "False failure at {at}: {node} reports call {n} as failed, but it took effect."),
-    ("rpc.within-deadline.holds", "No call ran past its deadline in this run."),
+    ("rpc.within-deadline.holds", "No call ran past its deadline in this run, except while its client was paused."),
     ("rpc.within-deadline.violated", "Deadline exceeded at {at}: {node}'s call {n} has taken longer than its limit of {most}."),
     ("rpc.bounded-attempts.holds", "No call exceeded the attempt limit in this run."),
     (
@@ -169,8 +170,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ),
     ("rpc.no-late-work.holds", "No server started work on an expired request in this run."),
     ("rpc.no-late-work.violated", "Late work at {at}: {node} starts on {client}'s call {n}, which timed out {late} ago."),
-    ("rpc.recovers.holds", "Calls succeeded again soon after every fault in this run."),
     ("rpc.recovers.at", "The system recovered at {at}: calls have been succeeding again since then."),
+    ("rpc.recovers.holds", "Calls never kept failing for too long without an active fault in this run."),
     ("rpc.recovers.not-due", "Recovery cannot be checked yet because a fault is still active."),
     ("rpc.recovers.not-yet", "Recovery is still unknown: hardly any calls have succeeded for {for}, and the limit is {most}."),
     (
@@ -197,12 +198,15 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ),
     ("rpc.final-refusals.holds", "No client retried after a permanent error in this run."),
     ("rpc.final-refusals.violated", "Useless retry at {at}: {node} retries call {n} after a permanent error."),
-    ("rpc.clean-end.holds", "The server did no work in this run for a client that gave up without canceling."),
+    (
+        "rpc.clean-end.holds",
+        "The server did no work in this run for a client that stopped waiting for a reply without canceling.",
+    ),
     (
         "rpc.clean-end.violated",
         "Missing cancellation at {at}: the server works on call {n}, which {node} abandoned without canceling.",
     ),
-    ("rpc.bounded-work.holds", "No call in this run reached the last tier more often than the attempt limit allows."),
+    ("rpc.bounded-work.holds", "No middle tier's retries in this run took a call beyond the attempt limit at the last tier."),
     (
         "rpc.bounded-work.unknown-far",
         "Whether work is bounded is unknown: an attempt arrived too long after its call ended to be counted.",
@@ -211,7 +215,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "rpc.bounded-work.violated",
         "Retries multiply at {at}: {node}'s call {n} reaches the last tier {attempts} times; the limit is {most}.",
     ),
-    ("rpc.bounded-deliveries.holds", "No failing request exceeded the delivery limit in this run."),
+    ("rpc.bounded-deliveries.holds", "No failing request in this run exceeded the delivery limit during one stay in the queue."),
     (
         "rpc.bounded-deliveries.violated",
         "Too many deliveries at {at}: {node} has now failed {times} {times|time|times} to process {client}'s call {n}.",
@@ -425,6 +429,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "rpc.stays-away",
         "{me} rejects a late duplicate of {client}'s call {n} (attempt {attempt}), just as it rejected the original.",
     ),
+    ("rpc.ignores-copy", "{me} ignores call {n} from {client} (attempt {attempt}): it may already have forwarded a duplicate."),
     ("rpc.within-rate.holds", "No client exceeded its adaptive rate limit in this run."),
     (
         "rpc.within-rate.violated",
@@ -468,6 +473,10 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "Circuit breaker stuck open at {at}: {node} blocks call {n} although the open time is over.",
     ),
     ("rpc.reads-own-writes.holds", "Every read in this run included the client's own acknowledged charges."),
+    (
+        "rpc.reads-own-writes.unknown-disk",
+        "Whether reads include the client's own charges is unknown: the server's disk lost an acknowledged charge.",
+    ),
     (
         "rpc.reads-own-writes.violated",
         "Stale read at {at}: {node} reads {value} in call {n}, but its own charge had already returned {least}.",

@@ -153,6 +153,8 @@ impl Broadcasts {
         let sent = n.checked_sub(1).and_then(|at| values.get(usize::try_from(at).ok()?));
         let has = &mut known.delivered[origin.index()];
         if sent != Some(&value) || n <= *has || twice {
+            // It counts as delivered all the same, or Stability would fail for the same cause.
+            *has += u64::from(n == *has + 1);
             let args = [event.at_us, u64::from(node.0), u64::from(origin.0), n];
             let note = Note::new(&notes::CAUSAL_DELIVERY_VIOLATED_OTHER, args);
             let earlier: Vec<EventId> = self.sent.get(&(origin.0, n)).iter().map(|(_, event)| *event).collect();

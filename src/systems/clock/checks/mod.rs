@@ -7,8 +7,7 @@
 //! - of broadcasts in [`broadcast`], of siblings in [`versions`], of TrueTime in [`truetime`], of offsets in [`offsets`].
 //!
 //! A process that restarts with an empty disk has forgotten its start count and what it sent. Violations after that are real,
-//! but the clock algorithm is not at fault. Damaged records never violate the timestamp and broadcast properties. Replicas trust
-//! their disks, so a sibling violation after a damaged record is not the fault of the version vectors.
+//! but the clock algorithm is not at fault. Damaged records violate no property.
 
 mod broadcast;
 pub mod notes;
@@ -134,10 +133,15 @@ impl ClockChecks {
 
     fn verdict(&self, property: P, unchecked: u64) -> Verdict {
         let (known, fall) = (&TABLE[property as usize], self.falls.of(property));
-        let verdict = match &self.memory {
-            Memory::Processes(memory) if property == P::ExactOrder && !fall.has_happened() && unchecked == 0 => {
-                let note = Note::new(known.holds, [memory.compared]);
-                Verdict { property: known.id, status: Status::Holds, note, witness: None }
+        let passes = |note| Verdict { property: known.id, status: Status::Holds, note, witness: None };
+        let verdict = match (&self.memory, property) {
+            _ if fall.has_happened() || unchecked > 0 => known.verdict(fall, unchecked),
+            (Memory::Processes(memory), P::ExactOrder) if memory.has_restarted => {
+                passes(Note::new(&notes::EXACT_ORDER_HOLDS_RESTARTED, []))
+            }
+            (Memory::Processes(memory), P::ExactOrder) => passes(Note::new(known.holds, [memory.compared])),
+            (Memory::Processes(memory), P::ClockCondition) if memory.has_restarted => {
+                passes(Note::new(&notes::CLOCK_CONDITION_HOLDS_RESTARTED, []))
             }
             _ => known.verdict(fall, unchecked),
         };

@@ -9,6 +9,8 @@ use crate::base::note_kinds;
 note_kinds! {
     /// Numbers grow along causality.
     CLOCK_CONDITION_HOLDS = "clock.clock-condition.holds", [];
+    /// The same, if a restarted process counts as a new one.
+    CLOCK_CONDITION_HOLDS_RESTARTED = "clock.clock-condition.holds-restarted", [];
     /// Not known: some events could not be compared with those that caused them.
     CLOCK_CONDITION_UNKNOWN_FAR = "clock.clock-condition.unknown-far", [];
     /// An event of `b` has no greater number than one of `a` that it knew of.
@@ -16,6 +18,8 @@ note_kinds! {
 
     /// Timestamps give the true order of every pair of events.
     EXACT_ORDER_HOLDS = "clock.exact-order.holds", ["events": Int];
+    /// The same, if a restarted process counts as a new one.
+    EXACT_ORDER_HOLDS_RESTARTED = "clock.exact-order.holds-restarted", [];
     /// Unknown: too many events were unseen by some process to compare every pair.
     EXACT_ORDER_UNKNOWN_FAR = "clock.exact-order.unknown-far", [];
     /// An event of `a` happened before one of `b`; the stamps deny it.
@@ -32,7 +36,7 @@ note_kinds! {
     /// The own entry went from one number to another.
     OWN_ENTRY_VIOLATED = "clock.own-entry.violated", ["at": TimeUs, "node": Node, "before": Int, "after": Int];
 
-    /// No entry ever decreases.
+    /// No entry decreases while its process runs.
     MONOTONE_STAMPS_HOLDS = "clock.monotone-stamps.holds", [];
     /// An entry went back.
     MONOTONE_STAMPS_VIOLATED = "clock.monotone-stamps.violated", ["at": TimeUs, "node": Node];
@@ -76,7 +80,7 @@ note_kinds! {
     /// `node` holds message n of `origin` back, and has delivered everything before it.
     DELIVERY_VIOLATED = "clock.delivery.violated", ["at": TimeUs, "node": Node, "origin": Node, "n": Int];
 
-    /// No copy is dropped while a process lacks the message.
+    /// No copy is dropped before every process has delivered the message.
     STABILITY_HOLDS = "clock.stability.holds", [];
     /// `node` drops its copy of message n of `origin`, which `lacks` lacks.
     STABILITY_VIOLATED = "clock.stability.violated", ["at": TimeUs, "node": Node, "origin": Node, "n": Int, "lacks": Node];

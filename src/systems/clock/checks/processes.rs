@@ -41,6 +41,8 @@ pub(super) struct Processes {
     first: (Id, usize),
     /// Number of events that were compared.
     pub(super) compared: u64,
+    /// A process has restarted after an event. Its later events are not ordered after that one.
+    pub(super) has_restarted: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -60,6 +62,7 @@ impl Processes {
             loose: None,
             first: (Id::None, 0),
             compared: 0,
+            has_restarted: false,
         }
     }
 
@@ -111,6 +114,7 @@ impl Processes {
         self.truth.begin(node, event.id);
         let Some(known) = self.known.get_mut(node.index()) else { return };
         let before = std::mem::take(known);
+        self.has_restarted |= before.events > 0;
         known.stamp = process.stamp().clone();
         match event.detail {
             0 => self.check_first(event, node, process, falls),

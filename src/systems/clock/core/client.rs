@@ -156,7 +156,8 @@ impl Client {
 impl Encode for Client {
     fn encode(&self, to: &mut Encoder) {
         to.bool(self.open.is_some());
-        if let Some((_, request, server)) = &self.open {
+        if let Some((op, request, server)) = &self.open {
+            to.u32(op.n);
             to.put(request);
             to.put(server);
         }

@@ -53,6 +53,8 @@ pub struct Config {
     pub names_from_disk: bool,
     /// The rules in force.
     pub rules: Rules,
+    /// Whether the nodes behave as up to version 3, so that old links keep their runs.
+    pub is_version_3: bool,
 }
 
 impl Default for Config {
@@ -73,6 +75,7 @@ impl Default for Config {
             deadline_us: 3_000_000,
             names_from_disk: false,
             rules: Rules::RIGHT,
+            is_version_3: false,
         }
     }
 }

@@ -10,6 +10,8 @@ note_kinds! {
     BEGINS_AGAIN = "clock.begins-again", Story, Some("actor"), ["starts": Int];
     /// The same with an empty disk.
     BEGINS_EMPTY = "clock.begins-empty", Story, Some("actor"), [];
+    /// Restarts with a damaged record, and takes its name from its clock.
+    BEGINS_DAMAGED = "clock.begins-damaged", Story, Some("actor"), [];
     /// Does something of its own.
     ACTS = "clock.acts", Story, None, ["n": Int];
     /// Sends a message.
@@ -27,6 +29,8 @@ note_kinds! {
 
     /// Shuts down because a disk write failed.
     CANNOT_WRITE = "clock.cannot-write", Story, None, [];
+    /// Refuses to start: a record is corrupt.
+    DISK_CORRUPT = "clock.disk-corrupt", Story, None, [];
 
     // Interval trees
     /// Asks for a part of the interval.

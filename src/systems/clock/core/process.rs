@@ -102,12 +102,20 @@ fn starts_on(disk: &[Slot<Record>]) -> u32 {
     })
 }
 
+/// Whether a damaged record may hide a name that was taken from the clock. Such a name is the first record of its disk, or it
+/// follows a damaged first record.
+fn has_lost_its_name(disk: &[Slot<Record>]) -> bool {
+    let is_damaged = |slot: &Slot<Record>| matches!(slot, Slot::Corrupt);
+    let mut since_name = disk.iter().rev().take_while(|slot| !matches!(slot, Slot::Intact(Record::StartAs(_))));
+    disk.first().is_some_and(is_damaged) && since_name.any(is_damaged)
+}
+
 /// Input handling.
 impl Process {
     /// Handles one input.
     pub(super) fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
         match input {
-            Input::Started { disk } => self.start(starts_on(&disk), now, out),
+            Input::Started { disk } => self.start(&disk, now, out),
             Input::Persisted(write) if self.starting == Some(write) => self.begin(out),
             Input::Message { from, .. } if !self.ready => out.note(Note::new(&notes::NOT_READY, [u64::from(from.0)])),
             Input::Message { message: Message::Command(act), .. } => self.act(act, now, out),
@@ -118,10 +126,13 @@ impl Process {
         }
     }
 
-    fn start(&mut self, on_disk: u32, now: LocalTime, out: &mut Effects<Node>) {
+    fn start(&mut self, disk: &[Slot<Record>], now: LocalTime, out: &mut Effects<Node>) {
+        let on_disk = starts_on(disk);
         // A disk that remembers no start after some time was emptied. Its old names are taken: only the clock knows a new one.
         let emptied = on_disk == 0 && now.monotonic_us > 0 && !self.config.names_from_disk;
-        let starts = if emptied { (now.monotonic_us / 1_000) as u32 + 1 } else { on_disk };
+        // The same goes for a damaged name, after which version 3 counted on.
+        let damaged = has_lost_its_name(disk) && !self.config.names_from_disk && !self.config.is_version_3;
+        let starts = if emptied || damaged { on_disk.max((now.monotonic_us / 1_000) as u32 + 1) } else { on_disk };
         *self = Process::new(self.id, self.carried, self.config.clone());
         self.actor = self.config.rules.actor(self.id, starts);
         let (lamport, vector, hybrid) = (Lamport::default(), Arc::new(Vector::new()), Hlc::default());
@@ -131,9 +142,10 @@ impl Process {
             hybrid: self.carried.hybrid.then_some(hybrid),
             itc: (self.carried.itc && starts == 0).then(|| self.first_part()).flatten(),
         };
-        self.starting = Some(out.persist(if emptied { Record::StartAs(starts) } else { Record::Start }));
+        self.starting = Some(out.persist(if emptied || damaged { Record::StartAs(starts) } else { Record::Start }));
         match starts {
             _ if emptied => out.note(Note::new(&notes::BEGINS_EMPTY, [])),
+            _ if damaged => out.note(Note::new(&notes::BEGINS_DAMAGED, [])),
             0 => out.note(Note::new(&notes::BEGINS, [])),
             _ => out.note(Note::new(&notes::BEGINS_AGAIN, [u64::from(starts)])),
         }
@@ -377,6 +389,7 @@ impl Encode for Process {
     fn encode(&self, to: &mut Encoder) {
         to.put(&self.actor);
         to.bool(self.ready);
+        to.u64(self.events);
         to.put(&self.stamp);
         to.u32(self.turn);
         to.list(self.names.iter());

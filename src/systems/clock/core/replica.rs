@@ -3,7 +3,7 @@
 //! A write gets the replica's next dot and replaces the versions its client had read. Once the object is on disk, the replica
 //! acknowledges the write and updates its peers. Replicas exchange whole objects, so an object's history has no gaps.
 //!
-//! It trusts its disk, so a damaged record makes it forget and reuse dots.
+//! It refuses to start from a disk with a damaged record, because it would forget writes and reuse their dots.
 
 use super::config::Config;
 use super::dvv::{Dot, Dotted, is_replaced};
@@ -75,6 +75,10 @@ impl Replica {
 
     fn start(&mut self, disk: &[Slot<Record>], out: &mut Effects<Node>) {
         *self = Replica::new(self.id, self.config.clone());
+        // Version 3 skipped a damaged record.
+        if disk.iter().any(|slot| matches!(slot, Slot::Corrupt)) && !self.config.is_version_3 {
+            return out.exit(Note::new(&notes::DISK_CORRUPT, []));
+        }
         for slot in disk {
             if let Slot::Intact(Record::Object { key, object, by }) = slot {
                 self.objects.insert(*key, object.clone());

@@ -2,17 +2,17 @@
 //! when their locks were granted, not by when they expire.
 //!
 //! A write counts once it is on the resource's disk. One lost in a crash before that had no effect and was never acknowledged.
-//! The check does not cover data that the disk itself loses.
+//! A write that the disk loses later still counts.
 
 use super::notes;
 use super::{Falls, P};
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::lock::core::message::{Accepted, Token};
-use crate::systems::lock::core::resource::Resource;
+use crate::systems::lock::core::resource::{Resource, Ruling};
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 /// How many grants are remembered. The order of two forgotten grants is unknown.
 const GRANTS_MAX: usize = 4_096;
@@ -27,6 +27,10 @@ pub(super) struct Effects {
     forgotten: u64,
     /// By key: the newest grant of which a write was accepted, its token, and that write.
     newest: BTreeMap<u32, (u64, Token, EventId)>,
+    /// Accepted writes that are not on disk yet, oldest first.
+    unsynced: VecDeque<Accepted>,
+    /// The number of records on the resource's disk after its last step.
+    records: u32,
     /// Set when writes arrived under two locks whose order is unknown.
     pub(super) lost: bool,
 }
@@ -55,29 +59,23 @@ impl Effects {
         self.nth.get(&token).copied().or((self.forgotten == 0).then_some(0))
     }
 
-    /// Checks the resource's last step.
-    pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, falls: &mut Falls) {
+    /// Checks the resource's last step, after which its disk has this many `records`. It writes one for each accepted write.
+    pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, records: u32, falls: &mut Falls) {
         if resource.config().consensus.permits > 1 {
             // Holders of a semaphore write side by side.
             return;
         }
+        // At a start, these are the writes that reached the disk during the crash.
+        let saved = records.saturating_sub(std::mem::replace(&mut self.records, records));
+        for _ in 0..saved {
+            let Some(write) = self.unsynced.pop_front() else { break };
+            self.accepted(event, node, write, falls);
+        }
         if event.kind == EventKind::Started {
-            self.found(event, resource);
+            self.unsynced.clear();
         }
-        for write in resource.kept() {
-            self.accepted(event, node, *write, falls);
-        }
-    }
-
-    /// After the resource starts, exactly the writes on its disk have taken effect, acknowledged or not.
-    fn found(&mut self, event: &Event, resource: &Resource) {
-        let before = std::mem::take(&mut self.newest);
-        for write in resource.last() {
-            let known = before.get(&write.key).filter(|(_, token, _)| *token == write.token).copied();
-            let found = || (self.nth(write.token).unwrap_or(0), write.token, event.id);
-            let newest = known.unwrap_or_else(found);
-            self.newest.insert(write.key, newest);
-        }
+        let accepted = resource.observations().iter().filter(|observation| observation.ruling == Ruling::Accepted);
+        self.unsynced.extend(accepted.map(|observation| observation.write));
     }
 
     fn accepted(&mut self, event: &Event, node: NodeId, write: Accepted, falls: &mut Falls) {
@@ -96,6 +94,8 @@ impl Effects {
 
     /// Encodes the order of grants relative to each other and to the newest write.
     pub(super) fn encode(&self, to: &mut Encoder) {
+        to.bool(self.lost);
+        to.list(self.unsynced.iter());
         to.len(self.nth.len());
         for (token, nth) in &self.nth {
             to.put(token);

@@ -2,107 +2,163 @@
 //! drift. The same applies to renewals, which must also precede expiry and stay within their limit.
 //!
 //! Votes are counted from what the nodes did in this round, not from what the client reports, so a stale reply is not a vote.
+//! The checker also times the requests and counts the renewals itself. The consensus variant has no votes to count.
 
 use super::notes;
 use super::{Falls, P};
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
+use crate::sim::{Deployment, World};
 use crate::systems::lock::core::config::Variant;
-use crate::systems::lock::core::message::Token;
+use crate::systems::lock::core::message::{Message, Token};
 use crate::systems::lock::core::node::{LockNode, NodeEvent};
-use crate::systems::lock::core::role::Holder;
+use crate::systems::lock::core::role::{Holder, Role};
 use crate::systems::lock::core::session::SessionEvent;
+use crate::systems::raft::core as raft;
+use crate::systems::replicated::locks::command::Command;
+use crate::systems::replicated::machine::Op;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The nodes that stored or renewed each token since its latest round began.
+/// The checker's record of each token that a client has asked for.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Votes {
-    of: BTreeMap<Token, BTreeSet<NodeId>>,
+pub(super) struct Grants {
+    of: BTreeMap<Token, Grant>,
     /// The size at which tokens without a session are pruned.
     many: usize,
+}
+
+/// Times are microseconds of the client's monotonic clock.
+#[derive(Clone, Debug, Default)]
+struct Grant {
+    /// The nodes that stored or renewed the token since its latest round began.
+    votes: BTreeSet<NodeId>,
+    /// When the client last asked to store or renew it.
+    asked_us: u64,
+    /// The expiry time of the last grant or renewal.
+    valid_until_us: u64,
+    renewals: u32,
 }
 
 /// Nothing is pruned below this size.
 const FEW: usize = 64;
 
-impl Votes {
+/// The tokens that a client asks to store or renew in an event. Its messages are still in flight.
+pub(super) fn requested<'a, D: Deployment<Node = Role>>(
+    event: &'a Event,
+    world: &'a World<D>,
+) -> impl Iterator<Item = Token> + 'a {
+    let sent = world.kernel().flights().filter(|(_, flight)| flight.cause == event.id);
+    sent.filter_map(|(slot, _)| match world.payload(slot)? {
+        Message::Set { token, .. } | Message::Extend { token, .. } => Some(*token),
+        Message::Raft(raft::Message::ClientRequest {
+            op: Op::Lock(Command::Grant { lease, .. } | Command::KeepAlive { lease, .. }),
+            ..
+        }) => Some(Token { client: lease.client, op: lease.op, attempt: 1 }),
+        _ => None,
+    })
+}
+
+impl Grants {
     /// Checks a lock node's last step.
     pub(super) fn node(&mut self, node: NodeId, lock: &LockNode) {
         if let Some(NodeEvent::Stored(token)) = lock.observation()
-            && let Some(votes) = self.of.get_mut(token)
+            && let Some(grant) = self.of.get_mut(token)
         {
-            votes.insert(node);
+            grant.votes.insert(node);
         }
     }
 
-    /// Records the rounds a client began in its last step, before any results are checked. `all` yields the clients that are up.
-    pub(super) fn client<'a, I: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>>(
+    /// Records a client's requests. `all` yields the clients that are up.
+    pub(super) fn requests<'a, I: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>>(
         &mut self,
-        client: Holder<'_>,
+        tokens: impl Iterator<Item = Token>,
+        now: LocalTime,
         all: impl Fn() -> I,
     ) {
-        for observation in client.deeds {
-            match observation {
-                // The round that raises the fencing token reuses the previous round's lock value, so those votes still count.
-                SessionEvent::Began(token, _) => drop(self.of.entry(*token).or_default()),
-                SessionEvent::Extends(token) => self.of.entry(*token).or_default().clear(),
-                _ => continue,
-            }
-            if self.of.len() > self.many.max(FEW) {
-                let known: BTreeSet<Token> =
-                    all().flat_map(|(_, client, _)| client.sessions.iter().map(|session| session.token)).collect();
-                self.of.retain(|token, _| known.contains(token));
-                self.many = 2 * self.of.len();
-            }
+        tokens.for_each(|token| self.of.entry(token).or_default().asked_us = now.monotonic_us);
+        if self.of.len() > self.many.max(FEW) {
+            let known: BTreeSet<Token> =
+                all().flat_map(|(_, client, _)| client.sessions.iter().map(|session| session.token)).collect();
+            self.of.retain(|token, _| known.contains(token));
+            self.many = 2 * self.of.len();
         }
     }
 
-    fn of(&self, token: Token) -> usize {
-        self.of.get(&token).map_or(0, BTreeSet::len)
+    /// Checks a client's last step, before its new requests are recorded.
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, now: LocalTime, falls: &mut Falls) {
+        let config = client.config;
+        let (at, who) = (event.at_us, u64::from(node.0));
+        let mut violated = |property, note| falls.at(property, event, note, &[], &[node]);
+        for observation in client.deeds {
+            let (token, since_us, valid_until_us, votes) = match *observation {
+                SessionEvent::Extends(token) => {
+                    self.of.entry(token).or_default().votes.clear();
+                    continue;
+                }
+                SessionEvent::Granted { token, since_us, valid_until_us, votes, .. }
+                | SessionEvent::Extended { token, since_us, valid_until_us, votes, .. } => {
+                    (token, since_us, valid_until_us, votes)
+                }
+                _ => continue,
+            };
+            let grant = self.of.entry(token).or_default();
+            let votes = votes.unwrap_or(usize::MAX).min(grant.votes.len());
+            let redlock = config.variant == Variant::Redlock;
+            if redlock && 2 * votes <= usize::from(config.nodes()) {
+                let args = [at, who, votes as u64, config.nodes().into()];
+                violated(P::ValidGrant, Note::new(&notes::VALID_GRANT_VIOLATED_VOTES, args));
+            }
+            // A client may count from an earlier request than its last one, but not from a later time.
+            let latest_us = since_us.min(grant.asked_us).saturating_add(config.ttl_us.saturating_sub(config.drift()));
+            if valid_until_us > latest_us {
+                violated(P::ValidGrant, Note::new(&notes::VALID_GRANT_VIOLATED_LONG, [at, who, valid_until_us - latest_us]));
+            }
+            let before_us = std::mem::replace(&mut grant.valid_until_us, valid_until_us);
+            let is_renewal = matches!(observation, SessionEvent::Extended { .. });
+            grant.renewals = if is_renewal { grant.renewals.saturating_add(1) } else { 0 };
+            if is_renewal && before_us <= now.monotonic_us {
+                violated(P::ValidGrant, Note::new(&notes::VALID_GRANT_VIOLATED_OVER, [at, who]));
+            }
+            if redlock && grant.renewals > config.extensions {
+                let args = [at, who, grant.renewals.into(), config.extensions.into()];
+                violated(P::BoundedExtension, Note::new(&notes::BOUNDED_EXTENSION_VIOLATED, args));
+            }
+        }
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {
         to.len(self.of.len());
-        for (token, votes) in &self.of {
+        for (token, grant) in &self.of {
             to.put(token);
-            to.list(votes.iter());
+            to.list(grant.votes.iter());
+            to.u64(grant.asked_us);
+            to.u64(grant.valid_until_us);
+            to.u32(grant.renewals);
         }
     }
 }
 
-/// Checks a client's last step.
-pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, cast: &Votes, now: LocalTime, falls: &mut Falls) {
-    let config = client.config;
-    let redlock = config.variant == Variant::Redlock;
-    let majority = usize::from(config.nodes() / 2) + 1;
-    let longest_us = config.ttl_us.saturating_sub(config.drift());
-    for observation in client.deeds {
-        let (since_us, valid_until_us, votes, before_us) = match observation {
-            SessionEvent::Granted { token, since_us, valid_until_us, votes, .. } => {
-                (*since_us, *valid_until_us, votes.map(|votes| votes.min(cast.of(*token))), None)
-            }
-            SessionEvent::Extended { token, since_us, valid_until_us, votes, before_us, nth } => {
-                if redlock && *nth > config.extensions {
-                    let args = [event.at_us, node.0.into(), u64::from(*nth), config.extensions.into()];
-                    falls.at(P::BoundedExtension, event, Note::new(&notes::BOUNDED_EXTENSION_VIOLATED, args), &[], &[node]);
-                }
-                (*since_us, *valid_until_us, votes.map(|votes| votes.min(cast.of(*token))), Some(*before_us))
-            }
-            _ => continue,
-        };
-        let at = event.at_us;
-        if let Some(votes) = votes.filter(|votes| *votes < majority) {
-            let args = [at, node.0.into(), votes as u64, config.nodes().into()];
-            falls.at(P::ValidGrant, event, Note::new(&notes::VALID_GRANT_VIOLATED_VOTES, args), &[], &[node]);
-        }
-        if valid_until_us > since_us.saturating_add(longest_us) {
-            let too_long_us = valid_until_us - since_us.saturating_add(longest_us);
-            let args = [at, node.0.into(), too_long_us];
-            falls.at(P::ValidGrant, event, Note::new(&notes::VALID_GRANT_VIOLATED_LONG, args), &[], &[node]);
-        }
-        if before_us.is_some_and(|before_us| before_us <= now.monotonic_us) {
-            let args = [at, node.0.into()];
-            falls.at(P::ValidGrant, event, Note::new(&notes::VALID_GRANT_VIOLATED_OVER, args), &[], &[node]);
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::systems::lock::checks::test_event;
+    use crate::systems::lock::core::config::Config;
+
+    /// The client reports each renewal as its first one, and as one in time.
+    #[test]
+    fn renewals_are_counted_and_timed_by_the_checker() {
+        let (config, token) =
+            (Config { servers: 2, extensions: 2, ..Config::default() }, Token { client: NodeId(2), op: 0, attempt: 1 });
+        let (since_us, valid_until_us, votes) = (0, 1_000, Some(1));
+        let granted = SessionEvent::Granted { key: 0, token, fence: 1, since_us, valid_until_us, votes };
+        let renewed = SessionEvent::Extended { token, nth: 1, since_us, before_us: u64::MAX, valid_until_us, votes };
+        for (renewals, monotonic_us, violated) in [(2, 999, [false, false]), (3, 999, [true, false]), (1, 1_000, [false, true])] {
+            let (mut grants, mut falls) = (Grants::default(), Falls::default());
+            grants.of.entry(token).or_default().votes.insert(NodeId(0));
+            let deeds = [vec![granted.clone()], vec![renewed.clone(); renewals]].concat();
+            let client = Holder { sessions: &[], deeds: &deeds, config: &config, writing: 0 };
+            grants.client(&test_event(), token.client, client, LocalTime { monotonic_us, wall_us: 0 }, &mut falls);
+            assert_eq!([P::BoundedExtension, P::ValidGrant].map(|property| falls.has(property)), violated);
         }
     }
 }

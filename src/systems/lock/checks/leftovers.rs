@@ -128,7 +128,10 @@ fn nodes<D: Deployment<Node = Role>>(world: &World<D>) -> impl Iterator<Item = (
 fn asked<D: Deployment<Node = Role>>(world: &World<D>, event: EventId, key: u32, token: Token) -> Vec<NodeId> {
     let flights = world.kernel().flights().filter(|(_, flight)| flight.cause == event);
     let deletes = flights.filter(|(slot, _)| world.payload(*slot) == Some(&Message::Delete { key, token }));
-    deletes.map(|(_, flight)| flight.envelope.to).collect()
+    let mut asked: Vec<NodeId> = deletes.map(|(_, flight)| flight.envelope.to).collect();
+    // Flights come in no particular order, and equal states must have equal bytes.
+    asked.sort_unstable();
+    asked
 }
 
 fn is_being_deleted<D: Deployment<Node = Role>>(world: &World<D>, node: NodeId, key: u32, token: Token) -> bool {

@@ -11,7 +11,7 @@ use crate::contract::pauses::Pauses;
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::node::{LockNode, NodeEvent};
-use crate::systems::lock::core::resource::{Resource, Ruling};
+use crate::systems::lock::core::resource::{Ruling, WriteEvent};
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::{Phase, SessionEvent};
 use std::collections::BTreeMap;
@@ -24,6 +24,8 @@ const SPLITS_MAX: u32 = 12;
 pub(super) struct Liveness {
     /// By key: attempts in a row that split the votes.
     splits: BTreeMap<u32, u32>,
+    /// By key: the highest fencing token of an accepted write.
+    fences: BTreeMap<u32, u64>,
     pauses: Pauses,
 }
 
@@ -98,7 +100,25 @@ impl Liveness {
         }
     }
 
+    /// Checks the decisions of the resource's last step, whatever it says that its highest fencing token is.
+    pub(super) fn resource(&mut self, event: &Event, node: NodeId, decisions: &[WriteEvent], falls: &mut Falls) {
+        for WriteEvent { write, ruling, .. } in decisions {
+            let (client, greatest) = (write.token.client, self.fences.entry(write.key).or_default());
+            match *ruling {
+                Ruling::Accepted => *greatest = write.fence.max(*greatest),
+                // The resource's own figure is lower after a crash that lost a write.
+                Ruling::Overtaken(claimed) if write.fence >= claimed.min(*greatest) => {
+                    let args = [event.at_us, node.0.into(), client.0.into(), write.fence];
+                    falls.at(P::HolderServed, event, Note::new(&notes::HOLDER_SERVED_VIOLATED, args), &[], &[client, node]);
+                }
+                Ruling::Overtaken(_) | Ruling::Unproved => {}
+            }
+        }
+    }
+
     pub(super) fn encode(&self, to: &mut Encoder) {
+        to.list(self.fences.keys());
+        to.list(self.fences.values());
         for (key, splits) in &self.splits {
             to.u32(*key);
             to.u32(*splits);
@@ -118,13 +138,23 @@ pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime,
     }
 }
 
-/// Checks the resource's last step.
-pub(super) fn resource(event: &Event, node: NodeId, resource: &Resource, falls: &mut Falls) {
-    for observation in resource.observations() {
-        let (client, fence) = (observation.write.token.client, observation.write.fence);
-        if matches!(observation.ruling, Ruling::Overtaken(greatest) if fence >= greatest) {
-            let args = [event.at_us, node.0.into(), client.0.into(), fence];
-            falls.at(P::HolderServed, event, Note::new(&notes::HOLDER_SERVED_VIOLATED, args), &[], &[client, node]);
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::systems::lock::checks::test_event;
+    use crate::systems::lock::core::message::{Accepted, Token};
+
+    #[test]
+    fn a_resource_that_claims_a_token_it_never_accepted_denies_the_holder() {
+        let decision = |fence, ruling| {
+            let write = Accepted { key: 0, token: Token { client: NodeId(6), op: 0, attempt: 1 }, fence, value: 0 };
+            WriteEvent { nth: 0, write, shown: None, ruling }
+        };
+        for (accepted, is_violated) in [(9, false), (5, true)] {
+            let (mut liveness, mut falls) = (Liveness::default(), Falls::default());
+            let decisions = [decision(accepted, Ruling::Accepted), decision(7, Ruling::Overtaken(9))];
+            liveness.resource(&test_event(), NodeId(5), &decisions, &mut falls);
+            assert_eq!(falls.has(P::HolderServed), is_violated, "after fencing token {accepted}");
         }
     }
 }

@@ -80,7 +80,7 @@ pub struct LockChecks {
     falls: Falls,
     belief: belief::Beliefs,
     effect: effect::Effects,
-    votes: grant::Votes,
+    grants: grant::Grants,
     tokens: tokens::Tokens,
     liveness: liveness::Liveness,
     leftovers: leftovers::Leftovers,
@@ -105,7 +105,7 @@ impl LockChecks {
             falls: Falls::default(),
             belief: belief::Beliefs::default(),
             effect: effect::Effects::default(),
-            votes: grant::Votes::default(),
+            grants: grant::Grants::default(),
             tokens: tokens::Tokens::default(),
             liveness: liveness::Liveness::default(),
             leftovers: leftovers::Leftovers::default(),
@@ -186,8 +186,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
                 (_, Some(client)) if !client.deeds.is_empty() => {
                     self.queues.client(event, node, client, falls);
                     self.tokens.client(event, node, client, falls);
-                    self.votes.client(client, || clients(world));
-                    grant::client(event, node, client, &self.votes, clock(world, node), falls);
+                    self.grants.client(event, node, client, clock(world, node), falls);
                     release::client(event, node, client, falls);
                     self.belief.client(event, node, client, || clients(world), falls);
                     self.effect.client(event, client);
@@ -198,17 +197,21 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
                 (Role::Client(_) | Role::Contender(_), _) => {}
                 (Role::Replica(replica), _) => self.queues.replica(event, node, replica, falls),
                 (Role::Node(lock), _) => {
-                    self.votes.node(node, lock);
+                    self.grants.node(node, lock);
                     release::node(event, node, lock, falls);
                     liveness::node(event, node, lock, clock(world, node), falls);
                     self.leftovers.node(event, node, lock, clock(world, node), falls);
                 }
                 (Role::Resource(resource), _) => {
-                    self.effect.resource(event, node, resource, falls);
+                    let (intact, damaged, _) = world.hosts()[node.index()].disk.counts();
+                    self.effect.resource(event, node, resource, intact + damaged, falls);
                     self.leases.resource(event, resource);
                     self.shown.resource(event, node, resource, &self.queues, falls);
-                    liveness::resource(event, node, resource, falls);
+                    self.liveness.resource(event, node, resource.observations(), falls);
                 }
+            }
+            if world.plan().cluster.is_client(node) {
+                self.grants.requests(grant::requested(event, world), clock(world, node), || clients(world));
             }
         }
         self.liveness.attempts(event, &self.config, (|| clients(world), |node| clock(world, node)), falls);
@@ -225,7 +228,10 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
             _ => None,
         };
         let own = self.falls.verdicts(&TABLE, unchecked).filter(|verdict| concerns(verdict.property, &self.config));
-        let own = own.map(|verdict| {
+        let own = own.map(|mut verdict| {
+            if self.raft.is_some() && std::ptr::eq(verdict.note.kind, &notes::VALID_GRANT_HOLDS) {
+                verdict.note = Note::new(&notes::VALID_GRANT_HOLDS_LEASE, []);
+            }
             let why = why(verdict.property);
             verdict.open_because(why)
         });
@@ -242,7 +248,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
         self.falls.encode(to);
         if !unchecked {
             self.effect.encode(to);
-            self.votes.encode(to);
+            self.grants.encode(to);
             self.tokens.encode(to);
             self.liveness.encode(to);
             self.leftovers.encode(world, to);
@@ -263,4 +269,11 @@ fn is_leased<D: Deployment<Node = Role>>(world: &World<D>, config: &Config, key:
     };
     clients(world).any(|(_, client, _)| client.sessions.iter().any(held))
         || nodes(world).any(|(_, node, now)| node.entry(key, now).is_some_and(|entry| old(entry, now)))
+}
+
+/// An event for the unit tests of the checkers.
+#[cfg(test)]
+fn test_event() -> Event {
+    let none = crate::base::EventId::NONE;
+    Event { id: none, at_us: 1, cause: none, item: none, kind: EventKind::Delivered, sub: 0, peer: NodeId(0), detail: 0 }
 }

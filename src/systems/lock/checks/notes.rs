@@ -19,13 +19,15 @@ note_kinds! {
     /// A write of `a` is accepted after one of `b`, whose lock is newer.
     EFFECT_VIOLATED = "lock.exclusion-by-effect.violated", ["at": TimeUs, "a": Node, "b": Node, "key": Key];
 
-    /// Every holder is backed by a majority.
+    /// No majority would grant a held lock to another client.
     COVERED_HOLDS = "lock.covered-belief.holds", [];
     /// `free` nodes would grant the lock to another client.
     COVERED_VIOLATED = "lock.covered-belief.violated", ["at": TimeUs, "node": Node, "free": Int, "nodes": Int, "key": Key];
 
     /// Grants have a majority and are valid no longer than they may be.
     VALID_GRANT_HOLDS = "lock.valid-grant.holds", [];
+    /// The same in the consensus variant, which has no votes to count.
+    VALID_GRANT_HOLDS_LEASE = "lock.valid-grant.holds-lease", [];
     /// Too few votes.
     VALID_GRANT_VIOLATED_VOTES = "lock.valid-grant.violated-votes", ["at": TimeUs, "node": Node, "votes": Int, "nodes": Int];
     /// It takes the lock to be valid for too long.

@@ -4,6 +4,7 @@ use super::notes;
 use super::{Falls, P};
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
+use crate::systems::lock::core::config::Variant;
 use crate::systems::lock::core::message::Token;
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
@@ -31,6 +32,10 @@ impl Tokens {
     pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
         let mut raising = None;
         for observation in client.deeds {
+            // The consensus variant has no rounds: a token is used when it is granted.
+            if let (SessionEvent::Granted { token, .. }, Variant::Raft) = (observation, client.config.variant) {
+                self.use_token(event, node, *token, falls);
+            }
             match observation {
                 SessionEvent::Began(token, _) => {
                     // The second round of an attempt carries the token of the first.
@@ -96,6 +101,22 @@ mod tests {
     use super::*;
     use crate::base::{Place, ids::PlaceKind};
     use crate::sim::trace::EventKind;
+
+    #[test]
+    fn a_lease_that_is_granted_twice_reuses_its_token() {
+        use crate::systems::lock::core::config::Config;
+        let (config, client) = (Config { variant: Variant::Raft, ..Config::default() }, NodeId(6));
+        for (ops, is_violated) in [([1, 2], false), ([1, 1], true)] {
+            let (mut tokens, mut falls) = (Tokens::default(), Falls::default());
+            for (op, fence) in ops.into_iter().zip(1..) {
+                let token = Token { client, op, attempt: 1 };
+                let deeds = &[SessionEvent::Granted { key: 0, token, fence, since_us: 0, valid_until_us: 1, votes: None }];
+                let holder = Holder { sessions: &[], deeds, config: &config, writing: 0 };
+                tokens.client(&super::super::test_event(), client, holder, &mut falls);
+            }
+            assert_eq!(falls.has(P::UniqueTokens), is_violated, "{ops:?}");
+        }
+    }
 
     /// A clock that was set back may give a token of long ago once more.
     #[test]

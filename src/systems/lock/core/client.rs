@@ -233,5 +233,6 @@ impl Encode for Client {
         to.list(self.sessions.iter());
         to.list(self.alarms.iter());
         to.put(&self.writes);
+        to.u32(self.begun);
     }
 }

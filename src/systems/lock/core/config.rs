@@ -74,6 +74,8 @@ pub struct Config {
     pub luck: u64,
     /// The rules in force.
     pub rules: Rules,
+    /// Whether the nodes behave as up to version 3, so that old links keep their runs.
+    pub is_version_3: bool,
 }
 
 impl Default for Config {
@@ -94,6 +96,7 @@ impl Default for Config {
             consensus: Consensus::default(),
             luck: 0,
             rules: Rules::RIGHT,
+            is_version_3: false,
         }
     }
 }

@@ -25,6 +25,10 @@ note_kinds! {
     HAS_LOST_FENCES = "lock.has-lost-fences", Story, Some("stay_away_us"), [];
     /// The disk is full: the process ends.
     CANNOT_WRITE = "lock.cannot-write", Story, None, [];
+    /// The resource ignores a write that it has handled before.
+    IGNORES_COPY = "lock.ignores-copy", Protocol, None, ["value": Int, "client": Node, "key": Key];
+    /// Refuses to start: a record is corrupt.
+    DISK_CORRUPT = "lock.disk-corrupt", Story, None, [];
     /// Starts without its keys, and answers at once.
     HAS_FORGOTTEN = "lock.has-forgotten", Story, Some("stay_away_us"), [];
     /// Says nothing while it waits.

@@ -3,6 +3,9 @@
 //!
 //! With sequencers, it also asks the lock service whether the writer still holds the lock (Burrows 2006, section 2.4). This
 //! catches a case that fencing tokens miss: a late write that arrives before the next holder's first.
+//!
+//! It decides on each write once and ignores duplicates. Otherwise it could accept one copy and reject the other, and the client
+//! would report a failure for a write that took effect. Rejections are not saved, so a crash erases them.
 
 use super::config::Config;
 use super::consensus::finder::Finder;
@@ -17,6 +20,9 @@ use crate::systems::replicated::locks::command::{Command, CommandResult, Sequenc
 use crate::systems::replicated::machine;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
+
+/// The number of recent writes whose duplicates are recognized.
+const RECENT_MAX: usize = 1_024;
 
 /// The outcome of a write, for the checkers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,6 +72,8 @@ pub struct Resource {
     fences: BTreeMap<u32, u64>,
     /// The last accepted write of each key.
     last: BTreeMap<u32, Accepted>,
+    /// The newest writes that have come, each with its request number. The disk does not keep that number.
+    recent: VecDeque<(Accepted, Option<u32>)>,
     accepted: u64,
     rejected: u64,
     /// How many writes have come.
@@ -91,6 +99,7 @@ impl Resource {
         Resource {
             fences: BTreeMap::new(),
             last: BTreeMap::new(),
+            recent: VecDeque::new(),
             accepted: 0,
             rejected: 0,
             came: 0,
@@ -160,9 +169,8 @@ impl Resource {
         self.observations.clear();
         self.kept.clear();
         match input {
-            Input::Started { disk } => self.start(&disk, now),
+            Input::Started { disk } => self.start(&disk, now, out),
             Input::Message { from, message: Message::Write { seq, key, token, fence, value, shown } } => {
-                self.came += 1;
                 self.arrive((from, seq), Accepted { key, token, fence, value }, shown, now, out);
             }
             Input::Message { from, message: Message::Raft(ClientAnswer { seq, answer: machine::ApplyResult::Lock(answer) }) } => {
@@ -188,15 +196,27 @@ impl Resource {
         self.arm(now, out);
     }
 
-    fn start(&mut self, disk: &[Slot<Record>], now: LocalTime) {
+    fn start(&mut self, disk: &[Slot<Record>], now: LocalTime, out: &mut Effects<Role>) {
         *self = Resource { started_us: now.monotonic_us, ..Resource::new(self.config.clone()) };
+        // Without the record, the resource could accept an old holder's write. Version 3 skipped it.
+        if disk.iter().any(|slot| matches!(slot, Slot::Corrupt)) && !self.config.is_version_3 {
+            return out.exit(Note::new(&notes::DISK_CORRUPT, []));
+        }
         for slot in disk {
             if let Slot::Intact(Record::Accepted(write)) = slot {
                 self.last.insert(write.key, *write);
+                self.remember(*write, None);
                 let kept = self.fence(write.key).max(write.fence);
                 self.fences.insert(write.key, self.config.rules.fence_after_restart(kept));
             }
         }
+    }
+
+    fn remember(&mut self, write: Accepted, seq: Option<u32>) {
+        if self.recent.len() == RECENT_MAX {
+            self.recent.pop_front();
+        }
+        self.recent.push_back((write, seq));
     }
 
     fn arrive(
@@ -207,6 +227,13 @@ impl Resource {
         now: LocalTime,
         out: &mut Effects<Role>,
     ) {
+        let is_copy = self.recent.iter().any(|(known, number)| *known == write && number.is_none_or(|number| number == seq));
+        // Version 3 decided on each copy.
+        if is_copy && !self.config.is_version_3 {
+            return out.note(Note::new(&notes::IGNORES_COPY, [write.value, from.0.into(), write.key.into()]));
+        }
+        self.remember(write, Some(seq));
+        self.came += 1;
         let (nth, consensus) = (self.came, &self.config.consensus);
         if !consensus.sequencers {
             return self.judge((nth, from, seq), write, None, out);
@@ -336,7 +363,13 @@ impl Encode for Resource {
             to.u64(*fence);
         }
         to.list(self.last.values().collect::<Vec<_>>().into_iter());
+        to.len(self.recent.len());
+        for (write, seq) in &self.recent {
+            to.put(write);
+            to.option(seq.as_ref());
+        }
         if self.config.consensus.sequencers {
+            to.u32(number(self.started_us, self.came));
             to.list(self.checks.iter());
             to.list(self.valid.values().collect::<Vec<_>>().into_iter());
             to.put(&self.finder);

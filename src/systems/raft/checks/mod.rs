@@ -189,8 +189,14 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let unchecked = world.kernel().executed().saturating_sub(self.told);
         let lost = self.leader_completeness.lost.then(|| Note::new(&notes::LEADER_COMPLETENESS_UNKNOWN_FAR, []));
+        let wiped = self.monotonic_term.wiped;
+        let wiped = wiped.map(|(node, term)| Note::new(&notes::MONOTONIC_TERM_UNKNOWN_DISK, [node.0.into(), term]));
         let verdict = |(property, fall): (&Property, &Fall)| {
-            let why = lost.filter(|_| std::ptr::eq(fall, &self.leader_completeness.fall));
+            let why = match property.id {
+                "leader-completeness" => lost,
+                "monotonic-term" => wiped,
+                _ => None,
+            };
             property.verdict(fall, unchecked).open_because(why)
         };
         TABLE.iter().zip(self.falls()).map(verdict).collect()

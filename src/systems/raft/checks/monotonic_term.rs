@@ -10,7 +10,8 @@
 //! event that changed them are on disk. The checker does not read the records, so a server that fails to save its vote is
 //! caught when it restarts. A leader has announced its term, so it must restart in that term or a later one, persisted or not.
 //!
-//! A restart with an empty disk resets this check for that server. Other checks may still fail as a result.
+//! Raft assumes that a disk keeps what was saved. If a server loses a term with its whole disk, the verdict becomes unknown, and
+//! the check goes on from the empty disk.
 //!
 //! Cost: a comparison; an entry of a short queue when term or vote change, and its removal when they are on disk.
 
@@ -27,6 +28,8 @@ use std::collections::VecDeque;
 pub(super) struct MonotonicTerm {
     /// Indexed by server id.
     servers: Vec<Promises>,
+    /// The first server that lost a saved term with its disk, and that term.
+    pub(super) wiped: Option<(NodeId, Term)>,
     pub(super) fall: Fall,
 }
 
@@ -56,7 +59,7 @@ pub(super) struct DiskState {
 
 impl MonotonicTerm {
     pub(super) fn new(servers: u16) -> MonotonicTerm {
-        MonotonicTerm { servers: vec![Promises::default(); servers as usize], fall: Fall::default() }
+        MonotonicTerm { servers: vec![Promises::default(); servers as usize], wiped: None, fall: Fall::default() }
     }
 
     /// A server's write, and all before it, are on disk.
@@ -72,8 +75,8 @@ impl MonotonicTerm {
     pub(super) fn started(&mut self, node: NodeId, empty: bool) {
         let Some(promises) = self.servers.get_mut(node.index()) else { return };
         promises.queue.clear();
-        if empty {
-            promises.persisted = None;
+        if let Some(lost) = promises.persisted.take_if(|_| empty).filter(|lost| lost.hard.term > 0) {
+            self.wiped.get_or_insert((node, lost.hard.term));
         }
     }
 
@@ -81,6 +84,7 @@ impl MonotonicTerm {
     /// write that is not yet on disk.
     pub(super) fn encode_state(&self, first_pending: impl Fn(NodeId) -> u32, to: &mut Encoder) {
         self.fall.encode_with(to, |to| {
+            to.bool(self.wiped.is_some());
             for (node, promises) in (0..).map(NodeId).zip(&self.servers) {
                 to.option(promises.persisted.map(|promise| promise.hard).as_ref());
                 to.len(promises.queue.len());

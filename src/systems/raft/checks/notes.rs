@@ -49,6 +49,8 @@ note_kinds! {
 
     /// Terms never go back, and no server forgets its vote.
     MONOTONIC_TERM_HOLDS = "raft.monotonic-term.holds", [];
+    /// Not known: a server lost its term and vote with its disk.
+    MONOTONIC_TERM_UNKNOWN_DISK = "raft.monotonic-term.unknown-disk", ["node": Node, "term": Int];
     /// A server's term goes back.
     MONOTONIC_TERM_VIOLATED = "raft.monotonic-term.violated", ["at": TimeUs, "node": Node, "before": Int, "after": Int];
     /// A server forgets or changes its vote within a term.

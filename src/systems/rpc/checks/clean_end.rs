@@ -5,10 +5,9 @@
 
 use super::notes;
 use super::{Falls, P, whose};
-use crate::base::{Encoder, EventId, Note};
-use crate::sim::trace::Event;
+use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::sim::trace::{Event, EventKind};
 use crate::systems::rpc::core::call::CallEvent;
-use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::server::Server;
 use std::collections::BTreeMap;
@@ -18,20 +17,42 @@ use std::collections::BTreeMap;
 pub(super) struct CleanEnd {
     /// By call: the event in which its caller stopped waiting. Empty while all callers cancel.
     abandoned: BTreeMap<CallId, EventId>,
+    /// By open call: its attempts minus the replies that have arrived.
+    unanswered: BTreeMap<CallId, u32>,
     /// What the server worked on after its last step.
     working: Option<CallId>,
 }
 
 impl CleanEnd {
-    /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, client: &Client, has_cancelled: impl Fn(CallId) -> bool, falls: &Falls) {
-        for observation in client.observations() {
-            if let CallEvent::Ended { id, unanswered, .. } = *observation
-                && unanswered > 0
-                && !falls.has(P::CleanEnd)
-                && !has_cancelled(id)
-            {
-                self.abandoned.insert(id, event.id);
+    /// Checks what a client did in its last step.
+    pub(super) fn client(
+        &mut self,
+        event: &Event,
+        node: NodeId,
+        observations: &[CallEvent],
+        has_cancelled: impl Fn(CallId) -> bool,
+        falls: &Falls,
+    ) {
+        match event.kind {
+            EventKind::Started => self.unanswered.retain(|id, _| id.client != node),
+            // A client receives only replies, and the event carries the number of the call, from 1.
+            EventKind::Delivered => {
+                let id = CallId { client: node, seq: event.detail.saturating_sub(1) };
+                self.unanswered.entry(id).and_modify(|count| *count = count.saturating_sub(1));
+            }
+            _ => {}
+        }
+        for observation in observations {
+            match *observation {
+                CallEvent::Sent(attempt) => *self.unanswered.entry(attempt.id).or_default() += 1,
+                // The client's own count is the higher one if a reply came twice.
+                CallEvent::Ended { id, unanswered, .. } => {
+                    let unanswered = self.unanswered.remove(&id).unwrap_or(0).max(unanswered);
+                    if unanswered > 0 && !falls.has(P::CleanEnd) && !has_cancelled(id) {
+                        self.abandoned.insert(id, event.id);
+                    }
+                }
+                _ => {}
             }
         }
     }
@@ -55,7 +76,29 @@ impl CleanEnd {
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {
+        to.list(self.unanswered.keys());
+        to.list(self.unanswered.values());
         to.len(self.abandoned.len());
         self.abandoned.keys().for_each(|id| to.put(id));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::systems::rpc::checks::{test_attempt, test_event};
+    use crate::systems::rpc::core::call::CallOutcome;
+
+    #[test]
+    fn a_client_that_claims_to_have_all_replies_still_abandons_its_call() {
+        let attempt = test_attempt();
+        let (id, falls) = (attempt.id, Falls::default());
+        let ended = CallEvent::Ended { id, told: CallOutcome::Fail, took_us: 1, unanswered: 0, by: None };
+        for (kind, is_abandoned) in [(EventKind::Delivered, false), (EventKind::TimerFired, true)] {
+            let mut check = CleanEnd::default();
+            check.client(&test_event(EventKind::Invoked), id.client, &[CallEvent::Sent(attempt)], |_| false, &falls);
+            check.client(&Event { detail: id.seq + 1, ..test_event(kind) }, id.client, &[ended], |_| false, &falls);
+            assert_eq!(check.abandoned.contains_key(&id), is_abandoned, "{kind:?}");
+        }
     }
 }

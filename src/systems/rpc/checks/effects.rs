@@ -39,8 +39,13 @@ pub struct Effects {
     order: Chunked<CallId>,
     /// Calls that repeat another call's id and payload, and so share its effect.
     same: BTreeMap<CallId, CallId>,
+    /// Calls that repeat another call's id with a new payload: the id, and the call.
+    borrowers: Vec<(CallId, CallId)>,
     /// How often the server has started.
     starts: u32,
+    /// The number of charges that were seen on the server's disk, and that number before its last start.
+    saved: usize,
+    saved_before: usize,
     /// A call returned *fail*, but a server that had forgotten it in a crash did the work anyway.
     forgot: bool,
 }
@@ -91,10 +96,15 @@ impl Effects {
 
     fn sent(&mut self, attempt: &Attempt) {
         let owner = attempt.key.map_or(attempt.id, |key| key.call);
-        let asked_the_same = self.of(owner).is_some_and(|known| known.ask == Some(attempt.ask.payload()));
-        if owner != attempt.id && asked_the_same {
-            self.same.insert(attempt.id, owner);
+        let borrowers = self.borrowers.iter().filter(|(id, _)| *id == owner).map(|(_, call)| *call);
+        let asked_the_same = |call: &CallId| self.of(*call).is_some_and(|known| known.ask == Some(attempt.ask.payload()));
+        let first = std::iter::once(owner).chain(borrowers).find(asked_the_same);
+        if let Some(first) = first.filter(|first| *first != attempt.id) {
+            self.same.insert(attempt.id, first);
         } else {
+            if first.is_none() && owner != attempt.id {
+                self.borrowers.push((owner, attempt.id));
+            }
             let starts = self.starts;
             self.change(attempt.id, |known| {
                 known.since = if known.ask.is_none() { starts } else { known.since };
@@ -145,6 +155,7 @@ impl Effects {
     /// A server starts.
     pub(super) fn server_starts(&mut self) {
         self.starts += 1;
+        self.saved_before = std::mem::take(&mut self.saved);
     }
 
     /// Checks the server's last step.
@@ -153,11 +164,15 @@ impl Effects {
         let mut found: BTreeMap<CallId, u32> = BTreeMap::new();
         for observation in server.observations() {
             match *observation {
-                ServerEvent::Charged(id, result) => self.charged(event, node, (id, self.starts), result, falls),
+                ServerEvent::Charged(id, result) => {
+                    self.saved += 1;
+                    self.charged(event, node, (id, self.starts), result, falls);
+                }
                 ServerEvent::Found(id, result) => {
                     let times = found.entry(id).or_default();
                     *times += 1;
-                    if self.of(id).is_some_and(|known| known.times < *times) {
+                    self.saved += 1;
+                    if self.saved > self.saved_before || self.of(id).is_some_and(|known| known.times < *times) {
                         // It was done before this start.
                         self.charged(event, node, (id, self.starts.saturating_sub(1)), result, falls);
                     }
@@ -196,6 +211,7 @@ impl Effects {
         let calls =
             self.known.iter().flat_map(|(client, calls)| calls.iter().zip(0u32..).map(move |(known, seq)| (client, seq, known)));
         to.bool(self.forgot);
+        to.len(self.saved);
         to.len(self.order.len());
         for (client, seq, known) in calls {
             let Some(known) = known else { continue };
@@ -203,6 +219,7 @@ impl Effects {
             to.u32(seq);
             to.u32(known.times.min(2));
             to.u64(known.result);
+            to.bool(known.since == self.starts);
             to.u8(match known.told {
                 None => 0,
                 Some(CallOutcome::Ok(_)) => 1,

@@ -178,12 +178,14 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
                 Role::Relay(_) => {}
             }
         }
+        if let Role::Client(client) = world.core(node) {
+            self.clean_end.client(event, node, client.observations(), |id| has_cancelled(world, event.id, node, id), falls);
+        }
         match world.core(node) {
             Role::Client(client) if !client.observations().is_empty() => {
                 self.effects.client(event, node, client, falls);
                 let now_us = clock(world, node).monotonic_us;
                 self.calls.client(event, client, now_us, falls);
-                self.clean_end.client(event, client, |id| has_cancelled(world, event.id, node, id), falls);
                 self.breakers.client(event, node, client, now_us, falls);
                 self.rates.client(event, node, client, now_us, falls);
                 self.reads.client(event, node, client, falls);
@@ -202,7 +204,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
                 if !server.observations().is_empty() {
                     self.tiers.server(event, server, falls);
                     self.effects.server(event, node, server, falls);
-                    self.work.server(event, node, server, clock(world, node), falls);
+                    self.work.server(event, node, (server.observations(), self.config.max_receives), clock(world, node), falls);
                     self.goodput.server(server);
                 }
             }
@@ -226,6 +228,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
         {
             *note = Note::new(&notes::RECOVERS_AT, [at_us]);
         }
+        open(&mut told, P::ReadsOwnWrites, self.reads.has_lost.then(|| Note::new(&notes::READS_OWN_WRITES_UNKNOWN_DISK, [])));
         open(&mut told, P::BoundedWork, self.tiers.is_lost().then(|| Note::new(&notes::BOUNDED_WORK_UNKNOWN_FAR, [])));
         told
     }
@@ -267,4 +270,19 @@ fn has_trouble<D: Deployment>(world: &World<D>) -> bool {
     let down =
         |node: NodeId| world.process(node) != Process::Running || kernel.node(node).is_some_and(|node| node.slow.is_some());
     nodes.map(NodeId).any(down) || !kernel.links.troubled(kernel.now_us()).is_empty()
+}
+
+/// An event for the unit tests of the checkers.
+#[cfg(test)]
+fn test_event(kind: EventKind) -> Event {
+    let none = EventId::NONE;
+    Event { id: none, at_us: 1, cause: none, item: none, kind, sub: 0, peer: NodeId(0), detail: 0 }
+}
+
+/// The first attempt of a read, for the same tests.
+#[cfg(test)]
+fn test_attempt() -> super::core::message::Attempt {
+    use super::core::message::{Ask, Attempt};
+    let (id, ask) = (CallId { client: NodeId(1), seq: 0 }, Ask::Read { account: 0 });
+    Attempt { id, origin: id, retries: 0, attempt: 1, key: None, ask, work_us: 0, left_us: 0, call_left_us: 0 }
 }

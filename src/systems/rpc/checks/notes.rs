@@ -113,6 +113,8 @@ note_kinds! {
 
     /// Clients read their own charges.
     READS_OWN_WRITES_HOLDS = "rpc.reads-own-writes.holds", [];
+    /// Unknown: the server has lost an acknowledged charge with its disk.
+    READS_OWN_WRITES_UNKNOWN_DISK = "rpc.reads-own-writes.unknown-disk", [];
     /// A client reads less than an earlier reply reported.
     READS_OWN_WRITES_VIOLATED = "rpc.reads-own-writes.violated", ["at": TimeUs, "node": Node, "n": Int, "value": Int, "least": Int];
 

@@ -1,5 +1,5 @@
 //! Checks that a client reads its own acknowledged charges (`reads-own-writes`; Terry and others 1994). A read that joins an
-//! older one can violate this.
+//! older one can violate this, and so can a server that has lost its disk.
 
 use super::notes;
 use super::{Falls, P, whose};
@@ -24,6 +24,8 @@ pub(super) struct Reads {
     written: BTreeMap<(NodeId, u32), Least>,
     /// Open calls with their requests and, for reads, the lower bound.
     open: BTreeMap<CallId, (Ask, Option<Least>)>,
+    /// The server has lost an acknowledged charge. Later charges can hide that from a read.
+    pub(super) has_lost: bool,
 }
 
 impl Reads {
@@ -32,12 +34,9 @@ impl Reads {
         self.open.retain(|id, _| id.client != node);
     }
 
-    /// Lowers the bounds to what the server's disk kept across a restart.
+    /// Compares the balances of a server that starts with those that it has acknowledged.
     pub(super) fn server_starts(&mut self, server: &Server) {
-        self.written.retain(|(_, account), least| least.value <= server.balance(*account));
-        for (ask, least) in self.open.values_mut() {
-            *least = least.filter(|least| least.value <= server.balance(ask.account()));
-        }
+        self.has_lost |= self.written.iter().any(|((_, account), least)| least.value > server.balance(*account));
     }
 
     /// Checks a client's last step.
@@ -70,6 +69,7 @@ impl Reads {
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {
+        to.bool(self.has_lost);
         to.len(self.written.len());
         for ((node, account), least) in &self.written {
             to.put(node);

@@ -84,6 +84,7 @@ impl Retries {
                 to.u64(call.cost.map_or(0, |cost| cost.saturating_add(1)));
                 to.u32(call.attempts);
                 to.u64(call.slept_us);
+                to.u64(call.rests_until_us);
             }
         }
     }

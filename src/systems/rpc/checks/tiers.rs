@@ -74,7 +74,7 @@ impl Tiers {
     /// Checks the last tier's latest step.
     pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Falls) {
         let config = server.config();
-        let most = config.rules.attempts(config.attempts);
+        let most = config.attempts;
         for observation in server.observations() {
             let ServerEvent::Arrived(attempt) = observation else { continue };
             if config.tiers == 1 || falls.has(P::BoundedWork) {

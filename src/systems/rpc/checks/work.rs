@@ -1,6 +1,6 @@
 //! Checks the requests that a server works on:
 //! - no work starts after the attempt's timeout or the original call's deadline, across any number of tiers (`no-late-work`).
-//!   Nodes cannot know network delays, so these are not counted;
+//!   The checker times the arrivals itself. Nodes cannot know network delays, so these are not counted;
 //! - no failing request exceeds the delivery limit (`bounded-deliveries`). The checker counts failures itself and resets the
 //!   count when the server restarts, discards the request or redrives it.
 
@@ -8,44 +8,78 @@ use super::notes;
 use super::{Falls, P};
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
-use crate::systems::rpc::core::message::{Ask, CallId};
-use crate::systems::rpc::core::server::{Server, ServerEvent};
+use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
+use crate::systems::rpc::core::queue::FOR_EVER;
+use crate::systems::rpc::core::server::ServerEvent;
 use std::collections::BTreeMap;
 
-/// Worker failures per unfinished request.
+/// Nothing is pruned below this size.
+const FEW: usize = 64;
+
+/// The checker's record of the requests at the server.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Work(BTreeMap<CallId, u32>);
+pub(super) struct Work {
+    /// Worker failures per unfinished request.
+    failures: BTreeMap<CallId, u32>,
+    /// By call: the latest timeout and the latest deadline of its attempts, microseconds of the server's monotonic clock.
+    limits: BTreeMap<CallId, (u64, u64)>,
+    /// The size at which expired calls are pruned.
+    many: usize,
+    /// A redrive has arrived. The requests that it queues never expire.
+    has_redriven: bool,
+}
 
 impl Work {
     /// Resets the counts, since a restart empties the queue.
     pub(super) fn server_starts(&mut self) {
-        self.0.clear();
+        *self = Work::default();
     }
 
-    /// Checks the server's last step.
-    pub(super) fn server(&mut self, event: &Event, node: NodeId, server: &Server, now: LocalTime, falls: &mut Falls) {
-        let most = server.config().max_receives;
-        for observation in server.observations() {
+    /// Checks what the server did in its last step. `most` is the delivery limit.
+    pub(super) fn server(
+        &mut self,
+        event: &Event,
+        node: NodeId,
+        (observations, most): (&[ServerEvent], u32),
+        now: LocalTime,
+        falls: &mut Falls,
+    ) {
+        for observation in observations {
             match *observation {
-                ServerEvent::Started { id, until_us, ends_us, .. } if now.monotonic_us >= until_us.min(ends_us) => {
-                    let late_us = now.monotonic_us - until_us.min(ends_us);
+                ServerEvent::Started { until_us: FOR_EVER, .. } if self.has_redriven => {}
+                ServerEvent::Started { id, until_us, ends_us, .. } => {
+                    // A pruned call has expired. The server's own figures are lower for an older attempt of a read.
+                    let limit_us = self.limits.get(&id).map_or(now.monotonic_us, |(until_us, ends_us)| *until_us.min(ends_us));
+                    let Some(late_us) = now.monotonic_us.checked_sub(limit_us.min(until_us).min(ends_us)) else { continue };
                     let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), late_us];
                     falls.at(P::NoLateWork, event, Note::new(&notes::NO_LATE_WORK_VIOLATED, args), &[], &[node, id.client]);
                 }
                 ServerEvent::Failed(id) => self.fails(event, node, id, most, falls),
                 ServerEvent::LetGo(id) | ServerEvent::Charged(id, _) => {
-                    self.0.remove(&id);
+                    self.failures.remove(&id);
                 }
                 ServerEvent::Arrived(attempt) if matches!(attempt.ask, Ask::Redrive { .. }) => {
-                    self.0.retain(|_, times| *times < most)
+                    self.has_redriven = true;
+                    self.failures.retain(|_, times| *times < most);
                 }
-                _ => {}
+                ServerEvent::Arrived(attempt) => self.arrives(&attempt, now.monotonic_us),
+                ServerEvent::Found(..) | ServerEvent::Dropped(_) => {}
             }
         }
     }
 
+    fn arrives(&mut self, attempt: &Attempt, now_us: u64) {
+        if self.limits.len() > self.many.max(FEW) {
+            self.limits.retain(|_, (until_us, ends_us)| now_us < *until_us.max(ends_us));
+            self.many = 2 * self.limits.len();
+        }
+        let (until_us, ends_us) = self.limits.entry(attempt.origin).or_default();
+        *until_us = now_us.saturating_add(attempt.left_us).max(*until_us);
+        *ends_us = now_us.saturating_add(attempt.call_left_us).max(*ends_us);
+    }
+
     fn fails(&mut self, event: &Event, node: NodeId, id: CallId, most: u32, falls: &mut Falls) {
-        let times = self.0.entry(id).or_default();
+        let times = self.failures.entry(id).or_default();
         *times = times.saturating_add(1);
         if *times > most {
             let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), u64::from(*times)];
@@ -55,8 +89,15 @@ impl Work {
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        for (id, times) in &self.0 {
+        to.bool(self.has_redriven);
+        to.len(self.limits.len());
+        for (id, (until_us, ends_us)) in &self.limits {
+            to.put(id);
+            to.u64(*until_us);
+            to.u64(*ends_us);
+        }
+        to.len(self.failures.len());
+        for (id, times) in &self.failures {
             to.put(id);
             to.u32(*times);
         }
@@ -66,24 +107,28 @@ impl Work {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::EventId;
     use crate::sim::trace::EventKind;
+    use crate::systems::rpc::checks::{test_attempt, test_event};
 
     const S1: NodeId = NodeId(0);
     const CALL: CallId = CallId { client: NodeId(1), seq: 0 };
 
     fn fails(work: &mut Work, times: u32, falls: &mut Falls) {
-        let event = Event {
-            id: EventId::NONE,
-            at_us: 1,
-            cause: EventId::NONE,
-            item: EventId::NONE,
-            kind: EventKind::TimerFired,
-            sub: 0,
-            peer: S1,
-            detail: 0,
-        };
+        let event = test_event(EventKind::TimerFired);
         (0..times).for_each(|_| work.fails(&event, S1, CALL, 3, falls));
+    }
+
+    #[test]
+    fn work_is_late_whatever_deadline_the_server_claims() {
+        let attempt = Attempt { left_us: 100, call_left_us: 500, ..test_attempt() };
+        let started = ServerEvent::Started { id: attempt.id, arrived_us: 0, until_us: FOR_EVER, ends_us: FOR_EVER };
+        for (start_us, is_late) in [(99, false), (100, true)] {
+            let (mut work, mut falls, event) = (Work::default(), Falls::default(), test_event(EventKind::TimerFired));
+            for (monotonic_us, observation) in [(0, ServerEvent::Arrived(attempt)), (start_us, started)] {
+                work.server(&event, S1, (&[observation], 3), LocalTime { monotonic_us, wall_us: 0 }, &mut falls);
+            }
+            assert_eq!(falls.has(P::NoLateWork), is_late, "{start_us}");
+        }
     }
 
     /// The checker does not rely on the server's own count.

@@ -160,10 +160,12 @@ impl Client {
             Input::Timer(Timer::Retry) => {
                 self.armed[1] = None;
                 self.retry(now_us, out);
+                self.catch_up(1, now_us, out);
             }
             Input::Timer(Timer::Hedge) => {
                 self.armed[2] = None;
                 self.hedge(now_us, out);
+                self.catch_up(2, now_us, out);
             }
             Input::Timer(Timer::Work) | Input::Persisted(_) | Input::WriteFailed(_) => {}
         }
@@ -321,6 +323,15 @@ impl Client {
 
 /// Timers.
 impl Client {
+    /// Handles the timeouts that made a retry or hedge pointless when its timer fired. On a drifting clock the reply timer can be
+    /// a microsecond late, and version 4 then fired the other timer forever.
+    fn catch_up(&mut self, timer: usize, now_us: u64, out: &mut Effects<Role>) {
+        self.index();
+        if self.due.next_us(timer).is_some_and(|at_us| at_us <= now_us) && !self.config.is_version_4 {
+            self.stop_waiting(now_us, out);
+        }
+    }
+
     /// Sets each timer to the next moment at which it is needed.
     fn arm(&mut self, now_us: u64, out: &mut Effects<Role>) {
         self.index();

@@ -70,6 +70,8 @@ pub struct Config {
     pub recovery_us: u64,
     /// The rules in force.
     pub rules: Rules,
+    /// Whether the nodes behave as up to version 4, so that old links keep their runs.
+    pub is_version_4: bool,
 }
 
 /// When a second copy of an attempt is sent, while the first is in flight.
@@ -187,6 +189,7 @@ impl Default for Config {
             trigger: Trigger { at_us: 0, for_us: 0, factor: 1 },
             recovery_us: 10_000_000,
             rules: Rules::RIGHT,
+            is_version_4: false,
         }
     }
 }

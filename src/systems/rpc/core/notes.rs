@@ -106,6 +106,10 @@ note_kinds! {
     HAS_FORGOTTEN = "rpc.has-forgotten", Story, Some("remembers_after_restart"), ["count": Int];
     /// Crashes after a failed disk write.
     CANNOT_WRITE = "rpc.cannot-write", Story, None, [];
+    /// A middle tier ignores an attempt whose duplicate it may have forwarded.
+    IGNORES_COPY = "rpc.ignores-copy", Protocol, None, ["client": Node, "n": Int, "attempt": Int];
+    /// Refuses to start: a record is corrupt.
+    DISK_CORRUPT = "rpc.disk-corrupt", Story, None, [];
     /// Ignores a message that is not for it.
     IGNORES_FOREIGN = "rpc.ignores-foreign", Everything, None, ["from": Node];
 }

@@ -42,6 +42,10 @@ pub struct Relay {
     /// Outgoing calls, by incoming call and its first attempt.
     asked: BTreeMap<(CallId, u32), u32>,
     turned_away: TurnedAway,
+    /// Forwarded attempts whose outcome is unknown.
+    unresolved: TurnedAway,
+    /// Whether it may have forwarded calls before its last start.
+    has_restarted: bool,
     rules: Rules,
     margin_us: u64,
     timeout_us: u64,
@@ -74,6 +78,8 @@ impl Relay {
             above: BTreeMap::new(),
             asked: BTreeMap::new(),
             turned_away: TurnedAway::default(),
+            unresolved: TurnedAway::default(),
+            has_restarted: false,
             rules: all.rules,
             margin_us: all.margin_us,
             timeout_us: all.timeout_us,
@@ -137,6 +143,8 @@ impl Relay {
         self.above.clear();
         self.asked.clear();
         self.turned_away = TurnedAway::default();
+        self.unresolved = TurnedAway::default();
+        self.has_restarted = now.monotonic_us > 0;
         self.arrived = 0;
         self.next = self.rules.first_call(disk.len(), now.monotonic_us);
         self.ask(now, Input::Started { disk: Vec::new() }, out);
@@ -155,6 +163,11 @@ impl Relay {
             return out.note(Note::new(&notes::JOINS, told));
         }
         let stays_away = self.rules.stays_away(self.turned_away.has(&attempt));
+        // A rejection says that the attempt has no effect, but a forwarded duplicate may have one. Version 4 rejected it anyway.
+        let is_unsure = self.unresolved.has(&attempt) || self.has_restarted && self.starts.is_some() && attempt.ask.has_effect();
+        if is_unsure && !stays_away && !self.client.config().is_version_4 {
+            return out.note(Note::new(&notes::IGNORES_COPY, told));
+        }
         if stays_away || self.starts.is_some() {
             out.note(Note::new(if stays_away { &notes::STAYS_AWAY } else { &notes::TURNS_AWAY }, told));
             return self.turn_away(&attempt, 0, out);
@@ -250,6 +263,9 @@ impl Relay {
             // Here a charge may have had an attempt that was not rejected, and a read got no reply.
             (Outcome::Fail | Outcome::Unknown, _) => Says::Refused(Refusal::Unreachable),
         };
+        if says == Says::Refused(Refusal::Unreachable) {
+            self.unresolved.add(&attempt);
+        }
         answer(&attempt, says, out);
     }
 }
@@ -271,6 +287,8 @@ impl Encode for Relay {
             to.u64(above.after_us);
         }
         to.put(&self.turned_away);
+        to.put(&self.unresolved);
+        to.bool(self.has_restarted);
         to.u32(self.next);
         to.bool(self.starts.is_some());
     }

@@ -190,6 +190,10 @@ impl Server {
 
     fn start(&mut self, disk: &[Slot<Record>], now_us: u64, out: &mut Effects<Role>) {
         *self = Server::new(self.config.clone());
+        // Without the record, the server would show a wrong balance and charge a retry again. Version 4 skipped it.
+        if disk.contains(&Slot::Corrupt) && !self.config.is_version_4 {
+            return out.exit(Note::new(&notes::DISK_CORRUPT, []));
+        }
         let remembers = self.config.rules.remembers_after_restart();
         let mut known = 0;
         for slot in disk {
