@@ -31,7 +31,6 @@ test("take a region down by keyboard on a small screen, and read when its last u
 test("the lesson stops when no request fails any more, and says so in German without English names", async (t) => {
   const { page } = await lab.visit(t, { path: "?lang=de#router/fast-checks", calm: true });
   assert.match(await page.locator("netsplit-story h2").first().innerText(), /30\u00a0s/, "a number stays with its unit");
-  await page.evaluate(() => document.querySelector("netsplit-lab").app.run.need().setSpeed(60_000));
   for (let done = 1; done <= 3; done++) {
     await page.locator("[data-key=step]").click();
     await page.waitForFunction((done) => {

@@ -12,6 +12,11 @@ const FAR_US = 60_000_000;
 /** Maximum number of queued steps. */
 const STEPS_MAX = 3;
 
+/** A rate covers the last full second, so it shows a change up to this many seconds later. */
+const RATE_DELAY_S = 2;
+
+const second = ({ at_us }: { at_us: number }) => Math.floor(at_us / 1e6);
+
 export class Time {
   /** The scenario step to play to. One past the last step means the goal. */
   watched: number | null = null;
@@ -56,14 +61,24 @@ export class Time {
       if (watched === null) return;
       const n = watched + 1;
       if (lab.steps()[watched]?.missed_us !== null) return this.caption.say(t("Step {n} did not happen in this run.", { n }));
-      // Caused by the event at the cursor, which may not be a story event.
-      if (!this.caption.isUnread) this.caption.tellLatest("everything");
+      if (!this.caption.isUnread) this.caption.tellLatest(this.#levelOfCause());
       const { current } = this.caption;
       this.caption.show({
         ...current,
         text: `${current.event?.text ?? current.text} ${t("Step {n} is done.", { n })}`,
       });
     }
+  }
+
+  /**
+   * A step is ended by the event at the cursor, which may not be a story event. But rates change with the first event of a second,
+   * whatever that is. Then the cause is the story event just before.
+   */
+  #levelOfCause() {
+    const lab = this.run.need();
+    const [before = 0, now = 0] = lab.recentEvents("everything", 2).map(second);
+    const story = lab.recentEvents("story", 1).map(second)[0];
+    return before < now && story !== undefined && now - story <= RATE_DELAY_S ? "story" : "everything";
   }
 
   play() {
