@@ -465,6 +465,7 @@ impl<D: Deployment> World<D> {
                 return Ok(self.crash(*node, item, sink));
             }
             Action::Restart { node, empty } => {
+                self.expect(*node, |p| p != Process::Paused, "only-paused")?;
                 self.expect(*node, |p| matches!(p, Process::Crashed | Process::Halted), "not-crashed")?;
                 if self.process(*node) == Process::Halted {
                     self.stop(*node, Process::Crashed);

@@ -1,7 +1,8 @@
 //! Judges a lesson's steps and goal along a run. The page and `netsplit verify` both use this judge.
 //!
-//! - The first step has its turn once everything due at the lesson's start has happened, and every other step when the previous one
-//!   ends. A step is met at the first moment of its turn at which its condition holds. Counts of events start with the run.
+//! - The first step has its turn once everything due at the lesson's start has happened, or with its action. Every other step has
+//!   its turn when the previous one ends.
+//! - A step is met at the first moment of its turn at which its condition holds. Counts of events start with the run.
 //! - If the condition already holds when the turn comes, the step waits for its action, which later steps may depend on.
 //! - The goal is watched from the start of the run.
 //! - With a time limit, a step or goal that does not come true in time is missed, and the lesson goes on.
@@ -168,7 +169,7 @@ impl Judge {
         // A time is past when everything due at it has happened. The nodes start at time 0.
         let is_past = |at_us: u64| point.at_us > at_us || point.at_us == at_us && run.next_due_us().is_none_or(|due| due > at_us);
         let is_overdue = |found: &Findings| found.deadline_us(steps).is_some_and(is_past);
-        if !found.has_begun() && is_past(steps.start_us) {
+        if !found.has_begun() && (is_past(steps.start_us) || found.has(Fact::Acted(0))) {
             found.0.push((point, Fact::Began));
         }
         while let Some(step) = found.open(steps).filter(|_| found.has_begun()) {

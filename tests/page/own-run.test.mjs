@@ -51,13 +51,16 @@ test("playing to a step passes a violation on the way", async (t) => {
   await page.evaluate(() => {
     const { app } = document.querySelector("netsplit-lab");
     // This story waits for a crash that the plan does not have, so its step lasts until the time is up.
-    app.runs.openBeside({ scenario: "raft/leader-crash", plan: app.lab.plan() });
+    const lesson = `system = "raft"
+      steps = [{ text = "Wait for a crash", until = "event world.crashed" }]
+      plan = { cluster = { servers = 4 }, end = "2 s" }`;
+    app.runs.openBeside({ plan: { ...app.lab.plan(), lesson } });
     return app.time.seekEvent(0).then(() => {
       app.time.setSpeed(5000);
       app.time.playUntilStep(0);
     });
   });
-  await page.locator(".caption-text", { hasText: "Step 1 is done." }).waitFor();
+  await page.locator(".caption-text", { hasText: "Step 1 did not happen" }).waitFor();
   await page.getByRole("button", { name: /of \d+ checks failed/ }).waitFor();
 });
 

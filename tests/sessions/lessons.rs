@@ -152,6 +152,15 @@ fn a_condition_that_holds_only_between_two_events_is_met() {
 }
 
 #[test]
+fn a_first_step_that_is_taken_before_the_start_is_judged_from_then() {
+    let scenario = raft_lesson(&format!("start_at = \"2 s\"{}", TWO_WRITES.replace("1 operation ok", "1 operation pending")));
+    let mut lab = opened(&scenario, &scenario.plan);
+    seek(&mut lab, 1_000_000);
+    finish(&mut lab);
+    assert_eq!(met(&lab)[0], Some(1_000_000));
+}
+
+#[test]
 fn a_saved_run_does_not_offer_the_actions_that_it_replays() {
     let scenario = raft_lesson(TWO_WRITES);
     assert_as_verified(&Compiled { plan: with_steps(&scenario).expect("it opens"), ..scenario });
@@ -308,7 +317,10 @@ fn a_refusal_names_the_state_of_the_node_and_what_helps() {
         format!("{} {}", problem.message, problem.hint)
     };
     lab.act_all(vec![Action::Pause(server), Action::Pause(client)]).expect("they run");
-    assert_eq!(refusal(&mut lab, Action::Restart { node: server, empty: false }), "The node is not down. Crash it first.");
+    assert_eq!(
+        refusal(&mut lab, Action::Restart { node: server, empty: false }),
+        "The node is paused, not down. Resume it, or crash it first."
+    );
     assert!(refusal(&mut lab, Action::Pause(server)).starts_with("The node is already paused."));
     assert_eq!(refusal(&mut lab, request()), "The client is paused. Resume it first.");
     lab.act_all(vec![Action::Crash(server), Action::Crash(client)]).expect("they are up");

@@ -25,9 +25,8 @@ export class Actions {
   /** Performs a step's action once and plays until the step is done. A run that was playing keeps playing. */
   async doStep(n: number) {
     const lab = this.run.need();
-    const start_us = this.run.scenario?.start_us ?? 0;
-    // The first step has its turn at the scenario's start, and never before the nodes have started.
-    if (this.isDue(n) && (lab.cursor().at_us < start_us || lab.census().not_started > 0)) await this.time.seekTime(start_us);
+    // The nodes start at time 0, and a step cannot act on them before that.
+    if (this.isDue(n) && lab.census().not_started > 0) await this.time.seekTime(0);
     if (lab !== this.run.lab) return;
     const action = lab.steps()[n]?.action;
     if (!action || !this.isDue(n)) return this.time.playUntilStep(n);
