@@ -177,7 +177,7 @@ impl Judge {
             if !holds && !found.has(Fact::Unmet(step)) {
                 found.0.push((point, Fact::Unmet(step)));
             }
-            let is_earned = holds && (found.has(Fact::Unmet(step)) || found.has(Fact::Acted(step)));
+            let is_earned = holds && found.has(Fact::Unmet(step));
             let may_end = holds || is_overdue(found);
             if !is_earned && (!may_end || self.can_act(steps, found, run, (step, point.position))) {
                 break;
@@ -206,9 +206,9 @@ impl Judge {
         run.next_due_us().is_none_or(|due| alarm_us < due).then_some(alarm_us)
     }
 
-    /// Whether the open step has an action due that the world would accept.
+    /// Whether the open step has an action that was never taken and that the world would accept.
     fn can_act(&mut self, steps: &Steps, found: &Findings, run: &dyn Run, (step, position): (usize, u64)) -> bool {
-        if found.acted_in_turn(step) {
+        if found.has(Fact::Acted(step)) {
             return false;
         }
         if self.trial.is_some_and(|(tried, at)| tried == step && position < at + TRIAL_GAP) {

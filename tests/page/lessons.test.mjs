@@ -98,7 +98,10 @@ test("a cured storm is not told as a storm", async (t) => {
   for (const reloaded of [false, true]) {
     if (reloaded) await page.reload();
     await page.getByRole("heading", { name: "What happened" }).waitFor();
-    assert.match(await story(page), /Settings changed[\s\S]*multiply Did not happen by [\d.]+ s[\s\S]*recovered at 1\d\.000 s/);
+    assert.match(
+      await story(page),
+      /Settings changed[\s\S]*multiply\sThe expected result did not come by [\d.]+ s[\s\S]*recovered at 1\d\.000 s/,
+    );
     assert.doesNotMatch(await story(page), /320 attempts|expired requests/);
   }
   await visit.assertAccessible();

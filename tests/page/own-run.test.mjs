@@ -60,7 +60,7 @@ test("playing to a step passes a violation on the way", async (t) => {
       app.time.playUntilStep(0);
     });
   });
-  await page.locator(".caption-text", { hasText: "Step 1 did not happen" }).waitFor();
+  await page.locator(".caption-text", { hasText: "Step 1 ended without" }).waitFor();
   await page.getByRole("button", { name: /of \d+ checks failed/ }).waitFor();
 });
 

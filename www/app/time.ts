@@ -60,7 +60,8 @@ export class Time {
       this.#watch(null);
       if (watched === null) return;
       const n = watched + 1;
-      if (lab.steps()[watched]?.missed_us !== null) return this.caption.say(t("Step {n} did not happen in this run.", { n }));
+      if (lab.steps()[watched]?.missed_us !== null)
+        return this.caption.say(t("Step {n} ended without its expected result.", { n }));
       if (!this.caption.isUnread) this.caption.tellLatest(this.#levelOfCause());
       const { current } = this.caption;
       this.caption.show({

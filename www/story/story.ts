@@ -91,8 +91,8 @@ class Story extends Part {
     const advanced = redraw(this.#steps, [scenario.steps, done, missed, goal, acts, watched], () =>
       steps.map((step, n) => {
         if (step.missed_us !== null) {
-          const result = unbroken(t("Did not happen by {time}.", { time: time(step.missed_us) }));
-          return h("li", { class: "done missed" }, icon("close"), h("span", null, h("s", null, step.text), " ", result));
+          const result = unbroken(t("The expected result did not come by {time}.", { time: time(step.missed_us) }));
+          return h("li", { class: "done missed" }, icon("close"), h("span", null, step.text, h("br"), h("em", null, result)));
         }
         if (done[n])
           return h(
