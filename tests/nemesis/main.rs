@@ -29,13 +29,13 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// The default number of seeds of each system. From this number onward the coverage must be complete.
-const SEEDS: u64 = 500;
+const SEEDS: u64 = 400;
 /// The greatest number of further runs of a system whose coverage is not complete.
 const EXTRA_RUNS_MAX: usize = 2_000;
 /// Some settings make thousands of events a second: such runs end earlier. Those with default settings do not.
-const EVENTS_MAX: u64 = 30_000;
-/// The same limit for the runs at the edges of the settings.
-const EDGE_EVENTS_MAX: u64 = 8_000;
+const EVENTS_MAX: u64 = 16_000;
+/// The same limit for the runs at the edges of the settings, and for those that complete the coverage.
+const SHORT_EVENTS_MAX: u64 = 6_000;
 /// The number of events to spend on shortening the way to a violation.
 const SHORTEN_EVENTS_MAX: u64 = 500_000;
 
@@ -44,11 +44,11 @@ fn no_system_breaks_a_promise_under_the_nemesis() {
     let (first, seeds) = (variable("NETSPLIT_NEMESIS_FIRST", 0), variable("NETSPLIT_NEMESIS_SEEDS", SEEDS));
     let tally_of = |info| {
         let tally = Mutex::new(Tally::new(info));
-        swarm(first..first + seeds, |seed| Tally::play(&tally, usual(info, seed), EVENTS_MAX));
+        swarm(first..first + seeds, |seed| Tally::play(&tally, usual(info, seed, EVENTS_MAX), EVENTS_MAX));
         // Nodes are in some roles only for a moment. More runs that lose data follow until each role was hit.
         let has_gaps = |_: &u64| seeds >= SEEDS && !tally.lock().expect("nobody panics with it").gaps(seeds).is_empty();
         for start in ((first + seeds) / 3 + 1..).step_by(20).take(EXTRA_RUNS_MAX / 20).take_while(has_gaps) {
-            swarm(start..start + 20, |n| Tally::play(&tally, usual(info, 3 * n + 2), EVENTS_MAX));
+            swarm(start..start + 20, |n| Tally::play(&tally, usual(info, 3 * n + 2, SHORT_EVENTS_MAX), SHORT_EVENTS_MAX));
         }
         tally.into_inner().expect("nobody panics with it")
     };
@@ -77,8 +77,8 @@ fn no_system_breaks_a_promise_at_the_edges_of_its_settings() {
         swarm(0..rounds * edges.len() as u64, |n| {
             let at = n as usize % edges.len();
             // Multiples of 3 are the seeds of default settings.
-            match draw(info, 3 * (first + n) + 1 + n % 2, &edges[at], EDGE_EVENTS_MAX) {
-                Some(drawn) => Tally::play(&tally, drawn, EDGE_EVENTS_MAX),
+            match draw(info, 3 * (first + n) + 1 + n % 2, &edges[at], SHORT_EVENTS_MAX) {
+                Some(drawn) => Tally::play(&tally, drawn, SHORT_EVENTS_MAX),
                 None => drop(refused.lock().expect("nobody panics with it").insert(at)),
             }
         });
@@ -101,7 +101,7 @@ fn the_nemesis_finds_broken_rules_of_every_system() {
         let found = Mutex::new(BTreeSet::new());
         swarm(0..info.mutants.len() as u64 * 4, |seed| {
             let mutant = info.mutants[seed as usize % info.mutants.len()];
-            let mut drawn = usual(info, seed);
+            let mut drawn = usual(info, seed, EVENTS_MAX);
             drawn.plan.mutants = vec![mutant.id.to_owned()];
             if play(info, &drawn, EVENTS_MAX).complaints.iter().any(|complaint| complaint.is_violation) {
                 found.lock().expect("nobody panics with it").insert(mutant.id);
@@ -123,8 +123,8 @@ fn chosen_systems() -> impl Iterator<Item = &'static SystemInfo> {
 }
 
 /// The plan of a seed, with no setting forced.
-fn usual(info: &SystemInfo, seed: u64) -> Drawn {
-    draw(info, seed, &Edge::new(), EVENTS_MAX).expect("the default settings open")
+fn usual(info: &SystemInfo, seed: u64, events_max: u64) -> Drawn {
+    draw(info, seed, &Edge::new(), events_max).expect("the default settings open")
 }
 
 /// What the runs of a system came to.

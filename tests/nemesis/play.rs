@@ -17,7 +17,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 /// A client that is served again is so within this time.
 const SERVED_WITHIN_US: u64 = 4 * SECOND;
 /// A run hangs if this many events cause one another without time passing.
-const CHAIN_MAX: u64 = 5_000;
+const CHAIN_MAX: u64 = 2_500;
 
 /// What is wrong with a run.
 pub(crate) struct Complaint {
