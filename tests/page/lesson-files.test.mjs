@@ -99,4 +99,9 @@ test("the parts of a file that have no effect are named when it opens, and besid
   await page.getByLabel("Store", { exact: true }).selectOption({ label: "AP (available)" });
   await beside.waitFor({ state: "detached" });
   await notice.waitFor({ state: "detached" });
+  await page.getByRole("tab", { name: "Faults" }).click();
+  await page
+    .locator("netsplit-faults")
+    .getByText(/client 1 has no effect.*Timestamps from clients/)
+    .waitFor();
 });

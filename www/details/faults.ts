@@ -13,6 +13,8 @@ import { groups } from "./fault-groups.ts";
 
 /** How many faults are listed. */
 const LISTED = 20;
+/** Faults without effect that are named; the latest come last. */
+const IDLE_LISTED = 3;
 
 class Faults extends TabPart {
   #wrong = h("div");
@@ -74,7 +76,11 @@ class Faults extends TabPart {
     const [faults, links] = [lab.faults(), lab.links().filter((link) => !isOnlyCut(link))];
     const spoken = [...faults, ...links].map((row) => row.spoken);
     const ofLinks = links.length > 0 || faults.some(({ cut }) => cut);
-    redraw(this.#wrong, spoken, () => [spoken.length > 0 && fragment(this.#active(spoken, ofLinks))]);
+    const idle = [...new Set(lab.notices().flatMap(({ name, text }) => (name === null ? text : [])))].slice(-IDLE_LISTED);
+    redraw(this.#wrong, [spoken, idle], () => [
+      spoken.length > 0 && fragment(this.#active(spoken, ofLinks)),
+      idle.map((text) => h("p", { class: "setting-refused", role: "status" }, text)),
+    ]);
   }
 
   #active(faults: string[], ofLinks: boolean) {
