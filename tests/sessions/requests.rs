@@ -154,8 +154,8 @@ fn a_request_in_a_plan_of_version_2_waits_for_its_turn() {
     let abandoned = |plan| opened(plan, 2_100_000).session().run().operations_with("fail");
     assert!(abandoned(plan.clone()) > 0);
     assert_eq!(abandoned(as_of(plan.clone(), 2)), 0);
-    let is_cut = |done: &Intervention| matches!(done.action, Action::Cut(_));
-    let without_request = Plan { interventions: plan.interventions.iter().cloned().filter(is_cut).collect(), ..plan };
+    let is_cut = |done: &&Intervention| matches!(done.action, Action::Cut(_));
+    let without_request = Plan { interventions: plan.interventions.iter().filter(is_cut).cloned().collect(), ..plan };
     assert_eq!(as_of(without_request.clone(), 2), without_request);
 }
 

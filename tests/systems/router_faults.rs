@@ -268,6 +268,18 @@ fn a_payment_that_arrives_twice_is_never_both_charged_and_reported_as_failed() {
 }
 
 #[test]
+fn an_order_that_arrives_twice_is_applied_once() {
+    let select = Selector { kind: Some(message("Change")), ..Selector::default() };
+    let set = ChannelPatch { duplicate_ppm: Some(1_000_000), ..ChannelPatch::default() };
+    let story = Story::new(2, 1, "Ohio").at(0, Action::Channel(ChannelRule { select, set }));
+    for (order, note) in [("drain Virginia", "drains"), ("fail Virginia 50", "starts-failing")] {
+        let story = story.clone().ask(1_000, order);
+        assert_eq!(story.clone().run(3).passes().said(note).len(), 1, "{order}");
+        assert_eq!(story.in_version_1().run(3).said(note).len(), 2, "{order}");
+    }
+}
+
+#[test]
 fn a_payment_without_an_address_fails_for_certain() {
     let story = Story::new(1, 1, "Paris").policy(Policy::Geolocation).with("default_record", 0).ask(1_000, "pay x 5");
     assert_eq!(story.run(5).passes().said("payment-fails"), ["Payment 1 from users in Paris fails; nothing was charged."]);

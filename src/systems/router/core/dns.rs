@@ -8,7 +8,7 @@ use super::notes;
 use super::policy::{self, Records};
 use super::role::Role;
 use crate::base::draw::{Purpose, mix};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
+use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
 use crate::contract::core::{Effects, Input, Slot};
 use std::sync::Arc;
 
@@ -28,6 +28,8 @@ pub struct Dns {
     /// When each report stops counting, microseconds on this node's clock; `None` once it has.
     expiries_us: Vec<Option<u64>>,
     healthy: Regions,
+    /// The orders applied since it started, each with its write. A late copy of one must not undo a later order.
+    orders: Vec<(OpId, WriteId)>,
     /// How many queries were answered.
     answers: u32,
     last: Option<Answered>,
@@ -51,6 +53,7 @@ impl Dns {
             reports: vec![config.all_regions(); config.checkers.len()],
             expiries_us: vec![Some(u64::MAX); config.checkers.len()],
             healthy: config.all_regions(),
+            orders: Vec::new(),
             answers: 0,
             last: None,
             config,
@@ -248,6 +251,10 @@ impl Dns {
     }
 
     fn change(&mut self, from: NodeId, n: u32, order: Order, out: &mut Effects<Role>) {
+        let op = OpId { client: from, n };
+        if let Some((_, write)) = self.orders.iter().find(|(applied, _)| *applied == op && !self.config.is_version_1) {
+            return out.send_after(from, Message::Changed { n }, Some(*write));
+        }
         let (region, record) = match order {
             Order::Weigh(region, weight) => (region, Record::Weight(region, weight)),
             Order::Drain(region, on) => (region, Record::Drain(region, on)),
@@ -261,6 +268,7 @@ impl Dns {
             _ => Note::new(&notes::ENDS_DRAIN, [node]),
         });
         let write = out.persist(record);
+        self.orders.push((op, write));
         out.send_after(from, Message::Changed { n }, Some(write));
     }
 }
@@ -273,5 +281,10 @@ impl Encode for Dns {
         self.expiries_us.iter().for_each(|at_us| to.option(at_us.as_ref()));
         to.u32(self.healthy.0);
         to.u32(self.answers);
+        to.len(self.orders.len());
+        for (op, _) in &self.orders {
+            to.put(&op.client);
+            to.u32(op.n);
+        }
     }
 }

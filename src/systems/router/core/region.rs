@@ -9,7 +9,7 @@ use super::notes;
 use super::role::Role;
 use crate::base::draw::{Purpose, in_range, mix};
 use crate::base::time::SECOND;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
+use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
 use crate::contract::core::{Effects, Input};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -31,6 +31,8 @@ pub struct Region {
     draws: u64,
     /// Requests take so much longer, microseconds.
     slower_us: u64,
+    /// The orders applied since it started. A late copy of one must not undo a later order.
+    orders: Vec<OpId>,
     counts: Counts,
 }
 
@@ -71,6 +73,7 @@ impl Region {
             fails_percent: 0,
             draws: 0,
             slower_us: 0,
+            orders: Vec::new(),
             counts: Counts::default(),
         }
     }
@@ -223,6 +226,11 @@ impl Region {
     }
 
     fn change(&mut self, from: NodeId, n: u32, order: Order, out: &mut Effects<Role>) {
+        let op = OpId { client: from, n };
+        if self.orders.contains(&op) && !self.config.is_version_1 {
+            return out.send(from, Message::Changed { n });
+        }
+        self.orders.push(op);
         match order {
             Order::Fail(percent) => self.fails_percent = percent,
             Order::Slow(by_us) => self.slower_us = by_us,
@@ -246,6 +254,11 @@ impl Encode for Region {
         to.u32(self.fails_percent);
         to.u64(self.draws);
         to.u64(self.slower_us);
+        to.len(self.orders.len());
+        for op in &self.orders {
+            to.put(&op.client);
+            to.u32(op.n);
+        }
         to.len(self.serves.len());
         for job in &self.serves {
             to.u64(job.done_us);
