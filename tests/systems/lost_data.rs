@@ -181,6 +181,13 @@ fn a_second_charge_counts_if_it_reaches_an_emptied_disk_during_a_crash() {
     assert_eq!(statuses, [Status::Holds, Status::Violated]);
 }
 
+#[test]
+fn a_charge_cannot_take_the_id_of_a_dead_letter() {
+    let plan = one_server(&[(100, CALLER, "faulty", &[5]), (1_000, CALLER, "reuse", &[7, 1])], Vec::new());
+    let outcome = |plan: &Plan| run(plan, 2_000 * MS).operations(1)[0].outcome;
+    assert_eq!((outcome(&plan), outcome(&as_of(plan.clone(), 4))), ("fail", "ok"));
+}
+
 const BEHIND_TIERS: NodeId = NodeId(2);
 
 fn two_tiers(settings: &[(&str, i64)], operations: &[Planned<'_>]) -> Plan {

@@ -1,7 +1,7 @@
 //! The dead-letter queue holds requests that reached the delivery limit, so they no longer block others. They stay on disk until
 //! a redrive succeeds (Amazon SQS, *Using dead-letter queues*).
 
-use super::message::{Attempt, CallId};
+use super::message::{Ask, Attempt, CallId, Key};
 use crate::base::{Encode, Encoder};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -38,6 +38,11 @@ impl DeadLetters {
     /// Whether this request is in the dead-letter queue.
     pub fn has(&self, attempt: &Attempt) -> bool {
         attempt.key.is_some() && self.0.get(&attempt.origin).is_some_and(|letter| letter.attempt.key == attempt.key)
+    }
+
+    /// The payload of the dead letter that has this request id.
+    pub(super) fn payload_of(&self, key: Key) -> Option<Ask> {
+        self.0.get(&key.call).filter(|letter| letter.attempt.key == Some(key)).map(|letter| letter.attempt.ask)
     }
 
     /// Adds a request to the dead-letter queue.

@@ -248,7 +248,9 @@ impl Server {
             return answer(from, &attempt, Says::Refused(Refusal::SetAside), None, out);
         }
         let known = attempt.key.and_then(|key| self.dedup.get(&key));
-        if known.is_some_and(|known| !self.config.rules.fits(known.ask, attempt.ask)) {
+        // A dead letter keeps its id, since a redrive would overwrite the entry of another request. In version 4 it did not.
+        let set_aside = attempt.key.filter(|_| !self.config.is_version_4).and_then(|key| self.dead_letters.payload_of(key));
+        if known.map(|known| known.ask).or(set_aside).is_some_and(|ask| !self.config.rules.fits(ask, attempt.ask)) {
             out.note(Note::new(&notes::REFUSES_PAYLOAD, [client, n, nth]));
             return answer(from, &attempt, Says::Refused(Refusal::OtherPayload), None, out);
         }
