@@ -330,7 +330,7 @@ fn a_run_keeps_what_was_corrected_since_its_link_was_made() {
             let keeps = follow(&link).provenance().expect("from a link").keeps.expect("it is said");
             let name = match (correction.mutant, correction.settings) {
                 (Some(id), _) => mutant_name(Lang::En, system.id, id).into(),
-                (None, [("behaviour", version)]) => format!("version {version} of this system"),
+                (None, [("behaviour", version), ..]) => format!("version {version} of this system"),
                 (None, settings) => settings[0].0.to_owned(),
             };
             assert!(keeps.contains(&name), "{keeps}");

@@ -16,7 +16,7 @@ const EVENTS: usize = 600;
 #[derive(Default, PartialEq)]
 struct Behavior {
     events: Vec<(EventId, u64, EventKind)>,
-    notes: Vec<Note>,
+    notes: Vec<(&'static str, Vec<u64>)>,
 }
 
 impl Sink for Behavior {
@@ -27,7 +27,9 @@ impl Sink for Behavior {
     }
 
     fn note(&mut self, note: &Note) {
-        self.notes.push(*note);
+        // The argument `broken` only makes a sentence cautious while any broken rule is on.
+        let args = note.kind.args.iter().zip(note.args).filter(|((name, _), _)| *name != "broken");
+        self.notes.push((note.kind.key, args.map(|(_, value)| value).collect()));
     }
 }
 

@@ -28,7 +28,7 @@ pub struct Config {
     /// The age at which broken rules purge tombstones and prune vectors, microseconds.
     pub max_age_us: u64,
     /// The plan was made by version 1, in which no replica forwards a write and fewer stand-ins are asked.
-    pub(crate) is_version_1: bool,
+    pub is_version_1: bool,
 }
 
 impl Default for Config {
