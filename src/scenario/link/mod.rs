@@ -6,13 +6,13 @@
 //! |---|---|
 //! | 1 | version of the format: 3 |
 //! | 3 | length of the link's text in characters, least byte first; 0 if it is not known. The text encoder fills it in, so that a reader can tell how much of a link is missing |
-//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario that tells its story, the branch's name, the cursor, its fingerprint, and [`Marks`] on the way there. A lesson that is not built in follows as `lesson`, in TOML. [Phrases](phrases) that many runs have are written as codes |
+//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario that tells its story, the branch's name, the cursor, its fingerprint, and [`Marks`] on the way there. A lesson that is not built in follows as `lesson`, in TOML. Phrases that many runs have are written as codes |
 //!
 //! The text is `#v1.` and base64url(deflate-raw(packed)): that `1` is of the text, and the same for all versions. The page makes it with what the browser has
 //! (`www/app/link.ts`), the command line with [`link_text`](super::link_text).
 //!
 //! A link opens in every later version and gives the run that was sent: it holds the whole plan, and rules that were corrected since
-//! are [undone](crate::contract::corrections) in it. Links of versions 1 and 2 are read by [`old`]. A lab that does not know a field of
+//! are [undone](crate::contract::corrections) in it. Links of versions 1 and 2 are read by `old`. A lab that does not know a field of
 //! a link says so, and does not open it.
 
 use super::diagnostic::Diagnostic;

@@ -3,7 +3,7 @@
 //! It is compiled once, whatever the system. Items run in (due, id) order, never in order of insertion; executing one sets
 //! `now = max(now, due)`. Items that were moved, canceled or held stay in the heap and are recognized as stale.
 //!
-//! [`queue`] picks the next event, [`flights`] holds messages in flight, [`timers`] holds armed timers, and [`items`] defines
+//! `queue` picks the next event, `flights` holds messages in flight, `timers` holds armed timers, and `items` defines
 //! executable items and their ids.
 
 mod flights;

@@ -3,7 +3,7 @@
 //! Drawn from below: sides, links, bands and tails, nodes, their notes, messages, labels, chips. Notes and labels look for a free place;
 //! one that finds none is left out unless something points at its owner.
 //!
-//! Large clusters show less of each node and of each message ([`crate::drawing::layout::Spot`], [`message`]), and what is out of view is not
+//! Large clusters show less of each node and of each message ([`crate::drawing::layout::Spot`], `message`), and what is out of view is not
 //! drawn at all.
 
 mod frame;

@@ -1,7 +1,7 @@
 //! Patterns: the regular expressions that logs bring with them, in the dialect of JavaScript, in linear time.
 //!
 //! ShiViz's parser and delimiter are JavaScript regular expressions with the flags `g` and `m`, so that is what people have.
-//! Here they are read by [`parse`](mod@parse), turned into a [`Program`], and run by a [`Search`] that visits each pair of (place in
+//! Here they are read by `parse`, turned into a [`Program`], and run by a [`Search`] that visits each pair of (place in
 //! the pattern, place in the text) once. Finding *all* matches of a text takes time linear in the text, and a search can stop at
 //! any step and go on later: a hostile pattern cannot hang a tab.
 //!

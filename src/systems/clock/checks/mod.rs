@@ -3,8 +3,8 @@
 //! Only the properties of the current mode are reported. Each keeps the evidence of its first violation. If events go unchecked,
 //! every property not yet violated becomes unknown.
 //!
-//! - of stamps, in [`processes`], against the true happens-before in [`truth`];
-//! - of broadcasts in [`broadcast`], of siblings in [`versions`], of TrueTime in [`truetime`], of offsets in [`offsets`].
+//! - of stamps, in `processes`, against the true happens-before in `truth`;
+//! - of broadcasts in `broadcast`, of siblings in `versions`, of TrueTime in `truetime`, of offsets in `offsets`.
 //!
 //! A process that restarts with an empty disk has forgotten its start count and what it sent. Violations after that are real,
 //! but the clock algorithm is not at fault. Damaged records violate no property.

@@ -4,10 +4,10 @@
 //! Each check keeps the evidence of its first violation. Once events go unchecked, properties not yet violated become unknown.
 //! The checks read each node's last step and the simulator's true time, which no node can see.
 //!
-//! - exclusion in [`belief`] and [`effect`], and what both rest on in [`cover`];
-//! - what makes a grant in [`grant`], tokens and fencing tokens in [`tokens`], releases in [`release`];
-//! - what keeps locks obtainable in [`liveness`], what failed attempts leave in [`leftovers`];
-//! - in the consensus variant the queue in [`queue`], what sequencers promise in [`shown`], and what Raft promises beneath it.
+//! - exclusion in `belief` and `effect`, and what both rest on in `cover`;
+//! - what makes a grant in `grant`, tokens and fencing tokens in `tokens`, releases in `release`;
+//! - what keeps locks obtainable in `liveness`, what failed attempts leave in `leftovers`;
+//! - in the consensus variant the queue in `queue`, what sequencers promise in `shown`, and what Raft promises beneath it.
 
 mod belief;
 mod cover;

@@ -6,7 +6,7 @@
 //! - [`client`] is the automaton that acquires, holds, extends and releases: one [`session`] for each lock;
 //! - [`resource`] is what the lock is for: it takes writes, and looks at their fencing token;
 //! - [`role`] puts them behind one type. Every decision is in [`rules`], with its broken versions;
-//! - [`consensus`] is the other way: locks as the state machine of a replicated log: its [`command`]s, and the [`table`] that
+//! - [`consensus`] is the other way: locks as the state machine of a replicated log: its commands, and the table that
 //!   they make.
 //!
 //! Redlock's lock values are unique but unordered, so they cannot serve as fencing tokens. Here each node also keeps a counter

@@ -3,9 +3,9 @@
 //! Each checker looks only at the server where an event happened, and only if that server changed. Checkers read terms, roles,
 //! logs and indexes, never notes or messages. Their tables use shared chunks, so a clone copies only pointers.
 //!
-//! - Election Safety in [`election_safety`], Leader Append-Only in [`leader_append_only`], Log Matching in [`log_matching`],
-//!   Leader Completeness in [`leader_completeness`], State Machine Safety in [`state_machine_safety`];
-//! - terms and votes in [`monotonic_term`], commit index and applied index in [`monotonic_index`].
+//! - Election Safety in `election_safety`, Leader Append-Only in `leader_append_only`, Log Matching in `log_matching`,
+//!   Leader Completeness in `leader_completeness`, State Machine Safety in `state_machine_safety`;
+//! - terms and votes in `monotonic_term`, commit index and applied index in `monotonic_index`.
 //!
 //! A violated property keeps its first evidence forever. A server that reports a violation halts, and the related check fails.
 //! If any events go unchecked, every property that is not already violated becomes unknown.

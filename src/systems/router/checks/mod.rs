@@ -1,11 +1,11 @@
 //! The properties of global routing, checked live; and its traffic by the second, which is shown and not judged.
 //!
 //! Each property keeps the evidence of its first violation. After unchecked events, all other verdicts are unknown.
-//! - payments are charged once, in whatever regions they were tried, in [`charges`];
-//! - checkers change their vote after enough results in a row, in [`health`];
-//! - a region's health follows from the votes, in [`votes`];
-//! - answers are what the policy says of records and health, in [`answers`];
-//! - resolvers keep answers for as long as they may, in [`caches`];
+//! - payments are charged once, in whatever regions they were tried, in `charges`;
+//! - checkers change their vote after enough results in a row, in `health`;
+//! - a region's health follows from the votes, in `votes`;
+//! - answers are what the policy says of records and health, in `answers`;
+//! - resolvers keep answers for as long as they may, in `caches`;
 //! - requests, errors and latencies are in [`seconds`].
 
 mod answers;

@@ -4,12 +4,12 @@
 //! events go unchecked, every property not yet violated is unknown.
 //!
 //! - [`effects`]: the effects of a call against its reported outcome;
-//! - [`calls`]: attempts, deadlines and replies;
-//! - [`clean_end`]: work for callers that gave up without canceling;
-//! - [`retries`], [`breakers`], [`rates`]: backoff and budgets, circuit breakers, rate limits;
-//! - [`reads`]: read your writes;
-//! - [`work`]: expired and repeatedly failing requests;
-//! - [`tiers`]: attempts per call at the last tier;
+//! - `calls`: attempts, deadlines and replies;
+//! - `clean_end`: work for callers that gave up without canceling;
+//! - `retries`, `breakers`, `rates`: backoff and budgets, circuit breakers, rate limits;
+//! - `reads`: read your writes;
+//! - `work`: expired and repeatedly failing requests;
+//! - `tiers`: attempts per call at the last tier;
 //! - [`goodput`], [`latency`]: load, recovery and latency per second.
 
 mod breakers;

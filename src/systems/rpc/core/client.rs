@@ -1,10 +1,10 @@
 //! The client. Each call has an overall deadline and makes attempts with timeouts and backoff, paid for from a shared retry
 //! budget.
 //!
-//! - [`sending`]: hedging, the circuit breaker and the rate limit;
-//! - [`retries`]: failed attempts;
-//! - [`joining`]: request collapsing;
-//! - [`due`]: the index of each call's next timer.
+//! - `sending`: hedging, the circuit breaker and the rate limit;
+//! - `retries`: failed attempts;
+//! - `joining`: request collapsing;
+//! - `due`: the index of each call's next timer.
 
 mod due;
 mod joining;

@@ -1,4 +1,4 @@
-//! Plots goodput against offered load: new calls, attempts at the server and successful calls per second, with [`latency`] below.
+//! Plots goodput against offered load: new calls, attempts at the server and successful calls per second, with `latency` below.
 //! Seconds with an active fault are shaded. Lines differ by stroke, because hue is reserved for epochs.
 
 mod latency;
