@@ -100,7 +100,7 @@ fn a_search_yields_a_branch_with_the_violation() {
     };
     assert!(fell(&lab));
     let name = lab.branches().pop().expect("a branch").name;
-    assert!(name.starts_with(&row.name), "{name}");
+    assert!(name.starts_with("violation at ") && name.ends_with(&row.name), "{name}");
 
     // A link carries it.
     let link = Link::unpack(&lab.link(Some(SCENARIO)).pack().expect("short enough")).expect("it opens");
