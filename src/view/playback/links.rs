@@ -132,7 +132,8 @@ impl Playback {
             let rule = correction.mutant.map(|mutant| words::mutant_name(lang, system, mutant).to_owned());
             // A setting that comes with a rule or a version is a part of it.
             let is_part = rule.is_some() || correction.settings.iter().any(|(name, _)| *name == KEPT_BEHAVIOUR);
-            let settings = correction.settings.iter().filter(|(name, value)| !is_part && plan.setting(name) == Some(*value));
+            let settings = if is_part { &[] } else { correction.settings };
+            let settings = settings.iter().filter(|(name, value)| plan.setting(name) == Some(*value));
             rule.into_iter().chain(settings.map(|(name, value)| format!("{name} = {value}")))
         });
         let version = plan.runs().iter().find_map(|which| plan.alone(*which).setting(KEPT_BEHAVIOUR));
