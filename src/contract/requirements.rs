@@ -36,6 +36,8 @@ pub enum Condition {
     Is(&'static str, i64),
     /// The setting has a greater value.
     Above(&'static str, i64),
+    /// The setting is less than the number of servers.
+    BelowServers(&'static str),
     /// The broken rule with this id is on.
     Broken(&'static str),
 }
@@ -59,6 +61,7 @@ impl Requirement {
         self.any_of.iter().any(|condition| match *condition {
             Condition::Is(name, wanted) => any_value(name, &|value| value == wanted),
             Condition::Above(name, least) => any_value(name, &|value| value > least),
+            Condition::BelowServers(name) => any_value(name, &|value| value < plan.cluster.servers.into()),
             Condition::Broken(id) => plan.mutants.iter().any(|on| on == id),
         })
     }

@@ -222,7 +222,7 @@ impl<'a> Compiler<'a> {
             let other = with(vec![Setting { name: known.name.to_owned(), value: known.min }]);
             systems::open(&other).is_ok_and(|run| run.naming() != names)
         };
-        self.knows_names = is_sound || systems::open(&usable).is_ok() && !self.info.settings.iter().any(renames);
+        self.knows_names &= is_sound || systems::open(&usable).is_ok() && !self.info.settings.iter().any(renames);
         if let Some(error) = refusal.filter(|_| !self.knows_names && self.wrong.is_empty() && !self.is_draft) {
             self.wrong(format!("plan.{}", error.place), error.message, error.hint);
         }
@@ -613,6 +613,7 @@ impl<'a> Compiler<'a> {
             if path.starts_with("plan.nodes") {
                 let hint = format!("this list gives nodes their names and settings; {}", names_of(&self.cluster));
                 self.wrong(path, format!("`{name}` is not the number of a node"), hint);
+                self.knows_names = false;
                 return None;
             }
             let hint = if is_role && path.starts_with("plan") {
@@ -801,7 +802,9 @@ impl<'a> Compiler<'a> {
 
     fn twin(&mut self, twin: &text::Twin, plan: &Plan, end: text::Time) -> Twin {
         let mutants = plan.all_mutants();
-        for (i, id) in twin.without.iter().enumerate().filter(|(_, id)| !mutants.contains(id)) {
+        // A misspelled rule in the plan has its own error.
+        let all_exist = mutants.iter().all(|id| self.info.mutants.iter().any(|known| known.id == id));
+        for (i, id) in twin.without.iter().enumerate().filter(|(_, id)| all_exist && !mutants.contains(id)) {
             let hint = did_you_mean(id, mutants.iter().map(String::as_str));
             self.wrong(format!("twin.without[{i}]"), format!("`{id}` is not listed in plan.mutants"), hint);
         }

@@ -1,16 +1,17 @@
-//! Sentences about the parts of a plan that do less than they seem to: settings, broken rules and faults without effect.
+//! Sentences about the parts of a plan that do less than they seem to: settings, broken rules and faults without effect, and an
+//! old version of the system that the plan keeps.
 
 use super::report::Speech;
 use crate::contract::inspect::SystemInfo;
 use crate::contract::requirements::Condition;
 use crate::contract::run::Run;
 use crate::drawing::words::{self, Lang, Names};
-use crate::sim::plan::Plan;
+use crate::sim::plan::{KEPT_BEHAVIOUR, Plan};
 use crate::systems::no_effect::{self, NoEffect, Part};
 use crate::systems::open;
 use serde::Serialize;
 
-/// A part of a plan that has no effect.
+/// A part of a plan that has no effect, or its setting `behaviour`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct NoticeRow {
@@ -28,13 +29,27 @@ pub struct NoticeRow {
 pub fn notices(plan: &Plan, lang: Lang) -> Vec<NoticeRow> {
     let Ok(run) = open(plan) else { return Vec::new() };
     let speech = Speech { lang, names: Names::of(&*run) };
-    no_effect::in_plan(plan, &*run).iter().map(|found| speech.notice(found, run.info())).collect()
+    let without_effect = no_effect::in_plan(plan, &*run).into_iter().map(|found| speech.notice(&found, run.info()));
+    old_version(plan, lang).into_iter().chain(without_effect).collect()
+}
+
+/// Says that a run of the plan keeps an earlier version of its system, if one does.
+pub fn old_version(plan: &Plan, lang: Lang) -> Option<NoticeRow> {
+    let version = plan.runs().iter().find_map(|which| plan.alone(*which).setting(KEPT_BEHAVIOUR))?;
+    let version = words::filled(lang, "link.version", &[("version", &version.to_string())]);
+    Some(NoticeRow {
+        path: format!("plan.settings.{KEPT_BEHAVIOUR}"),
+        name: Some(KEPT_BEHAVIOUR),
+        text: words::filled(lang, "link.keeps", &[("rules", &version)]),
+        hint: format!("remove `{KEPT_BEHAVIOUR}` for the current version"),
+    })
 }
 
 impl Speech {
     /// The parts without effect in a single run.
     pub(super) fn notices(&self, plan: &Plan, run: &dyn Run) -> Vec<NoticeRow> {
-        no_effect::in_run(plan, run).iter().map(|found| self.notice(found, run.info())).collect()
+        let without_effect = no_effect::in_run(plan, run).into_iter().map(|found| self.notice(&found, run.info()));
+        old_version(plan, self.lang).into_iter().chain(without_effect).collect()
     }
 
     fn notice(&self, found: &NoEffect, info: &SystemInfo) -> NoticeRow {
@@ -66,6 +81,7 @@ impl Speech {
             Condition::Broken(id) => {
                 return words::filled(self.lang, "no-effect.needs.rule", &[("name", words::mutant_name(self.lang, info.id, id))]);
             }
+            Condition::BelowServers(name) => ("no-effect.needs.below-servers", name, 0),
             Condition::Is(name, value) => ("no-effect.needs.value", name, value),
             Condition::Above(name, value) if info.choices(name).is_empty() => ("no-effect.needs.above", name, value),
             Condition::Above(name, value) => ("no-effect.needs.other", name, value),
@@ -81,6 +97,7 @@ fn in_file(condition: Condition, info: &SystemInfo) -> String {
     let choice = |name, value: i64| info.choices(name).get(value as usize);
     match condition {
         Condition::Broken(id) => format!("add \"{id}\" to `mutants`"),
+        Condition::BelowServers(name) => format!("use more servers than `{name}`"),
         Condition::Is(name, value) => match choice(name, value) {
             Some(word) => format!("set `{name} = \"{word}\"` in `choices`"),
             None => format!("set `{name} = {value}`"),

@@ -471,7 +471,7 @@ export interface StepState {
   missed_us: Microseconds | null;
 }
 /** A setting, or a broken or corrected rule, with its value in this run. */
-export interface Change { rule: boolean; text: string }
+export interface Change { rule: boolean; featured: boolean; text: string }
 export interface EnabledRow { item: Id; due_us: Microseconds; kind: EventKind; node: NodeId; text: string }
 
 /** Display options for a picture. Sizes are in logical pixels. */

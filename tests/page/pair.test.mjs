@@ -63,6 +63,11 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   await shows(page, "AP", /^R1.*x = (2\D+3|3\D+2)/);
   await page.locator(".steps li.done").nth(6).waitFor();
   assert.equal((await plan(page)).interventions.length, 7);
+  await page.getByText("The explanation describes the scenario's original settings.").waitFor();
+  await page
+    .locator("netsplit-story")
+    .getByText(/siblings keep both/i)
+    .waitFor();
 
   await button(page, "CRDT").press("Enter");
   await page.locator(".story-choices [aria-pressed=true]:focus", { hasText: "CRDT" }).waitFor();

@@ -53,6 +53,8 @@ fn a_wrong_setting_leaves_right_names_alone() {
         (STORE, "\"ap\"", "\"eventual\"", "mode cannot be `eventual`"),
         (STORE, "servers = 3", "servers = 0", "cannot have 0 servers"),
         (STORE, "end = \"3 s\"", "end = \"0 s\"", "longer than 0 s"),
+        (STORE, "mutants = [\"no_repair\"]", "mutants = [\"no_repar\"]", "did you mean `no_repair`?"),
+        (ROUTER, "node = \"S7\"", "node = \"S70\"", "not the number of a node"),
         (ROUTER, "regions = 4", "regions = 0", "regions cannot be 0"),
         (ROUTER, "regions = 4", "region = 4", "did you mean `regions`?"),
         (ROUTER, "regions = 4", "regions = 8", "too few for 8 regions"),
@@ -110,6 +112,8 @@ fn a_part_without_effect_is_named_with_what_it_needs() {
             "clocks[0]",
             "`client_timestamps = 1`",
         ),
+        ("store", "choices = { mode = 'ap' }\nsettings = { sloppy = 0 }", "settings.sloppy", "more servers than “Copies (N)”"),
+        ("store", "settings = { behaviour = 1 }", "settings.behaviour", "old rules that have since been fixed: version 1"),
         ("lock", SKEW, "clocks[0]", "add \"absolute_expiry\" to `mutants`"),
         ("store", "settings = { w = 2 }", "settings.w", "An effect needs “Store: AP (available)”. (set `mode = \"ap\"` in"),
         ("store", "choices = { mode = 'ap' }\nmutants = ['half_quorum']", "mutants[0]", "`mode = \"cp\"`"),
@@ -141,7 +145,8 @@ fn a_part_that_can_have_an_effect_gets_no_notice() {
 #[test]
 fn the_command_line_says_where_a_part_has_no_effect_and_which_fault_is_skipped() {
     let text = "system = 'raft'\n[plan]\ncluster = { servers = 3 }\nend = '1 s'\nclocks = [{ node = 'S2', ahead = '1 s' }]\n\
-                faults = [{ at = '500 ms', do = { restart = 'S1' } }]\n";
+                faults = [{ at = '500 ms', do = { restart = 'S1' } }]\n\
+                [[steps]]\ntext = 'Skew'\ndo.clock-jump = { node = 'S3', by = '1 s' }\nuntil = 'event world.clock'\n";
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     let mut child =
         command.args(["run", "-"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
@@ -149,5 +154,6 @@ fn the_command_line_says_where_a_part_has_no_effect_and_which_fault_is_skipped()
     let output = child.wait_with_output().unwrap();
     let [out, notices] = [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
     assert!(output.status.success() && notices.contains("-:5:11: notice: A clock skew at S2 has no effect"), "{notices}");
+    assert!(notices.contains("notice: A clock skew at S3"), "{notices}");
     assert!(out.contains("0.500 s  The planned action “Restart S1” is skipped"), "{out}");
 }

@@ -187,6 +187,13 @@ fn a_restarted_checker_does_not_bring_a_dead_region_back() {
 }
 
 #[test]
+fn no_checker_loses_its_vote_because_a_region_is_down_from_the_start() {
+    let story = Story::new(3, 16, "Ohio").crash(1, [VIRGINIA]);
+    assert_eq!(story.run(200).passes().said("drops-votes"), [""; 0]);
+    assert_eq!(story.crash(1, [NodeId(5)]).run(200).said("drops-votes").len(), 1);
+}
+
+#[test]
 fn a_restarted_dns_service_knows_which_regions_were_unhealthy() {
     let down = Story::new(3, 3, "Ohio").with("ttl_us", 0).crash(10_000, [VIRGINIA]);
     let story = down.clone().restart(150_000, DNS, false);

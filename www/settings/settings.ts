@@ -59,6 +59,7 @@ class Settings extends TabPart {
       const settings = lab.rules().settings.filter(({ name }) => !node || own[node.id]?.includes(name));
       return [
         h("p", null, t("Changing a setting restarts the scenario with the same seed and replays your actions.")),
+        noticeOf("behaviour", lab.notices()),
         nodes.length > 0 && this.#scope(nodes, plan),
         !node && this.#group(this.app.run.isPair ? t("Cluster of both runs") : t("Cluster"), clusterFields(plan, lab)),
         this.#group(
@@ -169,7 +170,7 @@ class Settings extends TabPart {
 }
 customElements.define("netsplit-settings", Settings);
 
-/** Says that a setting which the plan names has no effect. */
+/** The notice about a setting that the plan names, if there is one. */
 function noticeOf(setting: string, notices: NoticeRow[]) {
   const notice = notices.find(({ name, path }) => name === setting && !path.startsWith("plan.mutants"));
   return notice && h("p", { class: "setting-refused", role: "status" }, notice.text);

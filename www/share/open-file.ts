@@ -6,6 +6,7 @@ import { openPatterns, openTrace } from "../traces/open.ts";
 import { openDialog } from "../ui/dialog.ts";
 import { h } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
+import { showFileNotice } from "../ui/notice.ts";
 import { SIZE_MAX, textIn } from "./run-file.ts";
 import { isScenario, openScenario } from "./scenario-file.ts";
 
@@ -100,7 +101,9 @@ async function openRun(app: App, file: File): Promise<(Node | string)[] | null> 
     return [...place(file.name, text, error)];
   }
   const wrong = await app.runs.openPlan(plan, file.name);
-  return wrong === null ? null : [`${file.name}: ${wrong}`];
+  if (wrong !== null) return [`${file.name}: ${wrong}`];
+  showFileNotice(app);
+  return null;
 }
 
 /** The position of a JSON syntax error, if the browser reports one. */

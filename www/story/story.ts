@@ -234,6 +234,15 @@ class Story extends Part {
     redraw(this.#measured, paragraphs, () => paragraphs.map((text) => h("p", null, unbroken(text))));
   }
 
+  /** Says in which way the explanation is about another run than this one, if it is. */
+  #caveat({ id }: ScenarioText) {
+    const isOld = id !== "" && this.app.lab?.notices().some(({ name }) => name === "behaviour");
+    const text = isOld
+      ? t("This run keeps an old version of the system. The explanation describes the current one.")
+      : this.#changes.length > 0 && t("The explanation describes the scenario's original settings.");
+    return text && h("p", { class: "muted" }, text);
+  }
+
   #whyUnexplained() {
     if (this.#changes.length === 0) return t("This run did not go as the scenario describes, so its explanation does not apply.");
     return this.#changes.every(({ rule }) => rule)
@@ -247,30 +256,34 @@ class Story extends Part {
       this.#asked = true;
       this.#draw();
     };
-    const happened = this.#changes.length > 0 || this.app.lab?.missed() ? "" : scenario.happened;
+    const happened = this.#changes.some(({ featured }) => !featured) || this.app.lab?.missed() ? "" : scenario.happened;
     if (told && !happened) this.#drawMeasured(scenario);
-    const drawn = redraw(this.#end, [scenario.next, scenario.sources, told ? catalogue.length : begun, told && happened], () => {
-      if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
-      const [next, ...others] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
-      return [
-        // Expands the story when it is collapsed to a strip.
-        h("button", { type: "button", class: "told", onclick: () => this.#unfold() }, t("What happened")),
-        h("h3", { tabindex: -1 }, t("What happened")),
-        happened ? h("p", null, happened) : this.#measured,
-        this.#choices,
-        next && h("a", { class: "next", href: linkTo(next.id) }, t("Next:"), " ", next.title),
-        others.length > 0 &&
-          h(
-            "p",
-            null,
-            t("Or:"),
-            " ",
-            ...others.flatMap((card, n) => [n > 0 && ", ", h("a", { href: linkTo(card.id) }, card.title)]),
-            ".",
-          ),
-        scenario.sources.length > 0 && h("p", { class: "sources" }, scenario.sources.join("; ")),
-      ];
-    });
+    const drawn = redraw(
+      this.#end,
+      [scenario.next, scenario.sources, told ? catalogue.length : begun, told && happened, this.app.run.n],
+      () => {
+        if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
+        const [next, ...others] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
+        return [
+          // Expands the story when it is collapsed to a strip.
+          h("button", { type: "button", class: "told", onclick: () => this.#unfold() }, t("What happened")),
+          h("h3", { tabindex: -1 }, t("What happened")),
+          happened ? [this.#caveat(scenario), h("p", null, unbroken(happened))] : this.#measured,
+          this.#choices,
+          next && h("a", { class: "next", href: linkTo(next.id) }, t("Next:"), " ", next.title),
+          others.length > 0 &&
+            h(
+              "p",
+              null,
+              t("Or:"),
+              " ",
+              ...others.flatMap((card, n) => [n > 0 && ", ", h("a", { href: linkTo(card.id) }, card.title)]),
+              ".",
+            ),
+          scenario.sources.length > 0 && h("p", { class: "sources" }, scenario.sources.join("; ")),
+        ];
+      },
+    );
     if (drawn && told) this.#showEnd();
   }
 }

@@ -27,6 +27,7 @@ use clap::{Args, Parser, Subcommand};
 use netsplit::contract::open::OpenError;
 use netsplit::drawing::words::Lang;
 use netsplit::scenario::{self, Compiled, Diagnostic, Link, LinkError, library, schema};
+use netsplit::sim::plan::{Plan, PlannedAction};
 use netsplit::systems;
 use netsplit::view::notices::notices;
 use output::{Escaping, json_line, warn};
@@ -254,9 +255,19 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
 
 /// A notice for each setting, broken rule and fault that has no effect; for equal ones, only the first.
 fn without_effect(scenario: &Compiled) -> Vec<Diagnostic> {
+    let plan = &scenario.plan;
+    let (names, info) = (systems::naming(plan).0, systems::info(&plan.system));
+    // A step's action is looked at as if it were the plan's only fault. One that names a role is left out.
+    let of_steps = scenario.lesson.steps.iter().enumerate().filter_map(|(i, step)| {
+        let action = scenario::compile::action(step.action.as_ref()?, names, info?, &[]).ok()?;
+        let alone = Plan { faults: vec![PlannedAction { at_us: 0, action }], ..plan.clone() };
+        let row = notices(&alone, Lang::En).into_iter().find(|row| row.path == "plan.faults[0]")?;
+        Some((format!("steps[{i}].do"), row))
+    });
     let mut seen = BTreeSet::new();
-    let rows = notices(&scenario.plan, Lang::En).into_iter().filter(|row| seen.insert(row.text.clone()));
-    rows.map(|row| Diagnostic::at(row.path, format!("notice: {}", row.text), row.hint)).collect()
+    let rows = notices(plan, Lang::En).into_iter().map(|row| (row.path.clone(), row)).chain(of_steps);
+    let rows = rows.filter(|(_, row)| seen.insert(row.text.clone()));
+    rows.map(|(path, row)| Diagnostic::at(path, format!("notice: {}", row.text), row.hint)).collect()
 }
 
 fn compile(text: &schema::Scenario) -> Result<Compiled, Vec<Diagnostic>> {

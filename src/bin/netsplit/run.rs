@@ -17,6 +17,7 @@ use netsplit::sim::plan::Plan;
 use netsplit::sim::trace::{Event, Sink};
 use netsplit::timeline::Session;
 use netsplit::view::history::{HistoryView, StandingRow};
+use netsplit::view::notices::old_version;
 use netsplit::view::playback::{DifferenceRow, Goals, Playback};
 use netsplit::view::report::{About, Speech, VerdictRow, is_action};
 use netsplit::view::trace_report::Recorder;
@@ -77,6 +78,7 @@ impl Arguments {
         let mut playback = self.open(link.plan.clone())?;
         self.save(&link.plan, lesson.or_else(|| library::find(link.scenario.as_deref()?)), link.cursor.at_us)?;
         if let Some(until_us) = self.until {
+            old_version(&link.plan, self.lang.lang).iter().for_each(|notice| warn(&notice.text));
             playback.seek_time(until_us);
             return Ok(playback);
         }

@@ -7,6 +7,7 @@ use netsplit::drawing::svg::to_svg;
 use netsplit::scenario::diagnostic::did_you_mean;
 use netsplit::scenario::{Compiled, Diagnostic};
 use netsplit::timeline::Session;
+use netsplit::view::notices::old_version;
 use netsplit::view::playback::{Goals, Playback};
 use std::io::Write;
 
@@ -38,7 +39,10 @@ pub(super) struct Arguments {
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let (plan, start, own_view, pace) = match arguments.source.link()? {
-        Some((link, lesson)) => (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), PACE),
+        Some((link, lesson)) => {
+            old_version(&link.plan, arguments.lang.lang).iter().for_each(|notice| super::warn(&notice.text));
+            (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), PACE)
+        }
         None => {
             let Compiled { plan, lesson, .. } = arguments.source.load()?;
             (plan, Ok(lesson.start_us), Some(lesson.view), lesson.pace_us_per_ms)

@@ -70,6 +70,8 @@ pub(super) fn meaning(request: &Request, response: Option<&Response>) -> Meaning
     };
     let mut read = read.iter().copied().map(value);
     let call = match request.op {
+        // The answer is neither a value nor the absence of one.
+        _ if matches!(response, Some(Response::OtherType)) => return Meaning::Unsupported,
         Op::Get if matches!(response, Some(Response::ValuesAndTombstone(_))) => {
             Call::ReadList(read.chain([Value::NIL]).collect())
         }

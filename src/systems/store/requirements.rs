@@ -2,7 +2,7 @@
 
 use super::core::ap::Conflicts;
 use super::core::config::Mode;
-use crate::contract::requirements::Condition::{Broken, Is};
+use crate::contract::requirements::Condition::{Above, BelowServers, Broken, Is};
 use crate::contract::requirements::Subject::{Disks, Messages, Rules, Settings, WallClocks};
 use crate::contract::requirements::{Condition, Requirement, servers};
 use crate::sim::plan::Cluster;
@@ -41,6 +41,9 @@ pub(super) const ALL: &[Requirement] = &[
     Messages(&["Query", "QueryOk", "Update", "UpdateOk"]).need(&[CP]),
     Settings(&["conflicts", "client_timestamps", "n", "r", "w", "sloppy", "read_repair", "sessions", "sync_us", "max_age_us"])
         .need(&[AP]),
+    Settings(&["client_timestamps"]).need(&[BY_WALL_CLOCK, BY_HYBRID_CLOCK, BY_CRDT, PURGED, PRUNED]),
+    Settings(&["sloppy"]).need(&[BelowServers("n")]),
+    Settings(&["read_repair"]).need(&[Above("n", 1)]),
     Settings(&["max_age_us"]).need(&[PURGED, PRUNED]),
     Rules(&[
         "unanswered_write",

@@ -84,7 +84,7 @@ impl Playback {
         self.speech.notices(&self.session.plan().alone(self.focus()), self.session.run())
     }
 
-    fn controls(&self) -> &'static Controls {
+    pub(super) fn controls(&self) -> &'static Controls {
         entry(self.session.run().info().id).map_or(&Controls::NONE, |entry| &entry.controls)
     }
 }

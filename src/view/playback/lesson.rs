@@ -31,6 +31,8 @@ pub struct EndRow {
 pub struct ChangeRow {
     /// True for a broken or corrected rule, false for a setting.
     pub rule: bool,
+    /// True for a setting that the page offers beside the run's name.
+    pub featured: bool,
     /// Its name and its value in this run.
     pub text: String,
 }
@@ -92,7 +94,15 @@ impl Playback {
         let original =
             self.scenario.as_ref().map(|scenario| scenario.plan.clone()).or_else(|| library::empty_cluster(&plan.system));
         let changes = original.map(|original| changes(&original, &plan)).unwrap_or_default();
-        changes.iter().map(|change| ChangeRow { rule: change.is_rule(), text: self.change_text(change) }).collect()
+        let is_featured = |change: &Change| match change {
+            Change::Setting { of: Owner::Run(run), setting, .. } => {
+                (self.controls().featured)(&plan.alone(*run)).contains(&setting.name)
+            }
+            _ => false,
+        };
+        let row =
+            |change| ChangeRow { rule: Change::is_rule(change), featured: is_featured(change), text: self.change_text(change) };
+        changes.iter().map(row).collect()
     }
 
     fn change_text(&self, change: &Change) -> String {

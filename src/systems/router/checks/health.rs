@@ -50,7 +50,7 @@ impl Health {
         let Some(at) = config.checker_at(node) else { return };
         let (own, settings) = (&mut self.due[at * self.regions..][..self.regions], &config.checkers[at]);
         if event.kind == EventKind::Started {
-            own.fill(Vote { is_unfounded: event.detail > 0, ..NEW });
+            own.fill(Vote { is_unfounded: event.detail > 0 && now_us > 0, ..NEW });
         }
         let sender = config.region_at(event.peer);
         if let Some(region) = sender.filter(|_| arrives(event, "Connected")) {

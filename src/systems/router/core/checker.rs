@@ -25,8 +25,9 @@ pub struct Checker {
     views: Vec<View>,
     /// The current or next check of each region.
     probes: Vec<Probe>,
-    /// Regions that have neither passed a check nor reached the threshold since it started.
+    /// Regions without a result since it started. After a restart, a result is a passed check or a reached threshold.
     undecided: Regions,
+    has_restarted: bool,
     has_reported: bool,
     results: Vec<CheckResult>,
 }
@@ -64,7 +65,17 @@ impl Checker {
     pub fn new(at: usize, config: Arc<Config>) -> Checker {
         let views = vec![View { is_healthy: true, against: 0, waits: false }; config.regions.len()];
         let (probes, undecided) = (vec![Probe::default(); views.len()], config.all_regions());
-        Checker { config, at, rounds: 0, views, probes, undecided, has_reported: false, results: Vec::new() }
+        Checker {
+            config,
+            at,
+            rounds: 0,
+            views,
+            probes,
+            undecided,
+            has_restarted: false,
+            has_reported: false,
+            results: Vec::new(),
+        }
     }
 
     /// The health checker's configuration.
@@ -103,7 +114,10 @@ impl Checker {
         let now_us = now.monotonic_us;
         match input {
             // Health checkers are not coordinated, so each starts at its own time.
-            Input::Started { .. } => out.set_timer(Timer::Check, 0, self.config().interval_us),
+            Input::Started { .. } => {
+                self.has_restarted = now_us > 0;
+                out.set_timer(Timer::Check, 0, self.config().interval_us);
+            }
             input if self.config.is_version_1 => self.handle_in_rounds(&input, out),
             Input::Timer(Timer::Check) => self.connect(now_us, out),
             Input::Timer(Timer::Reply) => self.finish(now_us, self.due(now_us, true), None, out),
@@ -157,7 +171,7 @@ impl Checker {
         for region in regions.iter() {
             has_news |= self.conclude(region, reply, out);
             self.probes[usize::from(region)].due_us = now_us + self.config().interval_us;
-            if self.views[usize::from(region)].against == 0 {
+            if self.views[usize::from(region)].against == 0 || !self.has_restarted {
                 self.undecided = self.undecided.set(region, false);
             }
         }
@@ -218,6 +232,7 @@ impl Encode for Checker {
     fn encode(&self, to: &mut Encoder) {
         to.u32(self.rounds);
         to.u32(self.undecided.0);
+        to.bool(self.has_restarted);
         to.bool(self.has_reported);
         for (view, probe) in self.views.iter().zip(&self.probes) {
             to.u32(probe.n);
