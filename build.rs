@@ -2,6 +2,11 @@
 //! the page parses no TOML to start, and its texts in other languages. A broken scenario breaks the build, with file, line, column and a
 //! hint.
 
+/// The build script needs no aliases for old names.
+macro_rules! released_names {
+    ($module:ident) => {};
+}
+
 // Modules shared with the crate. The build script uses only part of them.
 #[allow(dead_code, unreachable_pub)]
 #[path = "src/scenario/diagnostic.rs"]

@@ -27,27 +27,35 @@
 //! };
 //! assert_eq!(run.nodes().iter().filter(leads).count(), 1);
 //! assert!(run.verdicts().iter().all(|verdict| verdict.status == Status::Holds));
-//! # Ok::<(), netsplit::contract::open::OpenError>(())
+//! # Ok::<(), netsplit::contract::validate::OpenError>(())
 //! ```
 //!
-//! The layers, from lowest to highest: [`base`], [`judge`], [`contract`], [`sim`], [`drawing`], [`systems`], [`timeline`],
-//! [`scenario`], [`view`], and `web`, the only one that uses the browser. ARCHITECTURE.md has the map and the invariants.
+//! The layers, from lowest to highest: [`base`], [`judge`], [`node`], [`import`], [`sim`], [`contract`], [`words`], [`drawing`],
+//! [`systems`], [`timeline`], [`search`], [`scenario`], [`share`], [`view`], [`lab`], and `web`, the only one that uses the browser.
+//! ARCHITECTURE.md has the map and the invariants.
 
 #[cfg(doctest)]
 #[doc = include_str!("../docs/adding-a-system.md")]
 mod adding_a_system {}
 
+#[macro_use]
+mod released;
+
 pub mod base;
 pub mod contract;
 pub mod drawing;
+pub mod import;
 pub mod judge;
-mod released;
+pub mod lab;
+pub mod node;
 pub mod scenario;
+pub mod search;
+pub mod share;
 pub mod sim;
 pub mod systems;
 pub mod timeline;
 pub mod view;
 pub mod web;
+pub mod words;
 
-#[allow(deprecated)]
-pub use released::{check, protocol, system};
+released_names!(root);

@@ -1,113 +1,336 @@
-//! Aliases for the paths of earlier releases. Existing programs keep working; new ones should use the current paths.
+//! Deprecated aliases for the paths and names of earlier releases.
+//!
+//! A module with old names ends with `released_names!(key)`, which declares the aliases listed here under that key. Unit tests are
+//! built without the aliases, so the crate's own code cannot use one.
 
-/// A module of `systems` under its old path, with the old names of its renamed types.
-macro_rules! renamed {
-    ($module:ident in $($parent:ident)::+: $($new:ident as $old:ident),+) => {
-        #[doc = concat!("Now `systems::", $(stringify!($parent), "::",)+ stringify!($module), "`.")]
-        pub mod $module {
-            pub use crate::systems::$($parent::)+$module::{$($new as $old,)+ *};
+/// Declares aliases. Each line has an old name and its current path in the crate:
+///
+/// - `mod old = path { more aliases }` has all items of a module, and `mod old { aliases }` only those listed;
+/// - `type Old = path;` is for structs, because only this form makes the compiler warn;
+/// - `use Old = path;` is for all other items: a type alias lacks the constructor of a tuple struct and the `use` of a variant.
+macro_rules! aliases {
+    () => {};
+    (mod $old:ident $(= $($new:ident)::+)? { $($inner:tt)* } $($rest:tt)*) => {
+        #[cfg(not(test))]
+        #[doc(hidden)]
+        #[allow(deprecated, unused_imports)]
+        #[deprecated = concat!("moved" $(, " to `netsplit", $("::", stringify!($new),)+ "`")?)]
+        pub mod $old {
+            $(pub use crate::$($new)::+::*;)?
+            aliases! { $($inner)* }
+        }
+        aliases! { $($rest)* }
+    };
+    (type $old:ident $(<$generic:tt>)? = $($new:ident)::+; $($rest:tt)*) => {
+        #[cfg(not(test))]
+        #[doc(hidden)]
+        #[deprecated = concat!("use `netsplit", $("::", stringify!($new),)+ "`")]
+        pub type $old $(<$generic>)? = crate::$($new)::+ $(<$generic>)?;
+        aliases! { $($rest)* }
+    };
+    (use $old:ident = $($new:ident)::+; $($rest:tt)*) => {
+        #[cfg(not(test))]
+        #[doc(hidden)]
+        #[allow(deprecated)]
+        #[deprecated = concat!("use `netsplit", $("::", stringify!($new),)+ "`")]
+        pub use crate::$($new)::+ as $old;
+        aliases! { $($rest)* }
+    };
+}
+
+/// The aliases of each module.
+macro_rules! released_names {
+    (root) => {
+        aliases! {
+            mod protocol = node {
+                use Told = node::RecordSummary;
+                use raft = systems::raft::core;
+                mod kv = systems::replicated::kv { use Answer = systems::replicated::kv::KvResult; }
+                mod machine = systems::replicated::machine { use Answer = systems::replicated::machine::ApplyResult; }
+                mod clock = systems::clock::core {
+                    mod message = systems::clock::core::message { use Answer = systems::clock::core::message::ClockResponse; }
+                }
+                mod rpc = systems::rpc::core {
+                    mod call = systems::rpc::core::call {
+                        use Deed = systems::rpc::core::call::CallEvent;
+                        use Told = systems::rpc::core::call::CallOutcome;
+                    }
+                    mod message = systems::rpc::core::message { use Answer = systems::rpc::core::message::Balance; }
+                    mod server = systems::rpc::core::server { use Deed = systems::rpc::core::server::ServerEvent; }
+                }
+                mod lock = systems::lock::core {
+                    use table = systems::replicated::locks::table;
+                    mod command = systems::replicated::locks::command {
+                        use Answer = systems::replicated::locks::command::CommandResult;
+                    }
+                    mod message = systems::lock::core::message { use Answer = systems::lock::core::message::LockResponse; }
+                    mod node = systems::lock::core::node { use Deed = systems::lock::core::node::NodeEvent; }
+                    mod resource = systems::lock::core::resource { use Deed = systems::lock::core::resource::WriteEvent; }
+                    mod session = systems::lock::core::session { use Deed = systems::lock::core::session::SessionEvent; }
+                    mod consensus = systems::lock::core::consensus {
+                        mod replica = systems::lock::core::consensus::replica {
+                            use Deed = systems::lock::core::consensus::replica::LeaderEvent;
+                        }
+                    }
+                }
+            }
+            mod check {
+                use Checker = contract::checker::Checker;
+                use verdict = contract::verdict;
+                use Status = contract::verdict::Status;
+                use Verdict = contract::verdict::Verdict;
+                use Witness = contract::verdict::Witness;
+                use clock = systems::clock::checks;
+                use lock = systems::lock::checks;
+                use raft = systems::raft::checks;
+                use rpc = systems::rpc::checks;
+            }
+            mod system = systems {
+                use System = contract::system::System;
+                use OpenError = contract::validate::OpenError;
+                use Run = contract::run::Run;
+                use live = contract::live;
+                use run = contract::run;
+                use corrections = contract::corrections;
+                use keys = contract::keys;
+                use promises = contract::promises;
+                use requests = systems::rpc::requests;
+                mod inspect = contract::inspect {
+                    use Lease = systems::lock::leases::Lease;
+                    use LeaseKind = systems::lock::leases::LeaseKind;
+                    use LeaseRow = systems::lock::leases::LeaseRow;
+                    use LeaseWrite = systems::lock::leases::LeaseWrite;
+                    use LeasesView = systems::lock::leases::LeasesView;
+                }
+                mod open = contract::validate {
+                    use info = systems::info;
+                    use open = systems::open;
+                    use systems = systems::systems;
+                }
+            }
+        }
+    };
+    (base) => {
+        aliases! {
+            mod draw = base::random {}
+            use Which = base::RunSide;
+        }
+    };
+    (judge) => {
+        aliases! {
+            use Standing = judge::ModelStatus;
+        }
+    };
+    (sim) => {
+        aliases! {
+            mod fired = sim::fault_counts { type Fired = sim::fault_counts::FaultCounts; }
+            mod search = sim::choices {}
+            mod second = sim::pair {}
+        }
+    };
+    (world) => {
+        aliases! {
+            type Seat<C> = sim::world::Host;
+        }
+    };
+    (contract) => {
+        aliases! {
+            mod core = node {}
+            mod mutants = node::mutants {}
+            mod open = contract::validate {}
+            mod fall = contract::violation {
+                type Fall = contract::violation::FirstViolation;
+                use Falls = contract::violation::Violations;
+            }
+            mod live = contract::system {
+                type Live<S> = contract::system::CheckedWorld;
+                type Portrait = contract::system::NodeDisplay;
+            }
+        }
+    };
+    (verdict) => {
+        aliases! {
+            type Witness = contract::verdict::ViolationEvidence;
+        }
+    };
+    (drawing) => {
+        aliases! {
+            mod words = words {
+                use filled = words::format;
+                use told = words::format_sentence;
+                use own = words::system_text;
+                use island = words::side;
+                use island_letter = words::side_letter;
+            }
+        }
+    };
+    (layout) => {
+        aliases! {
+            type Spot = drawing::layout::Placement;
+        }
+    };
+    (systems) => {
+        aliases! {
+            type Look<'a> = systems::ViewInput;
+            type Shelf = systems::Category;
+            use Usual = systems::DefaultValue;
+        }
+    };
+    (lock_command) => {
+        aliases! {
+            type Place = systems::replicated::locks::command::QueuePosition;
+        }
+    };
+    (lock_table) => {
+        aliases! {
+            type Life = systems::replicated::locks::table::LeaseState;
+        }
+    };
+    (lock_resource) => {
+        aliases! {
+            use Ruling = systems::lock::core::resource::WriteDecision;
+        }
+    };
+    (rpc_message) => {
+        aliases! {
+            use Says = systems::rpc::core::message::ReplyBody;
+        }
+    };
+    (rpc_rules) => {
+        aliases! {
+            use Door = systems::rpc::core::rules::BreakerAdmission;
+        }
+    };
+    (router_message) => {
+        aliases! {
+            use Says = systems::router::core::message::PaymentResult;
+        }
+    };
+    (router_places) => {
+        aliases! {
+            type Place = systems::router::core::places::MapPlace;
+        }
+    };
+    (timeline) => {
+        aliases! {
+            mod futures = search::random { type Futures = search::RandomSearch; }
+            mod shortest = search::shrink { type Shortest = search::Shrinker; }
+            type Futures = search::RandomSearch;
+            type Shortest = search::Shrinker;
+            type Elsewhere = timeline::SavedCursors;
+            use Failure = search::Failure;
+            use Limits = search::Limits;
+            use Outcome = search::Outcome;
+        }
+    };
+    (timeline_compare) => {
+        aliases! {
+            type Elsewhere = timeline::SavedCursors;
+        }
+    };
+    (graph_diff) => {
+        aliases! {
+            type Onlies<'a> = timeline::causal_graph::diff::UniqueEvents;
+        }
+    };
+    (graph_hide) => {
+        aliases! {
+            type Through = timeline::causal_graph::hide::HiddenPaths;
+        }
+    };
+    (scenario) => {
+        aliases! {
+            mod foreign = import::traces {
+                use finding = import::finding;
+                use import = import::traces::importer;
+                use json = import::json;
+                use pattern = import::regex;
+                use text = import::text;
+                use Text = import::text::Text;
+            }
+            mod histories = import::histories {}
+            mod link = share::link {}
+            mod saved = share::saved {}
+            use Link = share::Link;
+            use LinkError = share::LinkError;
+            use Marks = share::Marks;
+            use SavedRun = share::SavedRun;
+            type Place = scenario::Location;
+        }
+    };
+    (link_text) => {
+        aliases! {
+            mod link_text = share::link_text {}
+        }
+    };
+    (diagnostic) => {
+        aliases! {
+            type Place = scenario::Location;
+        }
+    };
+    (view) => {
+        aliases! {
+            mod compare = lab::compare {}
+            mod failure = lab::failure {}
+            mod pair = lab::pair {}
+            mod playback = lab::playback {}
+            mod report = view::rows { type Speech = view::rows::RowContext; }
+            mod words = drawing::words {
+                use finding = view::findings::finding;
+                use of_trace = view::findings::of_trace;
+            }
+            use Point = drawing::geometry::Point;
+            use layout = drawing::layout;
+            use Camera = drawing::layout::Camera;
+            use LayoutKind = drawing::layout::LayoutKind;
+            use LogPart = drawing::layout::LogPart;
+            use Naming = drawing::layout::Naming;
+            use Spot = drawing::layout::Spot;
+            use ViewOptions = drawing::layout::ViewOptions;
+            use palette = drawing::palette;
+            use Palette = drawing::palette::Palette;
+            use Theme = drawing::palette::Theme;
+            use scene = drawing::scene;
+            use Scene = drawing::scene::Scene;
+            use Shape = drawing::scene::Shape;
+            use Target = drawing::scene::Target;
+            use svg = drawing::svg;
+            use to_inline_svg = drawing::svg::to_inline_svg;
+            use to_svg = drawing::svg::to_svg;
+            use Lang = words::Lang;
+            use Names = words::Names;
+            use leases = systems::lock::views::leases;
+            use log_grid = systems::replicated::log_grid;
+            use LogGridInput = systems::replicated::log_grid::LogGridInput;
+            use Window = systems::replicated::log_grid::Window;
+            use log_rows = systems::replicated::log_grid::log_rows;
+            use log_scene = systems::replicated::log_grid::log_scene;
+            use log_window = systems::replicated::log_grid::log_window;
+            use plot = systems::rpc::views::plot;
+            use requests = systems::rpc::views::requests;
+        }
+    };
+    (space_time) => {
+        aliases! {
+            mod live = lab::diagram {}
+            type Sought = view::space_time::SearchState;
+            type Look = view::space_time::DiagramOptions;
+        }
+    };
+    (space_time_search) => {
+        aliases! {
+            type Sought = view::space_time::search::SearchState;
+        }
+    };
+    (trace_report) => {
+        aliases! {
+            type Recorder = lab::recorder::Recorder;
         }
     };
 }
 
-/// Now [`contract`](crate::contract) and the `core` of each of the [`systems`](crate::systems).
-#[deprecated(note = "use `contract::core`, and `systems::<name>::core`")]
-pub mod protocol {
-    pub use crate::contract::core::RecordSummary as Told;
-    pub use crate::contract::core::*;
-    pub use crate::contract::mutants;
-    pub use crate::systems::raft::core as raft;
-
-    renamed!(kv in replicated: KvResult as Answer);
-    renamed!(machine in replicated: ApplyResult as Answer);
-
-    /// Now the core of clocks.
-    pub mod clock {
-        pub use crate::systems::clock::core::*;
-        renamed!(message in clock::core: ClockResponse as Answer);
-    }
-
-    /// Now the core of requests.
-    pub mod rpc {
-        pub use crate::systems::rpc::core::*;
-        renamed!(call in rpc::core: CallEvent as Deed, CallOutcome as Told);
-        renamed!(message in rpc::core: Balance as Answer);
-        renamed!(server in rpc::core: ServerEvent as Deed);
-    }
-
-    /// Now the core of locks, and the table of locks that a log can carry.
-    pub mod lock {
-        pub use crate::systems::lock::core::*;
-        pub use crate::systems::replicated::locks::table;
-        renamed!(command in replicated::locks: CommandResult as Answer);
-        renamed!(message in lock::core: LockResponse as Answer);
-        renamed!(node in lock::core: NodeEvent as Deed);
-        renamed!(resource in lock::core: WriteEvent as Deed);
-        renamed!(session in lock::core: SessionEvent as Deed);
-
-        /// Now in the core of locks.
-        pub mod consensus {
-            pub use crate::systems::lock::core::consensus::*;
-            renamed!(replica in lock::core::consensus: LeaderEvent as Deed);
-        }
-    }
-}
-
-/// Now [`contract`](crate::contract) and the `checks` of each of the [`systems`](crate::systems).
-#[deprecated(note = "use `contract::checker`, `contract::verdict`, and `systems::<name>::checks`")]
-pub mod check {
-    pub use crate::contract::checker::Checker;
-    pub use crate::contract::verdict::{self, Status, Verdict, Witness};
-    pub use crate::systems::clock::checks as clock;
-    pub use crate::systems::lock::checks as lock;
-    pub use crate::systems::raft::checks as raft;
-    pub use crate::systems::rpc::checks as rpc;
-}
-
-/// Now [`contract`](crate::contract) and [`systems`](crate::systems).
-#[deprecated(note = "use `contract` and `systems`")]
-pub mod system {
-    pub use crate::contract::live::{self, System};
-    pub use crate::contract::open::OpenError;
-    pub use crate::contract::run::{self, Run};
-    pub use crate::contract::{corrections, keys, promises};
-    pub use crate::systems::rpc::requests;
-    pub use crate::systems::{clock, info, lock, open, raft, rpc, systems};
-
-    /// Now `contract::inspect`, and the data types of the Leases view.
-    pub mod inspect {
-        pub use crate::contract::inspect::*;
-        pub use crate::systems::lock::leases::{Lease, LeaseKind, LeaseRow, LeaseWrite, LeasesView};
-    }
-
-    /// Now `contract::open` and `systems`.
-    pub mod open {
-        pub use crate::contract::open::{MAX_NODES, OpenError};
-        pub use crate::systems::{info, open, systems};
-    }
-}
-
-/// Items that moved from [`view`](crate::view) to [`drawing`](crate::drawing).
-pub(crate) mod view {
-    pub use crate::drawing::geometry::Point;
-    pub use crate::drawing::layout::{self, Camera, LayoutKind, LogPart, Naming, Spot, ViewOptions};
-    pub use crate::drawing::palette::{self, Palette, Theme};
-    pub use crate::drawing::scene::{self, Scene, Shape, Target};
-    pub use crate::drawing::svg::{self, to_inline_svg, to_svg};
-    pub use crate::drawing::words::{Lang, Names};
-    pub use crate::systems::lock::views::leases;
-    pub use crate::systems::replicated::log_grid::{self, LogGridInput, Window, log_rows, log_scene, log_window};
-    pub use crate::systems::rpc::views::{plot, requests};
-
-    /// Now `drawing::words`, and `view::findings` for traces of other programs.
-    pub mod words {
-        pub use crate::drawing::words::*;
-        pub use crate::view::findings::{finding, of_trace};
-    }
-}
-
-use crate::contract::live::{Live, System};
 use crate::contract::run::Run;
+use crate::contract::system::{CheckedWorld, System};
 use crate::sim::world::{Deployment, Host, World};
 use crate::systems::lock::core as lock;
 use crate::systems::lock::leases::{LeasesView, leases_of};
@@ -141,7 +364,7 @@ impl dyn Run + '_ {
     once_asked_of_every_run!();
 }
 
-impl<S: System> Live<S> {
+impl<S: System> CheckedWorld<S> {
     once_asked_of_every_run!();
 }
 
@@ -155,10 +378,6 @@ macro_rules! getter {
         }
     };
 }
-
-/// Now [`Host`].
-#[deprecated(note = "use `Host`")]
-pub type Seat<C> = Host<C>;
 
 impl<D: Deployment> World<D> {
     getter!(seats -> hosts: &[Host<D::Node>]);
@@ -190,4 +409,16 @@ impl rpc::client::Client {
 
 impl rpc::server::Server {
     getter!(deeds -> observations: &[rpc::server::ServerEvent]);
+}
+
+impl crate::lab::playback::Playback {
+    getter!(speech -> row_context: &crate::view::rows::RowContext);
+}
+
+impl crate::contract::inspect::Mutant {
+    /// Now `catalog`.
+    #[deprecated(note = "use `catalog`")]
+    pub fn catalogue<M>(of: &'static [crate::node::mutants::MutantInfo<M>]) -> &'static [Self] {
+        Self::catalog(of)
+    }
 }

@@ -1,4 +1,4 @@
-//! The rooms of the house and the directions between them: what may know of what.
+//! The layers of the crate: which module may use which.
 
 use netsplit::systems::SYSTEMS;
 use regex_lite::Regex;
@@ -6,41 +6,23 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The floors, from the ground up, by the beginning of a module's path. What stands on one may use those below it, and itself. The
-/// longest beginning counts: the contract of a core stands below the world that runs it, the rest of the contract above.
-const FLOORS: [&str; 12] = [
-    "base",
-    "judge",
-    "contract::core",
-    "sim",
-    "contract",
-    "drawing",
-    "systems",
-    "timeline",
-    "scenario",
-    "view",
-    "released",
-    "web",
-];
-
-/// What may be used all the same: by whom, what, and why.
-const STAIRS: [(&str, &str, &str); 3] = [
-    ("drawing::words", "systems", "the catalogue of sentences has those of all systems"),
-    ("view", "released::view", "what was there once is still there"),
-    ("sim", "released::Seat", "a released name stays where it was"),
+/// The top-level modules, lowest first. Each may use itself and those before it.
+const LAYERS: [&str; 17] = [
+    "base", "judge", "node", "import", "sim", "contract", "words", "drawing", "systems", "timeline", "search", "scenario",
+    "share", "view", "lab", "web", "released",
 ];
 
 /// Systems that use another one. What is in `replicated` is for all of them.
 const SERVICES: [(&str, &str); 1] = [("lock", "raft")];
 
-/// What a part of a system may use: nothing that stands above it, in its own system or in those that it uses.
+/// The modules that each part of a system may use.
 const PARTS: [(&str, &[&str]); 2] = [
-    ("core", &["base", "contract::core", "contract::mutants", "systems::*::core", "systems::replicated"]),
-    ("checks", &["base", "judge", "contract", "sim", "systems::*::core", "systems::*::checks", "systems::replicated"]),
+    ("core", &["base", "node", "systems::*::core", "systems::replicated"]),
+    ("checks", &["base", "judge", "node", "contract", "sim", "systems::*::core", "systems::*::checks", "systems::replicated"]),
 ];
 
-/// Words that must not stand in a room, and why. A star stands for any system.
-const FORBIDDEN: [(&str, &[&str], &str); 9] = [
+/// Words that a module must not contain, and why. A star stands for any system.
+const FORBIDDEN: [(&str, &[&str], &str); 11] = [
     ("systems::*::core", CORES, "cores have no clock, no randomness, no I/O, no floats, no unstable order"),
     ("systems::replicated::locks", CORES, "what a log carries is the same everywhere"),
     ("systems::replicated::kv", CORES, "what a log carries is the same everywhere"),
@@ -52,6 +34,8 @@ const FORBIDDEN: [(&str, &[&str], &str); 9] = [
         &["std::time", "std::thread", "std::fs", "std::net", "std::io", "HashMap", "HashSet", "f64", "f32"],
         "the world decides the same bits everywhere",
     ),
+    ("node", CORES, "cores are the same everywhere"),
+    ("search", &["std::time", "std::thread", "HashMap", "HashSet"], "a search gives the same result everywhere"),
     ("contract", &["std::time", "HashMap", "HashSet", "f64", "f32"], "verdicts are the same everywhere"),
     ("timeline", &["std::time", "std::thread", "HashMap", "HashSet"], "the timeline runs in wasm too"),
 ];
@@ -108,23 +92,21 @@ fn is_in(path: &str, module: &str) -> bool {
     module.split("::").all(|wanted| names.next().is_some_and(|name| wanted == "*" || name == wanted))
 }
 
-fn floor(path: &str) -> Option<usize> {
-    let homes = FLOORS.iter().enumerate().filter(|(_, floor)| is_in(path, floor));
-    homes.max_by_key(|(_, floor)| floor.len()).map(|(at, _)| at)
+fn layer(path: &str) -> Option<usize> {
+    LAYERS.iter().position(|layer| is_in(path, layer))
 }
 
-/// What a source of a module does that it may not.
-fn trespasses(module: &str, source: &str) -> Vec<String> {
+/// The imports and words in a source that its module may not have.
+fn forbidden_uses(module: &str, source: &str) -> Vec<String> {
     let code = code(source);
     let mut found = Vec::new();
     for used in named(&code) {
-        let allowed = STAIRS.iter().any(|(who, what, _)| is_in(module, who) && is_in(&used, what));
-        if floor(&used) > floor(module) && !allowed {
-            found.push(format!("uses {used}, which stands above it"));
+        if layer(&used) > layer(module) {
+            found.push(format!("uses {used}, which is in a higher layer"));
         }
         found.extend(between_systems(module, &used));
     }
-    for (_, words, why) in FORBIDDEN.iter().filter(|(room, ..)| is_in(module, room)) {
+    for (_, words, why) in FORBIDDEN.iter().filter(|(place, ..)| is_in(module, place)) {
         found.extend(words.iter().filter(|word| code.contains(*word)).map(|word| format!("says {word}: {why}")));
     }
     let web_only = ["wasm_bindgen", "web_sys", "js_sys", "getrandom", "target_arch"];
@@ -134,7 +116,7 @@ fn trespasses(module: &str, source: &str) -> Vec<String> {
     found
 }
 
-/// What a system may not use: another one without being listed, and more than each of its parts may.
+/// A complaint if a system uses another one that is not listed, or a module that is closed to this part of it.
 fn between_systems(module: &str, used: &str) -> Option<String> {
     let mut names = module.split("::").skip_while(|name| *name != "systems").skip(1);
     let (system, part) = (names.next()?, names.next().unwrap_or(""));
@@ -146,7 +128,7 @@ fn between_systems(module: &str, used: &str) -> Option<String> {
         }
     }
     let (_, may) = PARTS.iter().find(|(name, _)| *name == part)?;
-    (!may.iter().any(|room| is_in(used, room))).then(|| format!("uses {used}, which a system's {part} may not"))
+    (!may.iter().any(|allowed| is_in(used, allowed))).then(|| format!("uses {used}, which a system's {part} may not"))
 }
 
 /// The path of a source's module.
@@ -157,7 +139,7 @@ fn module(root: &Path, file: &Path) -> String {
 }
 
 #[test]
-fn rooms_use_only_what_they_may() {
+fn modules_use_only_what_they_may() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut complaints = Vec::new();
     for file in sources(&root) {
@@ -166,17 +148,17 @@ fn rooms_use_only_what_they_may() {
         if module == "lib" || is_in(&module, "bin") || module.ends_with("::tests") {
             continue;
         }
-        assert!(floor(&module).is_some(), "{module} stands on no floor");
+        assert!(layer(&module).is_some(), "{module} is in no layer");
         let source = fs::read_to_string(&file).expect("a readable source");
-        complaints.extend(trespasses(&module, &source).into_iter().map(|what| format!("{module} {what}")));
+        complaints.extend(forbidden_uses(&module, &source).into_iter().map(|what| format!("{module} {what}")));
     }
     assert!(complaints.is_empty(), "{}", complaints.join("\n"));
 }
 
 #[test]
-fn a_trespass_is_noticed() {
-    let noticed = |module, source| !trespasses(module, source).is_empty();
-    assert!(noticed("contract::core", "use crate::sim::World;"));
+fn a_forbidden_use_is_noticed() {
+    let noticed = |module, source| !forbidden_uses(module, source).is_empty();
+    assert!(noticed("node", "use crate::sim::World;"));
     assert!(noticed("base", "use crate::{\n    base::NodeId,\n    view::{cluster, report},\n};"));
     assert!(noticed("sim::world", "fn f() { crate::contract::checker::verdict(); }"));
     assert!(noticed("systems::raft::core::log", "use std::collections::HashMap;"));
@@ -184,8 +166,10 @@ fn a_trespass_is_noticed() {
     assert!(noticed("systems::raft::core::log", "use crate::systems::lock::core::rules;"));
     assert!(noticed("systems::raft::core::log", "use crate::systems::raft::show::CLIENT;"));
     assert!(noticed("systems::clock::checks", "use crate::drawing::{scene::Scene, svg};"));
+    assert!(noticed("words::index", "use crate::systems::SYSTEMS;"));
+    assert!(noticed("view", "pub use crate::released::view::*;"));
     assert!(noticed("view::cluster", "#[cfg(target_arch = \"wasm32\")]"));
-    assert!(!noticed("sim::world", "// crate::view is not known here\nuse crate::{base::NodeId, contract::core::Core};"));
+    assert!(!noticed("sim::world", "// crate::view is not known here\nuse crate::{base::NodeId, node::Core};"));
     assert!(!noticed("systems::lock::core::message", "use crate::systems::raft::core::Message;"));
     assert!(!noticed("web::lab", "use crate::timeline::Session; use wasm_bindgen::prelude::*;"));
 }

@@ -2,11 +2,12 @@
 
 #![cfg(feature = "cli")]
 
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::{compile, library, link_text};
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::{compile, library};
+use netsplit::share::link_text;
 use netsplit::systems::{info, open};
 use netsplit::timeline::{self, Session};
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::Lang;
 use serde_json::Value;
 use std::process::{Command, Output};
 

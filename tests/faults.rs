@@ -1,10 +1,10 @@
 //! What each fault does, one story each, on the smallest system that shows it: nodes that tell everybody the number of the
 //! round, and write it down. Links take exactly a millisecond, disks half of one, so that every moment is known.
 
-use netsplit::base::draw::Sequence;
+use netsplit::base::random::Sequence;
 use netsplit::base::{Encode, Encoder, EventId, LocalTime, NodeId};
-use netsplit::contract::core::{Class, Core, Effects, Input, Message, MessageKind, Shape, Slot, TimerName};
-use netsplit::sim::fired::FaultKind;
+use netsplit::node::{Class, Core, Effects, Input, Message, MessageKind, Shape, Slot, TimerName};
+use netsplit::sim::fault_counts::FaultKind;
 use netsplit::sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Generator, MessageAct, Operation, Plan, Refusal, Selector,
 };

@@ -3,15 +3,15 @@
 
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::words::Lang;
 use netsplit::judge::Model;
+use netsplit::lab::playback::{Goals, Playback, StoryStepRow, TickRow};
 use netsplit::sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, Generator, MessageAct, Plan, Selector,
 };
 use netsplit::systems::open;
 use netsplit::timeline::{self, Session, Stop};
 use netsplit::view::notices::notices;
-use netsplit::view::playback::{Goals, Playback, StoryStepRow, TickRow};
+use netsplit::words::Lang;
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -280,7 +280,7 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
     seen.all("EntryRow", &lab.log(NodeId(0), 0, u64::MAX));
     seen.all("EventRow", &lab.events(0..u64::MAX));
     seen.check("TimeBar", &lab.time_bar());
-    seen.check("Searched", &netsplit::view::failure::SearchRow::default());
+    seen.check("Searched", &netsplit::lab::failure::SearchRow::default());
     seen.all("Mark", &lab.marks());
     seen.all("OperationRow", &lab.operations(usize::MAX));
     lab.seek_time(1_000_000);
@@ -311,12 +311,12 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
 #[test]
 fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
     let mut seen = Seen { types: declarations(DECLARED), count: BTreeMap::new() };
-    seen.all("ScenarioCard", &netsplit::view::report::cards(Lang::En));
-    seen.all("Shelf", &netsplit::view::report::shelves(Lang::En));
+    seen.all("ScenarioCard", &netsplit::view::rows::cards(Lang::En));
+    seen.all("Shelf", &netsplit::view::rows::shelves(Lang::En));
     for scenario in netsplit::scenario::library::all() {
         let info = netsplit::systems::info(&scenario.system).expect("the system exists");
         let compiled = netsplit::scenario::compile(scenario, info).expect("built-in scenarios compile");
-        seen.check("ScenarioText", &netsplit::view::report::ScenarioText::new(Lang::En, &compiled.lesson));
+        seen.check("ScenarioText", &netsplit::view::rows::ScenarioText::new(Lang::En, &compiled.lesson));
         let session = Session::open(compiled.plan, timeline::Config::default(), open).expect("the plan is fine");
         let lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
         seen.check("SystemText", &lab.system());
@@ -337,8 +337,8 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
 
 #[test]
 fn rows_of_foreign_traces_fit_their_declared_types() {
-    use netsplit::scenario::foreign::compare::Comparison;
-    use netsplit::scenario::foreign::{Format, Importer, Options};
+    use netsplit::import::traces::compare::Comparison;
+    use netsplit::import::traces::{Format, Importer, Options};
     use netsplit::view::trace_diff::{Sentences, TraceDiffRow};
     use netsplit::view::trace_report::{FileRow, TraceEventRow};
     let mut seen = Seen { types: declarations(DECLARED), count: BTreeMap::new() };

@@ -2,7 +2,8 @@
 
 #![cfg(feature = "cli")]
 
-use netsplit::scenario::{Link, file, library, link_text, verify, write};
+use netsplit::scenario::{file, library, verify, write};
+use netsplit::share::{Link, link_text};
 use netsplit::sim::plan::{Action, Intervention, MessageAct, Moment, Plan};
 use netsplit::systems;
 use netsplit::timeline::Session;

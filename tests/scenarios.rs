@@ -4,19 +4,19 @@
 
 use netsplit::base::Note;
 use netsplit::contract::inspect::{FieldKind, FieldValue, NodeView, SystemInfo};
-use netsplit::drawing::words;
-use netsplit::drawing::words::Lang;
 use netsplit::scenario::{self, Compiled, Diagnostic, library, schema::Scenario, toml};
 use netsplit::sim::plan::{Action, Plan, PlannedAction};
 use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
 use netsplit::systems;
 use netsplit::timeline::{Predicate, Watch};
-use netsplit::view::report::{About, Speech};
+use netsplit::view::rows::{About, RowContext};
+use netsplit::words;
+use netsplit::words::Lang;
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 
 fn compiled(scenario: &Scenario) -> Compiled {
-    let info = systems::info(&scenario.system).expect("a system of the catalogue");
+    let info = systems::info(&scenario.system).expect("a system of the catalog");
     scenario::compile(scenario, info).unwrap_or_else(|wrong| panic!("{}: {wrong:#?}", scenario.id))
 }
 
@@ -24,7 +24,7 @@ fn compiled(scenario: &Scenario) -> Compiled {
 
 /// Puts what happens into words.
 struct Teller {
-    speech: Speech,
+    row_context: RowContext,
     told: Vec<(Event, Vec<Note>)>,
 }
 
@@ -46,12 +46,12 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
     for scenario in library::all() {
         let mut run = systems::open(&compiled(scenario).plan).expect("it opens");
         let names = words::Names::new(run.info(), run.cluster());
-        let mut teller = Teller { speech: Speech { lang: Lang::En, names }, told: Vec::new() };
+        let mut teller = Teller { row_context: RowContext { lang: Lang::En, names }, told: Vec::new() };
         while teller.told.len() < EVENTS && run.step(&mut teller).is_some() {}
         for (lang, most) in [(Lang::En, 110), (Lang::De, 120)] {
-            let speech = Speech { lang, ..teller.speech };
+            let context = RowContext { lang, ..teller.row_context };
             for (n, (event, notes)) in (0..).zip(&teller.told) {
-                let told = speech.event(n, event, About { notes, ..About::default() }).text;
+                let told = context.event(n, event, About { notes, ..About::default() }).text;
                 assert!(told.chars().count() <= most && !told.contains('{'), "{}: {told}", scenario.id);
                 let bare = fallback.is_match(&told);
                 // Clocks are about what is received: there it says as which event.

@@ -1,8 +1,8 @@
 //! Benchmarks of processes with logical clocks, and of timestamp operations alone.
 
 use super::Work;
-use netsplit::contract::live::Live;
 use netsplit::contract::run::Run;
+use netsplit::contract::system::CheckedWorld;
 use netsplit::sim::plan::{Plan, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::clock::Clocks;
@@ -18,7 +18,7 @@ pub fn events(checking: bool) -> Work {
     let mut plan = Plan::new("clock", 5, 7);
     let settings = [("lamport", 1), ("vector", 1), ("hybrid", 1), ("every_us_min", 1_000), ("every_us_max", 4_000)];
     plan.settings = settings.map(|(name, value)| Setting { name: name.to_owned(), value }).into();
-    let mut run = Live::<Clocks>::open(&plan).expect("the plan opens");
+    let mut run = CheckedWorld::<Clocks>::open(&plan).expect("the plan opens");
     run.set_checking(checking);
     let amount = 200_000;
     for _ in 0..amount {

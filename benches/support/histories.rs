@@ -1,6 +1,6 @@
 //! Seeded histories whose verdicts are known by construction. `benches/peers` uses them too.
 
-use netsplit::base::draw::{Purpose, Sequence};
+use netsplit::base::random::{Purpose, Sequence};
 use netsplit::judge::{Call, History, Operation, Outcome, Value};
 
 #[derive(Clone, Copy, PartialEq)]

@@ -2,8 +2,8 @@
 //! format.
 
 use super::{Figure, Place};
-use netsplit::base::draw::{Purpose, Sequence};
-use netsplit::scenario::foreign::{Format, Importer, Options, Trace};
+use netsplit::base::random::{Purpose, Sequence};
+use netsplit::import::traces::{Format, Importer, Options, Trace};
 use netsplit::timeline::causal_graph::Axis;
 use netsplit::view::space_time::foreign::TraceGraph;
 

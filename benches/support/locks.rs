@@ -2,8 +2,8 @@
 
 use super::Work;
 use netsplit::base::time::MS;
-use netsplit::contract::live::Live;
 use netsplit::contract::run::Run;
+use netsplit::contract::system::CheckedWorld;
 use netsplit::sim::plan::{Cluster, Generator, Plan, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::lock::Locks;
@@ -25,7 +25,7 @@ fn run(settings: &[(&str, i64)], mix: &[(&str, u32)], checking: bool) -> Work {
     let (every_us_min, every_us_max) = (20 * MS, 200 * MS);
     let mix = mix.iter().map(|(verb, share)| ((*verb).to_owned(), *share)).collect();
     plan.workload.generator = Some(Generator { start_us: 0, end_us: u64::MAX, every_us_min, every_us_max, keys: 2, mix });
-    let mut run = Live::<Locks>::open(&plan).expect("the plan opens");
+    let mut run = CheckedWorld::<Locks>::open(&plan).expect("the plan opens");
     run.set_checking(checking);
     let amount = 100_000;
     for _ in 0..amount {

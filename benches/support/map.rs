@@ -5,11 +5,11 @@ use netsplit::base::time::SECOND;
 use netsplit::contract::run::Run;
 use netsplit::drawing::layout::{Naming, ViewOptions};
 use netsplit::drawing::svg::to_svg;
-use netsplit::drawing::words::Names;
 use netsplit::drawing::{palette::Theme, scene::Scene};
 use netsplit::sim::plan::{Cluster, Plan, Setting};
 use netsplit::sim::trace::NoTrace;
-use netsplit::systems::{self, Look};
+use netsplit::systems::{self, ViewInput};
+use netsplit::words::Names;
 use std::cell::OnceCell;
 
 const FRAMES: u64 = 500;
@@ -36,7 +36,7 @@ pub fn frames() -> Work {
     let options = ViewOptions { naming: Naming::None, ..ViewOptions::sized(1140.0, 600.0) };
     RUN.with(|cell| {
         let run = &**cell.get_or_init(run);
-        let look = Look { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options };
+        let look = ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options };
         let mut picture = Scene::new(0.0, 0.0, "");
         for _ in 0..FRAMES {
             picture = (view.draw)(&look);

@@ -19,8 +19,8 @@ pub mod store;
 pub mod timeline;
 
 use netsplit::base::time::SECOND;
-use netsplit::contract::live::Live;
 use netsplit::contract::run::Run;
+use netsplit::contract::system::CheckedWorld;
 use netsplit::sim::nemesis::{Spec, generate};
 use netsplit::sim::plan::{Cluster, Generator, Plan};
 use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
@@ -162,7 +162,7 @@ fn raft_messages(checking: bool) -> Work {
         keys: 3,
         mix: vec![("put".into(), 3), ("get".into(), 1)],
     });
-    let mut run = Live::<Raft>::open(&plan).expect("the plan opens");
+    let mut run = CheckedWorld::<Raft>::open(&plan).expect("the plan opens");
     run.set_checking(checking);
     let mut messages = Messages::default();
     while messages.0 < 300_000 {
@@ -185,7 +185,7 @@ fn raft_under_faults() -> Work {
     Work { amount: seeds * length_us, fingerprint }
 }
 
-fn faulty(seed: u64, length_us: u64) -> Live<Raft> {
+fn faulty(seed: u64, length_us: u64) -> CheckedWorld<Raft> {
     let mut plan = Plan::new("raft", 3, seed);
     plan.cluster = Cluster { servers: 3, clients: 2 };
     (plan.disk.fsync_us_min, plan.disk.fsync_us_max) = (1_000, 1_000);
@@ -198,5 +198,5 @@ fn faulty(seed: u64, length_us: u64) -> Live<Raft> {
         mix: vec![("put".into(), 4), ("append".into(), 1), ("cas".into(), 2), ("get".into(), 3)],
     });
     plan.faults = generate(&plan, &Spec { start_us: SECOND, end_us: length_us, damaged_disks_max: 1, amnesia: false });
-    Live::<Raft>::open(&plan).expect("the plan opens")
+    CheckedWorld::<Raft>::open(&plan).expect("the plan opens")
 }

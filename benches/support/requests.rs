@@ -2,8 +2,8 @@
 
 use super::Work;
 use netsplit::base::time::SECOND;
-use netsplit::contract::live::Live;
 use netsplit::contract::run::Run;
+use netsplit::contract::system::CheckedWorld;
 use netsplit::sim::plan::{Cluster, Generator, Plan, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::rpc::Calls;
@@ -28,7 +28,7 @@ fn plan(every_us_max: u64, settings: &[(&str, i64)], mix: &[(&str, u32)]) -> Pla
 pub fn events(checking: bool) -> Work {
     let events = 300_000;
     let mut run =
-        Live::<Calls>::open(&plan(20_000, &[("work_us", 1_000)], &[("charge", 1), ("read", 1)])).expect("the plan opens");
+        CheckedWorld::<Calls>::open(&plan(20_000, &[("work_us", 1_000)], &[("charge", 1), ("read", 1)])).expect("the plan opens");
     run.set_checking(checking);
     for _ in 0..events {
         run.step_with(&mut NoTrace);
@@ -52,7 +52,7 @@ pub fn metastable() -> Work {
     ];
     let mut plan = plan(100_000, &settings, &[("read", 1)]);
     plan.mutants = vec!["ignores_deadline".to_owned(), "no_cancel".to_owned()];
-    let mut run = Live::<Calls>::open(&plan).expect("the plan opens");
+    let mut run = CheckedWorld::<Calls>::open(&plan).expect("the plan opens");
     let length_us = 140 * SECOND;
     while run.next_due_us().is_some_and(|due| due <= length_us) {
         run.step_with(&mut NoTrace);

@@ -1,8 +1,8 @@
 //! A minimal system in which hosts pass tokens around a ring. It measures the simulator's own overhead.
 
-use netsplit::base::draw::Sequence;
+use netsplit::base::random::Sequence;
 use netsplit::base::{Encode, Encoder, LocalTime, NodeId};
-use netsplit::contract::core::{Class, Core, Effects, Input, Message, MessageKind, Shape, TimerName};
+use netsplit::node::{Class, Core, Effects, Input, Message, MessageKind, Shape, TimerName};
 use netsplit::sim::plan::{Generator, Operation, Plan};
 use netsplit::sim::{Deployment, World};
 use std::sync::Arc;

@@ -2,8 +2,8 @@
 
 use super::Work;
 use netsplit::base::time::SECOND;
-use netsplit::contract::live::Live;
 use netsplit::contract::run::Run;
+use netsplit::contract::system::CheckedWorld;
 use netsplit::sim::plan::{Cluster, Plan, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::router::Router;
@@ -14,7 +14,7 @@ pub fn hour() -> Work {
     plan.cluster = Cluster { servers: 39, clients: 21 };
     let settings = [("regions", 21), ("requests", 1_000), ("capacity", 2_000)];
     plan.settings = settings.map(|(name, value)| Setting { name: name.to_owned(), value }).into();
-    let mut run = Live::<Router>::open(&plan).expect("the plan opens");
+    let mut run = CheckedWorld::<Router>::open(&plan).expect("the plan opens");
     let length_us = 3_600 * SECOND;
     while run.next_due_us().is_some_and(|due_us| due_us <= length_us) {
         run.step_with(&mut NoTrace);

@@ -3,8 +3,8 @@
 use super::{Figure, Place, RUNS};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::live::Live;
 use netsplit::contract::run::Run;
+use netsplit::contract::system::CheckedWorld;
 use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{Action, Cut, Generator, Plan, PlannedAction, Setting};
 use netsplit::sim::trace::NoTrace;
@@ -49,7 +49,7 @@ fn plan(mode: i64) -> Plan {
 }
 
 fn run(plan: &Plan) -> u128 {
-    let mut run = Live::<Store>::open(plan).expect("the plan opens");
+    let mut run = CheckedWorld::<Store>::open(plan).expect("the plan opens");
     while run.operation_count() < OPERATIONS {
         run.step_with(&mut NoTrace);
     }

@@ -2,7 +2,7 @@
 
 use super::{Figure, Place};
 use netsplit::base::NodeId;
-use netsplit::base::draw::{Purpose, Sequence};
+use netsplit::base::random::{Purpose, Sequence};
 use netsplit::sim::plan::{Action, Generator, Plan};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems;

@@ -2,9 +2,9 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::drawing::words::Lang;
+use netsplit::words::Lang;
 use netsplit::judge::{Budget, Model, judge};
-use netsplit::scenario::histories::{Loaded, Options, Reader, looks_like_history};
+use netsplit::import::histories::{Loaded, Options, Reader, looks_like_history};
 use netsplit::view::history::Judged;
 
 fuzz_target!(|bytes: &[u8]| {

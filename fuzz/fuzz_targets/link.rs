@@ -2,7 +2,7 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::scenario::{Link, link_text};
+use netsplit::share::{Link, link_text};
 use netsplit::systems::open;
 use netsplit::timeline::Session;
 

@@ -2,7 +2,7 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::scenario::foreign::{Format, Importer, Options, Trace, write};
+use netsplit::import::traces::{Format, Importer, Options, Trace, write};
 
 fuzz_target!(|bytes: &[u8]| {
     for (_, format) in Format::ALL {

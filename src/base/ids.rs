@@ -3,7 +3,7 @@
 //! An event's id is (place, n): where it happens and how many events happened there before. There is no global counter, so an
 //! extra event elsewhere changes no ids.
 
-use super::Which;
+use super::RunSide;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::str::FromStr;
@@ -239,7 +239,7 @@ impl fmt::Debug for EventId {
 impl fmt::Display for EventId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.some() {
-            Some(id) => write!(f, "{}{}#{}", id.which().prefix(), id.in_run(Which::First).place(), id.n()),
+            Some(id) => write!(f, "{}{}#{}", id.which().prefix(), id.in_run(RunSide::First).place(), id.n()),
             None => f.write_str("none"),
         }
     }
@@ -264,10 +264,10 @@ impl FromStr for EventId {
         if text == "none" {
             return Ok(EventId::NONE);
         }
-        let (which, text) = Which::split(text);
+        let (which, text) = RunSide::split(text);
         let (place, n) = text.split_once('#').ok_or(NoSuchId)?;
         let id = EventId::new(place.parse()?, number(n)?);
-        Ok(if which == Which::Second { id.in_run(which) } else { id })
+        Ok(if which == RunSide::Second { id.in_run(which) } else { id })
     }
 }
 

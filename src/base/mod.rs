@@ -4,19 +4,21 @@
 //! with which cores explain events. Nothing here depends on protocols, worlds or screens.
 
 pub mod chunked;
-pub mod draw;
 pub mod encode;
 pub mod ids;
 pub mod note;
+mod pair;
 pub mod plain;
+pub mod random;
 pub mod sorted;
 pub mod time;
-mod which;
 
 pub use chunked::Chunked;
 pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest};
 pub use ids::{EventId, NoSuchId, NodeId, OpId, Place, WriteId};
 pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind, note_kinds};
+pub use pair::RunSide;
 pub use sorted::Sorted;
 pub use time::LocalTime;
-pub use which::Which;
+
+released_names!(base);

@@ -1,6 +1,6 @@
 //! Notes: cheap, typed annotations with which a core explains an event.
 //!
-//! A note is a catalog key with numbers. No sentence is built in a core: `drawing/words` renders the same note for the
+//! A note is a catalog key with numbers. No sentence is built in a core: `words` renders the same note for the
 //! page, the screen reader and the command line, in every language.
 
 use super::NodeId;

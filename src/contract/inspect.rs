@@ -3,8 +3,10 @@
 use super::promises::Promises;
 pub use crate::base::Fill;
 use crate::base::{EventId, Level, NodeId, NoteKind};
-use crate::contract::mutants::MutantInfo;
-pub use crate::contract::verdict::{Status, Verdict, Witness};
+pub use crate::contract::verdict::{Status, Verdict, ViolationEvidence};
+use crate::node::mutants::MutantInfo;
+
+released_names!(verdict);
 
 /// A node's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -340,7 +342,7 @@ pub struct SystemInfo {
     /// Version of its behavior: bumped whenever a pinned fingerprint changes.
     pub behaviour: u32,
     /// Message kinds by number.
-    pub messages: &'static [crate::contract::core::MessageKind],
+    pub messages: &'static [crate::node::MessageKind],
     /// Timer names by number.
     pub timers: &'static [&'static str],
     /// Ids of its properties, in the order to be shown.
@@ -403,7 +405,7 @@ pub struct Mutant {
 
 impl Mutant {
     /// The broken rules of a core. Made once for a system, and kept.
-    pub fn catalogue<M>(of: &'static [MutantInfo<M>]) -> &'static [Mutant] {
+    pub fn catalog<M>(of: &'static [MutantInfo<M>]) -> &'static [Mutant] {
         let known = |info: &MutantInfo<M>| Mutant { id: info.id, rule: info.rule, falls: info.falls };
         Vec::leak(of.iter().map(known).collect())
     }

@@ -10,8 +10,8 @@ use super::requirements::Requirement;
 use super::run::Run;
 use super::stored::Stored;
 use super::tally::Tally;
-use crate::base::{Encoder, Fingerprint, NodeId, Note, Which};
-use crate::sim::fired::Fired;
+use crate::base::{Encoder, Fingerprint, NodeId, Note, RunSide};
+use crate::sim::fault_counts::FaultCounts;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Refusal};
 use crate::sim::trace::{Event, Sink};
@@ -19,7 +19,7 @@ use std::any::Any;
 use std::collections::VecDeque;
 
 /// One run of a pair, or `run` itself if it is not a pair.
-pub fn part(run: &dyn Run, which: Which) -> &dyn Run {
+pub fn part(run: &dyn Run, which: RunSide) -> &dyn Run {
     run.pair().map_or(run, |pair| &*pair.runs[which.index()])
 }
 
@@ -65,8 +65,8 @@ impl Pair {
     }
 
     /// The run with the earliest due item; the first one in a tie.
-    fn next(&self) -> Option<(u64, Which)> {
-        Which::BOTH.into_iter().filter_map(|which| Some((self.runs[which.index()].next_due_us()?, which))).min()
+    fn next(&self) -> Option<(u64, RunSide)> {
+        RunSide::BOTH.into_iter().filter_map(|which| Some((self.runs[which.index()].next_due_us()?, which))).min()
     }
 
     /// Repeats an action in the second run after up to `simultaneous` events of this microsecond, as that run alone would.
@@ -85,7 +85,7 @@ impl Pair {
     }
 
     /// Follows every reported event.
-    fn finish(&mut self, which: Which, event: Event) -> Event {
+    fn finish(&mut self, which: RunSide, event: Event) -> Event {
         let (here, there) = (which.index(), which.other().index());
         while self.difference.is_none()
             && let Some(ours) = self.runs[here].returned(self.compared[here])
@@ -95,7 +95,7 @@ impl Pair {
                 && theirs.returned_us.is_some()
                 && (ours.outcome, &ours.response) != (theirs.outcome, &theirs.response)
             {
-                let operations = if which == Which::First { [ours, theirs] } else { [theirs, ours] };
+                let operations = if which == RunSide::First { [ours, theirs] } else { [theirs, ours] };
                 self.difference = Some(Difference { position: self.executed() - 1, at_us: event.at_us, operations });
             }
         }
@@ -138,9 +138,9 @@ impl Run for Pair {
     fn step(&mut self, sink: &mut dyn Sink) -> Option<Event> {
         if let Some((event, echo)) = self.echoes.pop_front() {
             sink.carried(&echo.carried);
-            sink.event(&tagged(&event, Which::Second));
+            sink.event(&tagged(&event, RunSide::Second));
             echo.notes.iter().for_each(|note| sink.note(note));
-            return Some(self.finish(Which::Second, event));
+            return Some(self.finish(RunSide::Second, event));
         }
         let (due_us, which) = self.next()?;
         self.advance_to(due_us);
@@ -152,18 +152,18 @@ impl Run for Pair {
     fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal> {
         let simultaneous = self.executed().saturating_sub(self.earlier.iter().sum());
         let [first, second] = &mut self.runs;
-        let in_second = action.reaches(Which::Second);
-        match action.reaches(Which::First).then(|| first.act(n, action, sink)) {
+        let in_second = action.reaches(RunSide::Second);
+        match action.reaches(RunSide::First).then(|| first.act(n, action, sink)) {
             Some(Ok(event)) => {
                 if in_second {
                     self.repeat(n, action, simultaneous);
                 }
-                Ok(self.finish(Which::First, event))
+                Ok(self.finish(RunSide::First, event))
             }
             Some(Err(refusal)) if !in_second => Err(refusal),
             _ => {
-                let event = second.act(n, &action.in_run(Which::First), &mut Tagging { sink, which: Which::Second })?;
-                Ok(self.finish(Which::Second, event))
+                let event = second.act(n, &action.in_run(RunSide::First), &mut Tagging { sink, which: RunSide::Second })?;
+                Ok(self.finish(RunSide::Second, event))
             }
         }
     }
@@ -232,19 +232,19 @@ impl Run for Pair {
         tally() -> Tally;
         understands(operation: &Operation) -> bool;
         consistency() -> Option<&Consistency>;
-        fired() -> Fired;
+        fired() -> FaultCounts;
         planned_action(n: u32) -> Option<Action>;
     }
 }
 
 /// The event's cause and item keep the ids that they have in its own run.
-fn tagged(event: &Event, which: Which) -> Event {
+fn tagged(event: &Event, which: RunSide) -> Event {
     Event { id: event.id.in_run(which), ..*event }
 }
 
 struct Tagging<'a> {
     sink: &'a mut dyn Sink,
-    which: Which,
+    which: RunSide,
 }
 
 impl Sink for Tagging<'_> {

@@ -9,7 +9,7 @@ use super::requirements::Requirement;
 use super::stored::Stored;
 use super::tally::Tally;
 use crate::base::{Fingerprint, NodeId, Note};
-use crate::sim::fired::Fired;
+use crate::sim::fault_counts::FaultCounts;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Refusal};
 use crate::sim::trace::{Event, Sink};
@@ -19,7 +19,7 @@ use std::any::Any;
 pub trait Run {
     /// An independent copy.
     fn boxed_clone(&self) -> Box<dyn Run>;
-    /// The run with its types, for views that only its system has: see [`Live::of`](super::live::Live::of).
+    /// The run with its types, for views that only its system has: see [`CheckedWorld::of`](super::live::CheckedWorld::of).
     fn as_any(&self) -> Option<&dyn Any> {
         None
     }
@@ -162,8 +162,8 @@ pub trait Run {
         None
     }
     /// How often each kind of fault has taken effect.
-    fn fired(&self) -> Fired {
-        Fired::default()
+    fn fired(&self) -> FaultCounts {
+        FaultCounts::default()
     }
     /// The planned action with this number (the `item` of an event at the plan), or the viewer's latest action with it.
     fn planned_action(&self, n: u32) -> Option<Action>;

@@ -35,7 +35,7 @@ pub(crate) const fn special_setting<Config>(name: &'static str, default: i64, ra
 }
 
 /// What the lab shows of these settings. Made once for a system, and kept.
-pub(crate) fn catalogue<Config: Default>(settings: &[SettingOf<Config>]) -> &'static [SettingInfo] {
+pub(crate) fn catalog<Config: Default>(settings: &[SettingOf<Config>]) -> &'static [SettingInfo] {
     let mut defaults = Config::default();
     let mut info = |setting: &SettingOf<Config>| SettingInfo {
         name: setting.name,
@@ -154,7 +154,7 @@ mod tests {
 
     #[test]
     fn defaults_are_those_of_the_config() {
-        let shown = catalogue(SETTINGS).iter().map(|info| (info.name, info.default, info.min, info.max));
+        let shown = catalog(SETTINGS).iter().map(|info| (info.name, info.default, info.min, info.max));
         assert_eq!(shown.collect::<Vec<_>>(), [("attempts", 3, 1, 9), ("order", 1, 0, 1), ("members", 2, 0, 5)]);
     }
 

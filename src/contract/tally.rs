@@ -1,6 +1,6 @@
 //! The results of a run's requests, in a few figures.
 
-use super::core::Outcome;
+use crate::node::Outcome;
 use crate::sim::history::History;
 
 /// The median covers this many of the latest returns, so that a frame's cost does not grow with the run.

@@ -26,7 +26,7 @@ impl Status {
 
 /// The evidence for a violation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Witness {
+pub struct ViolationEvidence {
     /// Time of the violation, microseconds.
     pub at_us: u64,
     /// The event that violated the property.
@@ -51,5 +51,7 @@ pub struct Verdict {
     /// The explanation of the status: a catalog key with arguments.
     pub note: crate::base::Note,
     /// The evidence, if the property is violated.
-    pub witness: Option<Witness>,
+    pub witness: Option<ViolationEvidence>,
 }
+
+released_names!(verdict);

@@ -4,12 +4,12 @@
 //! halves of a cluster are halves of the picture.
 
 use super::geometry::{Area, Point, direction_at};
-use super::layout::Spot;
+use super::layout::Placement;
 
 /// Clusters with more servers than this use concentric rings.
 pub(crate) const MANY: u16 = 40;
 /// Maximum node radius in a large cluster. Names appear on zooming in.
-const LARGEST: f64 = Spot::NAMED - 0.5;
+const LARGEST: f64 = Placement::NAMED - 0.5;
 /// Minimum node radius, pixels.
 const SMALLEST: f64 = 3.0;
 
@@ -190,7 +190,7 @@ mod tests {
     #[test]
     fn two_hundred_nodes_keep_their_letters_on_a_desktop() {
         let area = Area { left: 0.0, top: 0.0, width: 1100.0, height: 580.0 };
-        assert!(rings(200, area).radius >= Spot::LETTERED && grid(200, area, Order::Rows).radius >= Spot::LETTERED);
+        assert!(rings(200, area).radius >= Placement::LETTERED && grid(200, area, Order::Rows).radius >= Placement::LETTERED);
     }
 
     #[test]

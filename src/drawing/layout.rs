@@ -2,9 +2,9 @@
 
 use super::arrangement::Arrangement;
 use super::geometry::Point;
-use super::words::Lang;
 use crate::base::NodeId;
 use crate::sim::plan::Cluster;
+use crate::words::Lang;
 
 /// How nodes are arranged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -140,14 +140,14 @@ impl ViewOptions {
 
 /// A node's position and size.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Spot {
+pub struct Placement {
     /// In logical pixels.
     pub center: Point,
     /// Half of its extent.
     pub radius: f64,
 }
 
-impl Spot {
+impl Placement {
     /// The radius up to which zooming enlarges a small node.
     pub const FULL: f64 = 32.0;
     /// Nodes of less than this radius have no timer ring and no badges.
@@ -168,11 +168,11 @@ impl Spot {
 
     /// The radius of a server with its timer ring.
     pub(crate) fn reach(self) -> f64 {
-        self.radius + if self.radius >= Spot::NAMED { 8.0 } else { 2.0 }
+        self.radius + if self.radius >= Placement::NAMED { 8.0 } else { 2.0 }
     }
 
     pub(crate) fn client_half_width(self) -> f64 {
-        if self.radius >= Spot::WIDE_CLIENT { self.radius.max(self.radius / 2.0 + 24.0) } else { self.radius }
+        if self.radius >= Placement::WIDE_CLIENT { self.radius.max(self.radius / 2.0 + 24.0) } else { self.radius }
     }
 
     /// The usual width of a stored item at this node, and the distance between two rows of items.
@@ -187,15 +187,17 @@ pub(crate) const NARROW: f64 = 640.0;
 pub(crate) const STRIP: f64 = 30.0;
 
 /// Every node's position while there is no partition, indexed by node number. `head` pixels at the top are kept free.
-pub fn place(cluster: Cluster, options: &ViewOptions, head: f64) -> Vec<Spot> {
+pub fn place(cluster: Cluster, options: &ViewOptions, head: f64) -> Vec<Placement> {
     Arrangement::new(cluster, options, head, &[]).spots
 }
+
+released_names!(layout);
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn spots(servers: u16, clients: u16, width: f64, height: f64, layout: LayoutKind) -> Vec<Spot> {
+    fn spots(servers: u16, clients: u16, width: f64, height: f64, layout: LayoutKind) -> Vec<Placement> {
         place(Cluster { servers, clients }, &ViewOptions { layout, ..ViewOptions::sized(width, height) }, 0.0)
     }
 
@@ -231,7 +233,7 @@ mod tests {
     fn five_nodes_keep_their_names_on_the_stage_of_a_telephone_also_when_it_is_lower() {
         for height in [240.0, 247.0, 260.0, 280.0] {
             let radius = spots(5, 1, 360.0, height, LayoutKind::Ring)[0].radius;
-            assert!(radius >= Spot::NAMED, "{height} high: {radius}");
+            assert!(radius >= Placement::NAMED, "{height} high: {radius}");
         }
     }
 
@@ -240,7 +242,7 @@ mod tests {
         for (width, height) in [(320.0, 140.0), (320.0, 150.0), (420.0, 176.0), (480.0, 190.0), (740.0, 150.0)] {
             let spots = spots(5, 1, width, height, LayoutKind::Ring);
             for (i, spot) in spots.iter().enumerate() {
-                assert!(spot.radius >= Spot::LETTERED, "{width} x {height}: {spot:?}");
+                assert!(spot.radius >= Placement::LETTERED, "{width} x {height}: {spot:?}");
                 for other in &spots[..i] {
                     let gap = spot.center.distance(other.center) - spot.radius - other.radius;
                     assert!(gap >= 4.0, "{width} x {height}: {gap} between {spot:?} and {other:?}");
@@ -254,8 +256,8 @@ mod tests {
         for (width, height) in [(320.0, 143.0), (320.0, 170.0), (288.0, 180.0)] {
             let spots = place(Cluster { servers: 4, clients: 0 }, &ViewOptions::sized(width, height), STRIP + 6.0);
             for (i, spot) in spots.iter().enumerate() {
-                assert!(spot.radius >= Spot::READ, "{width} x {height}: {spot:?}");
-                let gap = |other: &Spot| spot.center.distance(other.center) - spot.radius - other.radius;
+                assert!(spot.radius >= Placement::READ, "{width} x {height}: {spot:?}");
+                let gap = |other: &Placement| spot.center.distance(other.center) - spot.radius - other.radius;
                 assert!(spots[..i].iter().all(|other| gap(other) >= 8.0), "{width} x {height}: {spots:?}");
             }
         }
@@ -268,7 +270,7 @@ mod tests {
                 for layout in [LayoutKind::Ring, LayoutKind::Row, LayoutKind::TwoSites] {
                     let spots = spots(servers, clients, width, height, layout);
                     assert_eq!(spots.len(), (servers + clients) as usize);
-                    for Spot { center, radius: r } in spots {
+                    for Placement { center, radius: r } in spots {
                         let inside = center.x >= r && center.x + r <= width && center.y >= r && center.y + r <= height;
                         assert!(inside, "{servers}+{clients} at {width}x{height}, {layout:?}: {center:?}");
                     }
@@ -284,7 +286,7 @@ mod tests {
             let options = ViewOptions { camera: Camera::new(zoom, 0.5, 0.5), ..ViewOptions::sized(1140.0, 600.0) };
             place(cluster, &options, 0.0)
         };
-        let nearest = |spots: &[Spot]| {
+        let nearest = |spots: &[Placement]| {
             let gaps = spots[1..].iter().map(|spot| spot.center.distance(spots[0].center));
             gaps.fold(f64::INFINITY, f64::min)
         };
@@ -293,11 +295,11 @@ mod tests {
             let spots = at(zoom);
             assert!(spots[0].radius >= last, "{zoom}");
             last = spots[0].radius;
-            if last >= Spot::NAMED {
+            if last >= Placement::NAMED {
                 assert!(nearest(&spots) >= 2.0 * last + 22.0, "at {zoom} rings have room");
             }
         }
-        assert!(at(1.0)[0].radius < Spot::NAMED && last == Spot::FULL);
+        assert!(at(1.0)[0].radius < Placement::NAMED && last == Placement::FULL);
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use super::geometry::Point;
 use super::layout::ViewOptions;
 use super::scene::{Anchor, Role, Scene, Shape, Text};
-use super::words;
+use crate::words;
 
 /// Height of the last line, and of each one above it.
 const FOOT: f64 = 30.0;
@@ -88,7 +88,7 @@ pub(crate) fn draw_left_out(scene: &mut Scene, options: &ViewOptions, left_out: 
     if left_out == 0 {
         return right;
     }
-    let text = words::filled(options.lang, "leases.more", &[("rows", &left_out.to_string())]);
+    let text = words::format(options.lang, "leases.more", &[("rows", &left_out.to_string())]);
     let width = Text::width_of(&text, SIZE);
     scene.push(Shape::text(Point::new(right, options.height - 13.0), text, SIZE).filled(Role::Muted).anchored(Anchor::End));
     right - width - 10.0

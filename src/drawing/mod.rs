@@ -2,8 +2,7 @@
 //!
 //! A [`Scene`](scene::Scene) is a flat list of shapes in logical pixels whose colors are *roles*; a [`Palette`](palette::Palette)
 //! turns roles into colors when a painter needs them. There are two painters: [`svg`] here, and the canvas painter of the page.
-//! Hit-testing is on the scene, never on pixels. [`words`] is the one catalog of sentences that page, screen reader and command
-//! line render.
+//! Hit-testing is on the scene, never on pixels.
 //!
 //! Floats are allowed only here and in the views, and only with operations that are bit-exact everywhere: `+ - * /`, `sqrt`,
 //! rounding. A picture is therefore identical natively and in wasm.
@@ -16,6 +15,7 @@ pub mod legend;
 pub mod palette;
 pub(crate) mod scale;
 pub mod scene;
+pub(crate) mod selectable;
 pub mod svg;
-pub(crate) mod thing;
-pub mod words;
+
+released_names!(drawing);

@@ -1,6 +1,6 @@
 //! Axis ticks.
 
-use super::words::{self, Lang};
+use crate::words::{self, Lang};
 
 /// The label of a tick on a time axis, with just enough digits to differ from the next.
 pub(crate) fn mark_text(lang: Lang, at_us: f64, step_us: f64) -> String {

@@ -30,7 +30,7 @@ pub use judgment::{Budget, Evidence, Judgment, Model, Reason};
 #[doc(hidden)]
 pub use linear::{Search, search_only};
 pub(crate) use monitor::Storage;
-pub use monitor::{Monitor, Standing};
+pub use monitor::{ModelStatus, Monitor};
 
 use fuel::Fuel;
 
@@ -72,3 +72,5 @@ fn judge_unsorted(history: &History, model: Model, budget: Budget) -> Judgment {
     }
     judgment
 }
+
+released_names!(judge);

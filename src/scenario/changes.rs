@@ -2,7 +2,7 @@
 
 use super::compile::Compiled;
 use super::lesson::{Lesson, LessonStep};
-use crate::base::{NodeId, Which};
+use crate::base::{NodeId, RunSide};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::SettingInfo;
 use crate::sim::plan::Plan;
@@ -25,7 +25,7 @@ pub(crate) enum Change {
         value: i64,
     },
     Rule {
-        run: Which,
+        run: RunSide,
         mutant: String,
         broken: bool,
     },
@@ -34,7 +34,7 @@ pub(crate) enum Change {
 /// The part of a plan that a setting applies to.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Owner {
-    Run(Which),
+    Run(RunSide),
     Node(NodeId),
     Link(NodeId, NodeId),
 }
@@ -75,7 +75,7 @@ pub(crate) fn changes(original: &Plan, plan: &Plan) -> Vec<Change> {
     changes
 }
 
-fn changes_of_run(run: Which, original: &Plan, plan: &Plan, settings: &'static [SettingInfo]) -> Vec<Change> {
+fn changes_of_run(run: RunSide, original: &Plan, plan: &Plan, settings: &'static [SettingInfo]) -> Vec<Change> {
     // An old run keeps all corrections since its version. A reader who sets one old value has changed it.
     let is_kept = |correction: &&Correction| as_of(plan.clone(), correction.since - 1) == *plan;
     let kept: Vec<&Correction> = since(plan, 0).filter(is_kept).collect();

@@ -6,16 +6,16 @@ use super::predicate::{self, names_of};
 use super::schema as text;
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, Place};
-use crate::contract::core::Class;
 use crate::contract::inspect::{Scope, SettingInfo, SystemInfo};
-use crate::contract::open::MAX_NODES;
+use crate::contract::validate::MAX_NODES;
+use crate::node::Class;
 use crate::sim::naming::{NAME_MAX, NodeNames};
+use crate::sim::pair::SecondRun;
 use crate::sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, DiskAct, DiskSettings, Generator,
     KEPT_BEHAVIOUR, MessageAct, Network, NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting,
     Workload,
 };
-use crate::sim::second::SecondRun;
 use crate::systems;
 use crate::timeline::predicate::Predicate;
 use std::collections::BTreeMap;

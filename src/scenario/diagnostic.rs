@@ -4,11 +4,13 @@
 
 use std::fmt;
 
+released_names!(diagnostic);
+
 /// One error.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Diagnostic {
     /// The location of the error.
-    pub place: Place,
+    pub place: Location,
     /// The error message.
     pub message: String,
     /// A suggested fix; may be empty.
@@ -17,7 +19,7 @@ pub struct Diagnostic {
 
 /// A location in a text or a data structure.
 #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub struct Place {
+pub struct Location {
     /// The file's name, or empty.
     pub file: String,
     /// The path to the value, e.g. `plan.faults[2].at`; empty if unknown.
@@ -31,7 +33,7 @@ pub struct Place {
 impl Diagnostic {
     /// An error in the value at `path`.
     pub fn at(path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) -> Diagnostic {
-        let place = Place { path: path.into(), ..Place::default() };
+        let place = Location { path: path.into(), ..Location::default() };
         Diagnostic { place, message: message.into(), hint: hint.into() }
     }
 
@@ -42,7 +44,7 @@ impl Diagnostic {
     }
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for Location {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut parts: Vec<String> = Vec::new();
         if !self.file.is_empty() {
@@ -130,7 +132,7 @@ mod tests {
     fn a_diagnostic_names_file_line_column_and_hint() {
         let mut wrong = Diagnostic::at("plan.end", "no", "yes");
         assert_eq!(wrong.to_string(), "plan.end: no\n  hint: yes");
-        wrong.place = Place { file: "a.toml".into(), path: "plan.end".into(), line: 3, column: 7 };
+        wrong.place = Location { file: "a.toml".into(), path: "plan.end".into(), line: 3, column: 7 };
         assert_eq!(wrong.to_string(), "a.toml:3:7: no\n  hint: yes");
     }
 }

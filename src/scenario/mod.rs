@@ -7,9 +7,7 @@
 //! - [`file`](mod@file): reads and compiles a file, and reports all its errors together;
 //! - [`verify`](mod@verify): runs a scenario and checks that it behaves as expected;
 //! - [`library`]: the scenarios that come with the laboratory;
-//! - [`foreign`]: traces that other programs wrote; [`histories`]: their clients' operations, for the judge;
-//! - [`saved`]: a run as JSON; [`write`](mod@write): a run as a scenario file;
-//! - [`link`]: a whole run in a few hundred bytes; [`link_text`] (feature `cli`): its text, natively.
+//! - [`write`](mod@write): a run as a scenario file.
 //!
 //! An error is a [`Diagnostic`] with a location, a message and a hint. No input makes this module panic.
 
@@ -17,26 +15,22 @@ pub(crate) mod changes;
 pub mod compile;
 pub mod diagnostic;
 pub mod file;
-pub mod foreign;
-pub mod histories;
 pub mod lesson;
 pub mod library;
-pub mod link;
-#[cfg(feature = "cli")]
-pub mod link_text;
 mod names;
 pub mod predicate;
 mod recorded;
-pub mod saved;
 pub mod schema;
 pub mod toml;
 pub mod verify;
 pub mod write;
 
 pub use compile::{Compiled, compile};
-pub use diagnostic::{Diagnostic, Place};
+pub use diagnostic::{Diagnostic, Location};
 pub use lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
 pub use library::Card;
-pub use link::{Link, LinkError, Marks};
-pub use saved::SavedRun;
 pub use verify::{Check, Report, verify, verify_twin};
+
+released_names!(scenario);
+#[cfg(feature = "cli")]
+released_names!(link_text);

@@ -24,7 +24,7 @@ use super::diagnostic::{Diagnostic, did_you_mean};
 use super::names;
 pub use super::names::check;
 use super::schema::Time;
-use crate::base::{NodeId, Which};
+use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::SystemInfo;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Cluster;
@@ -180,7 +180,7 @@ impl Parser<'_> {
         let one = if self.take("not") {
             self.one().map(|inner| Predicate::Not(Box::new(inner)))
         } else if self.take("second") {
-            self.one().map(|inner| inner.in_run(Which::Second))
+            self.one().map(|inner| inner.in_run(RunSide::Second))
         } else if self.take("(") {
             let inner = self.any_of();
             inner.and_then(|inner| self.expect(")", "a closing parenthesis").map(|()| inner))

@@ -12,12 +12,12 @@
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
 use super::predicate::Shown;
-use crate::base::{Fingerprint, Note, Which};
+use crate::base::{Fingerprint, Note, RunSide};
 use crate::contract::consistency;
 use crate::contract::inspect::{Status, Verdict};
-use crate::contract::open::OpenError;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
+use crate::contract::validate::OpenError;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::sim::trace::{Event, Sink};
 use crate::systems;
@@ -125,7 +125,7 @@ fn properties(run: &dyn Run, plan: &Plan, expected: &[&str]) -> Vec<Check> {
         let mut falls = run.info().falls_with(&plan.alone(which).mutants);
         if falls.iter().all(|property| consistency::model(property).is_some()) {
             let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property);
-            let is_expected = |property: &&str| expected.iter().any(|name| Which::split(name) == (which, *property));
+            let is_expected = |property: &&str| expected.iter().any(|name| RunSide::split(name) == (which, *property));
             falls.extend(violated.filter(is_expected).filter(|property| !falls.contains(property)).collect::<Vec<_>>());
         }
         let found = fallen(&verdicts, &falls);

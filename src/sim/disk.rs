@@ -4,12 +4,12 @@
 //! record carries its address, so a misdirected write damages two places: the one that it should have gone to, which reads
 //! as corrupt, and the one that it hit. Bit rot that a checksum misses is not modeled.
 
-use super::fired::{FaultKind, Fired};
+use super::fault_counts::{FaultCounts, FaultKind};
 use super::plan::{DiskAct, DiskSettings, Refusal};
-use crate::base::draw::{Purpose, chance, in_range, mix};
 use crate::base::ids::PlaceKind;
+use crate::base::random::{Purpose, chance, in_range, mix};
 use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Place, WriteId};
-use crate::contract::core::Slot;
+use crate::node::Slot;
 use std::collections::VecDeque;
 
 /// A write on its way to the disk.
@@ -102,7 +102,7 @@ impl<R: Clone + Encode> Disk<R> {
     }
 
     /// Completes the first pending write: it is on disk now, unless it fails.
-    pub fn complete(&mut self, fired: &mut Fired) -> Option<Pending<R>> {
+    pub fn complete(&mut self, fired: &mut FaultCounts) -> Option<Pending<R>> {
         let done = self.pending.pop_front()?;
         if done.fails {
             fired.count(FaultKind::DiskFull);
@@ -129,7 +129,7 @@ impl<R: Clone + Encode> Disk<R> {
 
     /// Simulates power loss. Each unsynced write survives or is lost at random. After the first loss, which may leave a torn
     /// record, all later writes are lost too.
-    pub fn crash(&mut self, seed: Option<u64>, fired: &mut Fired) {
+    pub fn crash(&mut self, seed: Option<u64>, fired: &mut FaultCounts) {
         let DiskSettings { lose_unsynced_ppm, torn_tail_ppm, .. } = self.settings;
         while let Some(pending) = self.pending.pop_front() {
             let lost = match seed {
@@ -250,15 +250,15 @@ mod tests {
         for n in 0..4 {
             disk.write(Some(1), 0, WriteId(n), n, EventId::NONE);
         }
-        disk.complete(&mut Fired::default());
-        disk.complete(&mut Fired::default());
+        disk.complete(&mut FaultCounts::default());
+        disk.complete(&mut FaultCounts::default());
         disk
     }
 
     #[test]
     fn a_crash_loses_what_was_not_synced() {
         let mut disk = disk(1_000_000, 0);
-        disk.crash(Some(1), &mut Fired::default());
+        disk.crash(Some(1), &mut FaultCounts::default());
         assert_eq!(disk.read(), [Slot::Intact(0), Slot::Intact(1)]);
         assert_eq!(disk.next_write(), 4, "write numbers go on across crashes");
     }
@@ -266,14 +266,14 @@ mod tests {
     #[test]
     fn a_lucky_crash_keeps_it() {
         let mut disk = disk(0, 0);
-        disk.crash(Some(1), &mut Fired::default());
+        disk.crash(Some(1), &mut FaultCounts::default());
         assert_eq!(disk.read().len(), 4);
     }
 
     #[test]
     fn a_torn_tail_is_read_once_and_cut_off() {
         let mut disk = disk(1_000_000, 1_000_000);
-        disk.crash(Some(1), &mut Fired::default());
+        disk.crash(Some(1), &mut FaultCounts::default());
         assert_eq!(disk.read(), [Slot::Intact(0), Slot::Intact(1), Slot::Torn]);
         assert_eq!(disk.read(), [Slot::Intact(0), Slot::Intact(1)]);
     }
@@ -282,7 +282,7 @@ mod tests {
     fn a_misdirected_write_damages_two_places() {
         let mut disk = disk(1_000_000, 0);
         disk.act(&DiskAct::Misdirect(1)).unwrap();
-        disk.complete(&mut Fired::default());
+        disk.complete(&mut FaultCounts::default());
         assert_eq!(disk.read(), [Slot::Corrupt, Slot::Intact(1), Slot::Corrupt]);
         assert_eq!(disk.counts(), (1, 2, 1));
     }
@@ -292,7 +292,8 @@ mod tests {
         let mut disk = disk(1_000_000, 0);
         disk.act(&DiskAct::Full(true)).unwrap();
         disk.write(Some(1), 50, WriteId(4), 4, EventId::NONE);
-        let outcomes: Vec<bool> = std::iter::from_fn(|| disk.complete(&mut Fired::default())).map(|done| done.fails).collect();
+        let outcomes: Vec<bool> =
+            std::iter::from_fn(|| disk.complete(&mut FaultCounts::default())).map(|done| done.fails).collect();
         assert_eq!(outcomes, [false, false, true]);
         assert_eq!(disk.counts(), (4, 0, 0));
     }

@@ -4,7 +4,7 @@
 //! operations open and an open one stays open to the end.
 
 use crate::base::{Chunked, Encoder, EventId, NodeId, OpId};
-use crate::contract::core::Outcome;
+use crate::node::Outcome;
 
 /// The outcome label of an operation that has not returned.
 pub const PENDING: &str = "pending";

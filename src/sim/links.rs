@@ -3,7 +3,7 @@
 use super::plan::{Channel, ChannelPatch, ChannelRule, Cluster, Cut, Network, Refusal};
 use crate::base::ids::PlaceKind;
 use crate::base::{Encoder, EventId, NodeId, Place, Sorted};
-use crate::contract::core::Class;
+use crate::node::Class;
 use std::sync::Arc;
 
 /// A directed link.

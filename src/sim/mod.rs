@@ -4,19 +4,21 @@
 //! [`clock`] are what nodes run on, and everything in them can be broken. [`plan`] is the whole input of a run, [`trace`] and
 //! [`history`] what comes out of it. This module does not depend on any checker.
 
+pub mod choices;
 pub mod clock;
 pub mod disk;
-pub mod fired;
+pub mod fault_counts;
 pub mod history;
 pub mod kernel;
 pub mod links;
 pub mod naming;
 pub mod nemesis;
+pub mod pair;
 pub mod plan;
 pub mod resize;
-pub mod search;
-pub mod second;
 pub mod trace;
 pub mod world;
 
 pub use world::{Deployment, World};
+
+released_names!(sim);

@@ -7,9 +7,9 @@
 
 use super::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Plan, PlannedAction, Selector};
 use crate::base::NodeId;
-use crate::base::draw::{Purpose, Sequence};
+use crate::base::random::{Purpose, Sequence};
 use crate::base::time::{MS, SECOND};
-use crate::contract::core::Class;
+use crate::node::Class;
 
 /// When faults strike, and what the protocol claims to survive.
 #[derive(Clone, Debug, PartialEq, Eq)]

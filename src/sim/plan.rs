@@ -3,10 +3,10 @@
 //! Cluster, settings, network, clocks, disks, workload, scheduled faults, seed, and the user's interventions. A scenario is its
 //! text form, a link its packed form, a shrunk counterexample a smaller one. Same plan, same run, bit for bit.
 
-use super::second::SecondRun;
-use crate::base::draw::Sequence;
+use super::pair::SecondRun;
+use crate::base::random::Sequence;
 use crate::base::{EventId, NodeId};
-use crate::contract::core::Class;
+use crate::node::Class;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;

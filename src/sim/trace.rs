@@ -5,7 +5,7 @@
 
 use super::plan::Action;
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note, Which};
+use crate::base::{EventId, Level, NodeId, Note, RunSide};
 
 /// The kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -14,12 +14,12 @@ pub enum EventKind {
     /// At a node: it starts for the first time or again (`detail`: 0 first boot, 1 with its disk, 2 with an empty one).
     Started = 0,
     /// At a node: a message arrives (`item`: the message; `peer`: the sender; `sub`: its kind; `detail`: its
-    /// [figure](crate::contract::core::Message::figure)).
+    /// [figure](crate::node::Message::figure)).
     Delivered = 1,
     /// At a node: a timer runs out (`sub`: the timer).
     TimerFired = 2,
     /// At a node: a write is on disk (`item`: the write; `sub`, `peer` and `detail`: what is
-    /// [told](crate::contract::core::Core::told) of it).
+    /// [told](crate::node::Core::told) of it).
     Persisted = 3,
     /// At a node: a write failed (`item`: the write).
     WriteFailed = 4,
@@ -146,7 +146,7 @@ impl Event {
         };
         // The story of a pair tells an action that reaches both runs once. Each run has its own restarts.
         let is_own = key == "world.message" || self.kind == EventKind::Started;
-        let repeated = level == Level::Story && self.id.which() == Which::Second && !is_own;
+        let repeated = level == Level::Story && self.id.which() == RunSide::Second && !is_own;
         EventClass { key, level: if repeated { Level::Protocol } else { level } }
     }
 

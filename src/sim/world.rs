@@ -3,20 +3,18 @@
 //! One step function executes both ways of saying what happens next: *timed* (the earliest due item) and *chosen* (any
 //! enabled one). Everything that a core does goes through here; everything that happens is reported to a [`Sink`].
 
+use super::choices::Budgets;
 use super::disk::{Disk, Pending};
-use super::fired::{FaultKind, Fired};
+use super::fault_counts::{FaultCounts, FaultKind};
 use super::history::History;
 use super::kernel::{Envelope, EventPlace, Flight, Item, Kernel, Process};
 use super::links::Distances;
 use super::naming::NodeNames;
 use super::plan::{Action, ClockAct, Cut, DiskAct, Generator, MessageAct, Operation, Plan, Refusal};
-use super::search::Budgets;
 use super::trace::{Event, EventKind, Loss, Sink};
-use crate::base::draw::{Purpose, Sequence, mix};
+use crate::base::random::{Purpose, Sequence, mix};
 use crate::base::{Encode, Encoder, EventId, Fingerprint, LocalTime, NodeId, Note, OpId, Place, WriteId, sorted};
-use crate::contract::core::{Core, Effect, Effects, Input, Message, Outcome, TimerName};
-#[allow(deprecated)]
-pub use crate::released::Seat;
+use crate::node::{Core, Effect, Effects, Input, Message, Outcome, TimerName};
 use std::sync::Arc;
 
 /// Connects a system's cores to a world: creates nodes and parses client operations.
@@ -196,7 +194,7 @@ impl<D: Deployment> World<D> {
     }
 
     /// Which faults took effect so far, and how often.
-    pub fn fired(&self) -> &Fired {
+    pub fn fired(&self) -> &FaultCounts {
         &self.kernel.fired
     }
 
@@ -708,8 +706,7 @@ impl<D: Deployment> World<D> {
             return;
         }
         let kind = message.kind();
-        let class =
-            <MessageOf<D> as Message>::KINDS.get(kind as usize).map_or(crate::contract::core::Class::OneWay, |kind| kind.class);
+        let class = <MessageOf<D> as Message>::KINDS.get(kind as usize).map_or(crate::node::Class::OneWay, |kind| kind.class);
         let envelope = Envelope { from, to, kind, class, size_bytes: message.size_bytes(), count: message.count() };
         let (slot, copy) = self.kernel.send(envelope, cause);
         if let Some(copy) = copy {
@@ -847,3 +844,5 @@ fn fault_kind(action: &Action) -> Option<FaultKind> {
         _ => return None,
     })
 }
+
+released_names!(world);

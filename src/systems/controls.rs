@@ -2,8 +2,8 @@
 
 use crate::base::NodeId;
 use crate::contract::run::Run;
-use crate::drawing::words::Lang;
 use crate::sim::plan::{Action, Operation, Plan};
+use crate::words::Lang;
 use serde::Serialize;
 
 /// The controls that a system offers beyond the faults and settings that all systems share.

@@ -1,9 +1,9 @@
 //! Plans that were made for earlier versions of their system's behavior.
 
 use super::entry;
-use crate::base::Which;
+use crate::base::RunSide;
 use crate::contract::corrections::Correction;
-use crate::contract::open::OpenError;
+use crate::contract::validate::OpenError;
 use crate::sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
 
 /// A system's corrections, oldest first.
@@ -39,8 +39,8 @@ pub(super) fn check(plan: &Plan) -> Result<(), OpenError> {
 /// The plan's explicit settings are kept.
 pub fn as_of(mut plan: Plan, behaviour: u32) -> Plan {
     if plan.second.is_some() {
-        let second = as_of(plan.alone(Which::Second), behaviour);
-        plan.set_rules(Which::Second, &second);
+        let second = as_of(plan.alone(RunSide::Second), behaviour);
+        plan.set_rules(RunSide::Second, &second);
     }
     for correction in since(&plan.clone(), behaviour) {
         if let Some(id) = correction.mutant.filter(|id| !plan.mutants.iter().any(|on| on == id)) {

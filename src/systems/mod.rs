@@ -11,19 +11,19 @@ pub mod router;
 pub mod rpc;
 pub mod store;
 
-use crate::base::{NoteKind, Which};
+use crate::base::{NoteKind, RunSide};
 use crate::contract::corrections::Correction;
 use crate::contract::excerpts::{self, Excerpts};
 use crate::contract::inspect::SystemInfo;
-use crate::contract::live::{Live, System};
-use crate::contract::open::{self, OpenError};
 use crate::contract::pair::Pair;
 use crate::contract::run::Run;
+use crate::contract::system::{CheckedWorld, System};
+use crate::contract::validate::{self, OpenError};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
-use crate::drawing::words::Names;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Plan;
+use crate::words::Names;
 use serde::Serialize;
 use std::fmt;
 
@@ -58,7 +58,7 @@ pub struct Entry {
     /// Its own switches, and which nodes use which settings.
     pub controls: controls::Controls,
     /// The catalog section that lists its scenarios.
-    pub shelf: Shelf,
+    pub shelf: Category,
     /// The scenario whose nodes, settings, network and pace an empty cluster starts with.
     pub template: &'static str,
     /// The request form's default verb. If the run does not support it, the form uses the first supported verb.
@@ -69,7 +69,7 @@ pub struct Entry {
 
 /// A section of the catalog, with a title key such as `shelf.agree`. Systems may share one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Shelf {
+pub struct Category {
     /// The id used in URLs.
     pub id: &'static str,
     /// Whether scenarios with broken rules are listed here too, after the others.
@@ -82,13 +82,13 @@ pub struct Number {
     /// Key of its label.
     pub key: &'static str,
     /// The initial value.
-    pub usual: Usual,
+    pub usual: DefaultValue,
 }
 
 /// The default value of a numeric argument in the request form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Usual {
+pub enum DefaultValue {
     /// A value that no request has written yet.
     New,
     /// The last value sent from the form.
@@ -99,7 +99,7 @@ pub enum Usual {
 }
 
 /// A value to write.
-pub(crate) const VALUE: Number = Number { key: "ask.value", usual: Usual::New };
+pub(crate) const VALUE: Number = Number { key: "ask.value", usual: DefaultValue::New };
 
 /// A view that only some systems have.
 #[derive(Debug)]
@@ -109,7 +109,7 @@ pub struct View {
     /// The axis to pan and zoom along. If only part of the view shows time, the scene gives that part the view's name.
     pub axis: Axis,
     /// Draws the view.
-    pub draw: fn(&Look<'_>) -> Scene,
+    pub draw: fn(&ViewInput<'_>) -> Scene,
 }
 
 /// The axis along which a view pans and zooms.
@@ -129,7 +129,7 @@ pub enum Axis {
 
 /// The input for drawing a view.
 #[derive(Clone, Copy)]
-pub struct Look<'a> {
+pub struct ViewInput<'a> {
     /// The run at the cursor.
     pub run: &'a dyn Run,
     /// The names of nodes.
@@ -140,7 +140,7 @@ pub struct Look<'a> {
     pub options: &'a ViewOptions,
 }
 
-impl fmt::Debug for Look<'_> {
+impl fmt::Debug for ViewInput<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Look").field("now_us", &self.now_us).field("options", self.options).finish_non_exhaustive()
     }
@@ -148,7 +148,7 @@ impl fmt::Debug for Look<'_> {
 
 /// The [`Entry::open`] of a deployment.
 pub fn live<S: System>(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
-    Ok(Box::new(Live::<S>::open(plan)?))
+    Ok(Box::new(CheckedWorld::<S>::open(plan)?))
 }
 
 /// Looks up a system's registry entry by name.
@@ -169,7 +169,8 @@ pub fn info(name: &str) -> Option<&'static SystemInfo> {
 /// The node names, from the plan or else from its system, and an error message if they are invalid.
 pub fn naming(plan: &Plan) -> (NodeNames, Option<String>) {
     // The system supplies names only if it can open the plan.
-    let run = entry(&plan.system).and_then(|entry| open::check(plan, (entry.info)()).ok().and_then(|()| (entry.open)(plan).ok()));
+    let run =
+        entry(&plan.system).and_then(|entry| validate::check(plan, (entry.info)()).ok().and_then(|()| (entry.open)(plan).ok()));
     let names = run.map(|run| run.naming());
     let by_system = |node| names.as_ref().and_then(|names| names.given(node)).map(str::to_owned);
     (NodeNames::of(plan, by_system), NodeNames::problem(plan, by_system))
@@ -192,18 +193,20 @@ pub fn open(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
         let message = format!("no system is called \"{}\"", plan.system);
         return Err(OpenError::new("system", "unknown-system", message, format!("known: {}", known.join(", "))));
     };
-    open::check(plan, (entry.info)())?;
+    validate::check(plan, (entry.info)())?;
     corrections::check(plan)?;
     (entry.open)(plan)
 }
 
 fn open_pair(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
-    let first = open(&plan.alone(Which::First))?;
+    let first = open(&plan.alone(RunSide::First))?;
     let second =
-        open(&plan.alone(Which::Second)).map_err(|error| OpenError { place: format!("second.{}", error.place), ..error })?;
+        open(&plan.alone(RunSide::Second)).map_err(|error| OpenError { place: format!("second.{}", error.place), ..error })?;
     if first.naming() != second.naming() {
         let hint = "use settings that give both runs the same nodes";
         return Err(OpenError::new("second.settings", "bad-value", "the nodes of the two runs have different names", hint));
     }
     Ok(Box::new(Pair::new([first, second])))
 }
+
+released_names!(systems);

@@ -5,7 +5,7 @@ use super::spans::Spans;
 use super::steps::{Findings, Judge, Point, Steps};
 use super::trace::{Body, Collector, Kinds, Mark, MarkShape, Reading, Recorder, Trace};
 use super::watch::Watch;
-use crate::base::{EventId, Level, NodeId, Note, Which};
+use crate::base::{EventId, Level, NodeId, Note, RunSide};
 use crate::contract::inspect::Status;
 use crate::contract::pair::{Difference, Pair, part};
 use crate::sim::plan::{Action, Intervention, Refusal};
@@ -16,7 +16,7 @@ use std::ops::Range;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub u32);
 
-/// What a branch is called: structure, not a sentence. `drawing/words` renders it ("S1 crashed at 1.204 s").
+/// What a branch is called: structure, not a sentence. `words` renders it ("S1 crashed at 1.204 s").
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchName {
     /// The branch that the session started with.
@@ -48,7 +48,7 @@ pub enum BranchName {
         at_us: u64,
     },
     /// Made by shrinking: only the actions that the violation needs remain.
-    Shortest {
+    Shrinker {
         /// The property that is violated on it.
         property: &'static str,
         /// Time of the violation, microseconds.
@@ -128,7 +128,7 @@ pub(super) struct Branch {
     /// Violated properties, each with the index of the violating event.
     pub(super) violations: Vec<(&'static str, u64)>,
     /// The run of each violation.
-    pub(super) violated_in: Vec<Which>,
+    pub(super) violated_in: Vec<RunSide>,
     pub(super) difference: Option<Difference>,
 }
 
@@ -283,7 +283,7 @@ impl Tree {
         if player.position() != self.end(id) {
             let script = &self.branches[id.0 as usize].script;
             return match &mut extra {
-                Some(watch) => player.step(script, &mut Ear { watch }),
+                Some(watch) => player.step(script, &mut WatchSink { watch }),
                 None => player.step(script, &mut NoTrace),
             };
         }
@@ -297,7 +297,7 @@ impl Tree {
         let branch = &mut self.branches[id.0 as usize];
         let watches = judging.map_or(&mut [][..], |at| &mut self.judging[at].judge.watches);
         let record = Recorder { trace: &mut branch.trace, kinds: &mut self.kinds, reading: self.reading };
-        let stepped = player.step(&branch.script, &mut Ears { record, watches, extra });
+        let stepped = player.step(&branch.script, &mut RecordingSink { record, watches, extra });
         self.record(id, player, &stepped, acts);
         stepped
     }
@@ -311,7 +311,7 @@ impl Tree {
         let branch = &mut self.branches[id.0 as usize];
         let watches = judging.map_or(&mut [][..], |at| &mut self.judging[at].judge.watches);
         let record = Recorder { trace: &mut branch.trace, kinds: &mut self.kinds, reading: self.reading };
-        let event = player.act(&act, &mut Ears { record, watches, extra: None })?;
+        let event = player.act(&act, &mut RecordingSink { record, watches, extra: None })?;
         let index = player.next_intervention().saturating_sub(1).min(branch.script.len());
         branch.script.insert(index, act);
         branch.findings = findings;
@@ -712,11 +712,11 @@ impl Tree {
 }
 
 /// Tells a watch what a replay executes.
-struct Ear<'a> {
+struct WatchSink<'a> {
     watch: &'a mut Watch,
 }
 
-impl Sink for Ear<'_> {
+impl Sink for WatchSink<'_> {
     fn event(&mut self, event: &Event) {
         self.watch.event(event, event.class().key);
     }
@@ -727,13 +727,13 @@ impl Sink for Ear<'_> {
 }
 
 /// Records new events and notifies the watches.
-struct Ears<'a> {
+struct RecordingSink<'a> {
     record: Recorder<'a>,
     watches: &'a mut [Watch],
     extra: Option<&'a mut Watch>,
 }
 
-impl Sink for Ears<'_> {
+impl Sink for RecordingSink<'_> {
     fn event(&mut self, event: &Event) {
         self.record.event(event);
         if !self.watches.is_empty() || self.extra.is_some() {

@@ -3,7 +3,7 @@
 //! One cursor is *here*: all of the session's methods apply to it. The other cursor follows it.
 
 use super::branch::{Branch, BranchId, BranchName, Divergence};
-use super::session::{Error, Job, Place, Progress, Session, Stop, Target};
+use super::session::{BranchCursor, Error, Job, Progress, Session, Stop, Target};
 use crate::sim::plan::Intervention;
 use crate::sim::trace::Event;
 
@@ -19,7 +19,7 @@ pub struct Graft {
     /// Length of the common prefix of both scripts.
     common: usize,
     /// Advances to the point where the scripts diverge.
-    place: Place,
+    place: BranchCursor,
     events: u64,
 }
 
@@ -197,23 +197,25 @@ impl Session {
     }
 
     /// Looks at the end of a branch, until [`look_back`](Session::look_back): in between, that is *here*.
-    pub fn look_at_end(&mut self, branch: BranchId) -> Result<Elsewhere, Error> {
+    pub fn look_at_end(&mut self, branch: BranchId) -> Result<SavedCursors, Error> {
         let end_us = self.tree.get(branch).ok_or(Error::NoSuchBranch(branch))?.end_us;
         let end = self.place_on(branch, Target::time(end_us))?;
-        let elsewhere = Elsewhere { here: std::mem::replace(&mut self.here, end), there: self.there.take() };
+        let elsewhere = SavedCursors { here: std::mem::replace(&mut self.here, end), there: self.there.take() };
         self.finish();
         Ok(elsewhere)
     }
 
     /// Restores both cursors and their jobs.
-    pub fn look_back(&mut self, elsewhere: Elsewhere) {
+    pub fn look_back(&mut self, elsewhere: SavedCursors) {
         self.here = elsewhere.here;
         self.there = elsewhere.there;
     }
 }
 
 /// Where the cursors were before a look at the end of a branch.
-pub struct Elsewhere {
-    here: Place,
-    there: Option<Place>,
+pub struct SavedCursors {
+    here: BranchCursor,
+    there: Option<BranchCursor>,
 }
+
+released_names!(timeline_compare);

@@ -1,16 +1,16 @@
 //! A small run for tests: nodes that pass tokens on, with delays and routes drawn statelessly. Token `t` goes from node to node
 //! forever; each arrival is an event, and many share a time.
 
-use crate::base::draw::{Purpose, in_range, mix};
 use crate::base::ids::PlaceKind;
+use crate::base::random::{Purpose, in_range, mix};
 use crate::base::{Encoder, EventId, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place, RunHash};
 use crate::contract::inspect::{
     Enabled, EntryView, Field, FieldValue, Fill, LinkView, MessageView, NodeStatus, NodeView, OperationView, RoleView, Status,
-    SystemInfo, Verdict, Witness,
+    SystemInfo, Verdict, ViolationEvidence,
 };
 use crate::contract::promises::Promises;
 use crate::contract::run::Run;
-use crate::sim::fired::Fired;
+use crate::sim::fault_counts::FaultCounts;
 use crate::sim::plan::{Action, Cluster, Cut, MessageAct, Operation, Plan, Refusal};
 use crate::sim::trace::{Event, EventKind, Sink};
 use std::collections::BTreeMap;
@@ -281,7 +281,7 @@ impl Run for Fake {
     }
     fn verdicts(&self) -> Vec<Verdict> {
         let status = if self.fell.is_some() { Status::Violated } else { Status::Holds };
-        let witness = self.fell.map(|event| Witness { event: Some(event), ..Witness::default() });
+        let witness = self.fell.map(|event| ViolationEvidence { event: Some(event), ..ViolationEvidence::default() });
         vec![Verdict { property: "small", status, note: Note::new(&FELL, []), witness }]
     }
     fn fallen(&self) -> u32 {
@@ -296,8 +296,8 @@ impl Run for Fake {
     fn understands(&self, _: &Operation) -> bool {
         false
     }
-    fn fired(&self) -> Fired {
-        Fired::default()
+    fn fired(&self) -> FaultCounts {
+        FaultCounts::default()
     }
     fn planned_action(&self, _: u32) -> Option<Action> {
         None

@@ -2,7 +2,7 @@
 //!
 //! Data only: `scenario` parses them from text, [`crate::timeline`] evaluates them.
 
-use crate::base::{NodeId, Which};
+use crate::base::{NodeId, RunSide};
 use serde::{Deserialize, Serialize};
 
 /// Something that is true or false at a moment of a run.
@@ -56,8 +56,8 @@ pub enum Predicate {
 
 impl Predicate {
     /// The same condition on one run of a pair.
-    pub fn in_run(&self, which: Which) -> Predicate {
-        let rename = |name: &mut String| *name = format!("{}{}", which.prefix(), Which::split(name).1);
+    pub fn in_run(&self, which: RunSide) -> Predicate {
+        let rename = |name: &mut String| *name = format!("{}{}", which.prefix(), RunSide::split(name).1);
         let mut moved = self.clone();
         match &mut moved {
             Predicate::And(parts) | Predicate::Or(parts) => parts.iter_mut().for_each(|part| *part = part.in_run(which)),
@@ -73,13 +73,13 @@ impl Predicate {
 
     /// Whether any part is about the second run.
     pub fn needs_second(&self) -> bool {
-        *self != self.in_run(Which::First)
+        *self != self.in_run(RunSide::First)
     }
 
     /// If this is a single condition on the second run: the same condition with plain names.
     pub(crate) fn of_second(&self) -> Option<Predicate> {
         let single = !matches!(self, Predicate::And(_) | Predicate::Or(_) | Predicate::Not(_));
-        (single && self.needs_second()).then(|| self.in_run(Which::First))
+        (single && self.needs_second()).then(|| self.in_run(RunSide::First))
     }
 }
 

@@ -1,7 +1,7 @@
 //! The trace as the session keeps it: events and notes in segments, marks, summaries.
 
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Fill, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place, Which};
+use crate::base::{EventId, Fill, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place, RunSide};
 use crate::sim::trace::{Event, EventKind, Sink};
 use std::ops::Range;
 
@@ -87,7 +87,7 @@ pub(super) struct Reading {
 /// How often something happened at a node, in a dropped segment.
 #[derive(Clone, Copy, Debug)]
 struct Tally {
-    which: Which,
+    which: RunSide,
     key: &'static str,
     node: Option<NodeId>,
     times: u32,
@@ -136,7 +136,7 @@ impl Body {
         self.events.capacity() * size_of::<Event>() + self.starts.capacity() * 4 + self.bytes.capacity()
     }
 
-    fn count(&self, which: Which, key: &str, node: Option<NodeId>, below: usize, kinds: &Kinds) -> u32 {
+    fn count(&self, which: RunSide, key: &str, node: Option<NodeId>, below: usize, kinds: &Kinds) -> u32 {
         let mut times = 0;
         for (index, event) in self.events.iter().enumerate().take(below) {
             if event.id.which() != which || node.is_some() && event.node() != node {
@@ -150,7 +150,7 @@ impl Body {
 
     fn tally(&self, kinds: &Kinds) -> Vec<Tally> {
         let mut tally: Vec<Tally> = Vec::new();
-        let mut count = |which: Which, key: &'static str, node: Option<NodeId>| match tally
+        let mut count = |which: RunSide, key: &'static str, node: Option<NodeId>| match tally
             .binary_search_by(|tally| (tally.which, tally.key, tally.node).cmp(&(which, key, node)))
         {
             Ok(at) => tally[at].times += 1,
@@ -428,7 +428,7 @@ impl Trace {
 
     /// How often something with this key happened below `below`.
     pub(super) fn count(&self, key: &str, node: Option<NodeId>, below: u64, kinds: &Kinds) -> u32 {
-        let (which, key) = Which::split(key);
+        let (which, key) = RunSide::split(key);
         let mut times = 0;
         for segment in self.segments.iter().take_while(|segment| segment.first < below) {
             times += match &segment.body {
@@ -489,7 +489,7 @@ impl Trace {
 /// The mark that an event produces by itself. The session marks user actions.
 fn mark_of(event: &Event) -> Option<MarkShape> {
     let by_plan = event.id.place().kind() == PlaceKind::Plan || event.item.place().kind() == PlaceKind::Plan;
-    (by_plan && event.id.which() == Which::First && event.kind != EventKind::Missed && event.item != EventId::NONE)
+    (by_plan && event.id.which() == RunSide::First && event.kind != EventKind::Missed && event.item != EventId::NONE)
         .then_some(MarkShape::Fault)
 }
 

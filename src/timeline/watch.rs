@@ -2,7 +2,7 @@
 
 use super::predicate::{Compare, Count, Operand, Predicate, Test};
 use crate::base::time::SECOND;
-use crate::base::{NodeId, Note, Which};
+use crate::base::{NodeId, Note, RunSide};
 use crate::contract::consistency;
 use crate::contract::inspect::{FieldValue, NodeView, Status};
 use crate::contract::pair;
@@ -19,15 +19,15 @@ pub struct Watch {
     /// The node of the event that is being reported.
     at: Option<NodeId>,
     /// The run of that event.
-    which: Which,
+    which: RunSide,
     /// Nodes to be looked at again.
-    look: Look,
+    look: Scope,
     /// For each run, the second of its last event.
     seconds: [u64; 2],
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Look {
+enum Scope {
     All,
     At(Vec<NodeId>),
 }
@@ -50,7 +50,7 @@ enum State {
 impl Watch {
     /// Starts to watch from the beginning of a run.
     pub fn new(predicate: Predicate) -> Watch {
-        Watch { state: State::new(&predicate), predicate, at: None, which: Which::First, look: Look::All, seconds: [0; 2] }
+        Watch { state: State::new(&predicate), predicate, at: None, which: RunSide::First, look: Scope::All, seconds: [0; 2] }
     }
 
     /// The condition being watched.
@@ -64,12 +64,12 @@ impl Watch {
         self.which = event.id.which();
         let second = event.at_us / SECOND;
         if std::mem::replace(&mut self.seconds[self.which as usize], second) != second {
-            self.look = Look::All;
+            self.look = Scope::All;
         }
         match (&mut self.look, self.at) {
-            (Look::At(nodes), Some(node)) if !nodes.contains(&node) => nodes.push(node),
+            (Scope::At(nodes), Some(node)) if !nodes.contains(&node) => nodes.push(node),
             // An action may have changed clocks, disks or queues anywhere.
-            (look, None) if event.kind == EventKind::Acted => *look = Look::All,
+            (look, None) if event.kind == EventKind::Acted => *look = Scope::All,
             _ => {}
         }
         self.state.count(key, self.at, self.which);
@@ -82,14 +82,14 @@ impl Watch {
 
     /// True if the predicate holds now, at a time in microseconds, on this run.
     pub fn holds(&mut self, run: &dyn Run, now_us: u64) -> bool {
-        let look = std::mem::replace(&mut self.look, Look::At(Vec::new()));
+        let look = std::mem::replace(&mut self.look, Scope::At(Vec::new()));
         self.state.look(run, &look);
         self.state.holds(run, now_us)
     }
 
     /// Forgets what it knows of nodes, because the run was moved; counts stay.
     pub fn look_again(&mut self) {
-        self.look = Look::All;
+        self.look = Scope::All;
     }
 
     /// The next time after `now_us`, microseconds, at which the predicate may change without an event.
@@ -100,7 +100,7 @@ impl Watch {
     /// Sets every count of events anew: `count(key, node)` says how often that has happened.
     pub fn recount(&mut self, mut count: impl FnMut(&str, Option<NodeId>) -> u32) {
         self.state.recount(&mut count);
-        self.look = Look::All;
+        self.look = Scope::All;
     }
 }
 
@@ -134,12 +134,12 @@ impl State {
         }
     }
 
-    fn count(&mut self, happened: &str, at: Option<NodeId>, which: Which) {
+    fn count(&mut self, happened: &str, at: Option<NodeId>, which: RunSide) {
         if let State::Second(part) = self {
             return part.count(happened, at, which.other());
         }
         if let State::Event { key, node, seen, .. } = self {
-            if which == Which::First && key == happened && (node.is_none() || *node == at) {
+            if which == RunSide::First && key == happened && (node.is_none() || *node == at) {
                 *seen = seen.saturating_add(1);
             }
             return;
@@ -149,7 +149,7 @@ impl State {
 
     fn recount(&mut self, count: &mut dyn FnMut(&str, Option<NodeId>) -> u32) {
         if let State::Second(part) = self {
-            return part.recount(&mut |key, node| count(&format!("{}{key}", Which::Second.prefix()), node));
+            return part.recount(&mut |key, node| count(&format!("{}{key}", RunSide::Second.prefix()), node));
         }
         if let State::Event { key, node, seen, .. } = self {
             *seen = count(key, *node);
@@ -158,21 +158,21 @@ impl State {
         self.parts().iter_mut().for_each(|part| part.recount(count));
     }
 
-    fn look(&mut self, run: &dyn Run, look: &Look) {
+    fn look(&mut self, run: &dyn Run, look: &Scope) {
         match self {
             State::Nodes { of, tests, pass, .. } => {
-                if *look == Look::All {
+                if *look == Scope::All {
                     if of.is_empty() {
                         of.extend((0..run.cluster().servers).map(NodeId));
                     }
                     *pass = of.iter().map(|id| run.node(*id).is_some_and(|node| passes(&node, tests))).collect();
-                } else if let Look::At(nodes) = look {
+                } else if let Scope::At(nodes) = look {
                     for (id, pass) in of.iter().zip(pass).filter(|(id, _)| nodes.contains(id)) {
                         *pass = run.node(*id).is_some_and(|node| passes(&node, tests));
                     }
                 }
             }
-            State::Second(part) => part.look(pair::part(run, Which::Second), look),
+            State::Second(part) => part.look(pair::part(run, RunSide::Second), look),
             _ => self.parts().iter_mut().for_each(|part| part.look(run, look)),
         }
     }
@@ -182,11 +182,11 @@ impl State {
             State::And(parts) => parts.iter().all(|part| part.holds(run, now_us)),
             State::Or(parts) => parts.iter().any(|part| part.holds(run, now_us)),
             State::Not(part) => !part.holds(run, now_us),
-            State::Second(part) => run.pair().is_some() && part.holds(pair::part(run, Which::Second), now_us),
+            State::Second(part) => run.pair().is_some() && part.holds(pair::part(run, RunSide::Second), now_us),
             State::Nodes { of, count, pass, .. } => count.holds(pass.iter().filter(|pass| **pass).count(), of.len()),
             State::Event { times, seen, .. } => times.holds(*seen as usize, *seen as usize),
             State::Verdict { property, status } => {
-                let run = pair::part(run, Which::First);
+                let run = pair::part(run, RunSide::First);
                 // Fast path: the predicate usually waits for a violation, and there is none yet.
                 (run.fallen() > 0 || status != Status::Violated.name())
                     && run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status.name() == status)

@@ -1,9 +1,9 @@
 //! Texts for imported traces: problems in a file, hints, and differences between two executions. The table is separate because
 //! only code that opens files needs it.
 
-use crate::drawing::words::render::{Arg, fill_counts};
-use crate::drawing::words::{Lang, lang};
-use crate::scenario::foreign::Finding;
+use crate::import::traces::Finding;
+use crate::words::render::{Arg, fill_counts};
+use crate::words::{Lang, lang};
 use std::borrow::Cow;
 
 /// `trace.<code>` is a finding's message and `trace.<code>.hint` its hint. `diff.` keys compare two executions.

@@ -1,7 +1,7 @@
 //! The legends of a system's views and the glossary of its terms.
 
 use crate::contract::inspect::SystemInfo;
-use crate::drawing::words::{self, Lang};
+use crate::words::{self, Lang};
 use serde::Serialize;
 
 /// What Help explains about a system.

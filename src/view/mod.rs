@@ -4,23 +4,18 @@
 //! views live in that system's folder.
 
 pub mod cluster;
-pub mod compare;
-pub mod failure;
 pub mod findings;
-mod groups;
 pub mod help;
 pub mod history;
-mod islands;
 pub mod notices;
-pub mod pair;
-pub mod playback;
 pub mod problem;
-pub mod report;
+pub mod rows;
+pub(crate) mod sides;
 pub mod space_time;
 pub mod trace_checks;
 pub mod trace_diff;
 pub mod trace_report;
 
-#[doc(hidden)]
-pub use crate::released::view::*;
 pub use cluster::{Chip, ClusterInput, cluster_scene};
+
+released_names!(view);

@@ -1,14 +1,14 @@
 //! Sentences about the parts of a plan that do less than they seem to: settings, broken rules and faults without effect, and an
 //! old version of the system that the plan keeps.
 
-use super::report::Speech;
+use super::rows::RowContext;
 use crate::contract::inspect::SystemInfo;
 use crate::contract::requirements::Condition;
 use crate::contract::run::Run;
-use crate::drawing::words::{self, Lang, Names};
 use crate::sim::plan::{KEPT_BEHAVIOUR, Plan};
 use crate::systems::no_effect::{self, NoEffect, Part};
 use crate::systems::open;
+use crate::words::{self, Lang, Names};
 use serde::Serialize;
 
 /// A part of a plan that has no effect, or its setting `behaviour`.
@@ -28,26 +28,26 @@ pub struct NoticeRow {
 /// The parts of a plan that have no effect in any run that has them. Empty if the plan does not open.
 pub fn notices(plan: &Plan, lang: Lang) -> Vec<NoticeRow> {
     let Ok(run) = open(plan) else { return Vec::new() };
-    let speech = Speech { lang, names: Names::of(&*run) };
-    let without_effect = no_effect::in_plan(plan, &*run).into_iter().map(|found| speech.notice(&found, run.info()));
+    let context = RowContext { lang, names: Names::of(&*run) };
+    let without_effect = no_effect::in_plan(plan, &*run).into_iter().map(|found| context.notice(&found, run.info()));
     old_version(plan, lang).into_iter().chain(without_effect).collect()
 }
 
 /// Says that a run of the plan keeps an earlier version of its system, if one does.
 pub fn old_version(plan: &Plan, lang: Lang) -> Option<NoticeRow> {
     let version = plan.runs().iter().find_map(|which| plan.alone(*which).setting(KEPT_BEHAVIOUR))?;
-    let version = words::filled(lang, "link.version", &[("version", &version.to_string())]);
+    let version = words::format(lang, "link.version", &[("version", &version.to_string())]);
     Some(NoticeRow {
         path: format!("plan.settings.{KEPT_BEHAVIOUR}"),
         name: Some(KEPT_BEHAVIOUR),
-        text: words::filled(lang, "link.keeps", &[("rules", &version)]),
+        text: words::format(lang, "link.keeps", &[("rules", &version)]),
         hint: format!("remove `{KEPT_BEHAVIOUR}` for the current version"),
     })
 }
 
-impl Speech {
+impl RowContext {
     /// The parts without effect in a single run.
-    pub(super) fn notices(&self, plan: &Plan, run: &dyn Run) -> Vec<NoticeRow> {
+    pub(crate) fn notices(&self, plan: &Plan, run: &dyn Run) -> Vec<NoticeRow> {
         let without_effect = no_effect::in_run(plan, run).into_iter().map(|found| self.notice(&found, run.info()));
         old_version(plan, self.lang).into_iter().chain(without_effect).collect()
     }
@@ -65,12 +65,12 @@ impl Speech {
             Part::Disk(at) => ("no-effect.disk", None, String::new(), node(at)),
             Part::Disks => ("no-effect.disks", None, String::new(), String::new()),
         };
-        let mut text = words::told(lang, key, &[("name", &what), ("node", &at)]);
+        let mut text = words::format_sentence(lang, key, &[("name", &what), ("node", &at)]);
         let mut hint = String::new();
         if !found.needs.is_empty() {
             let needs: Vec<String> = found.needs.iter().map(|condition| self.condition(*condition, info)).collect();
             let needs = needs.join(&format!(" {} ", words::word(lang, "no-effect.or")));
-            text = format!("{text} {}", words::told(lang, "no-effect.needs", &[("needs", &needs)]));
+            text = format!("{text} {}", words::format_sentence(lang, "no-effect.needs", &[("needs", &needs)]));
             hint = found.needs.iter().map(|condition| in_file(*condition, info)).collect::<Vec<_>>().join(", or ");
         }
         NoticeRow { path: format!("plan.{}", found.path), name, text, hint }
@@ -79,7 +79,7 @@ impl Speech {
     fn condition(&self, condition: Condition, info: &SystemInfo) -> String {
         let (key, name, value) = match condition {
             Condition::Broken(id) => {
-                return words::filled(self.lang, "no-effect.needs.rule", &[("name", words::mutant_name(self.lang, info.id, id))]);
+                return words::format(self.lang, "no-effect.needs.rule", &[("name", words::mutant_name(self.lang, info.id, id))]);
             }
             Condition::BelowServers(name) => ("no-effect.needs.below-servers", name, 0),
             Condition::Is(name, value) => ("no-effect.needs.value", name, value),
@@ -88,7 +88,7 @@ impl Speech {
         };
         let Some(setting) = info.settings.iter().find(|known| known.name == name) else { return name.to_owned() };
         let row = self.setting(info, setting);
-        words::filled(self.lang, key, &[("name", row.label), ("value", &self.setting_value(&row, value))])
+        words::format(self.lang, key, &[("name", row.label), ("value", &self.setting_value(&row, value))])
     }
 }
 

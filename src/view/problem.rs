@@ -1,11 +1,12 @@
 //! Why a call was refused: a code for programs, a place, and two sentences for people.
 
-use crate::contract::open::OpenError;
-use crate::drawing::words;
-use crate::drawing::words::{Lang, Names};
-use crate::scenario::{Diagnostic, LinkError};
+use crate::contract::validate::OpenError;
+use crate::scenario::Diagnostic;
+use crate::share::LinkError;
 use crate::sim::plan::Refusal;
 use crate::timeline;
+use crate::words;
+use crate::words::{Lang, Names};
 use serde::Serialize;
 
 /// An error as a value. A call that returns one has changed nothing.

@@ -2,10 +2,10 @@
 
 use super::findings::of_trace;
 use super::trace_report::TraceEventRow;
-use crate::drawing::words::Lang;
-use crate::scenario::foreign::Trace;
-use crate::scenario::foreign::raft_log::check::{Outcome, Verdict, check};
-use crate::scenario::foreign::raft_log::has_facts;
+use crate::import::traces::Trace;
+use crate::import::traces::raft_log::check::{Outcome, Verdict, check};
+use crate::import::traces::raft_log::has_facts;
+use crate::words::Lang;
 use serde::Serialize;
 
 /// What the lines of a log show about one property.

@@ -1,9 +1,9 @@
 //! Sentences that compare two executions, for the page, screen readers and the command line.
 
 use super::findings;
-use crate::drawing::words::Lang;
-use crate::scenario::foreign::Trace;
-use crate::scenario::foreign::compare::{Comparison, Difference, Mark, Side, heard};
+use crate::import::traces::Trace;
+use crate::import::traces::compare::{Comparison, Difference, Mark, Side, heard};
+use crate::words::Lang;
 use serde::Serialize;
 
 /// Longest text of an event in a sentence, characters.

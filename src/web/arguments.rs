@@ -2,11 +2,11 @@
 
 use super::answers::Fallible;
 use crate::base::plain::{Plain, Wrong};
-use crate::drawing::words::Lang;
-use crate::scenario::SavedRun;
-use crate::scenario::link::PACKED_MAX;
+use crate::share::SavedRun;
+use crate::share::link::PACKED_MAX;
 use crate::sim::plan::Plan;
 use crate::view::problem::Problem;
+use crate::words::Lang;
 use js_sys::{Array, ArrayBuffer, JSON, Object, Reflect, Uint8Array};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::{JsCast, JsValue};

@@ -13,7 +13,7 @@ use crate::drawing::svg::to_svg;
 use crate::timeline::causal_graph::cone::{Cones, Relation};
 use crate::timeline::causal_graph::motif::Motif;
 use crate::timeline::causal_graph::{Axis, LaneKind, NONE, chain};
-use crate::view::space_time::{Detail, Hit, Look, Sought, Way};
+use crate::view::space_time::{Detail, DiagramOptions, Hit, SearchState, Way};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -223,7 +223,7 @@ macro_rules! diagram_calls {
             pub fn space_time_svg(&self, #[wasm_bindgen(unchecked_param_type = "SpaceTimeLook")] look: JsValue) -> JsValue {
                 answer(self.diagram(|read, graph, diagram, now, texts| {
                     let (look, theme, _) = look_of(read, &look)?;
-                    let look = Look { spoken: true, ..look };
+                    let look = DiagramOptions { spoken: true, ..look };
                     diagram.prepare(graph, &look, &mut || false);
                     let scene = diagram.scene(graph, &look, now, texts);
                     Ok(to_svg(&scene, theme.palette()).into())
@@ -235,7 +235,7 @@ macro_rules! diagram_calls {
             pub fn space_time_targets(&self, #[wasm_bindgen(unchecked_param_type = "SpaceTimeLook")] look: JsValue) -> JsValue {
                 self.diagram(|read, graph, diagram, now, texts| {
                     let (look, ..) = look_of(read, &look)?;
-                    let look = Look { spoken: true, ..look };
+                    let look = DiagramOptions { spoken: true, ..look };
                     let scene = diagram.scene(graph, &look, now, texts);
                     Ok(targets(&scene.targets()))
                 })
@@ -403,7 +403,7 @@ macro_rules! diagram_calls {
                 #[wasm_bindgen(unchecked_param_type = "SpaceTimeSought | null")] sought: JsValue,
             ) -> JsValue {
                 answer(self.diagram(|read, _, diagram, _, _| {
-                    let sought = if is_absent(&sought) { Sought::default() } else { sought_of(read, &sought)? };
+                    let sought = if is_absent(&sought) { SearchState::default() } else { sought_of(read, &sought)? };
                     diagram.sought = sought;
                     Ok(JsValue::NULL)
                 }))
@@ -450,16 +450,18 @@ macro_rules! diagram_calls {
 diagram_calls!(Lab);
 diagram_calls!(TraceDiagram);
 
-fn sought_of(read: Arguments, sought: &JsValue) -> Fallible<Sought> {
+fn sought_of(read: Arguments, sought: &JsValue) -> Fallible<SearchState> {
     let sought: SoughtRow = read.data(sought, "sought")?;
     if let Some(words) = sought.words {
-        return Ok(Sought::words(&words));
+        return Ok(SearchState::words(&words));
     }
     let motif = Motif::new(sought.lanes, sought.messages);
-    motif.map(Sought::pattern).map_err(|why| read.problem("bad-data", "sought", &[("why", &format!("invalid pattern: {why:?}"))]))
+    motif
+        .map(SearchState::pattern)
+        .map_err(|why| read.problem("bad-data", "sought", &[("why", &format!("invalid pattern: {why:?}"))]))
 }
 
-fn look_of(read: Arguments, look: &JsValue) -> Fallible<(Look, Theme, f64)> {
+fn look_of(read: Arguments, look: &JsValue) -> Fallible<(DiagramOptions, Theme, f64)> {
     let look: LookRow = read.data(look, "look")?;
     let dpr = look.dpr.unwrap_or(1.0);
     let size = |side: f64| (1.0..=SIDE_MAX).contains(&side) && (0.0..=SIDE_MAX).contains(&(side * dpr));
@@ -477,7 +479,7 @@ fn look_of(read: Arguments, look: &JsValue) -> Fallible<(Look, Theme, f64)> {
         Some(_) => return Err(choice("look.axis", "time, order")),
     };
     let finite = |value: Option<f64>| value.filter(|value| value.is_finite()).unwrap_or_default().clamp(-1e15, 1e15);
-    let look = Look {
+    let look = DiagramOptions {
         width: look.width,
         height: look.height,
         axis,

@@ -6,18 +6,19 @@ use super::entropy;
 use super::lab_files::OwnLesson;
 use super::lab_search::Searching;
 use super::panic::{self, PanicContext};
-use crate::contract::open::MAX_NODES;
-use crate::drawing::words;
-use crate::drawing::words::Lang;
-use crate::scenario::{Compiled, Lesson, Link, library};
+use crate::contract::validate::MAX_NODES;
+use crate::lab::playback::{Goals, Playback};
+use crate::scenario::{Compiled, Lesson, library};
+use crate::share::Link;
 use crate::sim::plan::{Cluster, Plan};
 use crate::sim::resize::resized;
 use crate::systems;
 use crate::timeline::{self, Session};
 use crate::view::notices::notices;
-use crate::view::playback::{Goals, Playback};
 use crate::view::problem::Problem;
-use crate::view::report::{self, ScenarioText};
+use crate::view::rows::{self, ScenarioText};
+use crate::words;
+use crate::words::Lang;
 use js_sys::Promise;
 use serde::Serialize;
 use std::cell::RefCell;
@@ -29,14 +30,14 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(unchecked_return_type = "ScenarioCard[]")]
 pub fn scenarios(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
     let lang = Arguments { lang: Lang::En }.lang(&lang, "lang").unwrap_or_default();
-    row(&report::cards(lang))
+    row(&rows::cards(lang))
 }
 
 /// The sections of the scenario catalog. Each covers one or more systems.
 #[wasm_bindgen(unchecked_return_type = "Shelf[]")]
 pub fn shelves(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
     let lang = Arguments { lang: Lang::En }.lang(&lang, "lang").unwrap_or_default();
-    row(&report::shelves(lang))
+    row(&rows::shelves(lang))
 }
 
 /// Adds a language to every lab, given the `lab` part of `data/words/<code>.json`. Until then its texts are in English.
@@ -227,12 +228,12 @@ impl OpenLab {
     }
 
     pub(super) fn read(&self) -> Arguments {
-        Arguments { lang: self.playback.speech().lang }
+        Arguments { lang: self.playback.row_context().lang }
     }
 
     pub(super) fn problem(&self, error: &timeline::Error) -> Problem {
-        let speech = self.playback.speech();
-        Problem::of_session(speech.lang, error, &speech.names)
+        let context = self.playback.row_context();
+        Problem::of_session(context.lang, error, &context.names)
     }
 }
 
@@ -349,7 +350,7 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "NoticeRow[]")]
     pub fn notices(&self, #[wasm_bindgen(unchecked_optional_param_type = "boolean")] both: JsValue) -> JsValue {
         self.get(empty_list(), |opened| match both.is_truthy() {
-            true => notices(&opened.playback.session().plan(), opened.playback.speech().lang),
+            true => notices(&opened.playback.session().plan(), opened.playback.row_context().lang),
             false => opened.playback.notices(),
         })
     }

@@ -3,9 +3,9 @@
 use super::answers::{Fallible, answer, row};
 use super::lab::{Lab, OpenLab, empty_list, lesson_for};
 use crate::base::NodeId;
+use crate::lab::compare::ActedInBoth;
 use crate::sim::plan::{Action, Operation};
-use crate::view::compare::ActedInBoth;
-use crate::view::report::EventRow;
+use crate::view::rows::EventRow;
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

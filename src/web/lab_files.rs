@@ -3,11 +3,12 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::lab::{Lab, OpenLab};
-use crate::drawing::words::Lang;
 use crate::scenario::schema::Scenario;
-use crate::scenario::{Compiled, Diagnostic, SavedRun, file, library, write};
+use crate::scenario::{Compiled, Diagnostic, file, library, write};
+use crate::share::SavedRun;
 use crate::sim::plan::Plan;
 use crate::view::problem::Problem;
+use crate::words::Lang;
 use serde::Serialize;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;

@@ -6,8 +6,8 @@ use super::lab::{Lab, OpenLab};
 use super::lab_drawing::view_options;
 use crate::drawing::layout::Naming;
 use crate::judge::Model;
+use crate::lab::playback::Playback;
 use crate::view::history::{Position, standings};
-use crate::view::playback::Playback;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

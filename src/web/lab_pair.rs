@@ -3,7 +3,7 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, empty_list};
-use crate::base::Which;
+use crate::base::RunSide;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -45,13 +45,13 @@ impl Lab {
 }
 
 impl OpenLab {
-    fn which(&self, read: Arguments, name: &JsValue, place: &str) -> Fallible<Which> {
-        let choices = [("first", Which::First), ("second", Which::Second)];
+    fn which(&self, read: Arguments, name: &JsValue, place: &str) -> Fallible<RunSide> {
+        let choices = [("first", RunSide::First), ("second", RunSide::Second)];
         read.choice(name, place, &choices[..=usize::from(self.playback.is_pair())])
     }
 
     /// The option `run`, or else the run with the focus.
-    pub(super) fn run_in(&self, read: Arguments, options: &JsValue) -> Fallible<Which> {
+    pub(super) fn run_in(&self, read: Arguments, options: &JsValue) -> Fallible<RunSide> {
         let name = read.property(options, "run", "options")?;
         if is_absent(&name) { Ok(self.playback.focus()) } else { self.which(read, &name, "options.run") }
     }

@@ -4,11 +4,11 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, WHOLE_MAX};
 use super::lab::{Lab, OpenLab, empty_list, with};
 use super::promises::promise;
-use crate::base::{Level, NodeId, Which};
+use crate::base::{Level, NodeId, RunSide};
+use crate::lab::playback::TimeBarRow;
 use crate::scenario::predicate::Shown;
 use crate::sim::plan::Action;
-use crate::view::playback::TimeBarRow;
-use crate::view::report::{self};
+use crate::view::rows;
 use js_sys::Promise;
 use serde::Serialize;
 use std::rc::Rc;
@@ -174,13 +174,13 @@ impl Lab {
     pub fn steps(&self) -> JsValue {
         self.get(empty_list(), |opened| {
             let Some(lesson) = &opened.lesson else { return Vec::new() };
-            let run = opened.playback.session().part(Which::First);
-            let cluster = &opened.playback.speech().names.nodes;
+            let run = opened.playback.session().part(RunSide::First);
+            let cluster = &opened.playback.row_context().names.nodes;
             let done = opened.playback.steps_done();
             let (open, ends) = (done.iter().position(|done| !done), opened.playback.step_ends());
             let step = |(i, done): (usize, bool)| StepRow {
                 done,
-                text: report::step_text(opened.read().lang, lesson, i),
+                text: rows::step_text(opened.read().lang, lesson, i),
                 until: lesson.steps.get(i).map(|step| Shown { predicate: &step.until, cluster }.to_string()).unwrap_or_default(),
                 action: lesson.action(i, run).and_then(Result::ok),
                 due: open == Some(i) && opened.playback.due_action().is_some(),

@@ -5,8 +5,9 @@ use super::arguments::{Arguments, WHOLE_MAX, is_absent};
 use super::lab::{Lab, OpenLab, with};
 use super::lab_time::aborted;
 use super::promises::promise;
-use crate::timeline::{Error, Futures, Limits, Outcome, Shortest};
-use crate::view::failure::{Arriving, FailureRow, SearchRow, ShortestRow};
+use crate::lab::failure::{Arriving, FailureRow, SearchRow, ShortestRow};
+use crate::search::{Limits, Outcome, RandomSearch, Shrinker};
+use crate::timeline::Error;
 use js_sys::Promise;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,7 +22,7 @@ const RUNS: u64 = 2_000;
 const EVENTS: u64 = 2_000_000;
 
 /// A running search, shared so that the page can poll its progress.
-pub(super) type Searching = Rc<RefCell<Option<Box<Futures>>>>;
+pub(super) type Searching = Rc<RefCell<Option<Box<RandomSearch>>>>;
 
 #[wasm_bindgen]
 impl Lab {
@@ -112,14 +113,14 @@ fn wanted_property(opened: &OpenLab, read: Arguments, options: &JsValue) -> Fall
     (!is_absent(&property)).then(|| read.choice(&property, "options.property", &choices)).transpose()
 }
 
-fn searched(futures: &Futures) -> SearchRow {
+fn searched(futures: &RandomSearch) -> SearchRow {
     SearchRow { runs: futures.runs(), events: futures.events(), tried: futures.tried(), found: None }
 }
 
 fn search_slice(
     opened: &mut OpenLab,
     read: Arguments,
-    (futures, limits): (&mut Futures, Limits),
+    (futures, limits): (&mut RandomSearch, Limits),
     arriving: &mut Option<Arriving>,
     aborted: bool,
     spent: &mut dyn FnMut() -> bool,
@@ -142,7 +143,7 @@ fn search_slice(
 fn shortest_slice(
     opened: &mut OpenLab,
     read: Arguments,
-    shortest: &mut Shortest,
+    shortest: &mut Shrinker,
     arriving: &mut Option<Arriving>,
     aborted: bool,
     spent: &mut dyn FnMut() -> bool,

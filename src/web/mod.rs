@@ -1,7 +1,7 @@
 #![cfg(target_arch = "wasm32")]
 //! The public JavaScript API, and the only place that knows wasm-bindgen, web-sys, js-sys and getrandom.
 //!
-//! [`lab::Lab`] is the handle. Its logic is in [`view::playback`](crate::view::playback), which is tested natively; this module
+//! [`lab::Lab`] is the handle. Its logic is in [`view::playback`](crate::lab::playback), which is tested natively; this module
 //! only converts values. The types that JavaScript sees are in `types.d.ts`.
 //!
 //! - **Every call is total.** Arguments arrive as bare JavaScript values and are read by [`arguments`]; what cannot be read

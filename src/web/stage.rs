@@ -6,8 +6,8 @@ use super::lab::Lab;
 use super::lab_drawing::view_options;
 use crate::base::NodeId;
 use crate::drawing::layout::Naming;
+use crate::lab::playback::Census;
 use crate::sim::plan::Action;
-use crate::view::playback::Census;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

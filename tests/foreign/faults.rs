@@ -1,9 +1,9 @@
 //! What is wrong with a file is told with line and column, what was expected, in both languages; and the rest is read.
 
 use crate::{found, jsonl, read, shiviz};
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::foreign::{Format, Imported, Importer, Options};
+use netsplit::import::traces::{Format, Imported, Importer, Options};
 use netsplit::view::findings;
+use netsplit::words::Lang;
 
 const GO: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 

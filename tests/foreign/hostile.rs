@@ -1,7 +1,7 @@
 //! Files that mean harm: no panic, no work beyond what their size allows, always a reason.
 
 use crate::{found, read, shiviz};
-use netsplit::scenario::foreign::{Format, Imported, Importer, Options, Progress};
+use netsplit::import::traces::{Format, Imported, Importer, Options, Progress};
 use proptest::prelude::*;
 
 /// Bytes of a large log: a search for a hostile pattern that tried everything anew would take millions of slices for it.

@@ -3,13 +3,13 @@
 use crate::{jsonl, shiviz};
 use netsplit::base::ids::PlaceKind;
 use netsplit::base::{EventId, NodeId};
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::foreign::{Imported, Trace, write};
+use netsplit::import::traces::{Imported, Trace, write};
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::lab::recorder::Recorder;
 use netsplit::scenario::{compile, library};
 use netsplit::systems;
 use netsplit::timeline::Session;
-use netsplit::view::playback::{Goals, Playback};
-use netsplit::view::trace_report::Recorder;
+use netsplit::words::Lang;
 use std::collections::BTreeMap;
 
 type Writer = fn(&[&Trace], &mut dyn std::io::Write) -> std::io::Result<()>;
@@ -35,7 +35,7 @@ fn recorded(playback: &mut Playback) -> Recorder {
 
 /// The vector of each event at a node, by the run's two edges: the event before at the same node, and the cause.
 fn vectors(playback: &Playback) -> Vec<(NodeId, Vec<u32>)> {
-    let nodes = playback.speech().names.cluster.nodes();
+    let nodes = playback.row_context().names.cluster.nodes();
     let session = playback.session();
     let mut latest = vec![vec![0_u32; nodes]; nodes];
     let mut known: BTreeMap<EventId, Vec<u32>> = BTreeMap::new();

@@ -1,6 +1,6 @@
 //! The dialect, and that the matches are those of a crate.
 
-use netsplit::scenario::foreign::pattern::{Outcome, Program, Search};
+use netsplit::import::regex::{Outcome, Program, Search};
 use proptest::prelude::*;
 
 type Groups = Vec<Option<String>>;

@@ -1,8 +1,8 @@
 //! Raft homework: what its lines state, and what they do and do not prove.
 
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::foreign::{Importer, Options, Trace};
+use netsplit::import::traces::{Importer, Options, Trace};
 use netsplit::view::trace_checks::checks;
+use netsplit::words::Lang;
 
 const EXAMPLE: &str = include_str!("../../examples/traces/raft-homework.log");
 

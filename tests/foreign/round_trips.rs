@@ -1,7 +1,7 @@
 //! What is read is written, and read again as the same: JSON Lines as the layout of GoVector, and back.
 
 use crate::{found, jsonl, shiviz};
-use netsplit::scenario::foreign::{Event, Format, Imported, Importer, Options, Trace, write};
+use netsplit::import::traces::{Event, Format, Imported, Importer, Options, Trace, write};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 

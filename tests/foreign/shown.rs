@@ -1,15 +1,18 @@
 //! Times, names and order as a reader sees them.
 
-use netsplit::drawing::{palette::Theme, svg::to_svg, words::Lang};
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::svg::to_svg;
 use netsplit::view::space_time::foreign::{TraceGraph, TraceTexts};
-use netsplit::view::space_time::{Diagram, Look};
+use netsplit::view::space_time::{Diagram, DiagramOptions};
+use netsplit::words::Lang;
 
 #[test]
 fn the_axis_begins_at_the_first_event_and_its_unit_fits() {
     for (span, tick) in [(800, ">200 µs<"), (4_000, ">1.5 ms<"), (8_000_000, ">2 s<"), (28_800_000_000_u64, ">2 h<")] {
         let line = |us| format!("{{\"host\":\"a\",\"at_us\":{}}}\n", 1_800_000_000_000_123 + us);
         let trace = &crate::jsonl(&(line(0) + &line(span))).traces[0];
-        let (graph, look) = (TraceGraph::new(trace).unwrap(), Look { width: 960.0, height: 300.0, ..Look::default() });
+        let (graph, look) =
+            (TraceGraph::new(trace).unwrap(), DiagramOptions { width: 960.0, height: 300.0, ..DiagramOptions::default() });
         let scene = Diagram::default().scene(graph.graph(), &look, None, &TraceTexts::new(trace, &graph, Lang::En));
         assert!(to_svg(&scene, Theme::Light.palette()).contains(tick), "{tick}");
     }

@@ -1,9 +1,9 @@
 //! Malformed files: each error has a position and a hint, and everything readable is still read.
 
 use crate::{found, read, shiviz};
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::foreign::{Format, Imported, Importer, Options};
+use netsplit::import::traces::{Format, Imported, Importer, Options};
 use netsplit::view::findings;
+use netsplit::words::Lang;
 
 const PARSER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)";
 /// Two events of two hosts.

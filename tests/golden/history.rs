@@ -5,10 +5,10 @@ use super::stage::run;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::{Form, Scene};
-use netsplit::drawing::words::Lang;
 use netsplit::judge::Model::Linearizable;
 use netsplit::judge::{Budget, Call, History, Labels, Model, Operation, Outcome, Value, judge};
 use netsplit::view::history::{Judged, Position};
+use netsplit::words::Lang;
 
 /// Operations that follow each other, as `client verb number`. A trailing `y` is the second key, `!` a refusal, `?` no answer.
 fn history(script: &str) -> History {

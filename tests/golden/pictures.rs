@@ -2,16 +2,17 @@
 
 use netsplit::base::ids::PlaceKind;
 use netsplit::base::{EventId, NodeId, Place};
-use netsplit::contract::core::{Class, MessageKind, Shape as Glyph};
 use netsplit::contract::inspect::{
-    EntryState, EntryView, Fill, LinkView, LogSummary, MessageView, NodeStatus, NodeView, PeerView, RoleView, TimerView, Witness,
+    EntryState, EntryView, Fill, LinkView, LogSummary, MessageView, NodeStatus, NodeView, PeerView, RoleView, TimerView,
+    ViolationEvidence,
 };
 use netsplit::drawing::layout::{Camera, LayoutKind, LogPart, Naming, ViewOptions};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
 use netsplit::drawing::scene::{Form, Role, Shape};
 use netsplit::drawing::svg::{to_inline_svg, to_svg};
-use netsplit::drawing::words::{Lang, Names};
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::node::{Class, MessageKind, Shape as Glyph};
 use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::{Lesson, compile, library};
 use netsplit::sim::plan::{Action, Cluster, Cut, PlannedAction};
@@ -19,8 +20,8 @@ use netsplit::systems::replicated::log_grid::{LogGridInput, log_rows, log_scene,
 use netsplit::systems::rpc::requests::LoadSecond;
 use netsplit::systems::rpc::views::plot::{PlotInput, plot_scene};
 use netsplit::timeline::Session;
-use netsplit::view::playback::{Goals, Playback};
 use netsplit::view::{Chip, ClusterInput, cluster_scene};
+use netsplit::words::{Lang, Names};
 use std::path::PathBuf;
 
 static KINDS: &[MessageKind] = &[
@@ -55,7 +56,7 @@ struct Moment {
     cuts: Vec<Cut>,
     chips: Vec<Chip>,
     pulses: Vec<(NodeId, f64)>,
-    witness: Option<Witness>,
+    witness: Option<ViolationEvidence>,
 }
 
 impl Moment {
@@ -383,7 +384,7 @@ fn links_that_are_not_well() {
 #[test]
 fn the_evidence_stays_opaque_and_the_rest_dims() {
     let mut moment = calm();
-    moment.witness = Some(Witness { nodes: vec![NodeId(0), NodeId(2)], ..Witness::default() });
+    moment.witness = Some(ViolationEvidence { nodes: vec![NodeId(0), NodeId(2)], ..ViolationEvidence::default() });
     moment.chips = vec![Chip { text: "Election Safety is violated".to_owned(), violated: true }];
     golden("cluster-witness", &moment.picture(&ViewOptions::sized(720.0, 460.0)), Theme::Light);
 }

@@ -6,16 +6,16 @@ use netsplit::base::NodeId;
 use netsplit::drawing::layout::{LogPart, ViewOptions};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, PlannedAction};
 use netsplit::timeline::Session;
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::Lang;
 
 /// A scenario's first run at a time, after the actions of its first steps, one per second.
 fn after(id: &str, steps: usize, at_ms: u64) -> Playback {
     let compiled = library::compiled(id).expect("the scenario exists").expect("it compiles");
-    let (mut plan, lesson) = (compiled.plan.alone(netsplit::base::Which::First), compiled.lesson);
+    let (mut plan, lesson) = (compiled.plan.alone(netsplit::base::RunSide::First), compiled.lesson);
     let run = netsplit::systems::open(&plan).expect("it opens");
     for step in 0..steps {
         let action = lesson.action(step, &*run).expect("an action").expect("it compiles");

@@ -4,16 +4,16 @@
 use netsplit::base::{Level, NodeId};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::foreign::{Format, Importer, Options};
+use netsplit::import::traces::{Format, Importer, Options};
+use netsplit::lab::playback::{Goals, JobState, Playback};
 use netsplit::scenario::{compile, library};
 use netsplit::sim::plan::{Action, Operation};
 use netsplit::systems;
 use netsplit::timeline::Session;
 use netsplit::timeline::causal_graph::diff::Side;
 use netsplit::timeline::causal_graph::{Axis, Kind};
-use netsplit::view::playback::{Goals, JobState, Playback};
-use netsplit::view::space_time::{Detail, Hit, Look, beside, foreign};
+use netsplit::view::space_time::{Detail, DiagramOptions, Hit, beside, foreign};
+use netsplit::words::Lang;
 use std::path::PathBuf;
 
 fn playback(id: &str, until_us: u64) -> Playback {
@@ -24,12 +24,12 @@ fn playback(id: &str, until_us: u64) -> Playback {
     Playback::new(session, Lang::En, Goals::default(), 1.0)
 }
 
-fn look(width: f64, height: f64) -> Look {
-    Look { width, height, spoken: true, ..Look::default() }
+fn look(width: f64, height: f64) -> DiagramOptions {
+    DiagramOptions { width, height, spoken: true, ..DiagramOptions::default() }
 }
 
 /// The picture of all that was read.
-fn picture(playback: &mut Playback, look: &Look, theme: Theme) -> String {
+fn picture(playback: &mut Playback, look: &DiagramOptions, theme: Theme) -> String {
     let read = playback.space_time_follow(u32::MAX);
     assert_eq!(read.read, read.all, "all of the run is read");
     let scene = playback.with_space_time(|graph, diagram, now, texts| diagram.scene(graph, look, Some(now), texts));
@@ -55,9 +55,9 @@ fn a_run_is_drawn_along_time() {
     assert!(!matches!(playback.job(job), JobState::Working));
     golden("space-time", &picture(&mut playback, &look(900.0, 480.0), Theme::Light));
     golden("space-time-dark-360", &picture(&mut playback, &look(360.0, 300.0), Theme::Dark));
-    let story = Look { level: Level::Story, ..look(900.0, 480.0) };
+    let story = DiagramOptions { level: Level::Story, ..look(900.0, 480.0) };
     golden("space-time-story", &picture(&mut playback, &story, Theme::Forced));
-    let order = Look { axis: Axis::Order, hidden: vec![0], collapsed: true, ..look(900.0, 480.0) };
+    let order = DiagramOptions { axis: Axis::Order, hidden: vec![0], collapsed: true, ..look(900.0, 480.0) };
     golden("space-time-order-hidden", &picture(&mut playback, &order, Theme::Light));
 }
 
@@ -70,7 +70,7 @@ fn cones_and_the_shortest_chain_are_drawn() {
         let last = (0..graph.len()).max_by_key(|event| cones(*event).map(|cones| cones.sizes(graph).0)).expect("events");
         (graph.edges().incoming(last).filter_map(|n| graph.edges().get(n)).map(|edge| edge.from).next().unwrap_or(0), last)
     });
-    let chosen = Look { selected: Some(first), other: Some(last), ..look(900.0, 420.0) };
+    let chosen = DiagramOptions { selected: Some(first), other: Some(last), ..look(900.0, 420.0) };
     golden("space-time-chain", &picture(&mut playback, &chosen, Theme::Light));
     let links = playback.with_space_time(|_, diagram, _, _| diagram.chain().map(<[_]>::len));
     assert!(links.is_some_and(|links| links >= 2), "there is a chain");
@@ -91,7 +91,7 @@ fn two_branches_are_compared() {
     assert_eq!(others.len(), 1, "the old future is kept");
     playback.space_time_follow(u32::MAX);
     playback.space_time_compare(others.first().copied());
-    let window = Look { window: (480_000.0, 720_000.0), ..look(900.0, 480.0) };
+    let window = DiagramOptions { window: (480_000.0, 720_000.0), ..look(900.0, 480.0) };
     golden("space-time-branches", &picture(&mut playback, &window, Theme::Light));
     let (first, [here, there]) = differences(&mut playback).expect("both are read");
     assert!(first.is_some() && !here.is_empty() && !there.is_empty(), "each has something of its own");
@@ -227,8 +227,8 @@ fn a_trace_of_another_program_is_drawn_and_says_so() {
 #[test]
 fn the_axis_has_figures_only_where_something_can_be() {
     let mut playback = playback("raft/leader-crash", 500_000);
-    let early = Look { window: (-300_000.0, 400_000.0), ..look(900.0, 480.0) };
-    let late = Look { window: (300_000.0, 2_000_000.0), ..look(900.0, 480.0) };
+    let early = DiagramOptions { window: (-300_000.0, 400_000.0), ..look(900.0, 480.0) };
+    let late = DiagramOptions { window: (300_000.0, 2_000_000.0), ..look(900.0, 480.0) };
     let figures = |svg: String| {
         let texts = svg.split("</text>").filter_map(|text| text.rsplit('>').next().filter(|text| text.ends_with(" s")));
         texts.map(str::to_owned).collect::<Vec<_>>()

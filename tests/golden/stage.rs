@@ -5,11 +5,11 @@ use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::{Form, Scene};
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{compile, library};
 use netsplit::sim::plan::{Action, Cut, PlannedAction};
 use netsplit::timeline::Session;
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::Lang;
 
 const PARTITION: &str = "raft/minority-partition";
 

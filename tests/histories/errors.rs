@@ -1,5 +1,5 @@
 use crate::{log, read};
-use netsplit::scenario::histories::{Limits, Options, Reader};
+use netsplit::import::histories::{Limits, Options, Reader};
 
 const CALL: &str = "{:process 0 :type :invoke :f :read}\n";
 

@@ -6,10 +6,10 @@ mod errors;
 mod formats;
 mod meaning;
 
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::foreign::Finding;
-use netsplit::scenario::histories::{Loaded, Options, Reader};
+use netsplit::import::histories::{Loaded, Options, Reader};
+use netsplit::import::traces::Finding;
 use netsplit::view::findings;
+use netsplit::words::Lang;
 
 /// Reads a file at once and byte by byte, and checks what every result must satisfy.
 #[track_caller]

@@ -1,6 +1,6 @@
 use crate::{log, read, read_with};
+use netsplit::import::histories::{Options, Question};
 use netsplit::judge::{Budget, DataType, Judgment, Model, judge};
-use netsplit::scenario::histories::{Options, Question};
 
 #[track_caller]
 fn passes(options: Options, text: &str) -> bool {

@@ -3,7 +3,7 @@
 use crate::brute_force::{explains, has_order, passes};
 use crate::generator::{KINDS, Kind, Random, Shape, generate};
 use netsplit::judge::{
-    Budget, Call, History, Judgment, Model, Monitor, Operation, Outcome, Search, Standing, Value, judge, search_only,
+    Budget, Call, History, Judgment, Model, ModelStatus, Monitor, Operation, Outcome, Search, Value, judge, search_only,
 };
 
 /// Runs `check` on small histories. It returns whether one passes; both verdicts must be common enough to mean something.
@@ -113,7 +113,7 @@ fn counters_beyond_64_bits_agree_with_brute_force() {
                 let passed = matches!(judge(&large, model, Budget::default()), Judgment::Passes { .. });
                 assert_eq!(passed, passes(&small, model), "{model:?}: {large:?}");
             }
-            let followed = *follow(&large, |_| {}).standing(Model::Linearizable) == Standing::Passes;
+            let followed = *follow(&large, |_| {}).standing(Model::Linearizable) == ModelStatus::Passes;
             assert_eq!(followed, passes(&small, Model::Linearizable), "{large:?}");
             followed
         });
@@ -149,7 +149,7 @@ fn the_monitor_agrees_with_the_judge_after_every_answer() {
                 let so_far = History { operations: monitor.operations().iter().cloned().collect(), initial: vec![] };
                 for (model, violated) in models.iter().zip(&mut violated) {
                     *violated = *violated || matches!(judge(&so_far, *model, Budget::default()), Judgment::Violated(_));
-                    assert_eq!(matches!(monitor.standing(*model), Standing::Violated(_)), *violated, "{model:?}: {so_far:?}");
+                    assert_eq!(matches!(monitor.standing(*model), ModelStatus::Violated(_)), *violated, "{model:?}: {so_far:?}");
                 }
                 assert!(violated[0] || explains(&so_far, &monitor.order(), Model::Linearizable), "{so_far:?}");
             });
@@ -174,7 +174,7 @@ fn long_histories_of_a_correct_store_pass() {
 fn a_late_stale_read_among_twenty_clients_has_two_operations_as_evidence() {
     for (kind, values) in [(Kind::Register, 0), (Kind::Cas, 5)] {
         let mut history = generate(Shape { operations: 10_000, clients: 20, values, ..long(kind) }, &mut Random(2));
-        assert_eq!(follow(&history, |_| {}).standing(Model::Linearizable), &Standing::Passes);
+        assert_eq!(follow(&history, |_| {}).standing(Model::Linearizable), &ModelStatus::Passes);
         let read = (9_000..).find(|at| history.operations[*at].call.is_read()).unwrap();
         history.operations[read].call = Call::Read(Value::NIL);
         let Judgment::Violated(evidence) = judge(&history, Model::Linearizable, Budget::default()) else { panic!("{kind:?}") };
@@ -191,7 +191,7 @@ fn no_order_explains_a_set_with_a_repeated_element() {
             let mut reads = calls.filter_map(|call| if let Call::ReadSet(elements) = call { Some(elements) } else { None });
             let Some(read) = reads.find(|elements| !elements.is_empty()) else { continue };
             *read = [&read[..], &read[..1]].concat().into();
-            assert!(matches!(follow(&history, |_| {}).standing(Model::Linearizable), Standing::Violated(_)), "{history:?}");
+            assert!(matches!(follow(&history, |_| {}).standing(Model::Linearizable), ModelStatus::Violated(_)), "{history:?}");
             for model in Model::ALL {
                 assert!(matches!(judge(&history, model, Budget::default()), Judgment::Violated(_)), "{model:?}: {history:?}");
             }

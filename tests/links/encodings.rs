@@ -3,18 +3,18 @@
 
 use netsplit::base::ids::PlaceKind;
 use netsplit::base::{Encode, Encoder, EventId, NodeId, Place};
-use netsplit::contract::core::Class;
+use netsplit::node::Class;
+use netsplit::sim::pair::SecondRun;
 use netsplit::sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, DiskAct, DiskSettings, Generator,
     Intervention, MessageAct, Moment, Network, NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector,
     Setting, Workload,
 };
-use netsplit::sim::second::SecondRun;
 use netsplit::systems::raft::core::{Command, Entry, HardState, Message, Record};
 use netsplit::systems::replicated::kv;
 use netsplit::systems::replicated::kv::Key;
 use netsplit::systems::replicated::locks::command;
-use netsplit::systems::replicated::locks::command::{Lease, Mode, Place as InQueue, Sequencer};
+use netsplit::systems::replicated::locks::command::{Lease, Mode, QueuePosition as InQueue, Sequencer};
 use netsplit::systems::replicated::machine::{ApplyResult, Op};
 use proptest::collection::vec;
 use proptest::option;

@@ -7,9 +7,11 @@ mod naming;
 
 use netsplit::base::NodeId;
 use netsplit::base::plain::{Plain, to_json};
-use netsplit::drawing::words::{Lang, mutant_name};
-use netsplit::scenario::foreign::json::Json;
-use netsplit::scenario::{Link, SavedRun, compile, library, link::PACKED_MAX, link_text};
+use netsplit::import::json::Json;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::{compile, library};
+use netsplit::share::link::PACKED_MAX;
+use netsplit::share::{Link, SavedRun, link_text};
 use netsplit::sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, Generator, Intervention, MessageAct, Moment, Operation,
     Plan, Selector, Setting,
@@ -17,7 +19,7 @@ use netsplit::sim::plan::{
 use netsplit::systems::corrections::corrections;
 use netsplit::systems::{info, open, systems};
 use netsplit::timeline::{self, Session};
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::{Lang, mutant_name};
 use proptest::prelude::*;
 
 const SCENARIO: &str = "raft/leader-crash";
@@ -416,7 +418,7 @@ fn a_run_unlike_its_link_is_told_where_it_parts() {
     let provenance = follow(&short).provenance().expect("from a link");
     assert_eq!(
         (provenance.same_until, provenance.differs_before),
-        (Some(3 * netsplit::scenario::Marks::spacing(events)), Some(events))
+        (Some(3 * netsplit::share::Marks::spacing(events)), Some(events))
     );
 }
 

@@ -3,12 +3,13 @@
 use netsplit::base::plain::to_json;
 use netsplit::base::{Fingerprint, NodeId};
 use netsplit::contract::inspect::{Scope, SystemInfo};
-use netsplit::drawing::words::{self, Lang, Names};
-use netsplit::scenario::foreign::json::Json;
-use netsplit::scenario::{Link, Marks, SavedRun, compile, toml};
+use netsplit::import::json::Json;
+use netsplit::scenario::{compile, toml};
+use netsplit::share::{Link, Marks, SavedRun};
 use netsplit::sim::plan::{Moment, Plan};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems;
+use netsplit::words::{self, Lang, Names};
 
 const NODES: &str = r#"
 [[plan.nodes]]

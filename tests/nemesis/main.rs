@@ -14,13 +14,13 @@ mod play;
 mod settings;
 
 use netsplit::contract::inspect::SystemInfo;
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::link_text;
-use netsplit::sim::fired::FaultKind;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::share::link_text;
+use netsplit::sim::fault_counts::FaultKind;
 use netsplit::sim::plan::{Intervention, Moment, Plan};
 use netsplit::systems::{open, systems};
 use netsplit::timeline::{Config, Session};
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::Lang;
 use plans::{Drawn, draw};
 use play::{Complaint, Coverage, play};
 use settings::Edge;

@@ -3,7 +3,7 @@
 
 use crate::settings::{self, Edge};
 use netsplit::base::NodeId;
-use netsplit::base::draw::{Purpose, Sequence};
+use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::SystemInfo;
 use netsplit::contract::promises::Recovery;

@@ -8,7 +8,7 @@ use netsplit::base::{EventId, NodeId, Note};
 use netsplit::contract::inspect::{Fill, NodeStatus, NodeView, SystemInfo};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
-use netsplit::sim::fired::Fired;
+use netsplit::sim::fault_counts::FaultCounts;
 use netsplit::sim::trace::{Event, EventKind, Sink};
 use netsplit::systems::open;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,7 +40,7 @@ pub(crate) struct Coverage {
     pub(crate) damaged: BTreeSet<&'static str>,
     /// The kinds of message of which a copy was delivered.
     pub(crate) duplicated: BTreeSet<u8>,
-    pub(crate) fired: Fired,
+    pub(crate) fired: FaultCounts,
 }
 
 impl Coverage {

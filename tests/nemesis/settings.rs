@@ -1,7 +1,7 @@
 //! Draws a plan's settings: usual values, the edges of their ranges, and values equal to a related setting.
 
 use netsplit::base::NodeId;
-use netsplit::base::draw::Sequence;
+use netsplit::base::random::Sequence;
 use netsplit::contract::inspect::{Scope, SettingInfo, SystemInfo};
 use netsplit::sim::plan::{NodePlan, Plan, Setting};
 use netsplit::systems::open;

@@ -15,7 +15,7 @@ const RELEASED = (await readFile(new URL("../links/released.txt", import.meta.ur
 /** `scripts/build` builds it, to draw the catalog's pictures. */
 const BINARY = `${process.env.CARGO_TARGET_DIR ?? fileURLToPath(new URL("../../target", import.meta.url))}/debug/netsplit`;
 
-/** What stands before the fingerprint: see `src/scenario/link/phrases.rs`. */
+/** What stands before the fingerprint: see `src/share/link/phrases.rs`. */
 const FINGERPRINT = 22;
 
 /** @param page opens Share and reads a field of it */

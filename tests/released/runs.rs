@@ -1,12 +1,13 @@
 //! Links, saved runs and lesson files of c7c1986 open whole, and the first two give the run that was recorded.
 
-use netsplit::scenario::foreign::json::Json;
-use netsplit::scenario::saved::SavedRun;
-use netsplit::scenario::{Link, file, library, link_text, verify, write};
+use netsplit::import::json::Json;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::{file, library, verify, write};
+use netsplit::share::saved::SavedRun;
+use netsplit::share::{Link, link_text};
 use netsplit::sim::plan::Plan;
 use netsplit::systems::open;
 use netsplit::timeline::{Config, Session};
-use netsplit::view::playback::{Goals, Playback};
 use netsplit::view::words::Lang;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/c7c1986");

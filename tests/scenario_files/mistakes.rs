@@ -1,9 +1,9 @@
 //! One mistake gives no false further errors, and a part of a file that can have no effect says so.
 
 use crate::{errors, read};
-use netsplit::drawing::words::Lang;
 use netsplit::scenario::file;
 use netsplit::view::notices::notices;
+use netsplit::words::Lang;
 use regex_lite::Regex;
 use std::io::Write;
 use std::process::{Command, Stdio};

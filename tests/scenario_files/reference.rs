@@ -1,10 +1,10 @@
 //! Generates the reference part of docs/scenario-format.md.
 
 use netsplit::contract::inspect::{FieldKind, NodeStatus, Scope, SystemInfo};
-use netsplit::drawing::words::{self, Lang};
 use netsplit::scenario::toml::grammar::{Key, SCENARIO, Shape};
 use netsplit::sim::{plan::Action, trace::Event};
 use netsplit::systems;
+use netsplit::words::{self, Lang};
 use std::collections::{BTreeSet, VecDeque};
 
 pub(super) fn reference() -> String {

@@ -2,11 +2,11 @@
 
 use netsplit::base::{Fingerprint, NodeId};
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, Playback, TickRow};
 use netsplit::sim::plan::{Action, Cluster, Generator, Intervention, Moment, Operation, Plan};
 use netsplit::systems::open;
 use netsplit::timeline::{self, BranchId, Session, Stop};
-use netsplit::view::playback::{Goals, Playback, TickRow};
+use netsplit::words::Lang;
 
 /// Five servers and a client that writes.
 fn plan(seed: u64) -> Plan {
@@ -254,7 +254,7 @@ fn the_first_difference_is_what_was_done_and_on_which_branch() {
     assert!(there.text.contains("crash S1") || there.text.contains("S1"), "{}", there.text);
     assert_ne!(here.text, there.text);
     assert_eq!(found.position, here.n);
-    let at = netsplit::drawing::words::time(Lang::En, found.at_us);
+    let at = netsplit::words::time(Lang::En, found.at_us);
     assert_eq!(found.text, format!("The first difference is at {at}, in B: {}", there.text));
     lab.seek_event(found.position);
     settle(&mut lab);
@@ -388,7 +388,7 @@ fn what_a_fork_shares_belongs_to_the_branch_that_it_left() {
     lab.switch_branch(0).expect("it exists");
     seek(&mut lab, 1_700_000);
     let (there, here) = (lab.link(None).marks, marks);
-    let shared = |marks: &netsplit::scenario::Marks| marks.placed().filter(|(place, _)| *place <= from).collect::<Vec<_>>();
+    let shared = |marks: &netsplit::share::Marks| marks.placed().filter(|(place, _)| *place <= from).collect::<Vec<_>>();
     assert_eq!(shared(&there), shared(&here));
 }
 

@@ -2,13 +2,15 @@
 
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::Status;
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::{Link, compile, library};
+use netsplit::lab::failure::FailureRow;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::{compile, library};
+use netsplit::search::{Failure, Limits, Outcome};
+use netsplit::share::Link;
 use netsplit::sim::plan::{Action, ClockAct, Intervention, Operation, Plan};
 use netsplit::systems::{info, open};
-use netsplit::timeline::{self, Failure, Limits, Outcome, Session, Stop};
-use netsplit::view::failure::FailureRow;
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::timeline::{self, Session, Stop};
+use netsplit::words::Lang;
 
 const SCENARIO: &str = "raft/leader-crash";
 const START_US: u64 = 1_204_000;
@@ -55,7 +57,7 @@ fn arrive(lab: &mut Playback, failure: Failure) -> FailureRow {
     }
 }
 
-fn shorten(lab: &mut Playback, property: &str, budget: u64) -> timeline::Shortest {
+fn shorten(lab: &mut Playback, property: &str, budget: u64) -> netsplit::search::Shrinker {
     let mut shortest = lab.shortest(property).expect("it fell");
     while !shortest.slice(budget) {}
     shortest
@@ -195,7 +197,7 @@ fn the_shortest_run_needs_all_that_is_left_in_it() {
     lab.switch_branch(short.branch).expect("it exists");
     let job = lab.seek_event(short.event);
     lab.work(&mut |_| false);
-    assert_eq!(lab.job(job), netsplit::view::playback::JobState::Ended(Stop::Reached));
+    assert_eq!(lab.job(job), netsplit::lab::playback::JobState::Ended(Stop::Reached));
     assert!(lab.session().run().verdicts().iter().any(|v| v.property == row.property && v.status == Status::Violated));
     assert!(lab.shortest("no-such-property").is_none());
 }
@@ -205,7 +207,8 @@ fn a_search_for_one_property_goes_past_other_violations() {
     let scenario = library::of_mutant("raft", "no_persist_vote").expect("it has a scenario");
     let plan = library::compiled(&scenario.id).expect("it exists").expect("it compiles").plan;
     let session = Session::open(plan, timeline::Config::default(), open).expect("the plan opens");
-    let first = |mut futures: timeline::Futures| match futures.slice(Limits { runs: 1, events: u64::MAX }, u64::MAX) {
+    let first = |mut futures: netsplit::search::RandomSearch| match futures.slice(Limits { runs: 1, events: u64::MAX }, u64::MAX)
+    {
         Some(Outcome::Failure(failure)) => Some(failure.property),
         _ => None,
     };

@@ -168,7 +168,7 @@ fn an_intervention_changes_nothing_outside_its_cone() {
     let cases = (plans(), 1_000u64..2_500_000, 0..KINDS, any::<u64>());
     let outcome = TestRunner::new(config).run(&cases, |(mut plan, at_us, kind, draw)| {
         // A cone lies in one world. That each run of a pair equals its plan alone is tested with the pairs.
-        plan = plan.alone(netsplit::base::Which::BOTH[at_us as usize % 2]);
+        plan = plan.alone(netsplit::base::RunSide::BOTH[at_us as usize % 2]);
         if let Some(action) = preparation(kind, draw, &plan) {
             plan.faults.push(PlannedAction { at_us: at_us - 500, action });
         }

@@ -1,15 +1,15 @@
 //! Lessons as the page plays them: the same steps as in `verify`, and an end also with other settings.
 
-use netsplit::base::{NodeId, Which};
-use netsplit::drawing::words::Lang;
+use netsplit::base::{NodeId, RunSide};
+use netsplit::lab::playback::{PauseOn, Playback};
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, file, library, verify, write};
 use netsplit::sim::plan::{Action, NodePlan, Operation, Plan, Setting};
 use netsplit::systems::corrections::as_of;
 use netsplit::systems::{SYSTEMS, open};
 use netsplit::timeline::{self, Session};
-use netsplit::view::playback::{PauseOn, Playback};
 use netsplit::view::problem::Problem;
+use netsplit::words::Lang;
 
 fn built_in(id: &str) -> Compiled {
     library::compiled(id).expect("a built-in scenario").expect("it compiles")
@@ -281,9 +281,9 @@ fn every_kind_of_changed_setting_is_named() {
     }
 
     let stores = built_in("store/one-partition");
-    let (mut plan, mut second) = (stores.plan.clone(), stores.plan.alone(Which::Second));
+    let (mut plan, mut second) = (stores.plan.clone(), stores.plan.alone(RunSide::Second));
     second.settings.push(setting("w", 3));
-    plan.set_rules(Which::Second, &second);
+    plan.set_rules(RunSide::Second, &second);
     let named = changes(&stores, &plan);
     assert!(named.len() == 1 && named[0].ends_with(": 3 (AP)"), "{named:?}");
 }
@@ -323,7 +323,7 @@ fn a_refusal_names_the_state_of_the_node_and_what_helps() {
     let request = || Action::Request { client, operation: operation.clone() };
     let refusal = |lab: &mut Playback, action| {
         let error = lab.act(action).expect_err("it is refused");
-        let problem = Problem::of_session(Lang::En, &error, &lab.speech().names);
+        let problem = Problem::of_session(Lang::En, &error, &lab.row_context().names);
         format!("{} {}", problem.message, problem.hint)
     };
     lab.act_all(vec![Action::Pause(server), Action::Pause(client)]).expect("they run");

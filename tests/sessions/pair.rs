@@ -1,15 +1,16 @@
 //! Two runs with one cursor.
 
-use netsplit::base::{Level, NodeId, Which};
+use netsplit::base::{Level, NodeId, RunSide};
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, PausedBy, Playback};
 use netsplit::scenario::predicate::{Shown, parse_for};
-use netsplit::scenario::{Link, SavedRun, compile, library, schema, verify, verify_twin};
+use netsplit::scenario::{compile, library, schema, verify, verify_twin};
+use netsplit::share::{Link, SavedRun};
+use netsplit::sim::pair::SecondRun;
 use netsplit::sim::plan::{Action, Cut, MessageAct, Operation, Plan, PlannedAction, Setting};
-use netsplit::sim::second::SecondRun;
 use netsplit::systems;
 use netsplit::timeline::{Config, Session};
-use netsplit::view::playback::{Goals, PausedBy, Playback};
+use netsplit::words::Lang;
 
 const SECOND: u64 = 1_000_000;
 
@@ -44,7 +45,7 @@ fn played() -> Playback {
     let mut lab = open(plan());
     seek(&mut lab, SECOND);
     lab.act(put()).unwrap();
-    lab.set_focus(Which::Second);
+    lab.set_focus(RunSide::Second);
     let message = lab.session().run().messages().iter().find(|message| message.from == NodeId(3)).unwrap().id;
     lab.act(Action::Message { message, act: MessageAct::Drop }).unwrap();
     seek(&mut lab, 2 * SECOND);
@@ -65,7 +66,7 @@ fn two_runs_are_told_apart_only_by_settings_that_have_an_effect() {
 }
 
 fn assert_each_equals_its_plan_alone(lab: &mut Playback) {
-    for which in Which::BOTH {
+    for which in RunSide::BOTH {
         let mut alone = open(lab.session().plan().alone(which));
         seek(&mut alone, lab.cursor().at_us);
         lab.set_focus(which);
@@ -74,10 +75,10 @@ fn assert_each_equals_its_plan_alone(lab: &mut Playback) {
         let events = |lab: &mut Playback, which| -> Vec<_> {
             let rows = lab.events(0..lab.cursor().event);
             let own = rows.iter().filter(|row| row.id.which() == which);
-            let id = |n: u64| rows[n as usize].id.in_run(Which::First);
+            let id = |n: u64| rows[n as usize].id.in_run(RunSide::First);
             own.map(|row| (id(row.n), row.at_us, row.notes.clone(), row.cause_n.map(|n| rows[n as usize].at_us))).collect()
         };
-        assert_eq!(events(lab, which), events(&mut alone, Which::First));
+        assert_eq!(events(lab, which), events(&mut alone, RunSide::First));
         let shapes = |lab: &Playback| lab.scene("space-time", &ViewOptions::default()).unwrap().shapes.len();
         assert_eq!(shapes(lab), shapes(&alone), "{which:?}");
     }
@@ -86,14 +87,14 @@ fn assert_each_equals_its_plan_alone(lab: &mut Playback) {
 #[test]
 fn each_run_equals_its_plan_alone_after_seeks_and_undo() {
     let mut lab = played();
-    assert_eq!(Which::BOTH.map(|which| lab.session().plan().alone(which).interventions.len()), [2, 3]);
+    assert_eq!(RunSide::BOTH.map(|which| lab.session().plan().alone(which).interventions.len()), [2, 3]);
     seek(&mut lab, SECOND / 2);
     seek(&mut lab, 3 * SECOND);
     assert_each_equals_its_plan_alone(&mut lab);
     lab.undo().unwrap();
     lab.settle();
     seek(&mut lab, 3 * SECOND);
-    assert_eq!(Which::BOTH.map(|which| lab.with_focus(which, Playback::census).down), [0, 0]);
+    assert_eq!(RunSide::BOTH.map(|which| lab.with_focus(which, Playback::census).down), [0, 0]);
     assert_each_equals_its_plan_alone(&mut lab);
 }
 
@@ -105,7 +106,7 @@ fn an_action_follows_a_simultaneous_fault_in_both_runs() {
     assert_eq!(lab.step().unwrap().key, "world.cut");
     lab.act(Action::Heal(Vec::new())).unwrap();
     seek(&mut lab, 2 * SECOND);
-    assert!(lab.session().part(Which::Second).cuts().is_empty());
+    assert!(lab.session().part(RunSide::Second).cuts().is_empty());
     assert_each_equals_its_plan_alone(&mut lab);
 }
 
@@ -117,7 +118,7 @@ fn the_first_difference_is_told_and_marked() {
     assert_eq!(difference.text, r#"Client 1 sent "put x 2": Run 1 acknowledges it, but in Run 2 the outcome is unknown."#);
     assert!(lab.recent(Level::Story, 100).iter().any(|row| row.text == difference.text));
     assert_eq!(pair.runs.map(|run| [0, 1, 2].map(|n| run.tally[n].value.unwrap())), [[1, 0, 0], [0, 0, 1]]);
-    assert_eq!(lab.session().part(Which::First).tally().median_us, Some(difference.at_us - SECOND));
+    assert_eq!(lab.session().part(RunSide::First).tally().median_us, Some(difference.at_us - SECOND));
     let marked = |lab: &Playback| lab.time_bar().marks.iter().find(|mark| mark.shape == "difference").map(|mark| mark.at_us);
     seek(&mut lab, SECOND / 2);
     assert_eq!((lab.pair().unwrap().difference, marked(&lab)), (None, Some(difference.at_us)));
@@ -126,10 +127,10 @@ fn the_first_difference_is_told_and_marked() {
 
     // With equal settings the same actions give equal answers.
     let mut plan = lab.session().plan();
-    plan.set_rules(Which::Second, &plan.alone(Which::First));
+    plan.set_rules(RunSide::Second, &plan.alone(RunSide::First));
     let mut lab = open(plan);
     seek(&mut lab, 3 * SECOND);
-    assert_eq!((lab.session().part(Which::Second).tally().served, marked(&lab)), (1, None));
+    assert_eq!((lab.session().part(RunSide::Second).tally().served, marked(&lab)), (1, None));
 }
 
 #[test]
@@ -159,7 +160,7 @@ fn links_and_saved_runs_keep_both_runs() {
     assert_eq!(lab.provenance().unwrap().matches, Some(true));
     let saved = |plan: Plan| serde_json::to_string(&SavedRun::new(plan)).unwrap();
     assert_eq!(serde_json::from_str::<Plan>(&saved(link.plan.clone())).unwrap(), link.plan);
-    assert!(!saved(link.plan.alone(Which::Second)).contains("second"));
+    assert!(!saved(link.plan.alone(RunSide::Second)).contains("second"));
 }
 
 #[test]
@@ -179,7 +180,7 @@ fn a_violation_in_the_second_run_counts() {
     let mut lab = open(scenario.plan);
     lab.set_playing(true);
     assert_eq!((0..100).find_map(|_| lab.tick(100.0, &mut |_| false).paused_by), Some(PausedBy::Violation));
-    assert_eq!(lab.focus(), Which::Second);
+    assert_eq!(lab.focus(), RunSide::Second);
     let evidence = lab.verdicts().into_iter().find_map(|verdict| verdict.witness).unwrap();
     assert_eq!(evidence.event_n, Some(lab.cursor().event - 1));
 }
@@ -206,6 +207,6 @@ fn a_data_type_that_cp_does_not_have_is_named_and_not_counted_as_refused() {
     lab.act(Action::Cut(Cut::Isolate(NodeId(3)))).unwrap();
     lab.act(put()).unwrap();
     seek(&mut lab, 4 * SECOND);
-    let cp = lab.session().part(Which::First);
+    let cp = lab.session().part(RunSide::First);
     assert_eq!((cp.operations_with("fail"), cp.tally().refused), (2, 1));
 }

@@ -4,13 +4,13 @@ use netsplit::base::{Level, NodeId};
 use netsplit::contract::inspect::EntryState;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::{Form, Shape};
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, JobState, PausedBy, Playback};
 use netsplit::scenario::{compile, library};
 use netsplit::sim::plan::{Action, Cluster, Cut, Generator, Operation, Plan};
 use netsplit::systems::{info, open};
 use netsplit::timeline::predicate::{Compare, Count, Operand, Test};
 use netsplit::timeline::{self, Predicate, Session, StepKind, Stop};
-use netsplit::view::playback::{Goals, JobState, PausedBy, Playback};
+use netsplit::words::Lang;
 use std::collections::BTreeSet;
 
 /// Five servers and a client that writes.
@@ -270,7 +270,7 @@ fn what_comes_true_before_its_turn_is_ticked_in_its_turn() {
 fn the_goal_pauses_if_asked_to() {
     let mut lab = watched(plan(7), Goals { steps: vec![], goal: Some(somebody_leads()), ..Goals::default() });
     let on = lab.pause_on();
-    lab.set_pause_on(netsplit::view::playback::PauseOn { goal: true, ..on });
+    lab.set_pause_on(netsplit::lab::playback::PauseOn { goal: true, ..on });
     lab.set_speed(1_000.0);
     assert_eq!(frames(&mut lab, 200), Some(PausedBy::Goal));
     assert!(!lab.cursor().playing && lab.goal_reached());
@@ -280,7 +280,7 @@ fn the_goal_pauses_if_asked_to() {
 fn the_goal_pauses_although_the_last_step_is_done_with_it() {
     let mut lab = watched(plan(7), Goals { steps: vec![somebody_leads()], goal: Some(somebody_leads()), ..Goals::default() });
     let on = lab.pause_on();
-    lab.set_pause_on(netsplit::view::playback::PauseOn { goal: true, ..on });
+    lab.set_pause_on(netsplit::lab::playback::PauseOn { goal: true, ..on });
     lab.set_speed(1_000.0);
     assert_eq!(frames(&mut lab, 200), Some(PausedBy::Goal));
     lab.set_playing(true);
@@ -292,7 +292,7 @@ fn a_step_pauses_if_asked_to_and_its_predicate_can_be_run_to() {
     let goals = || Goals { steps: vec![somebody_leads()], ..Goals::default() };
     let mut lab = watched(plan(7), goals());
     let on = lab.pause_on();
-    lab.set_pause_on(netsplit::view::playback::PauseOn { step: true, ..on });
+    lab.set_pause_on(netsplit::lab::playback::PauseOn { step: true, ..on });
     lab.set_speed(1_000.0);
     assert_eq!(frames(&mut lab, 200), Some(PausedBy::Step));
     assert_eq!(lab.steps_done(), [true]);
@@ -311,7 +311,7 @@ fn the_past_played_again_pauses_at_the_step_that_was_done_there() {
     lab.seek_time(1_000);
     finish(&mut lab);
     let on = lab.pause_on();
-    lab.set_pause_on(netsplit::view::playback::PauseOn { step: true, ..on });
+    lab.set_pause_on(netsplit::lab::playback::PauseOn { step: true, ..on });
     assert_eq!(frames(&mut lab, 100), Some(PausedBy::Step));
     assert_eq!(lab.steps_done(), [true]);
     assert_eq!(lab.nodes().iter().filter(|node| node.role.letter == 'L').count(), 1);

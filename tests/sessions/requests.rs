@@ -2,13 +2,13 @@
 
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{compile, library};
 use netsplit::sim::plan::{Action, Cut, Intervention, Operation, Plan};
 use netsplit::systems::corrections::as_of;
 use netsplit::systems::{info, open};
 use netsplit::timeline::{self, Session};
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::Lang;
 
 const S1: NodeId = NodeId(0);
 const S4: NodeId = NodeId(3);

@@ -2,21 +2,21 @@
 
 use netsplit::base::ids::PlaceKind;
 use netsplit::base::{Encoder, EventId, NodeId};
-use netsplit::contract::core::TimerName;
-use netsplit::contract::live::Live;
 use netsplit::contract::run::Run;
+use netsplit::contract::system::CheckedWorld;
+use netsplit::node::TimerName;
+use netsplit::sim::choices::{Budgets, Choice};
 use netsplit::sim::kernel::timer_item;
 use netsplit::sim::plan::{Action, Plan};
-use netsplit::sim::search::{Budgets, Choice};
 use netsplit::sim::trace::{EventKind, NoTrace};
 use netsplit::systems::raft::Raft;
 use netsplit::systems::raft::core::Timer;
 use std::collections::BTreeSet;
 
-fn initial(budgets: Budgets) -> Live<Raft> {
+fn initial(budgets: Budgets) -> CheckedWorld<Raft> {
     let mut plan = Plan::new("raft", 3, 1);
     plan.settings.push(netsplit::sim::plan::Setting { name: "pre_vote".into(), value: 0 });
-    let mut run = Live::<Raft>::open(&plan).unwrap();
+    let mut run = CheckedWorld::<Raft>::open(&plan).unwrap();
     run.begin_search(budgets);
     run
 }
@@ -26,7 +26,7 @@ fn in_search_the_seed_means_nothing() {
     let fingerprint = |seed| {
         let mut plan = Plan::new("raft", 3, seed);
         plan.network.default.loss_ppm = 500_000;
-        let mut run = Live::<Raft>::open(&plan).unwrap();
+        let mut run = CheckedWorld::<Raft>::open(&plan).unwrap();
         run.begin_search(Budgets::default());
         for _ in 0..40 {
             let choice = run.world().choices()[0];
@@ -56,7 +56,7 @@ const S3: NodeId = NodeId(2);
 
 /// A search in which one says by name what happens next.
 #[derive(Clone)]
-struct Story(Live<Raft>);
+struct Story(CheckedWorld<Raft>);
 
 impl Story {
     /// Three servers that have started.
@@ -256,7 +256,7 @@ fn time_moves_up_to_a_chosen_item_and_never_back() {
 
 #[test]
 fn outside_of_a_search_no_fault_is_offered() {
-    let run = Live::<Raft>::open(&Plan::new("raft", 3, 1)).unwrap();
+    let run = CheckedWorld::<Raft>::open(&Plan::new("raft", 3, 1)).unwrap();
     assert!(run.world().choices().iter().all(|choice| matches!(choice, Choice::Item(_))));
 }
 

@@ -1,13 +1,13 @@
 //! State fingerprints of every system: states with equal fingerprints offer equal choices and reach equal successors. A search
 //! expands only one of them, so it would miss whatever tells them apart.
 
-use netsplit::base::draw::{Purpose, Sequence};
+use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::MS;
 use netsplit::base::{Fingerprint, NodeId};
-use netsplit::contract::live::{Live, System};
 use netsplit::contract::run::Run;
+use netsplit::contract::system::{CheckedWorld, System};
+use netsplit::sim::choices::{Budgets, Choice};
 use netsplit::sim::plan::{Action, ClockAct, Operation, Plan, PlannedAction, PlannedOperation, Setting};
-use netsplit::sim::search::{Budgets, Choice};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::clock::Clocks;
 use netsplit::systems::lock::Locks;
@@ -69,7 +69,7 @@ fn explore<S: System>(
     operations: &[(&str, &[u64])],
 ) -> (&'static str, Result<(), String>) {
     let system = S::info().id;
-    let mut start = Live::<S>::open(&plan(system, servers, settings, operations)).expect("the plan opens");
+    let mut start = CheckedWorld::<S>::open(&plan(system, servers, settings, operations)).expect("the plan opens");
     start.begin_search(Budgets { losses: 2, duplicates: 2, crashes: 2, torn_tails: 1 });
     let mut seen = Seen { states: BTreeMap::new(), compared: 0 };
     let result = (0..WALKS).try_for_each(|walk| seen.walk(start.clone(), &mut Sequence::new(walk, Purpose::Search, 0)));
@@ -82,12 +82,12 @@ fn explore<S: System>(
 
 /// The first state with each fingerprint, and the choices that led to it.
 struct Seen<S: System> {
-    states: BTreeMap<Fingerprint, (Live<S>, Vec<Choice>)>,
+    states: BTreeMap<Fingerprint, (CheckedWorld<S>, Vec<Choice>)>,
     compared: usize,
 }
 
 impl<S: System> Seen<S> {
-    fn walk(&mut self, mut state: Live<S>, draws: &mut Sequence) -> Result<(), String> {
+    fn walk(&mut self, mut state: CheckedWorld<S>, draws: &mut Sequence) -> Result<(), String> {
         let mut path = Vec::new();
         self.meet(&state, &path)?;
         for _ in 0..STEPS {
@@ -114,7 +114,7 @@ impl<S: System> Seen<S> {
         Ok(())
     }
 
-    fn meet(&mut self, state: &Live<S>, path: &[Choice]) -> Result<(), String> {
+    fn meet(&mut self, state: &CheckedWorld<S>, path: &[Choice]) -> Result<(), String> {
         let (first, first_path) = match self.states.entry(state.state_fingerprint()) {
             Entry::Vacant(vacant) => &*vacant.insert((state.clone(), path.to_vec())),
             Entry::Occupied(occupied) => &*occupied.into_mut(),
@@ -138,7 +138,7 @@ impl<S: System> Seen<S> {
 }
 
 /// The fingerprint after each choice, sorted. Equal states may have other ids for their messages.
-fn successors<S: System>(state: &Live<S>) -> Vec<(Fingerprint, Choice)> {
+fn successors<S: System>(state: &CheckedWorld<S>) -> Vec<(Fingerprint, Choice)> {
     let after = |choice| {
         let mut next = state.clone();
         next.take(choice, &mut NoTrace).expect("it is offered");

@@ -2,13 +2,13 @@
 
 use netsplit::base::{Fill, NodeId};
 use netsplit::contract::inspect::NodeStatus;
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, Cut, Plan};
 use netsplit::systems::open;
 use netsplit::timeline::spans::Condition;
 use netsplit::timeline::{Config, Session};
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::Lang;
 
 fn lab(plan: Plan) -> Playback {
     Playback::new(Session::open(plan, Config::default(), open).expect("the plan opens"), Lang::En, Goals::default(), 33.0)

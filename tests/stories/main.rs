@@ -18,12 +18,12 @@
 #![cfg(feature = "cli")]
 
 use netsplit::base::Level;
-use netsplit::drawing::words::{Lang, Names};
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{self, Compiled, compile, library, predicate, toml};
 use netsplit::systems;
 use netsplit::timeline::{Session, StepKind, Stop};
-use netsplit::view::playback::{Goals, Playback};
-use netsplit::view::report::Speech;
+use netsplit::view::rows::RowContext;
+use netsplit::words::{Lang, Names};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -77,7 +77,7 @@ fn retell(script: &str) -> String {
 struct Stage {
     scenario: Compiled,
     session: Session,
-    speech: Speech,
+    row_context: RowContext,
     /// Index of the first event that has not been told.
     untold: u64,
 }
@@ -101,8 +101,8 @@ impl Stage {
             scenario.plan.seed = seed.parse().map_err(|_| "a seed is a number".to_owned())?;
         }
         let session = Session::open(scenario.plan.clone(), Default::default(), systems::open).map_err(|e| e.to_string())?;
-        let speech = Speech { lang: Lang::En, names: Names::new(info, scenario.plan.cluster) };
-        Ok(Stage { scenario, session, speech, untold: 0 })
+        let context = RowContext { lang: Lang::En, names: Names::new(info, scenario.plan.cluster) };
+        Ok(Stage { scenario, session, row_context: context, untold: 0 })
     }
 
     fn perform(&mut self, verb: &str, rest: &str) -> Result<String, String> {
@@ -176,7 +176,7 @@ impl Stage {
     fn nodes(&self) -> String {
         let mut text = String::new();
         for node in self.session.run().nodes().iter().filter(|node| !node.client) {
-            let row = self.speech.node(node);
+            let row = self.row_context.node(node);
             let log = node.log.unwrap_or_default();
             writeln!(
                 text,
@@ -196,7 +196,7 @@ impl Stage {
     fn operations(&self) -> String {
         let mut text = String::new();
         for operation in self.session.run().operations(usize::MAX) {
-            let row = self.speech.operation(&operation);
+            let row = self.row_context.operation(&operation);
             writeln!(text, "{}: {} {}", row.name, row.request, row.outcome).unwrap();
         }
         text
@@ -205,7 +205,7 @@ impl Stage {
     fn verdicts(&self) -> String {
         let mut text = String::new();
         for verdict in self.session.run().verdicts() {
-            let row = self.speech.verdict(&verdict, &|_| None);
+            let row = self.row_context.verdict(&verdict, &|_| None);
             writeln!(text, "{:>8}  {}", row.status, row.text).unwrap();
         }
         text

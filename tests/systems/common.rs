@@ -4,9 +4,9 @@
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::mutants::MutantInfo;
 use netsplit::contract::run::Run;
-use netsplit::contract::verdict::{Status, Witness};
+use netsplit::contract::verdict::{Status, ViolationEvidence};
+use netsplit::node::mutants::MutantInfo;
 use netsplit::sim::nemesis::{Spec, generate};
 use netsplit::sim::plan::{
     Action, Channel, ClockPlan, Cluster, Generator, Operation, Plan, PlannedAction, PlannedOperation, Setting,
@@ -92,7 +92,7 @@ pub fn field(run: &dyn Run, node: NodeId, name: &str) -> Option<FieldValue> {
 }
 
 /// All holds with the right rule; with the mutant, and others that it needs, what it says that it breaks falls, and is shown where.
-pub fn assert_falls<M>(mutant: &MutantInfo<M>, (mut plan, until_ms): (Plan, u64), with: &[&str]) -> Witness {
+pub fn assert_falls<M>(mutant: &MutantInfo<M>, (mut plan, until_ms): (Plan, u64), with: &[&str]) -> ViolationEvidence {
     let right = run(&plan, until_ms * MS);
     assert_eq!(right.fallen(), 0, "{} without the mutant: {:?}", mutant.id, others(&*right, Status::Holds));
     plan.mutants = [mutant.id].iter().chain(with).map(|id| (*id).to_owned()).collect();

@@ -3,15 +3,15 @@
 use crate::common::{at, others, quiet, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::core::TimerName;
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::{Status, Verdict};
-use netsplit::drawing::words::{Lang, Names, verdict_sentence};
 use netsplit::judge::Model;
+use netsplit::node::TimerName;
 use netsplit::scenario::{compile, library};
 use netsplit::sim::kernel::timer_item;
 use netsplit::sim::plan::{Action, Cluster, Cut, Operation, Plan, PlannedOperation};
 use netsplit::systems::{info, raft};
+use netsplit::words::{Lang, Names, verdict_sentence};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);

@@ -2,9 +2,9 @@
 
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::core::TimerName;
-use netsplit::contract::live::Live;
 use netsplit::contract::run::Run;
+use netsplit::contract::system::CheckedWorld;
+use netsplit::node::TimerName;
 use netsplit::sim::kernel::{Process, timer_item};
 use netsplit::sim::plan::{Action, Plan, PlannedAction};
 use netsplit::sim::trace::NoTrace;
@@ -23,7 +23,7 @@ fn without_leader_us(servers: u16, seed: u64, mutants: &[&str]) -> u64 {
     // Spread over the time between two heartbeats.
     let crash_us = SECOND + seed * 997 % (50 * MS);
     plan.faults.push(PlannedAction { at_us: crash_us, action: Action::Crash(NodeId(0)) });
-    let mut run = Live::<Raft>::open(&plan).expect("the plan is fine");
+    let mut run = CheckedWorld::<Raft>::open(&plan).expect("the plan is fine");
     while run.now_us() < crash_us || !leads(&run) {
         run.step_with(&mut NoTrace).expect("timers never end");
     }
@@ -31,7 +31,7 @@ fn without_leader_us(servers: u16, seed: u64, mutants: &[&str]) -> u64 {
 }
 
 /// Whether a server that runs is a leader.
-fn leads(run: &Live<Raft>) -> bool {
+fn leads(run: &CheckedWorld<Raft>) -> bool {
     let world = run.world();
     let leads = |node| world.core(node).as_server().is_some_and(|server| server.is_leader());
     (0..world.hosts().len() as u16).map(NodeId).any(|node| world.process(node) == Process::Running && leads(node))

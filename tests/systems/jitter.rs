@@ -3,7 +3,7 @@
 //! once on the bare formulas and once on the lab's clients and server.
 
 use netsplit::base::NodeId;
-use netsplit::base::draw::{Purpose, Sequence};
+use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::MS;
 use netsplit::contract::inspect::FieldValue;
 use netsplit::scenario::{compile, library};

@@ -1,12 +1,12 @@
 //! A setting, broken rule or fault that is said to have no effect has none: the run is the same with and without it.
 
 use netsplit::base::{EventId, NodeId, Note};
-use netsplit::drawing::words::Lang;
 use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, ClockPlan, DiskAct, Plan, PlannedAction, Selector, Setting};
 use netsplit::sim::trace::{Event, EventKind, Sink};
 use netsplit::systems::{info, open};
 use netsplit::view::notices::notices;
+use netsplit::words::Lang;
 use std::collections::BTreeSet;
 
 /// Events compared in each run.

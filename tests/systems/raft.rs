@@ -2,10 +2,10 @@
 //! same run without the broken rule passes.
 
 use netsplit::base::{NodeId, Note, time::SECOND};
-use netsplit::contract::core::TimerName;
-use netsplit::contract::live::Live;
 use netsplit::contract::run::Run;
-use netsplit::contract::verdict::{Status, Verdict, Witness};
+use netsplit::contract::system::CheckedWorld;
+use netsplit::contract::verdict::{Status, Verdict, ViolationEvidence};
+use netsplit::node::TimerName;
 use netsplit::sim::kernel::timer_item;
 use netsplit::sim::nemesis::{Spec, generate};
 use netsplit::sim::plan::{Action, Cluster, Cut, DiskAct, Generator, Operation, Plan, PlannedAction, Setting};
@@ -26,7 +26,7 @@ const S5: NodeId = NodeId(4);
 
 /// A cluster with two clients whose election timers run out only when they are told to.
 struct Story {
-    run: Live<Raft>,
+    run: CheckedWorld<Raft>,
     acted: u32,
 }
 
@@ -45,7 +45,7 @@ impl Story {
         ] {
             plan.settings.push(Setting { name: name.to_owned(), value });
         }
-        let mut story = Story { run: Live::<Raft>::open(&plan).unwrap(), acted: 0 };
+        let mut story = Story { run: CheckedWorld::<Raft>::open(&plan).unwrap(), acted: 0 };
         story.pass(1_000);
         story
     }
@@ -125,7 +125,7 @@ impl Story {
         self.server(node).log().last_term()
     }
 
-    fn fallen(&self, property: &str) -> (Note, Witness) {
+    fn fallen(&self, property: &str) -> (Note, ViolationEvidence) {
         let verdict = verdict(&self.run, property);
         assert_eq!(verdict.status, Status::Violated, "{:?}", self.run.verdicts());
         let witness = verdict.witness.unwrap();
@@ -166,8 +166,8 @@ fn two_and_two(mutants: &[&str]) -> Plan {
     plan
 }
 
-fn run(plan: &Plan, until_us: u64) -> Live<Raft> {
-    let mut run = Live::<Raft>::open(plan).unwrap();
+fn run(plan: &Plan, until_us: u64) -> CheckedWorld<Raft> {
+    let mut run = CheckedWorld::<Raft>::open(plan).unwrap();
     while run.next_due_us().is_some_and(|due| due <= until_us) {
         run.step_with(&mut NoTrace);
     }
@@ -389,7 +389,7 @@ impl Sink for Tally {
 fn everything_holds_in_an_unharmed_cluster_under_a_hundred_seeds_of_faults() {
     let mut tally = Tally::default();
     for seed in 0..100 {
-        let mut run = Live::<Raft>::open(&harmed(seed, &[])).unwrap();
+        let mut run = CheckedWorld::<Raft>::open(&harmed(seed, &[])).unwrap();
         while run.next_due_us().is_some_and(|due| due <= 16 * SECOND) {
             run.step_with(&mut tally);
         }
@@ -435,7 +435,7 @@ fn verdicts_survive_a_clone_and_are_equal_on_replay() {
     let plan = harmed(FORGETFUL_SEED, &["no_up_to_date_check"]);
     let straight = run(&plan, 16 * SECOND);
     assert!(fallen(&straight).contains(&"leader-completeness"));
-    let mut original = Live::<Raft>::open(&plan).unwrap();
+    let mut original = CheckedWorld::<Raft>::open(&plan).unwrap();
     let mut checkpoints = Vec::new();
     let mut executed = 0;
     while original.next_due_us().is_some_and(|due| due <= 16 * SECOND) {
@@ -458,7 +458,7 @@ fn verdicts_survive_a_clone_and_are_equal_on_replay() {
 #[test]
 fn a_violated_property_keeps_its_first_evidence() {
     let plan = harmed(FORGETFUL_SEED, &["no_up_to_date_check"]);
-    let mut run = Live::<Raft>::open(&plan).unwrap();
+    let mut run = CheckedWorld::<Raft>::open(&plan).unwrap();
     let mut first = None;
     while run.next_due_us().is_some_and(|due| due <= 16 * SECOND) {
         run.step_with(&mut NoTrace);
@@ -472,8 +472,8 @@ fn a_violated_property_keeps_its_first_evidence() {
 
 #[test]
 fn what_was_not_checked_is_unknown() {
-    let mut run = Live::<Raft>::open(&harmed(2, &[])).unwrap();
-    let step = |run: &mut Live<Raft>, until_us| {
+    let mut run = CheckedWorld::<Raft>::open(&harmed(2, &[])).unwrap();
+    let step = |run: &mut CheckedWorld<Raft>, until_us| {
         while run.next_due_us().is_some_and(|due| due <= until_us) {
             run.step_with(&mut NoTrace);
         }

@@ -4,13 +4,13 @@ use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
 use netsplit::drawing::scene::{Form, Role, Shape};
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{compile, library};
 use netsplit::systems::rpc::requests::load_of;
 use netsplit::systems::rpc::requests::requests_of;
 use netsplit::systems::{info, open};
 use netsplit::timeline::{self, Session};
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::Lang;
 
 fn watched(id: &str, lang: Lang) -> Playback {
     let scenario = library::all().iter().find(|scenario| scenario.id == id).expect("a scenario");

@@ -4,12 +4,12 @@ use crate::common::{at, run};
 use netsplit::base::NodeId;
 use netsplit::base::time::SECOND;
 use netsplit::contract::run::Run;
-use netsplit::drawing::words::Lang;
 use netsplit::sim::plan::{Action, Plan};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::controls::{Change, Switch};
 use netsplit::systems::router::ENTRY;
 use netsplit::systems::router::traffic::{PLACES, Traffic, traffic_of};
+use netsplit::words::Lang;
 
 /// Regions in Virginia, Ireland and Tokyo; checkers in Virginia, California, Oregon and Ireland; users in Paris and Ohio.
 fn plan() -> Plan {

@@ -7,7 +7,6 @@ use netsplit::base::{NodeId, Note};
 use netsplit::contract::inspect::{FieldValue, NodeStatus};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
-use netsplit::drawing::words::{Lang, Names, sentence};
 use netsplit::sim::plan::{
     Action, ChannelPatch, ChannelRule, Cut, DiskAct, NodePlan, Operation, Plan, PlannedAction, Selector, Setting,
 };
@@ -16,6 +15,7 @@ use netsplit::systems::open;
 use netsplit::systems::router::core::places::named;
 use netsplit::systems::router::core::policy::Policy;
 use netsplit::systems::router::info;
+use netsplit::words::{Lang, Names, sentence};
 
 const DNS: NodeId = NodeId(0);
 const PAYMENTS: NodeId = NodeId(1);

@@ -7,10 +7,10 @@ use netsplit::drawing::layout::{Camera, Naming, ViewOptions};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::{Form, Scene, Shape};
 use netsplit::drawing::svg::to_svg;
-use netsplit::drawing::words::{Lang, Names};
 use netsplit::sim::plan::{Action, Cluster, Cut, Plan, PlannedAction, Setting};
 use netsplit::sim::trace::NoTrace;
-use netsplit::systems::{Look, entry, open};
+use netsplit::systems::{ViewInput, entry, open};
+use netsplit::words::{Lang, Names};
 
 /// Regions and users, 16 checkers, and something that is done after 10 s; as it stands 10 s later.
 fn run(regions: u16, users: u16, policy: i64, done: &[Action]) -> Box<dyn Run> {
@@ -34,7 +34,7 @@ fn map(run: &dyn Run, options: &ViewOptions) -> Scene {
 fn draw(view: &str, run: &dyn Run, options: &ViewOptions) -> Scene {
     let views = entry("router").expect("it is there").views;
     let view = views.iter().find(|own| own.id == view).expect("there is such a view");
-    (view.draw)(&Look { run, names: Names::of(run), now_us: run.now_us() as f64, options })
+    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options })
 }
 
 /// Everything that is written is in the picture, and nothing lies on anything else.

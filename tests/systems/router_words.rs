@@ -6,16 +6,16 @@ use netsplit::base::time::SECOND;
 use netsplit::contract::run::Run;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::{Form, Scene};
-use netsplit::drawing::words::{Lang, Names, action_sentence, action_title, node_name};
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{Compiled, library};
 use netsplit::sim::plan::{Action, Cut, NodePlan, Operation, Plan, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::controls::Change;
 use netsplit::systems::router::ENTRY;
 use netsplit::systems::router::traffic::traffic_of;
-use netsplit::systems::{Look, open};
+use netsplit::systems::{ViewInput, open};
 use netsplit::timeline::Session;
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::{Lang, Names, action_sentence, action_title, node_name};
 
 const VIRGINIA: NodeId = NodeId(2);
 const PARIS: NodeId = NodeId(22);
@@ -58,7 +58,7 @@ fn playback(plan: &Plan, until_s: u64, lang: Lang) -> Playback {
 fn view(id: &str, run: &dyn Run, lang: Lang) -> Scene {
     let view = ENTRY.views.iter().find(|view| view.id == id).expect("a view");
     let options = ViewOptions { lang, ..ViewOptions::sized(1140.0, 600.0) };
-    (view.draw)(&Look { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options })
+    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options })
 }
 
 fn texts(scene: &Scene) -> Vec<&str> {

@@ -3,10 +3,10 @@
 use crate::common::{Planned, assert_falls, assert_unknown_after_a_gap, at, others, rough, run, trouble, workload};
 use netsplit::base::NodeId;
 use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::core::Class;
 use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
+use netsplit::node::Class;
 use netsplit::sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, Generator, Plan, PlannedAction, Selector,
 };

@@ -1,12 +1,12 @@
 //! The sentences of built-in scenarios say what happens in their runs, also where a broken rule makes the usual one untrue.
 
 use netsplit::base::Level;
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{compile, library};
 use netsplit::systems::{info, open};
 use netsplit::timeline::{self, Session};
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::Lang;
 
 /// The key events and the verdicts of a scenario, with its steps performed.
 fn told(id: &str) -> Vec<String> {

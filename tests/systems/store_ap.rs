@@ -2,7 +2,7 @@
 
 use crate::common::{Planned, assert_unknown_after_a_gap, at, field, others, quiet, rough, run, trouble, workload};
 use netsplit::base::NodeId;
-use netsplit::base::draw::{Purpose, Sequence};
+use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::run::Run;

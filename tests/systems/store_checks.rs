@@ -2,11 +2,11 @@
 
 use crate::common::{Planned, at, quiet, run};
 use netsplit::base::NodeId;
-use netsplit::base::draw::Sequence;
+use netsplit::base::random::Sequence;
 use netsplit::base::time::SECOND;
 use netsplit::contract::checker::Checker;
-use netsplit::contract::live::System;
 use netsplit::contract::run::Run;
+use netsplit::contract::system::System;
 use netsplit::contract::verdict::Status;
 use netsplit::judge::Model;
 use netsplit::sim::plan::{Action, Cluster, Cut, DiskAct, Generator, Operation, Plan};

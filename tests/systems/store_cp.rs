@@ -3,8 +3,8 @@
 use crate::common::{Planned, assert_unknown_after_a_gap, at, others, quiet, rough, run, workload};
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{EventId, NodeId};
-use netsplit::contract::core::Outcome;
 use netsplit::contract::verdict::Status;
+use netsplit::node::Outcome;
 use netsplit::sim::history::History;
 use netsplit::sim::nemesis::{Spec, generate};
 use netsplit::sim::plan::{Action, Cluster, Cut, Plan};

@@ -1,6 +1,6 @@
 /**
- * The failure search tries continuations from the cursor until one violates a property (`src/timeline/futures.rs`). The
- * shortest run drops the user actions that a violation does not need (`src/timeline/shortest.rs`).
+ * The failure search tries continuations from the cursor until one violates a property (`src/search/random.rs`). The
+ * shortest run drops the user actions that a violation does not need (`src/search/shrink.rs`).
  */
 
 import type { App } from "../app/app.ts";

@@ -5,11 +5,11 @@ use super::output::{one_line, warn};
 use super::{Done, Failure, Language, json_line};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
+use netsplit::import::histories::{Loaded, Options, Question, Reader};
+use netsplit::import::traces::Finding;
 use netsplit::judge::{Budget, Call, History, Judgment, Value, judge};
 use netsplit::scenario::diagnostic::did_you_mean;
-use netsplit::scenario::foreign::Finding;
-use netsplit::scenario::histories::{Loaded, Options, Question, Reader};
-use netsplit::scenario::{Diagnostic, Place};
+use netsplit::scenario::{Diagnostic, Location};
 use netsplit::view::findings;
 use netsplit::view::history::{Judged, Report};
 use std::fs;
@@ -149,7 +149,8 @@ impl Arguments {
 
     fn diagnostic(&self, finding: &Finding) -> Diagnostic {
         let (message, hint) = findings::finding(self.lang.lang, finding);
-        let place = Place { file: input::name(self.file()), line: finding.line, column: finding.column, ..Place::default() };
+        let place =
+            Location { file: input::name(self.file()), line: finding.line, column: finding.column, ..Location::default() };
         Diagnostic { place, message, hint }
     }
 

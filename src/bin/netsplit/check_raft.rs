@@ -3,9 +3,9 @@
 use super::output::one_line;
 use super::traces::Reading;
 use super::{Done, Failure, Language, json_line};
-use netsplit::drawing::words::Lang;
 use netsplit::scenario::Diagnostic;
 use netsplit::view::trace_checks::{TraceCheckRow, checks};
+use netsplit::words::Lang;
 use std::io::{self, Write};
 use std::path::PathBuf;
 

@@ -24,12 +24,13 @@ mod traces;
 mod verify;
 
 use clap::{Args, Parser, Subcommand};
-use netsplit::contract::open::OpenError;
-use netsplit::drawing::words::Lang;
-use netsplit::scenario::{self, Compiled, Diagnostic, Link, LinkError, library, schema};
+use netsplit::contract::validate::OpenError;
+use netsplit::scenario::{self, Compiled, Diagnostic, library, schema};
+use netsplit::share::{Link, LinkError};
 use netsplit::sim::plan::{Plan, PlannedAction};
 use netsplit::systems;
 use netsplit::view::notices::notices;
+use netsplit::words::Lang;
 use output::{Escaping, json_line, warn};
 use std::collections::BTreeSet;
 use std::io::{self, Write};

@@ -3,7 +3,7 @@
 use super::{Cli, Done};
 use clap::CommandFactory;
 use clap_complete::Shell;
-use netsplit::drawing::words::Lang;
+use netsplit::words::Lang;
 use std::io::Write;
 
 #[derive(clap::Args)]

@@ -5,8 +5,8 @@ use super::traces::{Reading, named};
 use super::{Done, Failure};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
+use netsplit::import::traces::{self, Trace};
 use netsplit::scenario::Diagnostic;
-use netsplit::scenario::foreign::{self, Trace};
 use netsplit::view::space_time::foreign::{picture, picture_by_time};
 use std::io::Write;
 use std::path::PathBuf;
@@ -77,8 +77,8 @@ fn draw(traces: &[&Trace], arguments: &Arguments, out: &mut impl Write) -> Done 
 impl To {
     pub(super) fn write(self, traces: &[&Trace], out: &mut impl Write) -> Done {
         match self {
-            To::Jsonl => foreign::write::jsonl(traces, out)?,
-            To::Shiviz => foreign::write::shiviz(traces, out)?,
+            To::Jsonl => traces::write::jsonl(traces, out)?,
+            To::Shiviz => traces::write::shiviz(traces, out)?,
         }
         Ok(())
     }

@@ -5,13 +5,13 @@ use super::traces::{Reading, named};
 use super::{Done, Failure, input, json_line};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
-use netsplit::drawing::words::exact_time;
+use netsplit::import::traces::Trace;
+use netsplit::import::traces::compare::{Comparison, Side};
 use netsplit::scenario::Diagnostic;
-use netsplit::scenario::foreign::Trace;
-use netsplit::scenario::foreign::compare::{Comparison, Side};
 use netsplit::view::findings::isolated;
 use netsplit::view::space_time::beside::picture;
 use netsplit::view::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
+use netsplit::words::exact_time;
 use std::io::Write;
 use std::path::PathBuf;
 

@@ -2,8 +2,8 @@
 
 use super::memory::{self, Gauge, size};
 use super::output::one_line;
+use netsplit::import::text::{BYTES_MAX, Decoder};
 use netsplit::scenario::Diagnostic;
-use netsplit::scenario::foreign::text::{BYTES_MAX, Decoder};
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;

@@ -1,11 +1,12 @@
 //! `netsplit link`: a link that opens a scenario, with its lesson, in any copy of the page.
 
 use super::{Done, Failure, duration, load_changed};
-use netsplit::drawing::words::Lang;
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::{Compiled, Link, file, library, link_text, write};
+use netsplit::scenario::{Compiled, file, library, write};
+use netsplit::share::{Link, link_text};
 use netsplit::timeline::Session;
-use netsplit::view::playback::{Goals, Playback};
+use netsplit::words::Lang;
 use std::io::Write;
 use std::path::PathBuf;
 

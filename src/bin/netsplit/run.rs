@@ -4,23 +4,24 @@ use super::convert::To;
 use super::memory::{self, Gauge};
 use super::output::counted;
 use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
-use netsplit::base::{EventId, Level, Note, Which};
+use netsplit::base::{EventId, Level, Note, RunSide};
 use netsplit::contract::inspect::NodeBefore;
 use netsplit::contract::run::Run;
-use netsplit::drawing::words::{Lang, Names};
+use netsplit::import::traces::Trace;
 use netsplit::judge::Model;
-use netsplit::scenario::foreign::Trace;
+use netsplit::lab::playback::{DifferenceRow, Goals, Playback};
+use netsplit::lab::recorder::Recorder;
 use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, Diagnostic, Link, library, write};
+use netsplit::scenario::{Compiled, Diagnostic, library, write};
+use netsplit::share::Link;
 use netsplit::sim::plan::Plan;
 use netsplit::sim::trace::{Event, Sink};
 use netsplit::timeline::Session;
 use netsplit::view::history::{HistoryView, StandingRow};
 use netsplit::view::notices::old_version;
-use netsplit::view::playback::{DifferenceRow, Goals, Playback};
-use netsplit::view::report::{About, Speech, VerdictRow, is_action};
-use netsplit::view::trace_report::Recorder;
+use netsplit::view::rows::{About, RowContext, VerdictRow, is_action};
+use netsplit::words::{Lang, Names};
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};
 use std::io::Write;
@@ -56,7 +57,7 @@ pub(super) struct Arguments {
     steps: bool,
     /// Of two runs, play only this one: first or second
     #[arg(long, value_name = "RUN", value_parser = which, conflicts_with = "link")]
-    only: Option<Which>,
+    only: Option<RunSide>,
     /// Run N times with consecutive seeds and print the mean results
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with_all = ["link", "json", "to", "level"])]
     runs: Option<u32>,
@@ -218,7 +219,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     run.advance_to(end_us);
     let index = |id: EventId| teller.indexes.get(&id).copied();
     for verdict in run.verdicts() {
-        let row = teller.speech.verdict(&verdict, &index);
+        let row = teller.row_context.verdict(&verdict, &index);
         if arguments.json { json_line(out, "verdict", &row)? } else { write_verdict(&row, out)? }
     }
     let summary = summary(&scenario, &*run, end_us, arguments.lang.lang);
@@ -381,10 +382,10 @@ fn setting(text: &str) -> Result<(String, String), String> {
     Ok((name.trim().to_owned(), value.trim().to_owned()))
 }
 
-fn which(text: &str) -> Result<Which, String> {
+fn which(text: &str) -> Result<RunSide, String> {
     match text {
-        "first" => Ok(Which::First),
-        "second" => Ok(Which::Second),
+        "first" => Ok(RunSide::First),
+        "second" => Ok(RunSide::Second),
         other => Err(format!("unknown run `{other}`: use first or second")),
     }
 }
@@ -400,7 +401,7 @@ fn level(text: &str) -> Result<Level, String> {
 
 /// Puts events into words, one by one.
 struct Teller {
-    speech: Speech,
+    row_context: RowContext,
     /// The index of every event so far, for causes and evidence, which only JSON has.
     indexes: HashMap<EventId, u64>,
     told: u64,
@@ -413,9 +414,17 @@ struct Teller {
 
 impl Teller {
     fn new(lang: Lang, run: &dyn Run, plan: &Plan) -> Teller {
-        let speech = Speech { lang, names: Names::of(run) };
+        let context = RowContext { lang, names: Names::of(run) };
         let planned_us = plan.faults.iter().map(|fault| fault.at_us).collect();
-        Teller { speech, indexes: HashMap::new(), told: 0, event: None, notes: Vec::new(), before: None, planned_us }
+        Teller {
+            row_context: context,
+            indexes: HashMap::new(),
+            told: 0,
+            event: None,
+            notes: Vec::new(),
+            before: None,
+            planned_us,
+        }
     }
 
     fn step(&mut self, run: &mut dyn Run) {
@@ -450,9 +459,13 @@ impl Teller {
             cause_n: event.cause.some().and_then(|cause| self.indexes.get(&cause).copied()),
         };
         if level == Level::Everything && !json {
-            return self.speech.sentences(&event, about).iter().try_for_each(|(_, text)| write_sentence(event.at_us, text, out));
+            return self
+                .row_context
+                .sentences(&event, about)
+                .iter()
+                .try_for_each(|(_, text)| write_sentence(event.at_us, text, out));
         }
-        let row = self.speech.event(n, &event, about);
+        let row = self.row_context.event(n, &event, about);
         if json { json_line(out, "event", &row) } else { write_sentence(row.at_us, &row.text, out) }
     }
 }

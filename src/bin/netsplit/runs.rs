@@ -5,10 +5,10 @@ use super::output::counted;
 use netsplit::base::NodeId;
 use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::run::Run;
-use netsplit::drawing::words;
-use netsplit::drawing::words::Lang;
 use netsplit::sim::plan::Plan;
 use netsplit::sim::trace::NoTrace;
+use netsplit::words;
+use netsplit::words::Lang;
 use std::io::Write;
 
 /// What is measured of each run.

@@ -1,7 +1,7 @@
 //! `netsplit scenarios`: lists the built-in scenarios.
 
 use super::{Done, Language, json_line};
-use netsplit::view::report;
+use netsplit::view::rows;
 use std::io::Write;
 
 #[derive(clap::Args)]
@@ -14,7 +14,7 @@ pub(super) struct Arguments {
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
-    let cards = report::cards(arguments.lang.lang);
+    let cards = rows::cards(arguments.lang.lang);
     let width = cards.iter().map(|card| card.id.len()).max().unwrap_or(0);
     for card in &cards {
         if arguments.json {

@@ -4,11 +4,11 @@ use super::{Done, Failure, Language, Source, duration};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
+use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::diagnostic::did_you_mean;
 use netsplit::scenario::{Compiled, Diagnostic};
 use netsplit::timeline::Session;
 use netsplit::view::notices::old_version;
-use netsplit::view::playback::{Goals, Playback};
 use std::io::Write;
 
 /// Playback speed without a scenario, as on the page: virtual microseconds per real millisecond.

@@ -3,8 +3,8 @@
 use super::input::{self, Kind};
 use super::output::{counted, warn};
 use super::{Failure, Language};
-use netsplit::scenario::foreign::{Finding, Format, Imported, Importer, Options, Trace, Weight};
-use netsplit::scenario::{Diagnostic, Place};
+use netsplit::import::traces::{Finding, Format, Imported, Importer, Options, Trace, Weight};
+use netsplit::scenario::{Diagnostic, Location};
 use netsplit::view::findings;
 use std::path::Path;
 
@@ -87,7 +87,7 @@ impl Reading {
         match finding.line {
             // A pattern of the command line.
             0 if finding.column > 0 => {
-                diagnostic.place = Place { path: "--parser".to_owned(), column: finding.column, ..Default::default() }
+                diagnostic.place = Location { path: "--parser".to_owned(), column: finding.column, ..Default::default() }
             }
             line => (diagnostic.place.line, diagnostic.place.column) = (line, finding.column),
         }

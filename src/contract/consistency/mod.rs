@@ -5,11 +5,11 @@
 
 pub mod notes;
 
-use super::core::{self, Core};
-use super::live::System;
-use super::verdict::{Status, Verdict, Witness};
+use super::system::System;
+use super::verdict::{Status, Verdict, ViolationEvidence};
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note, OpId};
-use crate::judge::{Call, Evidence, Model, Monitor, Outcome, Reason, Standing, Storage};
+use crate::judge::{Call, Evidence, Model, ModelStatus, Monitor, Outcome, Reason, Storage};
+use crate::node::{self, Core};
 use crate::sim::history;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::world::HistoryOf;
@@ -24,7 +24,7 @@ pub(crate) fn model(property: &str) -> Option<Model> {
 pub(super) fn is_unsupported<S: System>(
     operation: &history::Operation<<S::Node as Core>::Request, <S::Node as Core>::Response>,
 ) -> bool {
-    S::REFUSES_UNSUPPORTED && matches!(operation.returned, Some((_, at, core::Outcome::Fail)) if at == operation.invoked.1)
+    S::REFUSES_UNSUPPORTED && matches!(operation.returned, Some((_, at, node::Outcome::Fail)) if at == operation.invoked.1)
 }
 
 /// What an operation of a system is to the judge.
@@ -111,8 +111,8 @@ impl Consistency {
     /// Whether the run fits a model so far, promised or not.
     pub fn status(&self, model: Model) -> Status {
         match self.monitor.standing(model) {
-            Standing::Violated(_) => Status::Violated,
-            Standing::Passes if self.is_complete() => Status::Holds,
+            ModelStatus::Violated(_) => Status::Violated,
+            ModelStatus::Passes if self.is_complete() => Status::Holds,
             _ => Status::Unknown,
         }
     }
@@ -158,9 +158,9 @@ impl Consistency {
                 continue;
             };
             let (outcome, response) = match outcome {
-                core::Outcome::Ok(response) => (Outcome::Ok, Some(response)),
-                core::Outcome::Fail => (Outcome::Fail, None),
-                core::Outcome::Unknown => (Outcome::Unknown, None),
+                node::Outcome::Ok(response) => (Outcome::Ok, Some(response)),
+                node::Outcome::Fail => (Outcome::Fail, None),
+                node::Outcome::Unknown => (Outcome::Unknown, None),
             };
             let Meaning::Call(_, call) = S::meaning(&operation.request, response) else { return Err(operation.op.client) };
             self.moments.push(Moment { at_us: *at_us, event: *event, op: operation.op });
@@ -171,7 +171,7 @@ impl Consistency {
 
     fn record_violations(&mut self, event: &Event) {
         for &model in self.promised {
-            if let (Standing::Violated(evidence), None) = (self.monitor.standing(model), self.violation(model)) {
+            if let (ModelStatus::Violated(evidence), None) = (self.monitor.standing(model), self.violation(model)) {
                 let (note, witness) = (notes::violation(self, evidence, event.at_us), Some(self.witness(evidence, event)));
                 self.violations.push(Arc::new(Verdict { property: model.name(), status: Status::Violated, note, witness }));
             }
@@ -183,7 +183,7 @@ impl Consistency {
     }
 
     /// The calls and answers of the evidence and its sources. The first node is the client that was answered last.
-    fn witness(&self, evidence: &Evidence, event: &Event) -> Witness {
+    fn witness(&self, evidence: &Evidence, event: &Event) -> ViolationEvidence {
         let operations =
             evidence.sources.iter().chain(&evidence.operations).map(|index| &self.monitor.operations()[*index as usize]);
         let mut moments: Vec<u32> = operations.clone().flat_map(|operation| [operation.invoked, operation.returned]).collect();
@@ -198,7 +198,7 @@ impl Consistency {
                 nodes.push(op.client);
             }
         }
-        Witness { at_us: event.at_us, event: Some(event.id), events, nodes, indexes: Vec::new(), operations }
+        ViolationEvidence { at_us: event.at_us, event: Some(event.id), events, nodes, indexes: Vec::new(), operations }
     }
 
     /// The verdicts on the promised models.
@@ -216,12 +216,12 @@ impl Consistency {
         }
         match *self.monitor.standing(model) {
             _ if self.unchecked_events > 0 => Note::new(&notes::UNCHECKED, [self.unchecked_events]),
-            Standing::Passes => Note::new(&notes::PASSES, []),
-            Standing::PassesUpTo(operations) => Note::new(&notes::PASSES_UP_TO, [operations.into()]),
-            Standing::Unknown(Reason::MixedTypes(index)) => {
+            ModelStatus::Passes => Note::new(&notes::PASSES, []),
+            ModelStatus::PassesUpTo(operations) => Note::new(&notes::PASSES_UP_TO, [operations.into()]),
+            ModelStatus::Unknown(Reason::MixedTypes(index)) => {
                 Note::new(&notes::MIXED_TYPES, [self.monitor.operations()[index as usize].key.into()])
             }
-            Standing::Unknown(Reason::NotReadOrWrite(_)) => Note::new(&notes::NOT_READ_OR_WRITE, []),
+            ModelStatus::Unknown(Reason::NotReadOrWrite(_)) => Note::new(&notes::NOT_READ_OR_WRITE, []),
             _ => Note::new(&notes::TOO_MANY_ORDERS, []),
         }
     }

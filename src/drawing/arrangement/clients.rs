@@ -3,15 +3,15 @@
 use super::{Notes, Panel};
 use crate::drawing::crowd::{self, Order};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::{LayoutKind, Spot, ViewOptions};
+use crate::drawing::layout::{LayoutKind, Placement, ViewOptions};
 
 /// The width of a client with its last result.
 const WITH_RESULT: f64 = 320.0;
 /// The radius of a client that shows only its number.
-const SMALL: f64 = Spot::WIDE_CLIENT - 1.0;
+const SMALL: f64 = Placement::WIDE_CLIENT - 1.0;
 
 /// The clients' places, and the area that is left for servers.
-pub(super) fn place(panel: &Panel, area: Area, options: &ViewOptions) -> (Vec<(Spot, Notes)>, Area) {
+pub(super) fn place(panel: &Panel, area: Area, options: &ViewOptions) -> (Vec<(Placement, Notes)>, Area) {
     let count = if panel.grouped { 1 } else { panel.clients.len() };
     let in_line = panel.servers.len() <= 1 || options.layout == LayoutKind::Row;
     let ratio = match panel.servers.len() {
@@ -40,30 +40,30 @@ pub(super) fn place(panel: &Panel, area: Area, options: &ViewOptions) -> (Vec<(S
     (places.into_iter().cycle().take(panel.clients.len()).collect(), rest)
 }
 
-fn grid(count: usize, area: Area) -> (Vec<(Spot, Notes)>, Area) {
+fn grid(count: usize, area: Area) -> (Vec<(Placement, Notes)>, Area) {
     let (rest, own) = area.split_top(area.height * 0.72);
     let crowd = crowd::grid(count as u16, own, Order::Rows);
     let radius = crowd.radius.min(SMALL);
-    (crowd.places.into_iter().map(|center| (Spot { center, radius }, Notes::Below(0))).collect(), rest)
+    (crowd.places.into_iter().map(|center| (Placement { center, radius }, Notes::Below(0))).collect(), rest)
 }
 
-fn column(count: usize, area: Area) -> Vec<(Spot, Notes)> {
+fn column(count: usize, area: Area) -> Vec<(Placement, Notes)> {
     let step = (area.height / count as f64).min(150.0);
-    let largest = if area.width >= 76.0 { (step / 5.0).clamp(Spot::WIDE_CLIENT, 22.0) } else { SMALL };
+    let largest = if area.width >= 76.0 { (step / 5.0).clamp(Placement::WIDE_CLIENT, 22.0) } else { SMALL };
     let radius = largest.min(step / 2.0 - 2.0).max(2.0);
     // Raised a little, because the results go below.
     let lift = (step / 2.0 - radius - 4.0).clamp(0.0, if count > 1 { 20.0 } else { 0.0 });
     let center = |n: usize| area.middle().by(0.0, step * (n as f64 - (count - 1) as f64 / 2.0) - lift);
-    (0..count).map(|n| (Spot { center: center(n), radius }, Notes::Below(0))).collect()
+    (0..count).map(|n| (Placement { center: center(n), radius }, Notes::Below(0))).collect()
 }
 
-fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Spot, Notes)> {
+fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Placement, Notes)> {
     let step = area.width / count as f64;
     let largest = if step >= 200.0 { 22.0 } else { SMALL };
     let radius = (area.height.min(step) / 2.0 - 3.0).clamp(2.0, largest);
-    let half = Spot { center: Point::default(), radius }.client_half_width();
+    let half = Placement { center: Point::default(), radius }.client_half_width();
     let spare = if panel.side.is_some() { 0.0 } else { step - WITH_RESULT };
     let indent = (spare.max(5.0) + half).min(step / 2.0);
     let center = |n: usize| Point::new(area.left + step * n as f64 + indent, area.middle().y);
-    (0..count).map(|n| (Spot { center: center(n), radius }, Notes::Right)).collect()
+    (0..count).map(|n| (Placement { center: center(n), radius }, Notes::Right)).collect()
 }

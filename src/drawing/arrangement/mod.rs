@@ -6,8 +6,8 @@ mod clients;
 mod servers;
 
 use super::geometry::{Area, Point};
-use super::layout::{LayoutKind, NARROW, STRIP, Spot, ViewOptions};
-use super::thing::Thing;
+use super::layout::{LayoutKind, NARROW, Placement, STRIP, ViewOptions};
+use super::selectable::Selectable;
 use crate::base::NodeId;
 use crate::sim::plan::Cluster;
 
@@ -33,7 +33,7 @@ pub(crate) struct Panel {
 
 /// Where everything is. `spots`, `notes` and `panel_of` are indexed by node number.
 pub(crate) struct Arrangement {
-    pub(crate) spots: Vec<Spot>,
+    pub(crate) spots: Vec<Placement>,
     pub(crate) notes: Vec<Notes>,
     pub(crate) panels: Vec<Panel>,
     pub(crate) panel_of: Vec<usize>,
@@ -65,9 +65,9 @@ impl Arrangement {
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
         let margin = if options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
         let panels = panels(cluster, options, stage.inset(margin), sides);
-        let mut spots = vec![Spot { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
+        let mut spots = vec![Placement { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
         let (mut notes, mut panel_of) = (vec![Notes::Below(0); spots.len()], vec![0; spots.len()]);
-        let mut put = |panel: usize, nodes: &[NodeId], places: Vec<(Spot, Notes)>| {
+        let mut put = |panel: usize, nodes: &[NodeId], places: Vec<(Placement, Notes)>| {
             for (node, (spot, note)) in nodes.iter().zip(places) {
                 (spots[node.index()], notes[node.index()], panel_of[node.index()]) = (spot, note, panel);
             }
@@ -112,9 +112,9 @@ impl Arrangement {
         let look = |at: Point| options.camera.look(at, options.width, options.height);
         for (spot, notes) in self.spots.iter_mut().zip(&mut self.notes) {
             // Nodes grow more slowly than their distances, which makes room for rings and data.
-            let radius = (spot.radius * (0.35 + 0.65 * zoom)).min(spot.radius.max(Spot::FULL));
-            *spot = Spot { center: look(spot.center), radius };
-            if *notes == Notes::Below(0) && radius >= Spot::FULL {
+            let radius = (spot.radius * (0.35 + 0.65 * zoom)).min(spot.radius.max(Placement::FULL));
+            *spot = Placement { center: look(spot.center), radius };
+            if *notes == Notes::Below(0) && radius >= Placement::FULL {
                 *notes = Notes::Below(2);
             }
         }
@@ -131,10 +131,10 @@ pub(crate) fn gap(width: f64) -> f64 {
 }
 
 fn panels(cluster: Cluster, options: &ViewOptions, stage: Area, sides: &[Vec<NodeId>]) -> Vec<Panel> {
-    let selected = options.selected.as_deref().and_then(Thing::parse);
+    let selected = options.selected.as_deref().and_then(Selectable::parse);
     let panel = |side: Option<usize>, nodes: Vec<NodeId>| {
         let (clients, servers): (Vec<NodeId>, _) = nodes.into_iter().partition(|node| cluster.is_client(*node));
-        let open = options.draft.is_some() || matches!(selected, Some(Thing::Node(node)) if clients.contains(&node));
+        let open = options.draft.is_some() || matches!(selected, Some(Selectable::Node(node)) if clients.contains(&node));
         let panel = Panel { area: stage, side, servers, clients, grouped: false };
         Panel { grouped: panel.has_many_clients() && !open, ..panel }
     };

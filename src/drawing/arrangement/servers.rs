@@ -3,7 +3,7 @@
 use super::Notes;
 use crate::drawing::crowd::{self, Crowd, MANY, Order};
 use crate::drawing::geometry::{Area, Point, direction_at};
-use crate::drawing::layout::{LayoutKind, Spot};
+use crate::drawing::layout::{LayoutKind, Placement};
 
 /// Radii and places for notes, best first. Notes beside a node go to the side that faces away from the others.
 const SIZES: [(f64, Notes); 21] = [
@@ -31,19 +31,19 @@ const SIZES: [(f64, Notes); 21] = [
 ];
 
 /// The places in each room, given as a number of servers and their area.
-pub(super) fn place(rooms: &[(usize, Area)], layout: LayoutKind) -> Vec<Vec<(Spot, Notes)>> {
+pub(super) fn place(rooms: &[(usize, Area)], layout: LayoutKind) -> Vec<Vec<(Placement, Notes)>> {
     let few = rooms.iter().all(|(count, _)| *count <= usize::from(MANY));
     let fitted = few.then(|| largest(rooms, layout)).flatten();
     fitted.unwrap_or_else(|| {
         let layout = if rooms.len() > 1 || few { LayoutKind::Row } else { layout };
         let crowds: Vec<Crowd> = rooms.iter().map(|&(count, area)| crowded(count as u16, area, layout)).collect();
-        let radius = crowds.iter().map(|crowd| crowd.radius).fold(Spot::FULL, f64::min);
-        let place = |center| (Spot { center, radius }, Notes::Below(0));
+        let radius = crowds.iter().map(|crowd| crowd.radius).fold(Placement::FULL, f64::min);
+        let place = |center| (Placement { center, radius }, Notes::Below(0));
         crowds.into_iter().map(|crowd| crowd.places.into_iter().map(place).collect()).collect()
     })
 }
 
-fn largest(rooms: &[(usize, Area)], layout: LayoutKind) -> Option<Vec<Vec<(Spot, Notes)>>> {
+fn largest(rooms: &[(usize, Area)], layout: LayoutKind) -> Option<Vec<Vec<(Placement, Notes)>>> {
     let patterns: Vec<_> = rooms.iter().map(|&(count, area)| (patterns(count, area, layout), area)).collect();
     // In a row, notes beside a node would lie on its links.
     let mut sizes = SIZES.into_iter().filter(|(_, notes)| layout != LayoutKind::Row || *notes != Notes::Right);
@@ -101,9 +101,9 @@ fn patterns(count: usize, area: Area, layout: LayoutKind) -> Vec<Vec<Point>> {
 }
 
 /// Stretches a pattern over an area. `None` if nodes or their notes would collide, or leave no room for messages.
-fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<Vec<(Spot, Notes)>> {
+fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<Vec<(Placement, Notes)>> {
     let notes_at = |at: &Point| if notes == Notes::Right && at.x < -0.01 { Notes::Left } else { notes };
-    let cell = |at: &Point| footprint(Spot { center: Point::default(), radius }, notes_at(at));
+    let cell = |at: &Point| footprint(Placement { center: Point::default(), radius }, notes_at(at));
     let Some(margins) = pattern.iter().map(cell).reduce(Area::union) else { return Some(Vec::new()) };
     let (width, height) = (area.width - margins.width, area.height - margins.height);
     if width < 0.0 || height < 0.0 || radius > (area.height / 8.0).clamp(36.0, 54.0).max(area.height / 10.0) {
@@ -111,7 +111,7 @@ fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<V
     }
     // In a flatter pattern links run through nodes. Between many small nodes, items would hide the messages.
     let flat = pattern.len() > 2 && height < radius * 1.3;
-    let cluttered = pattern.len() > 3 && radius < Spot::NAMED;
+    let cluttered = pattern.len() > 3 && radius < Placement::NAMED;
     if notes != Notes::Below(0) && (flat || cluttered) {
         return None;
     }
@@ -119,11 +119,11 @@ fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<V
     let (rx, ry) = ((width / 2.0).min(most.max(130.0)), (height / 2.0).min(most * 0.75));
     let middle = area.middle().by(-margins.middle().x, -margins.middle().y);
     let least = radius * if radius > 36.0 || notes == Notes::Right { 3.2 } else { 2.6 };
-    let mut places: Vec<(Spot, Notes)> = Vec::with_capacity(pattern.len());
+    let mut places: Vec<(Placement, Notes)> = Vec::with_capacity(pattern.len());
     for at in pattern {
-        let spot = Spot { center: middle.by(at.x * rx, at.y * ry), radius };
+        let spot = Placement { center: middle.by(at.x * rx, at.y * ry), radius };
         let own = footprint(spot, notes_at(at));
-        let covers = |other: Spot, its| notes != Notes::Below(0) && own.overlaps(footprint(other, its));
+        let covers = |other: Placement, its| notes != Notes::Below(0) && own.overlaps(footprint(other, its));
         if places.iter().any(|&(other, its)| spot.center.distance(other.center) < least || covers(other, its)) {
             return None;
         }
@@ -133,7 +133,7 @@ fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<V
 }
 
 /// The area of a node with its ring and notes.
-fn footprint(spot: Spot, notes: Notes) -> Area {
+fn footprint(spot: Placement, notes: Notes) -> Area {
     let node = Area::around(spot.center, spot.reach(), spot.reach());
     let (width, height) = spot.item_size();
     // Remarks and some items are wider than the usual item.

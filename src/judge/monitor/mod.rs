@@ -23,7 +23,7 @@ const SHORT: usize = 100;
 
 /// The state of one model in a growing history.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Standing {
+pub enum ModelStatus {
     /// All answers so far fit.
     #[default]
     Passes,
@@ -42,7 +42,7 @@ pub struct Monitor {
     moments: u32,
     /// Sorted by number. A key whose order is lost is `None`.
     keys: Vec<(u32, Option<Arc<Key>>)>,
-    standings: [Standing; Model::ALL.len()],
+    standings: [ModelStatus; Model::ALL.len()],
     /// The number of answers when the weaker models were last judged.
     judged: usize,
     storage: Storage,
@@ -98,7 +98,7 @@ impl Monitor {
         {
             self.abandon_key(at, judgment);
         }
-        if *self.standing(Model::Linearizable) != Standing::Passes {
+        if *self.standing(Model::Linearizable) != ModelStatus::Passes {
             self.judge_weaker_models();
         }
         if self.is_violated(Model::Linearizable) {
@@ -107,7 +107,7 @@ impl Monitor {
     }
 
     /// The state of a model after the last answer.
-    pub fn standing(&self, model: Model) -> &Standing {
+    pub fn standing(&self, model: Model) -> &ModelStatus {
         &self.standings[model as usize]
     }
 
@@ -119,7 +119,7 @@ impl Monitor {
     /// An order that explains all answers; empty unless the history is linearizable.
     pub fn order(&self) -> Vec<u32> {
         let mut points = linear::Points::default();
-        if *self.standing(Model::Linearizable) == Standing::Passes {
+        if *self.standing(Model::Linearizable) == ModelStatus::Passes {
             for key in self.keys.iter().filter_map(|(_, key)| key.as_ref()) {
                 points.add(key.order.iter().map(|index| Entry::new(*index, &self.operations[*index as usize])));
             }
@@ -145,7 +145,7 @@ impl Monitor {
     }
 
     fn is_violated(&self, model: Model) -> bool {
-        matches!(self.standing(model), Standing::Violated(_))
+        matches!(self.standing(model), ModelStatus::Violated(_))
     }
 
     /// Gives up the order of a key.
@@ -157,17 +157,17 @@ impl Monitor {
     fn record(&mut self, model: Model, judgment: Judgment) {
         self.standings[model as usize] = match evidence::with_sources(judgment, self.operations.len(), |at| &self.operations[at])
         {
-            Judgment::Passes { .. } => Standing::Passes,
-            Judgment::Violated(evidence) => Standing::Violated(Arc::new(evidence)),
-            Judgment::Unknown(reason) => Standing::Unknown(reason),
+            Judgment::Passes { .. } => ModelStatus::Passes,
+            Judgment::Violated(evidence) => ModelStatus::Violated(Arc::new(evidence)),
+            Judgment::Unknown(reason) => ModelStatus::Unknown(reason),
         };
     }
 
     fn judge_weaker_models(&mut self) {
         let count = self.moments as usize - self.operations.len();
         if count > SHORT && count < self.judged + self.judged / 4 {
-            for standing in self.standings.iter_mut().filter(|standing| **standing == Standing::Passes) {
-                *standing = Standing::PassesUpTo(self.judged as u32);
+            for standing in self.standings.iter_mut().filter(|standing| **standing == ModelStatus::Passes) {
+                *standing = ModelStatus::PassesUpTo(self.judged as u32);
             }
             return;
         }
@@ -177,12 +177,14 @@ impl Monitor {
         let mut implied = false;
         for model in Model::ALL.into_iter().skip(1) {
             let is_due = match self.standing(model) {
-                Standing::Violated(_) | Standing::Unknown(Reason::TooManyOrders { .. }) => false,
-                Standing::Unknown(Reason::NotReadOrWrite(index)) if self.storage.reads_siblings(&operations[*index as usize]) => {
+                ModelStatus::Violated(_) | ModelStatus::Unknown(Reason::TooManyOrders { .. }) => false,
+                ModelStatus::Unknown(Reason::NotReadOrWrite(index))
+                    if self.storage.reads_siblings(&operations[*index as usize]) =>
+                {
                     true
                 }
                 // These searches are expensive, but a later violation may need none.
-                Standing::Unknown(_) => count > SHORT || count.is_power_of_two(),
+                ModelStatus::Unknown(_) => count > SHORT || count.is_power_of_two(),
                 _ => true,
             };
             if !is_due {
@@ -192,7 +194,7 @@ impl Monitor {
             let judgment =
                 if implied { Judgment::Passes { order: Vec::new() } } else { self.storage.judge(&entries, model, fuel) };
             self.record(model, judgment);
-            implied |= model <= Model::Causal && *self.standing(model) == Standing::Passes;
+            implied |= model <= Model::Causal && *self.standing(model) == ModelStatus::Passes;
         }
         self.pass_violations_up();
     }

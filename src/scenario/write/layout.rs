@@ -1,7 +1,7 @@
 //! Lays out a scenario as TOML: one line for each key, and for each step, fault or action.
 
 use crate::base::plain::{Plain, to_json};
-use crate::scenario::foreign::json::Json;
+use crate::import::json::Json;
 use crate::scenario::recorded::Recorded;
 use crate::scenario::schema::Scenario;
 use serde::Serialize;

@@ -1,15 +1,15 @@
 //! Turns a plan back into the words of a scenario: the inverse of [`compile`](mod@crate::scenario::compile).
 
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, NodeId, Which};
-use crate::contract::core::Class;
+use crate::base::{EventId, NodeId, RunSide};
 use crate::contract::inspect::SystemInfo;
+use crate::node::Class;
 use crate::scenario::recorded::Recorded;
 use crate::scenario::schema::{self as text, Chance, Shift, Span, Time};
+use crate::sim::pair::SecondRun;
 use crate::sim::plan::{
     Action, ChannelRule, ClockAct, Cut, DiskAct, DiskSettings, Intervention, MessageAct, Operation, Plan, Setting,
 };
-use crate::sim::second::SecondRun;
 use std::collections::BTreeMap;
 
 pub(super) struct Writer<'a> {
@@ -196,7 +196,7 @@ impl Writer<'_> {
 
     /// A message, timer or write in words. Copies of messages and items of a second run have only their event id.
     fn item(&self, id: EventId) -> String {
-        if id.which() == Which::Second {
+        if id.which() == RunSide::Second {
             return id.to_string();
         }
         let (place, number) = (id.place(), u64::from(id.n()) + 1);

@@ -1,11 +1,11 @@
 //! Messages in flight: sending, link faults, and actions on individual messages.
 
 use super::Kernel;
-use crate::base::draw::{Purpose, chance, in_range, mix};
 use crate::base::ids::PlaceKind;
+use crate::base::random::{Purpose, chance, in_range, mix};
 use crate::base::{EventId, NodeId, Place};
-use crate::contract::core::Class;
-use crate::sim::fired::FaultKind;
+use crate::node::Class;
+use crate::sim::fault_counts::FaultKind;
 use crate::sim::links::{Link, message_id};
 use crate::sim::plan::Channel;
 use crate::sim::trace::Loss;

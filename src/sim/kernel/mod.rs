@@ -12,7 +12,7 @@ mod queue;
 mod timers;
 
 use super::clock::Clock;
-use super::fired::Fired;
+use super::fault_counts::FaultCounts;
 use super::links::{Link, Links};
 use super::plan::Plan;
 use super::trace::{Event, EventKind, Loss};
@@ -97,7 +97,7 @@ pub struct Kernel {
     /// The run's rolling hash.
     pub hash: RunHash,
     /// Which faults took effect, and how often.
-    pub fired: Fired,
+    pub fired: FaultCounts,
 }
 
 impl Kernel {
@@ -131,7 +131,7 @@ impl Kernel {
             nodes,
             early: Sorted::default(),
             hash: RunHash::default(),
-            fired: Fired::default(),
+            fired: FaultCounts::default(),
         };
         for (n, planned) in plan.faults.iter().enumerate() {
             kernel.push(planned.at_us, EventId::new(Place::plan(), n as u32), 0);

@@ -4,7 +4,7 @@ use super::items::{GENERATED, SCRIPTED};
 use super::{Armed, Item, Kernel, Process, timer_item};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, sorted};
-use crate::sim::fired::FaultKind;
+use crate::sim::fault_counts::FaultKind;
 use crate::sim::plan::Refusal;
 use crate::sim::trace::Loss;
 use std::cmp::Reverse;
@@ -17,7 +17,7 @@ pub(super) struct Entry {
     slot: u32,
 }
 
-enum Look {
+enum Readiness {
     Ready,
     Stale,
     Park(NodeId),
@@ -44,15 +44,15 @@ impl Kernel {
     pub fn settle(&mut self) {
         while let Some(entry) = self.head() {
             match self.look(entry) {
-                Look::Ready => return,
-                Look::Stale => {
+                Readiness::Ready => return,
+                Readiness::Stale => {
                     self.heap.pop();
                 }
-                Look::Park(node) => {
+                Readiness::Park(node) => {
                     self.heap.pop();
                     self.nodes[node.index()].parked.push(entry);
                 }
-                Look::Later(due_us) => {
+                Readiness::Later(due_us) => {
                     self.heap.pop();
                     self.push(due_us, entry.id, entry.slot);
                 }
@@ -61,7 +61,7 @@ impl Kernel {
     }
 
     #[inline]
-    fn look(&mut self, entry: Entry) -> Look {
+    fn look(&mut self, entry: Entry) -> Readiness {
         let place = entry.id.place();
         match place.kind() {
             PlaceKind::Link | PlaceKind::Copy | PlaceKind::HandCopy => self.look_at_message(entry),
@@ -69,66 +69,66 @@ impl Kernel {
                 let state = &mut self.nodes[place.node().index()];
                 let slot = &mut state.timers[entry.id.n() as usize];
                 if slot.queued_us != Some(entry.due_us) {
-                    return Look::Stale;
+                    return Readiness::Stale;
                 }
                 match slot.armed {
                     None => {
                         slot.queued_us = None;
-                        Look::Stale
+                        Readiness::Stale
                     }
                     Some(armed) if armed.due_us > entry.due_us => {
                         slot.queued_us = Some(armed.due_us);
-                        Look::Later(armed.due_us)
+                        Readiness::Later(armed.due_us)
                     }
-                    Some(_) if state.process == Process::Paused => Look::Park(place.node()),
-                    Some(_) => Look::Ready,
+                    Some(_) if state.process == Process::Paused => Readiness::Park(place.node()),
+                    Some(_) => Readiness::Ready,
                 }
             }
             PlaceKind::Disk => {
                 let state = &self.nodes[place.node().index()];
                 match state.process {
-                    _ if entry.id.n() < state.writes_done => Look::Stale,
-                    Process::Paused => Look::Park(place.node()),
-                    _ => Look::Ready,
+                    _ if entry.id.n() < state.writes_done => Readiness::Stale,
+                    Process::Paused => Readiness::Park(place.node()),
+                    _ => Readiness::Ready,
                 }
             }
             PlaceKind::Workload => {
-                let Some(state) = self.nodes.get(place.node().index()) else { return Look::Stale };
+                let Some(state) = self.nodes.get(place.node().index()) else { return Readiness::Stale };
                 let done = place.to() == GENERATED && entry.id.n() < state.generated;
                 if done || self.early.remove(entry.id) {
-                    Look::Stale
+                    Readiness::Stale
                 } else if state.process == Process::Paused {
-                    Look::Park(place.node())
+                    Readiness::Park(place.node())
                 } else {
-                    Look::Ready
+                    Readiness::Ready
                 }
             }
-            PlaceKind::Plan if self.early.remove(entry.id) => Look::Stale,
-            PlaceKind::Node if self.nodes[place.node().index()].events > 0 => Look::Stale,
-            _ => Look::Ready,
+            PlaceKind::Plan if self.early.remove(entry.id) => Readiness::Stale,
+            PlaceKind::Node if self.nodes[place.node().index()].events > 0 => Readiness::Stale,
+            _ => Readiness::Ready,
         }
     }
 
-    fn look_at_message(&mut self, entry: Entry) -> Look {
-        let Some(flight) = self.flights[entry.slot as usize].as_mut() else { return Look::Stale };
+    fn look_at_message(&mut self, entry: Entry) -> Readiness {
+        let Some(flight) = self.flights[entry.slot as usize].as_mut() else { return Readiness::Stale };
         if flight.id != entry.id || flight.due_us != entry.due_us || flight.held {
-            return Look::Stale;
+            return Readiness::Stale;
         }
         let (from, to) = (flight.envelope.from, flight.envelope.to);
-        let Some(state) = self.nodes.get_mut(to.index()) else { return Look::Ready };
+        let Some(state) = self.nodes.get_mut(to.index()) else { return Readiness::Ready };
         if flight.lost.is_some() || (!flight.forced && !flight.queued && self.links.is_cut((from, to))) {
-            return Look::Ready;
+            return Readiness::Ready;
         }
         match state.process {
-            Process::Crashed | Process::Halted => Look::Ready,
-            Process::Paused => Look::Park(to),
+            Process::Crashed | Process::Halted => Readiness::Ready,
+            Process::Paused => Readiness::Park(to),
             Process::Running => match &mut state.slow {
                 Some(slow) if !flight.queued && !flight.forced => {
                     let arrival = entry.due_us.max(self.now_us);
                     let start = slow.free_us.max(arrival);
                     if start > arrival && slow.waiting >= slow.capacity {
                         flight.lost = Some(Loss::QueueFull);
-                        return Look::Ready;
+                        return Readiness::Ready;
                     }
                     slow.free_us = start.saturating_add(slow.service_us);
                     slow.waiting += 1;
@@ -137,9 +137,9 @@ impl Kernel {
                     }
                     flight.queued = true;
                     flight.due_us = slow.free_us;
-                    Look::Later(slow.free_us)
+                    Readiness::Later(slow.free_us)
                 }
-                _ => Look::Ready,
+                _ => Readiness::Ready,
             },
         }
     }

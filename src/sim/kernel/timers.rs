@@ -1,8 +1,8 @@
 //! Timers: named, one setting at a time, on the node's monotonic clock.
 
 use super::{Kernel, timer_item};
-use crate::base::draw::{Purpose, in_range, mix};
 use crate::base::ids::PlaceKind;
+use crate::base::random::{Purpose, in_range, mix};
 use crate::base::{EventId, NodeId, Place};
 use crate::sim::plan::Refusal;
 

@@ -11,17 +11,17 @@ mod show;
 mod words;
 
 use crate::base::NodeId;
-use crate::base::draw::Sequence;
-use crate::contract::core::{Message as _, TimerName};
+use crate::base::random::Sequence;
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Mutant, SystemInfo};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait, System};
-use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises};
 use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting, special_setting};
 use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay, System};
+use crate::contract::validate::{OpenError, check_operations};
+use crate::node::{Message as _, TimerName};
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
@@ -32,9 +32,9 @@ use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::notes;
 use crate::systems::clock::core::rules::{MUTANTS, Rules};
 use crate::systems::clock::core::stamp::Carried;
-use crate::systems::clock::show::{FIELDS, ROLES, describe, portray, request_text, response_text};
+use crate::systems::clock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
 use crate::systems::controls::Controls;
-use crate::systems::{Entry, Shelf, VALUE, live};
+use crate::systems::{Category, Entry, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 /// The system's registry entry.
@@ -51,7 +51,7 @@ pub static ENTRY: Entry = Entry {
     beside_others: &[],
     views: &[],
     controls: Controls::NONE,
-    shelf: Shelf { id: "order", broken_rules: false },
+    shelf: Category { id: "order", broken_rules: false },
     template: "clock/vectors-tell",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("broadcast", &[VALUE])],
@@ -193,8 +193,8 @@ impl System for Clocks {
         show::stored(world, node)
     }
 
-    fn portray(world: &World<Clocks>, node: NodeId) -> Portrait {
-        portray(world, node)
+    fn portray(world: &World<Clocks>, node: NodeId) -> NodeDisplay {
+        describe_node(world, node)
     }
 
     fn describe(message: &Message) -> Description {
@@ -219,8 +219,8 @@ pub fn info() -> &'static SystemInfo {
         messages: Message::KINDS,
         timers: Timer::NAMES,
         properties: PROPERTIES,
-        mutants: Mutant::catalogue(MUTANTS),
-        settings: settings::catalogue(SETTINGS),
+        mutants: Mutant::catalog(MUTANTS),
+        settings: settings::catalog(SETTINGS),
         scopes: &[],
         choices: &[],
         verbs: VERBS,

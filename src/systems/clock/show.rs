@@ -3,8 +3,8 @@
 use crate::base::{LocalTime, NodeId};
 use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait};
 use crate::contract::stored::{Item, Stored};
+use crate::contract::system::{Description, NodeDisplay};
 use crate::sim::World;
 use crate::sim::plan::Cluster;
 use crate::systems::clock::Clocks;
@@ -74,19 +74,19 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
 ];
 
 /// How a node is shown.
-pub(super) fn portray(world: &World<Clocks>, node: NodeId) -> Portrait {
+pub(super) fn describe_node(world: &World<Clocks>, node: NodeId) -> NodeDisplay {
     let now = world.local_time(node);
     match world.core(node) {
-        Node::Process(process) => portray_process(world, process, now),
-        Node::Broadcaster(process) => portray_broadcaster(process),
-        Node::Replica(replica) => portray_replica(replica),
-        Node::TrueTime(server) => portray_truetime(server, now),
-        Node::Time(asker) => portray_time(world, asker, now),
-        Node::Client(client) => portray_client(client),
+        Node::Process(process) => describe_process(world, process, now),
+        Node::Broadcaster(process) => describe_broadcaster(process),
+        Node::Replica(replica) => describe_replica(replica),
+        Node::TrueTime(server) => describe_truetime(server, now),
+        Node::Time(asker) => describe_time(world, asker, now),
+        Node::Client(client) => describe_client(client),
     }
 }
 
-fn portray_process(world: &World<Clocks>, process: &Process, now: LocalTime) -> Portrait {
+fn describe_process(world: &World<Clocks>, process: &Process, now: LocalTime) -> NodeDisplay {
     let stamp = process.stamp();
     let mut fields = vec![field("clock.field.events", int(process.events()))];
     let mut add = |key, value| fields.push(field(key, value));
@@ -118,7 +118,7 @@ fn portray_process(world: &World<Clocks>, process: &Process, now: LocalTime) -> 
     add("clock.field.stamp", FieldValue::Data(stamp_text(stamp, world.plan().cluster)));
     let newcomer = process.carried().itc && stamp.itc.is_none();
     let spontaneous = process.config().every_us_max > 0;
-    Portrait::plain(if newcomer { NEWCOMER } else { PROCESS }, fields, spontaneous.then_some(Timer::Act))
+    NodeDisplay::plain(if newcomer { NEWCOMER } else { PROCESS }, fields, spontaneous.then_some(Timer::Act))
 }
 
 /// Compares a process's last timestamp with those of the other processes.
@@ -176,7 +176,7 @@ fn stamp_text(stamp: &Stamp, cluster: Cluster) -> String {
     [lamport, vector, hybrid, itc].into_iter().flatten().collect::<Vec<_>>().join("  ")
 }
 
-fn portray_broadcaster(process: &Broadcaster) -> Portrait {
+fn describe_broadcaster(process: &Broadcaster) -> NodeDisplay {
     let servers = process.delivered().len();
     let list = |counts: &[u64]| format!("({})", counts.iter().map(u64::to_string).collect::<Vec<_>>().join(", "));
     let log = process.log();
@@ -192,7 +192,7 @@ fn portray_broadcaster(process: &Broadcaster) -> Portrait {
         field("clock.field.matrix", FieldValue::Data(rows)),
         field("clock.field.stamp", FieldValue::Data(list(process.delivered()))),
     ];
-    Portrait::plain(PROCESS, fields, None::<Timer>)
+    NodeDisplay::plain(PROCESS, fields, None::<Timer>)
 }
 
 fn values_text(values: impl Iterator<Item = u64>) -> String {
@@ -205,7 +205,7 @@ fn context_text(context: &Context) -> String {
     format!("{{{}}}", entries.join(", "))
 }
 
-fn portray_replica(replica: &Replica) -> Portrait {
+fn describe_replica(replica: &Replica) -> NodeDisplay {
     let values =
         |(key, object): (u32, &Object)| format!("{} = {}", keys::name(key), values_text(object.iter().map(|(_, value)| *value)));
     let versions = |(key, object): (u32, &Object)| {
@@ -222,10 +222,10 @@ fn portray_replica(replica: &Replica) -> Portrait {
         field("clock.field.versions", FieldValue::Data(replica.objects().map(versions).collect::<Vec<_>>().join(", "))),
         field("clock.field.stamp", FieldValue::Data(all)),
     ];
-    Portrait::plain(REPLICA, fields, None::<Timer>)
+    NodeDisplay::plain(REPLICA, fields, None::<Timer>)
 }
 
-fn portray_truetime(server: &TrueTimeServer, now: LocalTime) -> Portrait {
+fn describe_truetime(server: &TrueTimeServer, now: LocalTime) -> NodeDisplay {
     let interval = server.interval(now);
     let first = server.waiting().first();
     let left = first.map_or(0, |waiting| interval.until_after_us(waiting.at_us));
@@ -242,7 +242,7 @@ fn portray_truetime(server: &TrueTimeServer, now: LocalTime) -> Portrait {
         fields.push(field("clock.field.wait-left", FieldValue::DurationUs(left)));
     }
     fields.push(field("clock.field.stamp", FieldValue::Data(interval.to_string())));
-    Portrait::plain(if first.is_some() { WAITING } else { SERVER }, fields, first.map(|_| Timer::CommitWait))
+    NodeDisplay::plain(if first.is_some() { WAITING } else { SERVER }, fields, first.map(|_| Timer::CommitWait))
 }
 
 /// `1204.050`, milliseconds.
@@ -250,10 +250,10 @@ fn ms_text(us: i64) -> String {
     format!("{}{}.{:03}", if us < 0 { "-" } else { "" }, us.unsigned_abs() / 1_000, us.unsigned_abs() % 1_000)
 }
 
-fn portray_time(world: &World<Clocks>, asker: &TimeNode, now: LocalTime) -> Portrait {
+fn describe_time(world: &World<Clocks>, asker: &TimeNode, now: LocalTime) -> NodeDisplay {
     let wall = format!("{} ms", ms_text(now.wall_us));
     if asker.is_server() {
-        return Portrait::plain(TIME, vec![field("clock.field.wall", FieldValue::Data(wall))], None::<Timer>);
+        return NodeDisplay::plain(TIME, vec![field("clock.field.wall", FieldValue::Data(wall))], None::<Timer>);
     }
     let mut fields = vec![
         field("clock.field.wall", FieldValue::Data(wall)),
@@ -271,10 +271,10 @@ fn portray_time(world: &World<Clocks>, asker: &TimeNode, now: LocalTime) -> Port
         let short = format!("{sign}{} ± {} ms", ms_text(correction), error.div_ceil(1_000));
         fields.push(field("clock.field.stamp", FieldValue::Data(short)));
     }
-    Portrait::plain(ASKER, fields, Some(Timer::Poll))
+    NodeDisplay::plain(ASKER, fields, Some(Timer::Poll))
 }
 
-fn portray_client(client: &Client) -> Portrait {
+fn describe_client(client: &Client) -> NodeDisplay {
     let mut fields = vec![field("clock.field.queue", int(client.queue_len() as u64))];
     if let Some((_, request, server)) = client.open() {
         fields.push(field("clock.field.open", FieldValue::Data(request_text(request))));
@@ -287,7 +287,7 @@ fn portray_client(client: &Client) -> Portrait {
         let text = format!("{}: {}", keys::name(key), context_text(&read.context));
         fields.push(field("clock.field.has-read", FieldValue::Data(text)));
     }
-    Portrait::plain(CLIENT, fields, client.open().map(|_| Timer::Deadline))
+    NodeDisplay::plain(CLIENT, fields, client.open().map(|_| Timer::Deadline))
 }
 
 /// A replica's keys with their siblings.

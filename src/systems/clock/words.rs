@@ -1,4 +1,4 @@
-//! The English sentences about clocks. `drawing/words/en.rs` says how they are written.
+//! The English sentences about clocks. `words/common.rs` says how they are written.
 
 /// Keys and templates.
 pub(super) static TEXTS: &[(&str, &str)] = &[

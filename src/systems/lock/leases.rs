@@ -1,8 +1,8 @@
 //! What the Leases view shows of Redlock: beliefs of clients, keys of nodes, writes at the resource, all by true time.
 
 use crate::base::NodeId;
-use crate::contract::live::Live;
 use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::systems::lock::Locks;
@@ -93,7 +93,7 @@ pub struct LeaseWrite {
 
 /// The leases of a run; `None` if it is not one of locks.
 pub fn leases_of(run: &dyn Run) -> Option<LeasesView> {
-    Live::<Locks>::of(run).map(|live| leases(live.world(), live.checks()))
+    CheckedWorld::<Locks>::of(run).map(|live| leases(live.world(), live.checks()))
 }
 
 /// Collects the data for the Leases view.

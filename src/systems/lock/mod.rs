@@ -11,19 +11,19 @@ mod words;
 
 use super::raft::show::{SERVER_FIELDS, SERVER_ROLES};
 use crate::base::NodeId;
-use crate::base::draw::{Purpose, Sequence, mix};
+use crate::base::random::{Purpose, Sequence, mix};
 use crate::contract::consistency::Meaning;
-use crate::contract::core::{Message as _, TimerName};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{EntryView, Field, Mutant, SystemInfo};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait, System};
-use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises, Recovery};
 use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
 use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay, System};
+use crate::contract::validate::{OpenError, check_operations};
 use crate::judge::{Call, Model};
+use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
@@ -33,14 +33,14 @@ use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, T
 use crate::systems::lock::core::notes;
 use crate::systems::lock::core::role::Role;
 use crate::systems::lock::core::rules::{MUTANTS, Rules};
-use crate::systems::lock::show::{FIELDS, ROLES, describe, portray, request_text, response_text};
+use crate::systems::lock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::Mode;
 use crate::systems::replicated::log_grid;
-use crate::systems::{Entry, Number, Shelf, Usual, VALUE, live};
+use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
-const WORK_MS: Number = Number { key: "lock.ask.work", usual: Usual::Is(100) };
+const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(100) };
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -56,7 +56,7 @@ pub static ENTRY: Entry = Entry {
     beside_others: &[],
     views: &[views::leases::VIEW, log_grid::VIEW],
     controls: Controls::NONE,
-    shelf: Shelf { id: "lock", broken_rules: true },
+    shelf: Category { id: "lock", broken_rules: true },
     template: "lock/holder-crash",
     usual_verb: "acquire",
     numbers: &[("write", &[VALUE]), ("use", &[WORK_MS, VALUE]), ("read", &[WORK_MS])],
@@ -204,8 +204,8 @@ impl System for Locks {
         matches!(world.core(node), Role::Node(_) | Role::Replica(_))
     }
 
-    fn portray(world: &World<Locks>, node: NodeId) -> Portrait {
-        portray(world, node)
+    fn portray(world: &World<Locks>, node: NodeId) -> NodeDisplay {
+        describe_node(world, node)
     }
 
     fn checked_fields(world: &World<Locks>, checks: &LockChecks, node: NodeId) -> Vec<Field> {
@@ -247,8 +247,8 @@ pub fn info() -> &'static SystemInfo {
         messages: Message::KINDS,
         timers: Timer::NAMES,
         properties: Vec::leak([PROPERTIES, crate::systems::raft::checks::PROPERTIES].concat()),
-        mutants: Mutant::catalogue(MUTANTS),
-        settings: settings::catalogue(SETTINGS),
+        mutants: Mutant::catalog(MUTANTS),
+        settings: settings::catalog(SETTINGS),
         scopes: &[],
         choices: &[],
         verbs: VERBS,

@@ -2,11 +2,11 @@
 //! the stage too.
 
 use crate::base::{LocalTime, NodeId};
-use crate::contract::core::TimerName;
 use crate::contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait, System};
 use crate::contract::stored::{Item, Stored};
+use crate::contract::system::{Description, NodeDisplay, System};
+use crate::node::TimerName;
 use crate::sim::World;
 use crate::sim::naming::NodeNames;
 use crate::systems::lock::Locks;
@@ -85,20 +85,20 @@ fn ms_text(us: u64) -> String {
 }
 
 /// How a node is shown.
-pub(super) fn portray(world: &World<Locks>, node: NodeId) -> Portrait {
+pub(super) fn describe_node(world: &World<Locks>, node: NodeId) -> NodeDisplay {
     let (now, cluster) = (world.local_time(node), world.naming());
     match world.core(node) {
-        Role::Node(lock) => portray_node(lock, now, cluster),
-        Role::Resource(resource) => portray_resource(resource, cluster),
+        Role::Node(lock) => describe_lock_node(lock, now, cluster),
+        Role::Resource(resource) => describe_resource(resource, cluster),
         Role::Client(_) | Role::Contender(_) => world
             .core(node)
             .holder()
-            .map_or_else(|| Portrait::plain(IDLE, Vec::new(), None::<Timer>), |client| portray_client(client, now, cluster)),
-        Role::Replica(replica) => portray_replica(replica, now, cluster),
+            .map_or_else(|| NodeDisplay::plain(IDLE, Vec::new(), None::<Timer>), |client| describe_client(client, now, cluster)),
+        Role::Replica(replica) => describe_replica(replica, now, cluster),
     }
 }
 
-fn portray_node(node: &LockNode, now: LocalTime, cluster: NodeNames) -> Portrait {
+fn describe_lock_node(node: &LockNode, now: LocalTime, cluster: NodeNames) -> NodeDisplay {
     let stored: Vec<_> = node.keys().filter(|(key, _)| node.entry(*key, now).is_some()).collect();
     let mut fields = vec![field("lock.field.keys", int(stored.len() as u64))];
     for (key, entry) in &stored {
@@ -121,10 +121,10 @@ fn portray_node(node: &LockNode, now: LocalTime, cluster: NodeNames) -> Portrait
         (false, true) => NODE,
         (false, false) => STORES,
     };
-    Portrait::plain(role, fields, node.is_away().then_some(Timer::Away))
+    NodeDisplay::plain(role, fields, node.is_away().then_some(Timer::Away))
 }
 
-fn portray_resource(resource: &Resource, cluster: NodeNames) -> Portrait {
+fn describe_resource(resource: &Resource, cluster: NodeNames) -> NodeDisplay {
     let mut fields =
         vec![field("lock.field.accepted", int(resource.accepted())), field("lock.field.rejected", int(resource.rejected()))];
     for check in resource.checks() {
@@ -141,16 +141,16 @@ fn portray_resource(resource: &Resource, cluster: NodeNames) -> Portrait {
     if !texts.is_empty() {
         fields.push(field("lock.field.stamp", FieldValue::Data(texts.join(", "))));
     }
-    Portrait::plain(RESOURCE, fields, None::<Timer>)
+    NodeDisplay::plain(RESOURCE, fields, None::<Timer>)
 }
 
 /// Raft's server, and its locks.
-fn portray_replica(replica: &Replica, now: LocalTime, cluster: NodeNames) -> Portrait {
-    let mut portrait = crate::systems::raft::show::portray_server(replica.raft(), None);
+fn describe_replica(replica: &Replica, now: LocalTime, cluster: NodeNames) -> NodeDisplay {
+    let mut display = crate::systems::raft::show::describe_server(replica.raft(), None);
     let main = if replica.raft().is_leader() { Timer::Heartbeat } else { Timer::Election };
-    portrait.main_timer = Some(main.index());
-    let Some(table) = replica.table() else { return portrait };
-    let fields = &mut portrait.fields;
+    display.main_timer = Some(main.index());
+    let Some(table) = replica.table() else { return display };
+    let fields = &mut display.fields;
     let mut holders = Vec::new();
     let mut queued = 0;
     for name in table.names() {
@@ -190,10 +190,10 @@ fn portray_replica(replica: &Replica, now: LocalTime, cluster: NodeNames) -> Por
     if !holders.is_empty() {
         fields.push(field("lock.field.stamp", FieldValue::Data(holders.join(", "))));
     }
-    portrait
+    display
 }
 
-fn portray_client(client: Holder<'_>, now: LocalTime, cluster: NodeNames) -> Portrait {
+fn describe_client(client: Holder<'_>, now: LocalTime, cluster: NodeNames) -> NodeDisplay {
     let believes = |session: &Session| session.believes(now.monotonic_us);
     let held: Vec<&Session> = client.sessions.iter().filter(|session| believes(session)).collect();
     let mut fields =
@@ -240,7 +240,7 @@ fn portray_client(client: Holder<'_>, now: LocalTime, cluster: NodeNames) -> Por
         (true, false) => (ASKING, Some(if backoff { Timer::Retry } else { Timer::Reply })),
         (true, true) => (IDLE, None),
     };
-    Portrait::plain(role, fields, timer)
+    NodeDisplay::plain(role, fields, timer)
 }
 
 /// The holder of each lock, or the resource's values with their fencing tokens.

@@ -1,4 +1,4 @@
-//! The English sentences about locks. `drawing/words/en.rs` says how they are written.
+//! The English sentences about locks. `words/common.rs` says how they are written.
 
 /// Keys and templates.
 pub(super) static TEXTS: &[(&str, &str)] = &[

@@ -8,20 +8,20 @@ mod stored;
 mod words;
 
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
-use crate::base::draw::Sequence;
+use crate::base::random::Sequence;
 use crate::base::{NodeId, OpId};
 use crate::contract::consistency::Meaning;
-use crate::contract::core::{Message as _, TimerName};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Detail, EntryView, Field, Mutant, SystemInfo};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait, System};
-use crate::contract::open::{MAX_NODES, OpenError, check_operations};
 use crate::contract::promises::{Promises, Recovery};
 use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
 use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay, System};
+use crate::contract::validate::{MAX_NODES, OpenError, check_operations};
 use crate::judge::Model;
+use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
@@ -31,11 +31,11 @@ use crate::systems::replicated::kv::{Key, Op};
 use crate::systems::replicated::machine::{self, ApplyResult};
 use crate::systems::replicated::text::{answer_text, op_text};
 use crate::systems::replicated::{calls, log_grid};
-use crate::systems::{Entry, Number, Shelf, Usual, VALUE, live};
+use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
-const EXPECTED: Number = Number { key: "raft.ask.expected", usual: Usual::Last };
-const NEW: Number = Number { key: "raft.ask.new", usual: Usual::New };
+const EXPECTED: Number = Number { key: "raft.ask.expected", usual: DefaultValue::Last };
+const NEW: Number = Number { key: "raft.ask.new", usual: DefaultValue::New };
 
 /// Raft's entry in the list of systems.
 pub static ENTRY: Entry = Entry {
@@ -51,7 +51,7 @@ pub static ENTRY: Entry = Entry {
     beside_others: &[],
     views: &[log_grid::VIEW],
     controls: Controls::NONE,
-    shelf: Shelf { id: "agree", broken_rules: false },
+    shelf: Category { id: "agree", broken_rules: false },
     template: "raft/leader-crash",
     usual_verb: "put",
     numbers: &[
@@ -210,12 +210,12 @@ impl System for Raft {
         !world.plan().cluster.is_client(node)
     }
 
-    fn portray(world: &World<Raft>, node: NodeId) -> Portrait {
-        show::portray(world, node)
+    fn portray(world: &World<Raft>, node: NodeId) -> NodeDisplay {
+        show::describe_node(world, node)
     }
 
-    fn portray_all(world: &World<Raft>, detail: Detail) -> Vec<Portrait> {
-        show::portray_all(world, detail)
+    fn portray_all(world: &World<Raft>, detail: Detail) -> Vec<NodeDisplay> {
+        show::describe_nodes(world, detail)
     }
 
     fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: NodeId) -> Vec<Field> {
@@ -259,8 +259,8 @@ pub fn info() -> &'static SystemInfo {
         messages: Message::KINDS,
         timers: Timer::NAMES,
         properties: Vec::leak([PROPERTIES, &[Model::Linearizable.name()]].concat()),
-        mutants: Mutant::catalogue(MUTANTS),
-        settings: settings::catalogue(SETTINGS),
+        mutants: Mutant::catalog(MUTANTS),
+        settings: settings::catalog(SETTINGS),
         scopes: &[],
         choices: &[],
         verbs: VERBS,

@@ -4,13 +4,13 @@ use super::Raft;
 use super::checks::RaftChecks;
 use super::core::{Client, Command, Log, Message, Node, Role, Server, Timer};
 use crate::base::NodeId;
-use crate::contract::core::TimerName;
 use crate::contract::inspect::{
     Detail, EntryState, EntryView, Field, FieldKind, FieldValue, Fill, LogSummary, PeerView, RoleView, field,
 };
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait};
 use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay};
+use crate::node::TimerName;
 use crate::sim::kernel::Process;
 use crate::sim::{Deployment, World};
 use crate::systems::replicated::kv::Key;
@@ -65,14 +65,14 @@ pub(super) const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
 ];
 
 /// What painters draw of a server, whose log is first contradicted at `conflict`.
-fn sketch_server(server: &Server, conflict: Option<u64>) -> Portrait {
+fn sketch_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
     let (role, main_timer) = match server.role() {
         Role::Follower { .. } => (FOLLOWER, Timer::Election),
         Role::PreCandidate { .. } => (PRE_CANDIDATE, Timer::Election),
         Role::Candidate { .. } => (CANDIDATE, Timer::Election),
         Role::Leader(_) => (LEADER, Timer::Heartbeat),
     };
-    Portrait {
+    NodeDisplay {
         role,
         epoch: Some(server.term()),
         fields: Vec::new(),
@@ -89,7 +89,7 @@ fn sketch_server(server: &Server, conflict: Option<u64>) -> Portrait {
     }
 }
 
-pub(in crate::systems) fn portray_server(server: &Server, conflict: Option<u64>) -> Portrait {
+pub(in crate::systems) fn describe_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
     let int = |value: u64| FieldValue::Int(value as i64);
     let log = server.log();
     let mut fields = vec![
@@ -121,10 +121,10 @@ pub(in crate::systems) fn portray_server(server: &Server, conflict: Option<u64>)
         inflight: progress.inflight() as u32,
     });
     let peers = peers.collect();
-    Portrait { fields, peers, ..sketch_server(server, conflict) }
+    NodeDisplay { fields, peers, ..sketch_server(server, conflict) }
 }
 
-fn portray_client(client: &Client) -> Portrait {
+fn describe_client(client: &Client) -> NodeDisplay {
     let outstanding = client.outstanding();
     let mut fields = vec![
         field("raft.field.leader-guess", FieldValue::Node(Some(client.leader_guess()))),
@@ -137,7 +137,7 @@ fn portray_client(client: &Client) -> Portrait {
         fields.push(field("raft.field.silent", FieldValue::Node(outstanding.silent)));
         fields.push(field("raft.field.backs-off", FieldValue::Bool(outstanding.backs_off)));
     }
-    Portrait {
+    NodeDisplay {
         role: CLIENT,
         epoch: None,
         fields,
@@ -218,22 +218,22 @@ fn command_label(command: &Command) -> String {
     command.asked().map_or_else(|| "-".to_owned(), |(.., op)| label_of(&op))
 }
 
-pub(super) fn portray(world: &World<Raft>, node: NodeId) -> Portrait {
+pub(super) fn describe_node(world: &World<Raft>, node: NodeId) -> NodeDisplay {
     match world.core(node) {
-        Node::Server(server) => portray_server(server, conflict(server, running_others(world, node))),
-        Node::Client(client) => portray_client(client),
+        Node::Server(server) => describe_server(server, conflict(server, running_others(world, node))),
+        Node::Client(client) => describe_client(client),
     }
 }
 
-pub(super) fn portray_all(world: &World<Raft>, detail: Detail) -> Vec<Portrait> {
+pub(super) fn describe_nodes(world: &World<Raft>, detail: Detail) -> Vec<NodeDisplay> {
     let unlike = unlike_logs(world);
-    let portray = |node: &Node| match (node, detail) {
-        (Node::Client(client), _) => portray_client(client),
+    let describe_node = |node: &Node| match (node, detail) {
+        (Node::Client(client), _) => describe_client(client),
         // The server's own log may be among these, but never conflicts with itself.
-        (Node::Server(server), Detail::Whole) => portray_server(server, conflict(server, unlike.iter().copied())),
+        (Node::Server(server), Detail::Whole) => describe_server(server, conflict(server, unlike.iter().copied())),
         (Node::Server(server), Detail::Sketch) => sketch_server(server, conflict(server, unlike.iter().copied())),
     };
-    world.hosts().iter().map(|host| portray(&host.core)).collect()
+    world.hosts().iter().map(|host| describe_node(&host.core)).collect()
 }
 
 pub(super) fn stored(world: &World<Raft>, node: NodeId) -> Stored {

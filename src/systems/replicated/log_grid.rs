@@ -8,16 +8,16 @@ use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::legend::Legend;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::words;
-use crate::drawing::words::Names;
-use crate::systems::{Axis, Look, View};
+use crate::systems::{Axis, View, ViewInput};
+use crate::words;
+use crate::words::Names;
 use std::ops::Range;
 
 /// The log grid's entry in the list of views.
 pub(crate) const VIEW: View = View { id: "log", axis: Axis::Positions, draw };
 
-fn draw(look: &Look<'_>) -> Scene {
-    let &Look { run, names, options, .. } = look;
+fn draw(look: &ViewInput<'_>) -> Scene {
+    let &ViewInput { run, names, options, .. } = look;
     // Only leaders are queried for their followers' progress.
     let whole = |node: NodeView| if node.role.fill == Fill::Solid { run.node(node.id).unwrap_or(node) } else { node };
     let nodes: Vec<NodeView> = run.node_sketches().into_iter().map(whole).collect();
@@ -171,7 +171,7 @@ fn draw_part(scene: &mut Scene, input: &LogGridInput<'_>, rows: Range<usize>, al
     // When space is tight, hidden rows matter more: the column numbers already show which entries are visible.
     let text = if rows.len() < all && (whole || options.width < NARROW) {
         let [from, to, all] = [rows.start + 1, rows.end, all].map(|n| n.to_string());
-        words::filled(options.lang, "view.log.rows", &[("from", &from), ("to", &to), ("rows", &all)])
+        words::format(options.lang, "view.log.rows", &[("from", &from), ("to", &to), ("rows", &all)])
     } else {
         words::log_part(options.lang, (input.window.first, last, newest), (rows.start + 1, rows.end, all))
     };

@@ -2,25 +2,25 @@
 //! active faults.
 
 use super::traffic::{RegionTraffic, Traffic};
-use crate::drawing::words::{self, Lang, render};
+use crate::words::{self, Lang, render};
 
 /// A region's conditions as a word or two each: `failing`, `overloaded`.
 pub(super) fn labels(lang: Lang, region: &RegionTraffic) -> Vec<String> {
-    conditions(region).map(|name| words::filled(lang, &format!("router.map.{name}"), &[])).collect()
+    conditions(region).map(|name| words::format(lang, &format!("router.map.{name}"), &[])).collect()
 }
 
 /// The same as sentences with their figures, about the region with this name.
 pub(super) fn sentences(lang: Lang, region: &RegionTraffic, name: &str) -> Vec<String> {
     let (percent, by) = (region.fails_percent.to_string(), words::duration(lang, region.slower_us));
     let args = [("region", name), ("percent", &percent), ("by", &by), ("load", &render::count(lang, region.load_percent()))];
-    conditions(region).map(|name| words::told(lang, &format!("router.fault.{name}"), &args)).collect()
+    conditions(region).map(|name| words::format_sentence(lang, &format!("router.fault.{name}"), &args)).collect()
 }
 
 /// A checker's vote, by its place among the checkers: `finds 2 of 3 healthy`.
 pub(super) fn vote(lang: Lang, traffic: &Traffic, checker: usize) -> String {
     let healthy = traffic.regions.iter().filter(|region| region.health[checker]).count();
     let key = if traffic.checkers[checker].has_vote { "router.map.reaches" } else { "router.map.no-vote" };
-    words::filled(lang, key, &[("n", &healthy.to_string()), ("regions", &traffic.regions.len().to_string())])
+    words::format(lang, key, &[("n", &healthy.to_string()), ("regions", &traffic.regions.len().to_string())])
 }
 
 fn conditions(region: &RegionTraffic) -> impl Iterator<Item = &'static str> {

@@ -1,4 +1,4 @@
-//! Global routing as the catalogue offers it: users all over the world, regions that serve them, name servers that send them there,
+//! Global routing as the catalog offers it: users all over the world, regions that serve them, name servers that send them there,
 //! and health checkers that probe the regions.
 
 pub mod checks;
@@ -14,16 +14,16 @@ pub mod views;
 mod words;
 
 use crate::base::NodeId;
-use crate::base::draw::Sequence;
-use crate::contract::core::{Message as _, TimerName};
+use crate::base::random::Sequence;
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Field, Mutant, SystemInfo};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait, System};
-use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::Promises;
 use crate::contract::requirements::Requirement;
 use crate::contract::settings;
+use crate::contract::system::{Description, NodeDisplay, System};
+use crate::contract::validate::{OpenError, check_operations};
+use crate::node::{Message as _, TimerName};
 use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
@@ -34,8 +34,8 @@ use crate::systems::router::core::notes;
 use crate::systems::router::core::places::{self, COUNT, PLACES, round_trip_us};
 use crate::systems::router::core::role::Role;
 use crate::systems::router::core::rules::MUTANTS;
-use crate::systems::router::show::{FIELDS, ROLES, checked, describe, portray, request_text, response_text};
-use crate::systems::{Entry, Number, Shelf, Usual, live};
+use crate::systems::router::show::{FIELDS, ROLES, checked, describe, describe_node, request_text, response_text};
+use crate::systems::{Category, DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
 /// This system's registry entry.
@@ -51,17 +51,17 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     views: &[views::map::VIEW, views::regions::VIEW],
     controls: controls::CONTROLS,
-    shelf: Shelf { id: "router", broken_rules: true },
+    shelf: Category { id: "router", broken_rules: true },
     beside_others: &[],
     template: "router/region-down",
     usual_verb: "pay",
     numbers: &[("pay", &[AMOUNT]), ("weigh", &[WEIGHT]), ("fail", &[PERCENT]), ("slow", &[DELAY])],
 };
 
-const AMOUNT: Number = Number { key: "router.ask.amount", usual: Usual::Is(5) };
-const WEIGHT: Number = Number { key: "router.setting.weight", usual: Usual::Is(0) };
-const PERCENT: Number = Number { key: "router.ask.percent", usual: Usual::Is(100) };
-const DELAY: Number = Number { key: "router.ask.delay", usual: Usual::Is(500) };
+const AMOUNT: Number = Number { key: "router.ask.amount", usual: DefaultValue::Is(5) };
+const WEIGHT: Number = Number { key: "router.setting.weight", usual: DefaultValue::Is(0) };
+const PERCENT: Number = Number { key: "router.ask.percent", usual: DefaultValue::Is(100) };
+const DELAY: Number = Number { key: "router.ask.delay", usual: DefaultValue::Is(500) };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 2;
@@ -183,8 +183,8 @@ impl System for Router {
         RouterChecks::new(self.config.clone())
     }
 
-    fn portray(world: &World<Router>, node: NodeId) -> Portrait {
-        portray(world, node)
+    fn portray(world: &World<Router>, node: NodeId) -> NodeDisplay {
+        describe_node(world, node)
     }
 
     fn checked_fields(world: &World<Router>, checks: &RouterChecks, node: NodeId) -> Vec<Field> {
@@ -213,8 +213,8 @@ pub fn info() -> &'static SystemInfo {
         messages: Message::KINDS,
         timers: Timer::NAMES,
         properties: PROPERTIES,
-        mutants: Mutant::catalogue(MUTANTS),
-        settings: settings::catalogue(setup::SETTINGS),
+        mutants: Mutant::catalog(MUTANTS),
+        settings: settings::catalog(setup::SETTINGS),
         scopes: setup::SCOPES,
         choices: setup::CHOICES,
         verbs: VERBS,

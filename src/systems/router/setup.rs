@@ -5,11 +5,11 @@ use super::core::places::{COUNT, PLACES};
 use super::core::policy::Policy;
 use super::core::rules::Rules;
 use crate::base::NodeId;
-use crate::base::draw::{Purpose, mix};
+use crate::base::random::{Purpose, mix};
 use crate::base::time::SECOND;
 use crate::contract::inspect::Scope;
-use crate::contract::open::OpenError;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
+use crate::contract::validate::OpenError;
 use crate::sim::plan::Plan;
 
 /// The figures of a plan, as they are at one node.

@@ -3,12 +3,12 @@
 use crate::base::NodeId;
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait};
+use crate::contract::system::{Description, NodeDisplay};
 use crate::sim::World;
 use crate::systems::router::Router;
 use crate::systems::router::checks::RouterChecks;
 use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::message::{Message, Order, Payment, Request, Response, Says, Timer};
+use crate::systems::router::core::message::{Message, Order, Payment, PaymentResult, Request, Response, Timer};
 use crate::systems::router::core::places::PLACES;
 use crate::systems::router::core::role::Role;
 use crate::systems::router::traffic::policy_key;
@@ -57,7 +57,7 @@ const POLICIES: &[&str] = &[
 ];
 
 /// How a node is shown.
-pub(super) fn portray(world: &World<Router>, node: NodeId) -> Portrait {
+pub(super) fn describe_node(world: &World<Router>, node: NodeId) -> NodeDisplay {
     let config = world.deployment().config();
     let nodes = |regions: Regions| FieldValue::Nodes(regions.iter().map(|region| config.region(region)).collect());
     match world.core(node) {
@@ -68,7 +68,7 @@ pub(super) fn portray(world: &World<Router>, node: NodeId) -> Portrait {
                 field("router.field.drained", nodes(dns.drained())),
                 field("router.field.answers", int(dns.answers().into())),
             ];
-            Portrait::plain(DNS, fields, None::<Timer>)
+            NodeDisplay::plain(DNS, fields, None::<Timer>)
         }
         Role::Payments(payments) => {
             let mut fields = vec![
@@ -76,7 +76,7 @@ pub(super) fn portray(world: &World<Router>, node: NodeId) -> Portrait {
                 field("router.field.recognized", int(payments.recognized())),
             ];
             fields.extend(payments.balances().iter().take(3).map(|(_, value)| field("router.field.value", int(*value))));
-            Portrait::plain(PAYMENTS, fields, None::<Timer>)
+            NodeDisplay::plain(PAYMENTS, fields, None::<Timer>)
         }
         Role::Region(region) => {
             let (counts, waiting) = (region.counts(), region.waiting(world.local_time(node)));
@@ -88,14 +88,14 @@ pub(super) fn portray(world: &World<Router>, node: NodeId) -> Portrait {
             ];
             // Its queue shrinks a little between two messages.
             let is_full = waiting > 0 && waiting * 10 >= u64::from(region.config().queue) * 9;
-            Portrait::plain(if is_full { FULL } else { REGION }, fields, None::<Timer>)
+            NodeDisplay::plain(if is_full { FULL } else { REGION }, fields, None::<Timer>)
         }
         Role::Checker(checker) => {
             let fields = vec![
                 field("router.field.healthy", nodes(checker.healthy())),
                 field("router.field.checks", int(checker.checks().into())),
             ];
-            Portrait::plain(CHECKER, fields, Some(Timer::Check))
+            NodeDisplay::plain(CHECKER, fields, Some(Timer::Check))
         }
         Role::Users(users) => {
             let counts = users.counts();
@@ -106,7 +106,7 @@ pub(super) fn portray(world: &World<Router>, node: NodeId) -> Portrait {
                 field("router.field.failing", int(counts.failing.into())),
                 field("router.field.paid", int(users.paid().into())),
             ];
-            Portrait::plain(USERS, fields, None::<Timer>)
+            NodeDisplay::plain(USERS, fields, None::<Timer>)
         }
     }
 }
@@ -151,7 +151,7 @@ pub(super) fn describe(message: &Message) -> Description {
             add("router.field.payment", FieldValue::Data(payment_text(payment)));
             add("router.field.has-key", FieldValue::Bool(payment.key.is_some()));
         }
-        Message::Paid { says, .. } => described.answer = Some(matches!(says, Says::Done(_))),
+        Message::Paid { says, .. } => described.answer = Some(matches!(says, PaymentResult::Done(_))),
         Message::Charged { value, .. } => {
             add("router.field.value", int(*value));
             described.answer = Some(true);

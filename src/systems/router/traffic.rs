@@ -4,24 +4,26 @@
 //! Numbers are those of the last second that is over. Places are positions in [`PLACES`].
 
 use crate::base::NodeId;
-use crate::contract::live::Live;
 use crate::contract::run::Run;
-use crate::drawing::words::{self, Lang};
+use crate::contract::system::CheckedWorld;
 use crate::sim::kernel::Process;
 use crate::systems::router::Router;
 pub use crate::systems::router::checks::seconds::{PlaceSecond, Rate, Trouble};
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::dns::Dns;
-pub use crate::systems::router::core::places::{Continent, PLACES, Place, SOURCE};
+pub use crate::systems::router::core::places::{Continent, MapPlace, PLACES, SOURCE};
 use crate::systems::router::core::policy::Policy;
 use crate::systems::router::core::role::Role;
 use crate::systems::router::core::rules::Rules;
 use crate::systems::router::failover::{self, Failover};
+use crate::words::{self, Lang};
+
+released_names!(router_places);
 
 /// Everything that a map shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Traffic {
-    /// Key of the policy's name in the catalogue of words.
+    /// Key of the policy's name in the catalog of words.
     pub policy: &'static str,
     /// How long answers may be kept, microseconds.
     pub ttl_us: u64,
@@ -147,7 +149,7 @@ impl Second {
 
 /// The traffic of a run; `None` if it has none.
 pub fn traffic_of(run: &dyn Run) -> Option<Traffic> {
-    let live = Live::<Router>::of(run)?;
+    let live = CheckedWorld::<Router>::of(run)?;
     let (world, seconds) = (live.world(), live.checks().seconds());
     let config = world.deployment().config();
     let Role::Dns(dns) = world.core(Config::DNS) else { return None };
@@ -233,7 +235,7 @@ fn expected_ppm(dns: &Dns, region: u8) -> u64 {
 
 /// The seconds of a run that are over and in which something happened, from the one with this number on, oldest first.
 pub fn seconds_of(run: &dyn Run, since: u64) -> Vec<Second> {
-    let Some(live) = Live::<Router>::of(run) else { return Vec::new() };
+    let Some(live) = CheckedWorld::<Router>::of(run) else { return Vec::new() };
     let seconds = live.checks().seconds();
     let places = || seconds.places().iter().copied();
     seconds.since(since).map(|(n, regions, seen)| Second { n, regions, places: places().zip(seen).collect() }).collect()

@@ -1,4 +1,4 @@
-//! The English sentences about global routing. `drawing/words/en.rs` says how they are written.
+//! The English sentences about global routing. `words/common.rs` says how they are written.
 
 /// Keys and templates.
 pub(super) static TEXTS: &[(&str, &str)] = &[
@@ -28,7 +28,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("glossary.router.open", "Fail open: If no region is healthy, DNS answers as if all were."),
     ("glossary.router.canary", "Canary: A new version that gets a small share of the traffic first."),
     ("glossary.router.percentile", "p50, p95, p99: The latency that 50%, 95% or 99% of requests do not exceed."),
-    // In the catalogue and in forms
+    // In the catalog and in forms
     ("system.router", "Router"),
     ("shelf.router", "Route users to regions"),
     ("router.ask.amount", "Amount"),

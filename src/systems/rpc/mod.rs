@@ -9,17 +9,17 @@ pub mod views;
 mod words;
 
 use crate::base::NodeId;
-use crate::base::draw::{Purpose, Sequence, mix};
-use crate::contract::core::{Message as _, TimerName};
+use crate::base::random::{Purpose, Sequence, mix};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Mutant, SystemInfo};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait, System};
-use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Premise, Promises, Recovery};
 use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay, System};
+use crate::contract::validate::{OpenError, check_operations};
+use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
@@ -31,12 +31,12 @@ use crate::systems::rpc::core::notes;
 use crate::systems::rpc::core::queue::Order;
 use crate::systems::rpc::core::role::Role;
 use crate::systems::rpc::core::rules::{MUTANTS, Rules};
-use crate::systems::rpc::show::{FIELDS, ROLES, describe, portray, request_text, response_text};
-use crate::systems::{Entry, Number, Shelf, Usual, live};
+use crate::systems::rpc::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
+use crate::systems::{Category, DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
-const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: Usual::Is(5) };
-const CALL: Number = Number { key: "rpc.ask.call", usual: Usual::Is(1) };
+const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: DefaultValue::Is(5) };
+const CALL: Number = Number { key: "rpc.ask.call", usual: DefaultValue::Is(1) };
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -59,7 +59,7 @@ pub static ENTRY: Entry = Entry {
     ],
     views: &[views::requests::VIEW, views::plot::VIEW],
     controls: Controls::NONE,
-    shelf: Shelf { id: "rpc", broken_rules: true },
+    shelf: Category { id: "rpc", broken_rules: true },
     template: "rpc/first-call",
     usual_verb: "charge",
     numbers: &[("charge", &[AMOUNT]), ("faulty", &[AMOUNT]), ("reuse", &[AMOUNT, CALL])],
@@ -205,8 +205,8 @@ impl System for Calls {
         show::stored(world, node)
     }
 
-    fn portray(world: &World<Calls>, node: NodeId) -> Portrait {
-        portray(world, node)
+    fn portray(world: &World<Calls>, node: NodeId) -> NodeDisplay {
+        describe_node(world, node)
     }
 
     fn describe(message: &Message) -> Description {
@@ -235,8 +235,8 @@ pub fn info() -> &'static SystemInfo {
         messages: Message::KINDS,
         timers: Timer::NAMES,
         properties: PROPERTIES,
-        mutants: Mutant::catalogue(MUTANTS),
-        settings: settings::catalogue(SETTINGS),
+        mutants: Mutant::catalog(MUTANTS),
+        settings: settings::catalog(SETTINGS),
         scopes: &[],
         choices: &[
             ("backoff", &["none", "exponential", "equal-jitter", "full-jitter", "decorrelated-jitter"]),

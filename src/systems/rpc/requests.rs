@@ -2,8 +2,8 @@
 //! times are remaining or elapsed durations by the node's own clock.
 
 use crate::base::NodeId;
-use crate::contract::live::Live;
 use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
 use crate::sim::World;
 use crate::systems::rpc::Calls;
 use crate::systems::rpc::checks::RpcChecks;
@@ -146,12 +146,12 @@ impl LoadSecond {
 
 /// The calls of a run; `None` if it has none.
 pub fn requests_of(run: &dyn Run) -> Option<RequestsView> {
-    Live::<Calls>::of(run).map(|live| requests(live.world(), live.checks()))
+    CheckedWorld::<Calls>::of(run).map(|live| requests(live.world(), live.checks()))
 }
 
 /// Demand, load and goodput of a run by the second, oldest first; none if it has no calls.
 pub fn load_of(run: &dyn Run) -> Vec<LoadSecond> {
-    Live::<Calls>::of(run).map_or_else(Vec::new, |live| load(live.checks()))
+    CheckedWorld::<Calls>::of(run).map_or_else(Vec::new, |live| load(live.checks()))
 }
 
 /// Maximum length of each list in a view.

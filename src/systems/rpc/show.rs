@@ -3,15 +3,15 @@
 use crate::base::{LocalTime, NodeId};
 use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait};
 use crate::contract::stored::{Item, Stored};
+use crate::contract::system::{Description, NodeDisplay};
 use crate::sim::World;
 use crate::sim::naming::NodeNames;
 use crate::systems::rpc::Calls;
 use crate::systems::rpc::core::breaker::State;
 use crate::systems::rpc::core::call::Phase;
 use crate::systems::rpc::core::client::Client;
-use crate::systems::rpc::core::message::{Ask, Balance, Message, Request, Says, Timer};
+use crate::systems::rpc::core::message::{Ask, Balance, Message, ReplyBody, Request, Timer};
 use crate::systems::rpc::core::queue::FOR_EVER;
 use crate::systems::rpc::core::relay::Relay;
 use crate::systems::rpc::core::role::Role;
@@ -77,16 +77,16 @@ pub(super) const FIELDS: &[(&str, FieldKind)] = &[
 const BREAKER: &[&str] = &["rpc.breaker.closed", "rpc.breaker.open", "rpc.breaker.half-open"];
 
 /// How a node is shown.
-pub(super) fn portray(world: &World<Calls>, node: NodeId) -> Portrait {
+pub(super) fn describe_node(world: &World<Calls>, node: NodeId) -> NodeDisplay {
     let (now, cluster) = (world.local_time(node), world.naming());
     match world.core(node) {
-        Role::Server(server) => portray_server(server, now, cluster),
-        Role::Relay(relay) => portray_relay(relay, now),
-        Role::Client(client) => portray_client(client, now),
+        Role::Server(server) => describe_server(server, now, cluster),
+        Role::Relay(relay) => describe_relay(relay, now),
+        Role::Client(client) => describe_client(client, now),
     }
 }
 
-fn portray_server(server: &Server, now: LocalTime, cluster: NodeNames) -> Portrait {
+fn describe_server(server: &Server, now: LocalTime, cluster: NodeNames) -> NodeDisplay {
     let counts = server.counts();
     let waiting = server.queue().len();
     let mut fields = vec![field("rpc.field.queue", int(waiting as u64))];
@@ -143,17 +143,17 @@ fn portray_server(server: &Server, now: LocalTime, cluster: NodeNames) -> Portra
         (true, false) => WORKING,
         (false, false) => IDLE,
     };
-    Portrait::plain(role, fields, server.working().map(|_| Timer::Work))
+    NodeDisplay::plain(role, fields, server.working().map(|_| Timer::Work))
 }
 
-fn portray_relay(relay: &Relay, now: LocalTime) -> Portrait {
-    let mut portrait = portray_client(relay.client(), now);
-    portrait.role = if relay.waiting() == 0 { RELAY } else { PASSING_ON };
-    portrait.fields.insert(0, field("rpc.field.arrived", int(relay.arrived())));
-    portrait
+fn describe_relay(relay: &Relay, now: LocalTime) -> NodeDisplay {
+    let mut display = describe_client(relay.client(), now);
+    display.role = if relay.waiting() == 0 { RELAY } else { PASSING_ON };
+    display.fields.insert(0, field("rpc.field.arrived", int(relay.arrived())));
+    display
 }
 
-fn portray_client(client: &Client, now: LocalTime) -> Portrait {
+fn describe_client(client: &Client, now: LocalTime) -> NodeDisplay {
     let counts = client.counts();
     let mut fields = vec![
         field("rpc.field.open", int(client.calls().len() as u64)),
@@ -191,7 +191,7 @@ fn portray_client(client: &Client, now: LocalTime) -> Portrait {
         (_, true) => (WAITING, Some(Timer::Reply)),
         (_, false) => (BACKING_OFF, Some(Timer::Retry)),
     };
-    Portrait::plain(role, fields, timer)
+    NodeDisplay::plain(role, fields, timer)
 }
 
 /// Extra fields for clients with hedging, a breaker, request collapsing or a rate limit.
@@ -251,24 +251,24 @@ pub(super) fn describe(message: &Message) -> Description {
             add("rpc.field.stamp", FieldValue::Data(number(attempt.id.seq, attempt.attempt)));
         }
         Message::Reply { id, attempt, says } => {
-            described.answer = Some(matches!(says, Says::Done { .. } | Says::Seen(_)));
+            described.answer = Some(matches!(says, ReplyBody::Done { .. } | ReplyBody::Seen(_)));
             let text = number(id.seq, *attempt);
             match says {
-                Says::Done { value, again } => {
+                ReplyBody::Done { value, again } => {
                     add("rpc.field.value", int(*value));
                     add("rpc.field.again", FieldValue::Bool(*again));
                     add("rpc.field.stamp", FieldValue::Data(format!("{text} = {value}")));
                 }
-                Says::Seen(value) => {
+                ReplyBody::Seen(value) => {
                     add("rpc.field.value", int(*value));
                     add("rpc.field.stamp", FieldValue::Data(format!("{text} = {value}?")));
                 }
-                Says::Later(after_us) => {
+                ReplyBody::Later(after_us) => {
                     add("rpc.field.refused", FieldValue::Word("rpc.refusal.overloaded"));
                     add("rpc.field.asks-again-after", FieldValue::DurationUs(*after_us));
                     add("rpc.field.stamp", FieldValue::Data(text));
                 }
-                Says::Refused(refusal) => {
+                ReplyBody::Refused(refusal) => {
                     let why = match refusal {
                         Refusal::Overloaded => "rpc.refusal.overloaded",
                         Refusal::Invalid => "rpc.refusal.invalid",

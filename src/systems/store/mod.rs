@@ -17,27 +17,27 @@ use self::core::node::{Message, Node, RECORDS, Record, Timer};
 use self::core::request::{Op, Request, Response};
 use self::core::rules::MUTANTS;
 use self::core::{ap, cp, join};
-use crate::base::draw::Sequence;
+use crate::base::random::Sequence;
 use crate::base::time::SECOND;
 use crate::base::{NodeId, Note, NoteKind, OpId};
 use crate::contract::consistency::{Consistency, Meaning};
-use crate::contract::core::{Message as _, TimerName};
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Field, FieldValue, Mutant, SystemInfo, field};
-use crate::contract::live::{Description, Portrait, System};
-use crate::contract::open::{OpenError, check_operations};
 use crate::contract::promises::{Promises, Recovery};
 use crate::contract::requirements::Requirement;
 use crate::contract::settings;
 use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay, System};
 use crate::contract::tally::Anomalies;
+use crate::contract::validate::{OpenError, check_operations};
 use crate::contract::verdict::Verdict;
 use crate::judge::Model;
+use crate::node::{Message as _, TimerName};
 use crate::sim::links::Distances;
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
-use crate::systems::{Entry, Number, Shelf, Usual, VALUE, live};
+use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 /// This system's registry entry.
@@ -53,7 +53,7 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     views: &[views::replicas::VIEW],
     controls: Controls { featured: setup::featured, ..Controls::NONE },
-    shelf: Shelf { id: "stores", broken_rules: true },
+    shelf: Category { id: "stores", broken_rules: true },
     beside_others: &[],
     template: "store/one-partition",
     usual_verb: "put",
@@ -66,7 +66,7 @@ pub static ENTRY: Entry = Entry {
         ("subtract", &[AMOUNT, QUORUM]),
         ("sum", &[QUORUM]),
         ("insert", &[VALUE, QUORUM]),
-        ("remove", &[Number { usual: Usual::Last, ..VALUE }, QUORUM]),
+        ("remove", &[Number { usual: DefaultValue::Last, ..VALUE }, QUORUM]),
         ("members", &[QUORUM]),
         ("assign", &[FIELD, VALUE, QUORUM]),
         ("unassign", &[FIELD, QUORUM]),
@@ -74,9 +74,9 @@ pub static ENTRY: Entry = Entry {
     ],
 };
 
-const QUORUM: Number = Number { key: "store.ask.quorum", usual: Usual::Is(0) };
-const AMOUNT: Number = Number { key: "store.ask.amount", usual: Usual::Is(1) };
-const FIELD: Number = Number { key: "store.ask.field", usual: Usual::Is(1) };
+const QUORUM: Number = Number { key: "store.ask.quorum", usual: DefaultValue::Is(0) };
+const AMOUNT: Number = Number { key: "store.ask.amount", usual: DefaultValue::Is(1) };
+const FIELD: Number = Number { key: "store.ask.field", usual: DefaultValue::Is(1) };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 2;
@@ -183,8 +183,8 @@ impl System for Store {
         checks.reads().is_stale(op)
     }
 
-    fn portray(world: &World<Store>, node: NodeId) -> Portrait {
-        show::portray(world, node)
+    fn portray(world: &World<Store>, node: NodeId) -> NodeDisplay {
+        show::describe_node(world, node)
     }
 
     fn checked_fields(_: &World<Store>, checks: &StoreChecks, node: NodeId) -> Vec<Field> {
@@ -224,8 +224,8 @@ pub fn info() -> &'static SystemInfo {
         messages: Message::KINDS,
         timers: Timer::NAMES,
         properties: PROPERTIES,
-        mutants: Mutant::catalogue(MUTANTS),
-        settings: settings::catalogue(setup::SETTINGS),
+        mutants: Mutant::catalog(MUTANTS),
+        settings: settings::catalog(setup::SETTINGS),
         scopes: &[],
         choices: setup::CHOICES,
         verbs: Op::VERBS,

@@ -3,7 +3,7 @@
 use super::core::config::{Config, Mode};
 use super::core::request::{Op, Request, Response};
 use crate::base::NodeId;
-use crate::base::draw::Sequence;
+use crate::base::random::Sequence;
 use crate::contract::consistency::Meaning;
 use crate::contract::keys;
 use crate::judge::{Call, Value};

@@ -3,8 +3,8 @@
 use super::core::ap::Conflicts;
 use super::core::config::{Config, Mode};
 use super::core::rules::Rules;
-use crate::contract::open::OpenError;
 use crate::contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
+use crate::contract::validate::OpenError;
 use crate::sim::plan::Plan;
 
 pub(super) const SETTINGS: &[SettingOf<Config>] = &[

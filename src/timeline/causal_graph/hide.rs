@@ -7,14 +7,14 @@ use std::collections::BTreeMap;
 /// What an earlier message between the same two lanes already says is left out. Each goes from the visible event that the hidden
 /// lanes heard from to the visible event that heard from them.
 pub fn through(graph: &CausalGraph, hidden: &[bool]) -> Edges {
-    let mut search = Through::new(graph, hidden.to_vec());
+    let mut search = HiddenPaths::new(graph, hidden.to_vec());
     while !search.work(graph, u32::MAX) {}
     search.found
 }
 
-/// Looks for these edges in slices: see [`work`](Through::work).
+/// Looks for these edges in slices: see [`work`](HiddenPaths::work).
 #[derive(Clone, Debug, Default)]
-pub struct Through {
+pub struct HiddenPaths {
     hidden: Vec<bool>,
     lanes: usize,
     /// How many events are looked at in all: those that were there when it began. Messages of later ones are not all known yet.
@@ -32,10 +32,10 @@ pub struct Through {
     pub found: Edges,
 }
 
-impl Through {
+impl HiddenPaths {
     /// Starts a search with no edges found.
-    pub fn new(graph: &CausalGraph, hidden: Vec<bool>) -> Through {
-        Through { hidden, lanes: graph.lanes().len(), end: graph.len(), ..Through::default() }
+    pub fn new(graph: &CausalGraph, hidden: Vec<bool>) -> HiddenPaths {
+        HiddenPaths { hidden, lanes: graph.lanes().len(), end: graph.len(), ..HiddenPaths::default() }
     }
 
     /// Processes a limited number of events, and at least one. True once all events that existed at the start are processed.
@@ -118,3 +118,5 @@ fn learn(known: &mut BTreeMap<(u16, u16), u32>, to: u16, from: u16, event: u32) 
     let latest = known.entry((to, from)).or_default();
     *latest = (event + 1).max(*latest);
 }
+
+released_names!(graph_hide);

@@ -2,7 +2,7 @@
 
 use super::{CausalGraph, Fate, Kind, LaneKind, LaneState, NO_LANE, NONE, NewEvent};
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId, Note, Which};
+use crate::base::{EventId, Level, NodeId, Note, RunSide};
 use crate::contract::inspect::{Fill, NodeStatus};
 use crate::sim::trace::{Event, EventKind};
 use crate::timeline::{BranchId, Session};
@@ -17,13 +17,13 @@ pub struct RunGraph {
     branch: BranchId,
     role: RoleNote,
     /// In a pair, the events of the other run keep their numbers but have no lane.
-    which: Which,
+    which: RunSide,
 }
 
 impl RunGraph {
     /// Nothing is read yet: see [`follow`](RunGraph::follow).
     pub fn new(lanes: impl IntoIterator<Item = (String, LaneKind)>, role: RoleNote) -> RunGraph {
-        RunGraph { graph: CausalGraph::new(lanes), branch: BranchId(0), role, which: Which::First }
+        RunGraph { graph: CausalGraph::new(lanes), branch: BranchId(0), role, which: RunSide::First }
     }
 
     /// The graph as far as it was read.
@@ -37,7 +37,7 @@ impl RunGraph {
     }
 
     /// The run of a pair that it was read from.
-    pub fn which(&self) -> Which {
+    pub fn which(&self) -> RunSide {
         self.which
     }
 
@@ -89,8 +89,8 @@ impl RunGraph {
             return;
         }
         // The second run is drawn as it would be alone, with its actions in the story.
-        let event = &Event { id: event.id.in_run(Which::First), ..*event };
-        let level = if self.which == Which::Second { level.min(event.class().level) } else { level };
+        let event = &Event { id: event.id.in_run(RunSide::First), ..*event };
+        let level = if self.which == RunSide::Second { level.min(event.class().level) } else { level };
         let lane = event.node().map_or(NO_LANE, |node| node.0);
         let (kind, label) = (kind_of(event.kind), u16::from(event.sub));
         self.graph.push(NewEvent { lane, at_us: event.at_us, kind, label, level });

@@ -11,7 +11,7 @@ use super::predicate::Predicate;
 use super::steps::{End, Steps};
 use super::trace::Reading;
 use super::watch::Watch;
-use crate::base::{Fingerprint, Level, Note, Which};
+use crate::base::{Fingerprint, Level, Note, RunSide};
 use crate::contract::pair::{Pair, part};
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Intervention, Moment, Plan, Refusal};
@@ -143,19 +143,19 @@ pub struct Memory {
 pub struct Session {
     plan: Plan,
     pub(super) tree: Tree,
-    pub(super) here: Place,
+    pub(super) here: BranchCursor,
     /// The second cursor, on the compared branch.
-    pub(super) there: Option<Place>,
+    pub(super) there: Option<BranchCursor>,
     pause_on_violation: bool,
     /// Properties whose violation does not pause playback.
     plays_on: Vec<String>,
     /// A cell, because one picture reads both runs of a pair.
-    focus: Cell<Which>,
+    focus: Cell<RunSide>,
 }
 
 /// A cursor: a moment of a branch.
 #[derive(Clone)]
-pub(super) struct Place {
+pub(super) struct BranchCursor {
     pub(super) branch: BranchId,
     /// The world there.
     pub(super) player: Player,
@@ -165,9 +165,9 @@ pub(super) struct Place {
     pub(super) fraction_ppm: u32,
 }
 
-impl Place {
-    pub(super) fn new(branch: BranchId, player: Player) -> Place {
-        Place { branch, player, recent: Vec::new(), job: None, fraction_ppm: 0 }
+impl BranchCursor {
+    pub(super) fn new(branch: BranchId, player: Player) -> BranchCursor {
+        BranchCursor { branch, player, recent: Vec::new(), job: None, fraction_ppm: 0 }
     }
 }
 
@@ -225,7 +225,7 @@ impl Session {
         Ok(Session {
             tree: Tree::new(player.clone(), script, reading, budgets),
             plan,
-            here: Place::new(BranchId(0), player),
+            here: BranchCursor::new(BranchId(0), player),
             there: None,
             pause_on_violation: true,
             plays_on: Vec::new(),
@@ -255,7 +255,7 @@ impl Session {
     }
 
     /// One run of a pair at the cursor, or the only run.
-    pub fn part(&self, which: Which) -> &dyn Run {
+    pub fn part(&self, which: RunSide) -> &dyn Run {
         part(self.here.player.run(), which)
     }
 
@@ -265,12 +265,12 @@ impl Session {
     }
 
     /// The run that is being read. The focus has no effect on what is executed.
-    pub fn focus(&self) -> Which {
+    pub fn focus(&self) -> RunSide {
         self.focus.get()
     }
 
     /// Moves the focus; false if there is no such run.
-    pub fn set_focus(&self, which: Which) -> bool {
+    pub fn set_focus(&self, which: RunSide) -> bool {
         let exists = self.plan.runs().contains(&which);
         if exists {
             self.focus.set(which);
@@ -641,17 +641,20 @@ impl Session {
 
     /// The cursor's moment on another branch, no later than a time: the same moment where both share their past.
     pub(super) fn target_on(&self, branch: BranchId, latest_us: u64) -> Target {
-        let Place { player, .. } = &self.here;
+        let BranchCursor { player, .. } = &self.here;
         let moment = player.moment();
         let common = player.position() <= self.tree.shared(self.here.branch, branch) && moment.at_us <= latest_us;
         if common { Target::Moment(moment) } else { Target::time(moment.at_us.min(latest_us)) }
     }
 
     /// A cursor on a branch, on its way to a target: [`finish`](Session::finish) takes it there.
-    pub(super) fn place_on(&self, branch: BranchId, target: Target) -> Result<Place, Error> {
+    pub(super) fn place_on(&self, branch: BranchId, target: Target) -> Result<BranchCursor, Error> {
         let start = self.tree.checkpoint(branch, |player| target.is_ahead_of(player)).cloned();
         let start = start.ok_or(Error::NotPlayed(self.here.player.position()))?;
-        Ok(Place { job: Some(Job::Seek { target, worker: start.clone(), recent: Vec::new() }), ..Place::new(branch, start) })
+        Ok(BranchCursor {
+            job: Some(Job::Seek { target, worker: start.clone(), recent: Vec::new() }),
+            ..BranchCursor::new(branch, start)
+        })
     }
 
     /// Gives a branch a name.
@@ -695,28 +698,28 @@ impl Session {
     // ---- inside
 
     /// The player at the cursor.
-    pub(super) fn player(&self) -> &Player {
+    pub(crate) fn player(&self) -> &Player {
         &self.here.player
     }
 
     /// Properties whose violation does not pause playback.
-    pub(super) fn played_on(&self) -> &[String] {
+    pub(crate) fn played_on(&self) -> &[String] {
         &self.plays_on
     }
 
     /// The property with this id, and the index of the event that violated it on the current branch.
-    pub(super) fn fall_of(&self, property: &str) -> Option<(&'static str, u64)> {
+    pub(crate) fn violation_of(&self, property: &str) -> Option<(&'static str, u64)> {
         let violations = &self.tree.branch(self.here.branch).violations;
         violations.iter().find(|(fallen, _)| *fallen == property).copied()
     }
 
     /// The world just after an event of the current branch.
-    pub(super) fn player_after(&mut self, index: u64) -> Option<Player> {
+    pub(crate) fn player_after(&mut self, index: u64) -> Option<Player> {
         self.tree.player_at(self.here.branch, index + 1)
     }
 
     /// The current branch's last checkpoint before the first user action.
-    pub(super) fn checkpoint_before_hand(&self) -> Option<Player> {
+    pub(crate) fn checkpoint_before_actions(&self) -> Option<Player> {
         self.tree.checkpoint(self.here.branch, |player| player.next_intervention() == 0).cloned()
     }
 

@@ -1,7 +1,7 @@
 //! Reading the past: the trace of the current branch, and of others.
 
 use super::Session;
-use crate::base::{EventId, Level, Note, Which};
+use crate::base::{EventId, Level, Note, RunSide};
 use crate::contract::pair::{Difference, part};
 use crate::contract::run::Run;
 use crate::sim::plan::Intervention;
@@ -17,7 +17,7 @@ pub struct Before {
     player: Player,
     script: Vec<Intervention>,
     index: u64,
-    which: Which,
+    which: RunSide,
 }
 
 impl Before {
@@ -166,7 +166,7 @@ impl Session {
         self.spans_of(self.focus())
     }
 
-    pub(crate) fn spans_of(&self, which: Which) -> &[Span] {
+    pub(crate) fn spans_of(&self, which: RunSide) -> &[Span] {
         self.tree.branch(self.here.branch).spans[which.index()].all()
     }
 

@@ -6,24 +6,24 @@ use crate::contract::inspect::NodeView;
 use crate::contract::run::Run;
 use crate::drawing::arrangement::{Arrangement, Notes, Panel};
 use crate::drawing::geometry::Area;
-use crate::drawing::layout::{Naming, Spot};
+use crate::drawing::layout::{Naming, Placement};
 use crate::drawing::scene::Shape;
-use crate::drawing::thing::Thing;
+use crate::drawing::selectable::Selectable;
 use std::ops::Deref;
 
 /// One picture: its input, where nodes stand, and what is pointed at.
 pub(super) struct Frame<'a> {
     pub(super) input: &'a ClusterInput<'a>,
     /// Where every node stands, by number.
-    pub(super) spots: Vec<Spot>,
+    pub(super) spots: Vec<Placement>,
     pub(super) notes: Vec<Notes>,
     pub(super) panels: Vec<Panel>,
     panel_of: Vec<usize>,
     /// Asked for the data of only those nodes that show it.
     pub(super) run: Option<&'a dyn Run>,
-    selected: Option<Thing>,
-    hovered: Option<Thing>,
-    focused: Option<Thing>,
+    selected: Option<Selectable>,
+    hovered: Option<Selectable>,
+    focused: Option<Selectable>,
     chosen: Vec<bool>,
 }
 
@@ -38,7 +38,7 @@ impl<'a> Deref for Frame<'a> {
 impl<'a> Frame<'a> {
     pub(super) fn new(input: &'a ClusterInput<'a>, run: Option<&'a dyn Run>, arrangement: Arrangement) -> Frame<'a> {
         let Arrangement { spots, notes, panels, panel_of } = arrangement;
-        let thing = |id: &Option<String>| id.as_deref().and_then(Thing::parse);
+        let thing = |id: &Option<String>| id.as_deref().and_then(Selectable::parse);
         let mut chosen = vec![false; spots.len()];
         for node in &input.options.chosen {
             if let Some(chosen) = chosen.get_mut(node.index()) {
@@ -75,7 +75,7 @@ impl<'a> Frame<'a> {
         if node.client {
             return Area::around(spot.center, spot.client_half_width() + 2.0, spot.radius + 2.0);
         }
-        let queue = if node.queue.is_some() && spot.radius >= Spot::NAMED { 12.0 } else { 0.0 };
+        let queue = if node.queue.is_some() && spot.radius >= Placement::NAMED { 12.0 } else { 0.0 };
         Area::around(spot.center.by(-queue / 2.0, 0.0), spot.reach() + queue / 2.0, spot.reach())
     }
 
@@ -85,37 +85,37 @@ impl<'a> Frame<'a> {
     }
 
     /// Whether a node, with what belongs to it, is in view.
-    pub(super) fn sees(&self, Spot { center, radius }: &Spot) -> bool {
+    pub(super) fn sees(&self, Placement { center, radius }: &Placement) -> bool {
         let around = radius + 56.0;
         let in_view = |at: f64, extent: f64| at >= -around && at <= extent + around;
         in_view(center.x, self.options.width) && in_view(center.y, self.options.height)
     }
 
-    pub(super) fn is_selected(&self, thing: Thing) -> bool {
+    pub(super) fn is_selected(&self, thing: Selectable) -> bool {
         self.selected == Some(thing)
-            || matches!(thing, Thing::Node(NodeId(node)) if self.chosen.get(node as usize) == Some(&true))
+            || matches!(thing, Selectable::Node(NodeId(node)) if self.chosen.get(node as usize) == Some(&true))
     }
 
-    pub(super) fn is_hovered(&self, thing: Thing) -> bool {
+    pub(super) fn is_hovered(&self, thing: Selectable) -> bool {
         self.hovered == Some(thing)
     }
 
-    pub(super) fn is_focused(&self, thing: Thing) -> bool {
+    pub(super) fn is_focused(&self, thing: Selectable) -> bool {
         self.focused == Some(thing)
     }
 
     /// Whether this object is highlighted on its own, rather than as part of a multiple selection.
-    pub(super) fn looks_at(&self, thing: Thing) -> bool {
+    pub(super) fn looks_at(&self, thing: Selectable) -> bool {
         [self.selected, self.hovered, self.focused].contains(&Some(thing))
     }
 
     /// Whether this is what the selection, the pointer or the focus is on.
-    pub(super) fn points_at(&self, thing: Thing) -> bool {
+    pub(super) fn points_at(&self, thing: Selectable) -> bool {
         self.looks_at(thing) || self.is_selected(thing)
     }
 
     /// Gives the shape this object's id and label, if the options ask for them.
-    pub(super) fn named(&self, shape: Shape, thing: Thing, label: impl FnOnce() -> String) -> Shape {
+    pub(super) fn named(&self, shape: Shape, thing: Selectable, label: impl FnOnce() -> String) -> Shape {
         match self.options.naming {
             Naming::Full => shape.named(thing.id(), label()),
             Naming::Ids => shape.named(thing.id(), ""),

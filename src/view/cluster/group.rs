@@ -10,8 +10,8 @@ use crate::base::NodeId;
 use crate::drawing::arrangement::Notes;
 use crate::drawing::layout::Naming;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::thing::Thing;
-use crate::drawing::words;
+use crate::drawing::selectable::Selectable;
+use crate::words;
 use std::collections::BTreeMap;
 
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, members: &[NodeId]) {
@@ -22,14 +22,14 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, me
     if frame.options.naming != Naming::None {
         scene
             .shapes
-            .extend(members.iter().map(|node| frame.named(card.clone(), Thing::Node(node.id), || node::label(frame, node))));
+            .extend(members.iter().map(|node| frame.named(card.clone(), Selectable::Node(node.id), || node::label(frame, node))));
     }
     let card = card.filled(Role::Paper).outlined(Role::Muted, 1.5);
     scene.shapes.extend([6.0, 3.0].map(|by| card.clone().moved(by, -by)));
-    let card = if frame.points_at(Thing::Node(first.id)) { card.outlined(Role::Ink, 3.0) } else { card };
+    let card = if frame.points_at(Selectable::Node(first.id)) { card.outlined(Role::Ink, 3.0) } else { card };
     let count = members.len().to_string();
-    let name = words::filled(lang, "group.clients", &[("n", &count)]);
-    scene.push(frame.named(card, Thing::Node(first.id), || name.clone()));
+    let name = words::format(lang, "group.clients", &[("n", &count)]);
+    scene.push(frame.named(card, Selectable::Node(first.id), || name.clone()));
     scene.push(Shape::text(area.middle(), count, (area.height * 0.42).round().max(12.0)).bold());
 
     let mut roles: BTreeMap<&str, usize> = BTreeMap::new();

@@ -4,11 +4,12 @@ use super::frame::Frame;
 use super::label::two_lines;
 use super::node::{hue, is_down, role_ink};
 use crate::contract::inspect::{NodeStatus, NodeView};
-use crate::drawing::layout::Spot;
+use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Role, Shape, Text};
-use crate::drawing::words::{self, render::capital};
+use crate::words;
+use crate::words::render::capital;
 
-pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, spot: Spot) {
+pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, spot: Placement) {
     let text = |down: f64, content: &str, size: f64| Shape::text(spot.center.by(0.0, down), content, size).filled(role_ink(node));
     // A server whose name stands beside it shows the letter of its role, never a number that no sentence uses.
     let name = || match long_name(frame, node, spot) {
@@ -19,10 +20,10 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
     let letter = if is_down(node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
     if node.client {
         let number = (node.id.0 + 1).saturating_sub(frame.cluster().servers);
-        let size = if spot.radius >= Spot::NAMED { 13.0 } else { 12.0 };
+        let size = if spot.radius >= Placement::NAMED { 13.0 } else { 12.0 };
         let names = [name(), format!("c{number}"), number.to_string()].map(|name| text(0.0, &name, size).bold());
         shapes.extend(names.into_iter().find(|name| name.area().width <= 2.0 * spot.client_half_width() - 2.0));
-    } else if spot.radius >= Spot::TITLED {
+    } else if spot.radius >= Placement::TITLED {
         let short = (epoch.is_some() && !letter.is_empty()).then_some(letter);
         let (lines, size) = fitted_title(frame, node, spot).unwrap_or((Vec::from_iter(short), 12.0));
         let large = (spot.radius * 0.46).round().max(15.0);
@@ -34,10 +35,10 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
         }
     } else {
         // Sentences use names, so a name goes before role and epoch. In a crowd, names are too long.
-        let lines = if frame.is_crowd() && spot.radius < Spot::NAMED {
+        let lines = if frame.is_crowd() && spot.radius < Placement::NAMED {
             [letter, epoch.filter(|_| spot.radius >= 14.0).map(|epoch| epoch.to_string()).unwrap_or_default()]
         } else {
-            let under = epoch.filter(|_| spot.radius >= Spot::READ).map(|epoch| format!("{letter} {epoch}"));
+            let under = epoch.filter(|_| spot.radius >= Placement::READ).map(|epoch| format!("{letter} {epoch}"));
             [name(), under.unwrap_or_default()]
         };
         match [lines[0].as_str(), lines[1].trim()] {
@@ -49,12 +50,12 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
 }
 
 /// A node's own name, if that is too long to be written on it.
-pub(super) fn long_name(frame: &Frame<'_>, node: &NodeView, spot: Spot) -> Option<String> {
+pub(super) fn long_name(frame: &Frame<'_>, node: &NodeView, spot: Placement) -> Option<String> {
     frame.names.nodes.given(node.id)?;
     let name = words::node_name(frame.options.lang, node.id, frame.names.nodes);
     let (size, room) = match spot.radius {
         _ if node.client => (13.0, 2.0 * spot.client_half_width() - 2.0),
-        radius if radius >= Spot::TITLED => ((radius * 0.46).round().max(15.0), 1.7 * radius),
+        radius if radius >= Placement::TITLED => ((radius * 0.46).round().max(15.0), 1.7 * radius),
         radius => (12.0, 2.0 * radius - 2.0),
     };
     // A name such as R1 goes wherever S1 would.
@@ -68,12 +69,12 @@ pub(super) fn title(frame: &Frame<'_>, node: &NodeView) -> &'static str {
 }
 
 /// Whether the title is written on the node.
-pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, spot: Spot) -> bool {
-    !node.client && spot.radius >= Spot::TITLED && fitted_title(frame, node, spot).is_some()
+pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, spot: Placement) -> bool {
+    !node.client && spot.radius >= Placement::TITLED && fitted_title(frame, node, spot).is_some()
 }
 
 /// The title's lines and font size; `None` if it is too long for the node.
-fn fitted_title(frame: &Frame<'_>, node: &NodeView, spot: Spot) -> Option<(Vec<String>, f64)> {
+fn fitted_title(frame: &Frame<'_>, node: &NodeView, spot: Placement) -> Option<(Vec<String>, f64)> {
     let title = capital(title(frame, node).to_owned());
     let fits = |line: &str, size: f64, radii: f64| Text::width_of(line, size) <= spot.radius * radii;
     let sizes = [((spot.radius * 0.27).floor().max(12.0), 1.6), (12.0, 1.82)];
@@ -85,7 +86,7 @@ fn fitted_title(frame: &Frame<'_>, node: &NodeView, spot: Spot) -> Option<(Vec<S
 }
 
 /// The epoch, in a capsule on the lower edge.
-fn draw_epoch(shapes: &mut Vec<Shape>, epoch: String, hue: Role, spot: Spot) {
+fn draw_epoch(shapes: &mut Vec<Shape>, epoch: String, hue: Role, spot: Placement) {
     let at = spot.center.by(0.0, spot.radius - 1.0);
     let text = Shape::text(at, epoch, 12.0).filled(if hue == Role::Line { Role::Muted } else { hue }).bold();
     let width = text.area().width + 12.0;

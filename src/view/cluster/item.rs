@@ -3,7 +3,7 @@
 use crate::contract::stored::Item;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
-use crate::drawing::words::{self, Lang, Names};
+use crate::words::{self, Lang, Names};
 
 /// More conflicting values than this are counted.
 const SIDE_BY_SIDE: usize = 3;

@@ -7,8 +7,8 @@ use crate::contract::inspect::LinkView;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::NARROW;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::drawing::thing::Thing;
-use crate::drawing::words;
+use crate::drawing::selectable::Selectable;
+use crate::words;
 
 /// Healthy links are drawn in clusters of up to this many servers.
 const DRAWN_UP_TO: usize = 7;
@@ -39,13 +39,13 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, is
                 }
                 let (from, to) = ends(input, a, b, 0.0);
                 let label = || words::healthy_link(input.options.lang, a, b, &input.names);
-                let pointed = input.points_at(Thing::Link(a, b));
+                let pointed = input.points_at(Selectable::Link(a, b));
                 let line = if pointed {
                     Shape::line(from, to).outlined(Role::Ink, 3.0)
                 } else {
                     Shape::line(from, to).outlined(Role::Line, 1.0).faded(0.35)
                 };
-                scene.push(input.named(line, Thing::Link(a, b), label).faded(input.strength_between(a, b)));
+                scene.push(input.named(line, Selectable::Link(a, b), label).faded(input.strength_between(a, b)));
             }
         }
     }
@@ -79,7 +79,7 @@ fn draw_faults(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, hidden
     let all_drawn = faults.len() <= DRAWN_FAULTS;
     let mut remarks: Vec<(String, Vec<&LinkView>)> = Vec::new();
     for link in faults {
-        let thing = Thing::Link(link.from, link.to);
+        let thing = Selectable::Link(link.from, link.to);
         let pointed = input.points_at(thing);
         if all_drawn || pointed {
             draw_fault(scene, input, link, pointed);
@@ -100,11 +100,11 @@ fn draw_faults(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, hidden
     let few = remarks.iter().map(|(_, links)| links.len()).sum::<usize>() <= most;
     let corners = corner_places(input.options.width, input.options.height);
     for (fault, links) in &remarks {
-        for link in links.iter().filter(|link| few || input.points_at(Thing::Link(link.from, link.to))) {
+        for link in links.iter().filter(|link| few || input.points_at(Selectable::Link(link.from, link.to))) {
             let (from, to) = ends(input, link.from, link.to, LANE);
             let places = label_places(from, to, Point::new(input.options.width / 2.0, input.options.height / 2.0));
             let text = words::link_words(lang, fault, link.from, link.to, &input.names);
-            if input.points_at(Thing::Link(link.from, link.to)) {
+            if input.points_at(Selectable::Link(link.from, link.to)) {
                 labels.insist(&places, &text);
             } else {
                 labels.put(&[&places[..], &corners].concat(), &text);
@@ -129,7 +129,7 @@ fn draw_fault(scene: &mut Scene, input: &Frame<'_>, link: &LinkView, pointed: bo
     let (role, width) = if pointed { (Role::Ink, 3.0) } else { (Role::Muted, 1.5) };
     let label = || words::link_label(input.options.lang, link, &input.names);
     let line = Shape::line(from, to).stroked(role, width, Dash::Dashed);
-    scene.push(input.named(line, Thing::Link(link.from, link.to), label).faded(strength));
+    scene.push(input.named(line, Selectable::Link(link.from, link.to), label).faded(strength));
     if link.cut {
         // The bar is drawn just in front of the unreachable node.
         let way = from.direction(to);

@@ -5,15 +5,15 @@
 
 use super::frame::Frame;
 use super::label::Labels;
-use super::{DIMMED, Spot, link};
+use super::{DIMMED, Placement, link};
 use crate::base::NodeId;
-use crate::contract::core::{Class, Shape as Glyph};
 use crate::contract::inspect::{MessageView, NodeStatus};
 use crate::drawing::arrangement::gap;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::drawing::thing::Thing;
-use crate::drawing::words;
+use crate::drawing::selectable::Selectable;
+use crate::node::{Class, Shape as Glyph};
+use crate::words;
 use std::collections::BTreeMap;
 
 /// Kinds are written while no more than this many messages that are not routine are in view.
@@ -73,7 +73,7 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         }
         let spots = &input.spots;
         let (Some(&from), Some(&to)) = (spots.get(message.from.index()), spots.get(message.to.index())) else { continue };
-        let mut lane = LANE * (from.radius.min(to.radius) / Spot::FULL).clamp(0.45, 1.0);
+        let mut lane = LANE * (from.radius.min(to.radius) / Placement::FULL).clamp(0.45, 1.0);
         let (mut start, mut end) = link::ends(input, message.from, message.to, lane);
         let before = if all.len() <= APART_UP_TO { &all[..] } else { &all[run_placed..] };
         let ahead = before.iter().filter(|other| (other.message.from, other.message.to) == (message.from, message.to));
@@ -90,7 +90,7 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
         }
         let much = messages.len() > DOTS_FROM || crowd > BAND_FROM;
         let routine = message.faint && (input.is_crowd() || messages.len() > GLYPHS_UP_TO);
-        let dot = (much || routine) && !input.points_at(Thing::Message(message.id));
+        let dot = (much || routine) && !input.points_at(Selectable::Message(message.id));
         all.push(Placed { message, from: start, to: end, at: start.towards(end, way), part, crowd, first: i == run, dot });
     }
     if input.panels.iter().any(|panel| panel.has_many_clients()) {
@@ -111,7 +111,7 @@ fn bundle(input: &Frame<'_>, all: &mut [Placed<'_>]) {
     }
     for ((from, to, _), bundle) in bundles.into_iter().filter(|(_, bundle)| bundle.len() > BAND_FROM) {
         for &n in &bundle {
-            all[n].dot = !input.points_at(Thing::Message(all[n].message.id));
+            all[n].dot = !input.points_at(Selectable::Message(all[n].message.id));
             if input.group(from).or(input.group(to)).is_some() {
                 (all[n].crowd, all[n].first) = (bundle.len(), n == bundle[0]);
             }
@@ -187,7 +187,7 @@ pub(super) fn draw_beneath(scene: &mut Scene, input: &Frame<'_>, all: &[Placed<'
 }
 
 fn strength(input: &Frame<'_>, message: &MessageView) -> f64 {
-    let shown = if message.faint && !input.points_at(Thing::Message(message.id)) { FAINT } else { 1.0 };
+    let shown = if message.faint && !input.points_at(Selectable::Message(message.id)) { FAINT } else { 1.0 };
     if input.witness.is_some() { shown * DIMMED } else { shown }
 }
 
@@ -205,7 +205,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, al
     for placed in seen() {
         draw_one(scene, input, placed);
         let short = || words::message_short(input.options.lang, placed.message, &input.names);
-        if input.points_at(Thing::Message(placed.message.id)) {
+        if input.points_at(Selectable::Message(placed.message.id)) {
             labels.insist(&label_places(placed), &short());
         } else if few && !placed.message.faint && input.witness.is_none() {
             let text = if placed.is_vanishing() { words::word(input.options.lang, "message.lost").to_owned() } else { short() };
@@ -274,7 +274,7 @@ fn draw_one(scene: &mut Scene, input: &Frame<'_>, placed: &Placed<'_>) {
     let label = || words::message_label(input.options.lang, message, &input.names);
     let half = if message.faint { HALF - 2.0 } else { HALF };
     let shape = glyph(kind.shape, *at, half).filled(fill).outlined(hue, 2.0).faded(strength);
-    scene.push(input.named(shape, Thing::Message(message.id), label));
+    scene.push(input.named(shape, Selectable::Message(message.id), label));
     if let Some(yes) = message.answer.filter(|_| hollow) {
         let mut marks = vec![(at.by(-3.0, 0.0), at.by(3.0, 0.0))];
         if yes {
@@ -308,7 +308,7 @@ fn draw_cross(scene: &mut Scene, at: Point, strength: f64) {
 }
 
 fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, message: &MessageView, at: Point) {
-    let thing = Thing::Message(message.id);
+    let thing = Selectable::Message(message.id);
     if input.is_selected(thing) {
         scene.push(Shape::circle(at, 14.0).outlined(Role::Ink, 3.0));
     } else if input.is_hovered(thing) {

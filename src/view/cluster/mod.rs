@@ -3,7 +3,7 @@
 //! Drawn from below: sides, links, bands and tails, nodes, their notes, messages, labels, chips. Notes and labels look for a free place;
 //! one that finds none is left out unless something points at its owner.
 //!
-//! Large clusters show less of each node and of each message ([`crate::drawing::layout::Spot`], `message`), and what is out of view is not
+//! Large clusters show less of each node and of each message ([`crate::drawing::layout::Placement`], `message`), and what is out of view is not
 //! drawn at all.
 
 mod frame;
@@ -17,19 +17,19 @@ mod node;
 mod notes;
 mod sides;
 
-use super::islands;
+use super::sides::sides_of_links;
 use crate::base::{NodeId, sorted};
-use crate::contract::core::MessageKind;
-use crate::contract::inspect::{LinkView, MessageView, NodeView, Witness};
+use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
 use crate::contract::run::Run;
 use crate::drawing::arrangement::Arrangement;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout;
-use crate::drawing::layout::{Naming, Spot, ViewOptions};
+use crate::drawing::layout::{Naming, Placement, ViewOptions};
 use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
-use crate::drawing::words;
-use crate::drawing::words::Names;
+use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
+use crate::words;
+use crate::words::Names;
 use frame::Frame;
 use label::Labels;
 
@@ -69,7 +69,7 @@ pub struct ClusterInput<'a> {
     /// Nodes whose role is new, and how much of its pulse has passed, 0 to 1.
     pub pulses: &'a [(NodeId, f64)],
     /// The evidence being shown, if any. Everything else is dimmed.
-    pub witness: Option<&'a Witness>,
+    pub witness: Option<&'a ViolationEvidence>,
     /// The display options.
     pub options: &'a ViewOptions,
 }
@@ -102,9 +102,9 @@ pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
 }
 
 /// Draws the cluster with the data and results of its run.
-pub(super) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Scene {
+pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Scene {
     let options = input.options;
-    let follow = || islands::islands(input.cluster().nodes(), input.links, input.cuts);
+    let follow = || sides_of_links(input.cluster().nodes(), input.links, input.cuts);
     let islands = input.islands.map_or_else(follow, <[Vec<NodeId>]>::to_vec);
     let draft: Option<Vec<_>> =
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
@@ -172,7 +172,7 @@ fn letters_last(shapes: &mut Vec<Shape>, from: usize) {
 }
 
 /// Chips beside each other, from the left end of the first; returns where another one would begin.
-pub(super) fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], mut at: Point, width: f64) -> f64 {
+pub(crate) fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], mut at: Point, width: f64) -> f64 {
     const CHIPS: usize = 3;
     for (i, chip) in chips.iter().take(CHIPS).enumerate() {
         // The first one has its words; the others as far as there is room, else their sign, which says what stands before a colon.
@@ -220,7 +220,7 @@ fn draw_chip(shapes: &mut Vec<Shape>, at: Point, violated: bool, words: Option<&
 
 /// Which hue is which epoch, from the second epoch on, if the nodes are too small to say so.
 fn draw_legend(labels: &mut Labels, input: &Frame<'_>) {
-    if !input.is_crowd() && input.spots.first().is_some_and(|spot| spot.radius >= Spot::READ) {
+    if !input.is_crowd() && input.spots.first().is_some_and(|spot| spot.radius >= Placement::READ) {
         return;
     }
     let mut epochs: Vec<u64> = input.nodes.iter().filter_map(|node| node.epoch).filter(|&epoch| epoch > 0).collect();

@@ -4,17 +4,17 @@ use super::frame::Frame;
 use super::inscription;
 use crate::contract::inspect::{Fill, NodeStatus, NodeView};
 use crate::drawing::geometry::{Point, direction_at};
-use crate::drawing::layout::Spot;
+use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Dash, Role, Scene, Shape};
-use crate::drawing::thing::Thing;
-use crate::drawing::words;
+use crate::drawing::selectable::Selectable;
+use crate::words;
 
 const ELEVEN_O_CLOCK: f64 = 11.0 / 12.0;
 
 /// Draws a node where it stands.
-pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: Spot) {
+pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: Placement) {
     let mut shapes = Vec::new();
-    let named = spot.radius >= Spot::NAMED;
+    let named = spot.radius >= Placement::NAMED;
     if named && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
         draw_timer(&mut shapes, input, node, spot);
     }
@@ -32,7 +32,7 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: 
     }
     if !named && node.status == NodeStatus::Paused {
         draw_pause(&mut shapes, spot.center, (spot.radius * 0.4).max(2.0), role_ink(node));
-    } else if spot.radius >= Spot::LETTERED {
+    } else if spot.radius >= Placement::LETTERED {
         inscription::draw(&mut shapes, input, node, spot);
     }
     if named {
@@ -65,7 +65,7 @@ pub(super) fn hue(node: &NodeView) -> Role {
     node.epoch.filter(|&epoch| epoch > 0).map_or(Role::Line, Role::epoch)
 }
 
-fn body(node: &NodeView, spot: Spot, radius: f64) -> Shape {
+fn body(node: &NodeView, spot: Placement, radius: f64) -> Shape {
     let c = spot.center;
     if node.status == NodeStatus::Halted {
         Shape::polygon(octagon(c, radius * 1.04))
@@ -90,7 +90,7 @@ pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
     let lang = frame.options.lang;
     let mut parts = vec![words::node_label(lang, node, &frame.names)];
     // In a crowd, only the node that the reader is at: a thousand sentences would slow down playback.
-    if let Some(run) = frame.run.filter(|_| !frame.is_crowd() || frame.looks_at(Thing::Node(node.id))) {
+    if let Some(run) = frame.run.filter(|_| !frame.is_crowd() || frame.looks_at(Selectable::Node(node.id))) {
         let stored = run.stored(node.id);
         parts.extend(words::stage::stored(lang, &stored, &frame.names));
         parts.extend(words::stage::copies(lang, &stored).filter(|_| node.status == NodeStatus::Running));
@@ -102,7 +102,7 @@ pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
     parts.join(", ")
 }
 
-fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, spot: Spot) {
+fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, spot: Placement) {
     let halted = node.status == NodeStatus::Halted;
     let outline = if halted {
         Role::Violated
@@ -119,22 +119,22 @@ fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, spot: 
     };
     let width = if halted {
         4.0
-    } else if node.client || spot.radius < Spot::LETTERED {
+    } else if node.client || spot.radius < Placement::LETTERED {
         1.5
     } else {
         2.0
     };
     let dash = if node.status == NodeStatus::NotStarted { Dash::Dashed } else { Dash::Solid };
     let body = body(node, spot, spot.radius).filled(fill).stroked(outline, width, dash);
-    shapes.push(input.named(body, Thing::Node(node.id), || label(input, node)));
+    shapes.push(input.named(body, Selectable::Node(node.id), || label(input, node)));
     if node.role.fill == Fill::Half && !is_down(node) {
         let part = if node.client { self::body(node, spot, spot.radius) } else { half(spot) };
-        shapes.push(part.filled(outline).faded(if spot.radius >= Spot::LETTERED { 0.2 } else { 1.0 }));
+        shapes.push(part.filled(outline).faded(if spot.radius >= Placement::LETTERED { 0.2 } else { 1.0 }));
     }
 }
 
 /// The lower half of a node's circle.
-fn half(spot: Spot) -> Shape {
+fn half(spot: Placement) -> Shape {
     Shape::polygon((0..=24).map(|i| spot.center.along(direction_at(0.25 + 0.5 * i as f64 / 24.0), spot.radius - 1.0)).collect())
 }
 
@@ -144,7 +144,7 @@ const RING_STEPS: f64 = 4.0;
 const PULSE: f64 = 9.0;
 
 /// The main timer: a ring that runs out, clockwise from twelve. A new role lets it pulse once.
-fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, spot: Spot) {
+fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, spot: Placement) {
     let Some(timer) = node.timers.iter().find(|timer| timer.main) else { return };
     let whole = timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
     let mut left = ((timer.due_us as f64 - input.now_us) / whole).clamp(0.0, 1.0);
@@ -166,16 +166,16 @@ fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, spot:
 }
 
 /// The arms of a cross, which leave room for the name in their middle.
-fn draw_cross(shapes: &mut Vec<Shape>, spot: Spot) {
+fn draw_cross(shapes: &mut Vec<Shape>, spot: Placement) {
     let (c, far) = (spot.center, spot.radius * 0.86);
-    let (near, width) = if spot.radius >= Spot::LETTERED { (far * 0.62, 2.5) } else { (0.0, 1.5) };
+    let (near, width) = if spot.radius >= Placement::LETTERED { (far * 0.62, 2.5) } else { (0.0, 1.5) };
     for (x, y) in [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)] {
         shapes.push(Shape::line(c.by(far * x, far * y), c.by(near * x, near * y)).outlined(Role::Ink, width));
     }
 }
 
 /// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at one.
-fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, spot: Spot) {
+fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, spot: Placement) {
     let c = spot.center;
     let half_width = if node.client { spot.client_half_width() } else { spot.radius };
     if node.status == NodeStatus::Paused {
@@ -207,11 +207,11 @@ fn draw_pause(shapes: &mut Vec<Shape>, at: Point, half: f64, role: Role) {
 }
 
 /// Selection: ink, 3 wide. Focus: ink, 2 wide, with a gap of 2. Pointer: a hairline.
-fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: Spot) {
-    let thing = Thing::Node(node.id);
+fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: Placement) {
+    let thing = Selectable::Node(node.id);
     let selected = input.is_selected(thing);
     // Among small nodes the rings stay close.
-    let near = if spot.radius >= Spot::NAMED && !node.client { 0.0 } else { -5.0 };
+    let near = if spot.radius >= Placement::NAMED && !node.client { 0.0 } else { -5.0 };
     let mut ring = |by: f64, role: Role, width: f64| scene.push(body(node, spot, spot.radius + by).outlined(role, width));
     let away = |by: f64| if input.is_crowd() || node.client { by + near } else { by };
     if selected {

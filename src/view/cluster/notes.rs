@@ -7,10 +7,10 @@ use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::contract::stored::{Item, Stored};
 use crate::drawing::arrangement::Notes;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout::Spot;
+use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::thing::Thing;
-use crate::drawing::words;
+use crate::drawing::selectable::Selectable;
+use crate::words;
 
 /// Texts of up to this many bytes stay on one line.
 const UNBROKEN: usize = 12;
@@ -22,16 +22,16 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
     let has_notes = |node: &&NodeView| {
         let crowded = if node.client { frame.panel(node.id).has_many_clients() } else { frame.is_crowd() };
         frame.group(node.id).is_none()
-            && frame.spots[node.id.index()].radius >= if crowded { Spot::NAMED } else { Spot::LETTERED }
+            && frame.spots[node.id.index()].radius >= if crowded { Placement::NAMED } else { Placement::LETTERED }
     };
     let mut columns: Vec<Column<'_>> = nodes.iter().copied().filter(has_notes).map(|node| Column::new(frame, node)).collect();
     columns.iter_mut().for_each(|column| column.draw_name(labels));
     columns.iter_mut().for_each(|column| column.draw_items(labels));
     // Backward, so that the results of clients go before the remarks of servers.
     columns.iter_mut().rev().for_each(|column| column.draw_remarks(labels));
-    for node in nodes.iter().filter(|node| frame.looks_at(Thing::Node(node.id))) {
+    for node in nodes.iter().filter(|node| frame.looks_at(Selectable::Node(node.id))) {
         if !has_notes(node) && frame.group(node.id).is_none() {
-            let Spot { center, radius } = frame.spots[node.id.index()];
+            let Placement { center, radius } = frame.spots[node.id.index()];
             let places = [-1.0, 1.0].map(|side| (center.by(0.0, side * (radius + 20.0)), Anchor::Middle));
             labels.insist(&places, &words::node_in_short(frame.options.lang, node, &frame.names));
         }
@@ -41,7 +41,7 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
 struct Column<'a> {
     frame: &'a Frame<'a>,
     node: &'a NodeView,
-    spot: Spot,
+    spot: Placement,
     notes: Notes,
     stored: Stored,
     /// The number of items that are drawn.
@@ -130,13 +130,13 @@ impl<'a> Column<'a> {
         }
         let left_out = self.stored.items.len() - self.shown;
         if self.shown > 0 && left_out > 0 && self.spot.is_large() {
-            texts.insert(0, words::filled(lang, "stored.more", &[("n", &left_out.to_string())]));
+            texts.insert(0, words::format(lang, "stored.more", &[("n", &left_out.to_string())]));
         }
         if self.shown > 0 && node.status == NodeStatus::Running {
             texts.extend(words::stage::copies(lang, &self.stored));
         }
         let conflict = node.log.and_then(|log| log.conflict).filter(|_| self.spot.is_large());
-        texts.extend(conflict.map(|from| words::filled(lang, "node.conflict.short", &[("from", &from.to_string())])));
+        texts.extend(conflict.map(|from| words::format(lang, "node.conflict.short", &[("from", &from.to_string())])));
         let role = |text: &String| if Some(text) == stamp.as_ref() { Role::Ink } else { Role::Muted };
         let operations = frame.run.map(|run| run.latest_operations(node.id)).unwrap_or_default();
         let results = operations.iter().filter_map(|operation| {
@@ -145,7 +145,7 @@ impl<'a> Column<'a> {
         });
         let mut remarks: Vec<_> = results.collect();
         // Where only one result fits, it is the open request.
-        if self.spot.radius < Spot::WIDE_CLIENT && remarks.len() > 1 {
+        if self.spot.radius < Placement::WIDE_CLIENT && remarks.len() > 1 {
             remarks.remove(0);
         }
         remarks.extend(texts.into_iter().map(|text| (role(&text), vec![text])));

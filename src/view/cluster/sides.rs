@@ -7,7 +7,7 @@ use crate::contract::inspect::NodeStatus;
 use crate::drawing::arrangement::Panel;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::drawing::words;
+use crate::words;
 
 /// Opacity of a side's hue.
 const TINT: f64 = 0.11;
@@ -28,7 +28,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
             scene.push(ground.outlined(Role::Line, 1.0));
         }
         if panel.header() > 0.0 {
-            label(labels, panel, words::island_letter(frame.options.lang, side), shares(frame, panel, voters));
+            label(labels, panel, words::side_letter(frame.options.lang, side), shares(frame, panel, voters));
         }
     }
 }
@@ -38,7 +38,7 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
     let voters = count_voters(frame);
     let sentence = |panel: &Panel| {
         let nodes = [&panel.servers[..], &panel.clients[..]].concat();
-        let side = words::island(frame.options.lang, panel.side?, &nodes, &frame.names);
+        let side = words::side(frame.options.lang, panel.side?, &nodes, &frame.names);
         Some(shares(frame, panel, voters).first().map_or_else(|| format!(" {side}."), |share| format!(" {side} ({share}).")))
     };
     frame.panels.iter().filter_map(sentence).collect()
@@ -84,5 +84,5 @@ fn shares(frame: &Frame<'_>, panel: &Panel, voters: usize) -> Vec<String> {
         _ => "side.share.bridge",
     };
     let args = [("n", &*up.to_string()), ("all", &*voters.to_string()), ("verdict", verdict)];
-    vec![words::filled(lang, long, &args), words::filled(lang, "side.share.short", &args), verdict.to_owned()]
+    vec![words::format(lang, long, &args), words::format(lang, "side.share.short", &args), verdict.to_owned()]
 }

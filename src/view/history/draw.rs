@@ -6,8 +6,8 @@ use super::{Finding, HistoryView, Mark, Position};
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{Naming, ViewOptions};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::words::render::capital;
 use crate::judge::Outcome;
+use crate::words::render::capital;
 
 const HEADING: f64 = 14.0;
 const LINE: f64 = 20.0;

@@ -2,8 +2,8 @@
 //! gets a general sentence.
 
 use super::HistoryView;
-use crate::drawing::words::{self, render};
 use crate::judge::{Call, Evidence, Model, Operation, Outcome, Value};
+use crate::words::{self, render};
 use std::collections::BTreeSet;
 
 /// A sentence names this many operations or clients and counts the rest.
@@ -110,7 +110,7 @@ impl Case<'_> {
     fn listed(&self, names: impl ExactSizeIterator<Item = String>) -> String {
         let rest = if names.len() > NAMED { names.len() + 1 - NAMED } else { 0 };
         let named = names.len() - rest;
-        let rest = (rest > 0).then(|| words::filled(self.view.lang, "list.others", &[("n", &rest.to_string())]));
+        let rest = (rest > 0).then(|| words::format(self.view.lang, "list.others", &[("n", &rest.to_string())]));
         render::listed(self.view.lang, &names.take(named).chain(rest).collect::<Vec<_>>())
     }
 

@@ -3,8 +3,8 @@
 use super::{Finding, HistoryView, Position, Report, Source};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
-use crate::drawing::words::{self, Lang};
 use crate::judge::{History, Judgment, Labels, Model, Operation, Value};
+use crate::words::{self, Lang};
 
 /// The greatest height of a picture that chooses its own.
 const HEIGHT_MAX: f64 = 1_600.0;
@@ -83,7 +83,7 @@ impl Source for &Judged {
 
     fn client(&self, lang: Lang, client: u32) -> String {
         let name = self.labels.clients.get(client as usize).cloned().unwrap_or_else(|| client.to_string());
-        if name.parse::<i64>().is_ok() { words::filled(lang, "name.client", &[("n", &name)]) } else { name }
+        if name.parse::<i64>().is_ok() { words::format(lang, "name.client", &[("n", &name)]) } else { name }
     }
 
     fn key(&self, key: u32) -> Option<String> {

@@ -5,9 +5,9 @@ use super::{Finding, HistoryView, Judged, Position, Source, StandingRow};
 use crate::contract::consistency::Consistency;
 use crate::contract::keys;
 use crate::contract::run::Run;
-use crate::drawing::words::{self, Lang};
-use crate::judge::{History, Judgment, Labels, Model, Operation, Standing};
+use crate::judge::{History, Judgment, Labels, Model, ModelStatus, Operation};
 use crate::sim::naming::NodeNames;
+use crate::words::{self, Lang};
 use std::cell::OnceCell;
 use std::sync::LazyLock;
 
@@ -40,13 +40,13 @@ impl<'a> HistoryView<'a> {
         let (monitor, system) = (consistency.monitor(), run.info().id);
         let count = monitor.operations().len();
         let finding = match monitor.standing(model) {
-            Standing::Passes if consistency.is_complete() => Finding::Passes,
-            Standing::Passes => Finding::PassesUpTo(count as u32),
-            Standing::PassesUpTo(count) => Finding::PassesUpTo(*count),
-            Standing::Violated(evidence) => Finding::Violated(evidence),
-            Standing::Unknown(reason) => Finding::Unknown(*reason),
+            ModelStatus::Passes if consistency.is_complete() => Finding::Passes,
+            ModelStatus::Passes => Finding::PassesUpTo(count as u32),
+            ModelStatus::PassesUpTo(count) => Finding::PassesUpTo(*count),
+            ModelStatus::Violated(evidence) => Finding::Violated(evidence),
+            ModelStatus::Unknown(reason) => Finding::Unknown(*reason),
         };
-        let ordered = matches!(monitor.standing(Model::Linearizable), Standing::Passes);
+        let ordered = matches!(monitor.standing(Model::Linearizable), ModelStatus::Passes);
         let ranks = (ordered && (!playing || count <= NUMBERED_WHILE_PLAYING)).then(OnceCell::new);
         let implies = |promise: &Model| *promise == model || (*promise <= Model::Causal && *promise < model);
         let promised = consistency.promised().iter().any(implies);

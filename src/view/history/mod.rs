@@ -16,8 +16,8 @@ pub use layout::Position;
 pub use live::standings;
 pub use report::{OperationRow, Page, Report, StandingRow};
 
-use crate::drawing::words::{self, Lang};
 use crate::judge::{Evidence, Model, Operation, Reason, Value};
+use crate::words::{self, Lang};
 
 /// The operations of a file or a live run, with their names, times and places.
 trait Source {

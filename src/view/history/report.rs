@@ -2,8 +2,9 @@
 
 use super::{Finding, HistoryView, Position, explain};
 use crate::drawing::layout::ViewOptions;
-use crate::drawing::words::{self, render::capital};
 use crate::judge::{Model, Outcome, Reason};
+use crate::words;
+use crate::words::render::capital;
 use serde::Serialize;
 
 /// A report lists this many operations of the evidence, and as many sources.

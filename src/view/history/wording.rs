@@ -1,9 +1,9 @@
 //! Values and operations as text.
 
 use super::{HistoryView, Mark};
-use crate::drawing::words;
-use crate::drawing::words::render::{Arg, fill};
 use crate::judge::{Call, Operation, Outcome, Value};
+use crate::words;
+use crate::words::render::{Arg, fill};
 
 /// Longer names and strings lose their middle.
 const CHARACTERS_MAX: usize = 28;

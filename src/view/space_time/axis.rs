@@ -1,6 +1,6 @@
 //! From events to places along the diagram, and back.
 
-use super::Look;
+use super::DiagramOptions;
 use crate::timeline::causal_graph::{Axis, CausalGraph};
 
 /// Where events stand along the diagram, in units of its axis: microseconds, or places in the order. Never decreases with an
@@ -23,7 +23,7 @@ pub(super) struct Projection {
 
 impl Projection {
     /// Brings it up to date.
-    pub(super) fn follow(&mut self, graph: &CausalGraph, look: &Look, hidden: &[bool]) {
+    pub(super) fn follow(&mut self, graph: &CausalGraph, look: &DiagramOptions, hidden: &[bool]) {
         let collapsed = look.collapsed && look.axis == Axis::Order;
         let hides = look.axis == Axis::Order && hidden.iter().any(|hidden| *hidden);
         if (self.axis, self.collapsed) != (look.axis, collapsed)

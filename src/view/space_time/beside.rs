@@ -6,11 +6,11 @@
 
 use super::foreign::NoGraph;
 use super::{Beside, Texts};
-use crate::drawing::words;
-use crate::scenario::foreign::Trace;
-use crate::scenario::foreign::compare::{Comparison, Difference, Mark, Order, Side};
+use crate::import::traces::Trace;
+use crate::import::traces::compare::{Comparison, Difference, Mark, Order, Side};
 use crate::timeline::causal_graph::{Building, Built, CausalGraph, Foreign, NONE};
 use crate::view::trace_diff::Sentences;
+use crate::words;
 use std::ops::Range;
 
 /// Event labels, which say how an event relates to the other execution.
@@ -279,8 +279,8 @@ impl Texts for BesideTexts<'_> {
     fn labels(&self) -> Vec<String> {
         let lang = self.sentences.lang;
         let partial = self.traces.iter().any(|trace| trace.partial());
-        let partial = partial.then(|| words::filled(lang, "chip.partial", &[]));
-        let foreign = words::filled(lang, "chip.foreign", &[]);
+        let partial = partial.then(|| words::format(lang, "chip.partial", &[]));
+        let foreign = words::format(lang, "chip.foreign", &[]);
         // They stand from right to left.
         let names = [Side::B, Side::A].map(|side| format!("{}: {}", side.letter(), self.sentences.names[side as usize]));
         [foreign].into_iter().chain(partial).chain(names).collect()
@@ -289,11 +289,11 @@ impl Texts for BesideTexts<'_> {
 
 /// The picture of two whole traces beside each other, as [`picture`](super::foreign::picture).
 pub fn picture(traces: [&Trace; 2], sentences: Sentences<'_>) -> Option<crate::drawing::scene::Scene> {
-    use super::{Diagram, Look, foreign};
+    use super::{Diagram, DiagramOptions, foreign};
     let graph = BesideGraph::new(traces, sentences).ok()?;
     let drawn = graph.graph()?;
     let mut diagram = Diagram { beside: graph.marks(), ..Diagram::default() };
-    let look = Look { lang: sentences.lang, ..foreign::whole(drawn, 34.0) };
+    let look = DiagramOptions { lang: sentences.lang, ..foreign::whole(drawn, 34.0) };
     let texts = BesideTexts { traces, graph: &graph, sentences };
     Some(diagram.scene(drawn, &look, None, &texts))
 }

@@ -1,13 +1,13 @@
 //! The diagram of a trace of another program.
 
-use super::{Diagram, Look, Texts};
+use super::{Diagram, DiagramOptions, Texts};
 use crate::base::Fill;
 use crate::drawing::scene::Scene;
-use crate::drawing::words;
-use crate::drawing::words::Lang;
-use crate::scenario::foreign::{Event, Host, Trace, raft_log};
+use crate::import::traces::{Event, Host, Trace, raft_log};
 use crate::timeline::causal_graph::{Axis, Building, Built, CausalGraph, Foreign, LaneKind, LaneState, NONE};
 use crate::view::findings::isolated;
+use crate::words;
+use crate::words::Lang;
 
 /// The graph of a trace: a lane for each host that has events. It is built in slices: see [`work`](TraceGraph::work).
 #[derive(Clone, Debug)]
@@ -171,8 +171,8 @@ impl Texts for TraceTexts<'_> {
     }
 
     fn labels(&self) -> Vec<String> {
-        let partial = self.trace.partial().then(|| words::filled(self.lang, "chip.partial", &[]));
-        [words::filled(self.lang, "chip.foreign", &[])].into_iter().chain(partial).collect()
+        let partial = self.trace.partial().then(|| words::format(self.lang, "chip.partial", &[]));
+        [words::format(self.lang, "chip.foreign", &[])].into_iter().chain(partial).collect()
     }
 }
 
@@ -192,15 +192,15 @@ pub fn picture_by_time(trace: &Trace, lang: Lang) -> Option<Scene> {
 
 fn picture_along(trace: &Trace, lang: Lang, axis: Axis) -> Option<Scene> {
     let graph = TraceGraph::new(trace).ok()?;
-    let look = Look { lang, axis, ..whole(graph.graph(), 48.0) };
+    let look = DiagramOptions { lang, axis, ..whole(graph.graph(), 48.0) };
     Some(Diagram::default().scene(graph.graph(), &look, None, &TraceTexts::new(trace, &graph, lang)))
 }
 
 /// How all of a graph is looked at: as wide as its columns need, in the order of their causes, lanes of a height in pixels.
-pub(super) fn whole(graph: &CausalGraph, row: f64) -> Look {
+pub(super) fn whole(graph: &CausalGraph, row: f64) -> DiagramOptions {
     let columns = graph.len().checked_sub(1).map_or(0, |last| graph.place(last, Axis::Order) as u32 + 1);
     let lanes = graph.lanes().len().min(400) as f64;
     let width = 120.0 + 16.0 * f64::from(columns.clamp(40, COLUMNS_MAX));
     let height = 60.0 + row * lanes.max(3.0);
-    Look { width, height, axis: Axis::Order, minimap: false, spoken: true, ..Look::default() }
+    DiagramOptions { width, height, axis: Axis::Order, minimap: false, spoken: true, ..DiagramOptions::default() }
 }

@@ -1,6 +1,6 @@
 //! Keeps the edges that pass through hidden lanes up to date, either in one call or in slices.
 
-use crate::timeline::causal_graph::hide::Through;
+use crate::timeline::causal_graph::hide::HiddenPaths;
 use crate::timeline::causal_graph::{CausalGraph, Edges};
 
 /// Number of events between checks of the time budget.
@@ -13,7 +13,7 @@ pub(super) struct Hiding {
     /// Number of events when all was found.
     settled: u32,
     found: Edges,
-    search: Option<Box<Through>>,
+    search: Option<Box<HiddenPaths>>,
     /// The caller drives the search in slices.
     sliced: bool,
 }
@@ -48,7 +48,7 @@ impl Hiding {
             (self.hidden, self.settled, self.found, self.search) = (hidden.to_vec(), 0, Edges::default(), None);
         }
         if self.hidden.contains(&true) && self.search.is_none() && self.settled != graph.len() {
-            self.search = Some(Box::new(Through::new(graph, self.hidden.clone())));
+            self.search = Some(Box::new(HiddenPaths::new(graph, self.hidden.clone())));
         }
     }
 

@@ -1,6 +1,6 @@
 //! The space-time diagram: a lane for each node, events along the time or the order, messages between the lanes.
 //!
-//! What is drawn is a function of the graph, the cursor and a [`Look`]. Only the window is touched: events are found by binary
+//! What is drawn is a function of the graph, the cursor and a [`DiagramOptions`]. Only the window is touched: events are found by binary
 //! search on each lane, messages by an index over their ends. Three levels of detail, by what is in the window:
 //!
 //! - *single*: every event and message by itself, to be pointed at and spoken;
@@ -12,7 +12,6 @@ pub mod beside;
 mod draw;
 pub mod foreign;
 mod hiding;
-pub mod live;
 mod order;
 mod pointing;
 mod roles;
@@ -20,24 +19,24 @@ pub mod search;
 
 pub use pointing::{Hit, Way};
 pub use roles::role_of;
-pub use search::{Found, Sought};
+pub use search::{Found, SearchState};
 
 use super::cluster::Chip;
 use crate::base::Level;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{STRIP, ViewOptions};
 use crate::drawing::scene::{Scene, Text};
-use crate::drawing::words::Lang;
 use crate::timeline::causal_graph::chain::{self, Link};
 use crate::timeline::causal_graph::cone::Cones;
 use crate::timeline::causal_graph::diff::Differences;
 use crate::timeline::causal_graph::{Axis, CausalGraph};
+use crate::words::Lang;
 use axis::Projection;
 use hiding::Hiding;
 
 /// How the viewer looks at the diagram.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Look {
+pub struct DiagramOptions {
     /// Width in logical pixels.
     pub width: f64,
     /// Height in logical pixels.
@@ -74,9 +73,9 @@ pub struct Look {
     pub lang: Lang,
 }
 
-impl Default for Look {
-    fn default() -> Look {
-        Look {
+impl Default for DiagramOptions {
+    fn default() -> DiagramOptions {
+        DiagramOptions {
             width: 0.0,
             height: 0.0,
             axis: Axis::Time,
@@ -98,11 +97,11 @@ impl Default for Look {
     }
 }
 
-impl Look {
+impl DiagramOptions {
     /// All of a run, as pictures of any view are asked for.
-    pub fn plain(options: &ViewOptions) -> Look {
+    pub fn plain(options: &ViewOptions) -> DiagramOptions {
         let event = |id: &Option<String>| id.as_deref()?.strip_prefix("event:")?.parse().ok();
-        Look {
+        DiagramOptions {
             width: options.width,
             height: options.height,
             selected: event(&options.selected),
@@ -110,7 +109,7 @@ impl Look {
             minimap: false,
             spoken: true,
             lang: options.lang,
-            ..Look::default()
+            ..DiagramOptions::default()
         }
     }
 }
@@ -178,13 +177,13 @@ pub struct Diagram {
     cones: Option<(Cones, u32)>,
     chain: Option<(u32, u32, Vec<Link>)>,
     /// What was searched for.
-    pub sought: Sought,
+    pub sought: SearchState,
     /// What it is compared with.
     pub compared: Option<Compared>,
     /// Two executions stand beside each other in it.
     pub beside: Option<Beside>,
     /// A strip above the axis has the run's chips.
-    strip: bool,
+    pub(crate) strip: bool,
 }
 
 /// What is marked where two executions stand beside each other.
@@ -202,12 +201,12 @@ pub struct Beside {
 const NAMES_MAX: usize = 200;
 
 /// True on phones.
-pub(super) fn is_narrow(look: &Look) -> bool {
+pub(super) fn is_narrow(look: &DiagramOptions) -> bool {
     look.width < 560.0
 }
 
 /// The size of the letters of the lanes' names.
-pub(super) fn name_size(look: &Look) -> f64 {
+pub(super) fn name_size(look: &DiagramOptions) -> f64 {
     if is_narrow(look) { 12.0 } else { 13.0 }
 }
 
@@ -241,7 +240,7 @@ const LOW: f64 = 160.0;
 const ROW_MIN_LOW: f64 = 15.0;
 
 /// True if the minimap is shown.
-pub(super) fn has_minimap(look: &Look) -> bool {
+pub(super) fn has_minimap(look: &DiagramOptions) -> bool {
     look.minimap && look.height >= LOW
 }
 
@@ -273,7 +272,7 @@ impl Diagram {
     }
 
     /// Brings what is kept up to date with graph and look.
-    fn follow(&mut self, graph: &CausalGraph, look: &Look) {
+    fn follow(&mut self, graph: &CausalGraph, look: &DiagramOptions) {
         let hidden: Vec<bool> = (0..graph.lanes().len()).map(|lane| look.hidden.contains(&(lane as u16))).collect();
         self.projection.follow(graph, look, &hidden);
         self.hiding.follow(graph, &hidden);
@@ -295,7 +294,7 @@ impl Diagram {
 
     /// What went through hidden lanes is looked for until `spent` says so; without this it is found in one piece when it is drawn.
     /// True when all is found: until then, pictures have what is found so far.
-    pub fn prepare(&mut self, graph: &CausalGraph, look: &Look, spent: &mut dyn FnMut() -> bool) -> bool {
+    pub fn prepare(&mut self, graph: &CausalGraph, look: &DiagramOptions, spent: &mut dyn FnMut() -> bool) -> bool {
         let hidden: Vec<bool> = (0..graph.lanes().len()).map(|lane| look.hidden.contains(&(lane as u16))).collect();
         self.hiding.look_on(graph, &hidden, spent)
     }
@@ -306,7 +305,7 @@ impl Diagram {
         (0..graph.lanes().len() as u16).filter(shown).collect()
     }
 
-    pub(super) fn metrics(&self, graph: &CausalGraph, look: &Look) -> Metrics {
+    pub(super) fn metrics(&self, graph: &CausalGraph, look: &DiagramOptions) -> Metrics {
         let rows = self.rows(graph).len().max(1);
         let foot = if has_minimap(look) { MINIMAP + 8.0 } else { 4.0 };
         let axis = if self.strip && look.chips { STRIP } else { 0.0 };
@@ -334,7 +333,7 @@ impl Diagram {
     }
 
     /// The room for the names of the lanes: on phones no more than they need, for long names no more than is left over.
-    fn names(&self, graph: &CausalGraph, look: &Look) -> f64 {
+    fn names(&self, graph: &CausalGraph, look: &DiagramOptions) -> f64 {
         let longest = |lane: u16| Text::width_of(&graph.lanes()[lane as usize].name, name_size(look));
         let widest = self.rows(graph).into_iter().take(NAMES_MAX).map(longest).fold(0.0, f64::max).ceil();
         if is_narrow(look) {
@@ -345,31 +344,31 @@ impl Diagram {
     }
 
     /// The picture.
-    pub fn scene(&mut self, graph: &CausalGraph, look: &Look, now: Option<Now>, texts: &dyn Texts) -> Scene {
+    pub fn scene(&mut self, graph: &CausalGraph, look: &DiagramOptions, now: Option<Now>, texts: &dyn Texts) -> Scene {
         self.follow(graph, look);
         draw::scene(self, graph, look, now, texts)
     }
 
     /// The whole axis: from the first place to just after the last.
-    pub fn span(&mut self, graph: &CausalGraph, look: &Look) -> (f64, f64) {
+    pub fn span(&mut self, graph: &CausalGraph, look: &DiagramOptions) -> (f64, f64) {
         self.follow(graph, look);
         self.projection.span(graph)
     }
 
     /// From where to where the axis reaches in the picture, pixels.
-    pub fn plot(&mut self, graph: &CausalGraph, look: &Look) -> (f64, f64) {
+    pub fn plot(&mut self, graph: &CausalGraph, look: &DiagramOptions) -> (f64, f64) {
         let metrics = self.metrics(graph, look);
         (metrics.left, metrics.right)
     }
 
     /// The place of an event along the axis.
-    pub fn place(&mut self, graph: &CausalGraph, look: &Look, event: u32) -> f64 {
+    pub fn place(&mut self, graph: &CausalGraph, look: &DiagramOptions, event: u32) -> f64 {
         self.follow(graph, look);
         self.projection.place(graph, event)
     }
 
     /// Where an event stands in the picture, pixels; `None` if it is on no lane that is drawn.
-    pub fn point(&mut self, graph: &CausalGraph, look: &Look, event: u32) -> Option<Point> {
+    pub fn point(&mut self, graph: &CausalGraph, look: &DiagramOptions, event: u32) -> Option<Point> {
         self.follow(graph, look);
         let metrics = self.metrics(graph, look);
         let row = self.rows(graph).binary_search(&graph.lane_of(event)?).ok()?;
@@ -377,7 +376,7 @@ impl Diagram {
     }
 
     /// How finely the window is drawn.
-    pub fn detail(&mut self, graph: &CausalGraph, look: &Look) -> Detail {
+    pub fn detail(&mut self, graph: &CausalGraph, look: &DiagramOptions) -> Detail {
         self.follow(graph, look);
         let metrics = self.metrics(graph, look);
         self.detail_in(graph, &metrics)
@@ -407,3 +406,5 @@ impl Diagram {
         self.chain.as_ref().map(|(.., chain)| &chain[..])
     }
 }
+
+released_names!(space_time);

@@ -1,11 +1,11 @@
 //! Before, after or concurrent: the order of two events in words.
 
 use super::{Diagram, Texts};
-use crate::drawing::words::Lang;
 use crate::timeline::causal_graph::CausalGraph;
 use crate::timeline::causal_graph::cone::{Cones, Relation};
 use crate::view::findings::of_trace;
 use crate::view::trace_diff::shortened;
+use crate::words::Lang;
 
 impl Diagram {
     /// Says how event `a` is ordered relative to event `b`. Empty unless both are on a lane.

@@ -1,7 +1,7 @@
 //! Hit testing and keyboard navigation in the diagram.
 
 use super::axis::partition;
-use super::{Detail, Diagram, Look, Metrics, draw};
+use super::{Detail, Diagram, DiagramOptions, Metrics, draw};
 use crate::drawing::geometry;
 use crate::drawing::geometry::Point;
 use crate::timeline::causal_graph::CausalGraph;
@@ -40,7 +40,7 @@ pub enum Way {
 
 impl Diagram {
     /// What is at a point.
-    pub fn hit(&mut self, graph: &CausalGraph, look: &Look, x: f64, y: f64) -> Hit {
+    pub fn hit(&mut self, graph: &CausalGraph, look: &DiagramOptions, x: f64, y: f64) -> Hit {
         self.follow(graph, look);
         let metrics = self.metrics(graph, look);
         if super::has_minimap(look) && y > metrics.bottom + 4.0 {
@@ -102,7 +102,7 @@ impl Diagram {
     }
 
     /// The next shown event from an event: along its lane, or by a message to another.
-    pub fn walk(&mut self, graph: &CausalGraph, look: &Look, from: u32, way: Way) -> Option<u32> {
+    pub fn walk(&mut self, graph: &CausalGraph, look: &DiagramOptions, from: u32, way: Way) -> Option<u32> {
         self.follow(graph, look);
         let shows = |event: &u32| self.projection.shows(graph, *event);
         let edge = |number: usize| graph.edges().get(number);

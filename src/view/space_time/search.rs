@@ -6,7 +6,7 @@ use crate::timeline::causal_graph::motif::{Motif, STEPS_MAX};
 
 /// What is searched for, and what was found so far.
 #[derive(Clone, Debug, Default)]
-pub struct Sought {
+pub struct SearchState {
     what: What,
     hits: Vec<u32>,
     /// Events that were looked at.
@@ -39,17 +39,17 @@ pub struct Found {
 /// Maximum number of occurrences that are kept.
 pub const HITS_MAX: usize = 200_000;
 
-impl Sought {
+impl SearchState {
     /// Searches for words; for nothing, if there are none.
-    pub fn words(words: &str) -> Sought {
+    pub fn words(words: &str) -> SearchState {
         let words = words.trim().to_lowercase();
         let what = if words.is_empty() { What::Nothing } else { What::Words(words) };
-        Sought { what, ..Sought::default() }
+        SearchState { what, ..SearchState::default() }
     }
 
     /// Searches for a pattern.
-    pub fn pattern(motif: Motif) -> Sought {
-        Sought { what: What::Pattern(motif), ..Sought::default() }
+    pub fn pattern(motif: Motif) -> SearchState {
+        SearchState { what: What::Pattern(motif), ..SearchState::default() }
     }
 
     /// The first events of all that was found so far, ascending.
@@ -134,3 +134,5 @@ impl Sought {
         Some(Found { index: index as u64, events })
     }
 }
+
+released_names!(space_time_search);

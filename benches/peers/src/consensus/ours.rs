@@ -2,7 +2,7 @@
 
 use super::{Cluster, KEY, checksum};
 use netsplit::base::{LocalTime, NodeId, WriteId};
-use netsplit::contract::core::{Core, Effect, Effects, Input, TimerName};
+use netsplit::node::{Core, Effect, Effects, Input, TimerName};
 use netsplit::systems::raft::core::{Command, Config, Message, Node, NodeSet, Record, Server, Timer, notes};
 use netsplit::systems::replicated::kv;
 use netsplit::systems::replicated::machine::{Machine, Op};

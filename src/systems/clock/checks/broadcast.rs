@@ -11,7 +11,7 @@
 //! and linear in the copies when some are dropped.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::clock::core::broadcaster::{Broadcaster, Delivered};
@@ -76,7 +76,7 @@ impl Broadcasts {
     }
 
     /// Something happened at a process; `all` are all processes as they are now. `spoiled`: its disk has lost something.
-    pub(super) fn step(&mut self, event: &Event, node: NodeId, all: &[&Broadcaster], spoiled: bool, falls: &mut Falls) {
+    pub(super) fn step(&mut self, event: &Event, node: NodeId, all: &[&Broadcaster], spoiled: bool, falls: &mut Violations) {
         let Some(process) = all.get(node.index()).filter(|_| node.index() < self.known.len()) else { return };
         let starts = event.kind == EventKind::Started;
         if starts {
@@ -131,7 +131,7 @@ impl Broadcasts {
         }
     }
 
-    fn deliver(&mut self, event: &Event, node: NodeId, message: Delivered, falls: &mut Falls) {
+    fn deliver(&mut self, event: &Event, node: NodeId, message: Delivered, falls: &mut Violations) {
         let Delivered { origin, n, value } = message;
         let servers = self.known.len();
         self.known[node.index()].length += 1;
@@ -158,7 +158,7 @@ impl Broadcasts {
             let args = [event.at_us, u64::from(node.0), u64::from(origin.0), n];
             let note = Note::new(&notes::CAUSAL_DELIVERY_VIOLATED_OTHER, args);
             let earlier: Vec<EventId> = self.sent.get(&(origin.0, n)).iter().map(|(_, event)| *event).collect();
-            return falls.at(P::CausalDelivery, event, note, &earlier, &[node, origin]);
+            return falls.at(PropertyId::CausalDelivery, event, note, &earlier, &[node, origin]);
         }
         let gap = n > *has + 1;
         if !gap {
@@ -174,12 +174,12 @@ impl Broadcasts {
             let earlier: Vec<EventId> = earlier.iter().filter_map(|key| self.sent.get(key).map(|(_, event)| *event)).collect();
             let args = [event.at_us, u64::from(node.0), u64::from(origin.0), n, missing as u64];
             let nodes = [node, origin, NodeId(missing as u16)];
-            falls.at(P::CausalDelivery, event, Note::new(&notes::CAUSAL_DELIVERY_VIOLATED, args), &earlier, &nodes);
+            falls.at(PropertyId::CausalDelivery, event, Note::new(&notes::CAUSAL_DELIVERY_VIOLATED, args), &earlier, &nodes);
         }
     }
 
     /// Checks the copies actually kept, not the count that the process reports as dropped.
-    fn check_copies(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Falls) {
+    fn check_copies(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Violations) {
         let mut dropped = self.known[node.index()].delivered.clone();
         for copy in process.kept().rev() {
             if let Some(newest) = dropped.get_mut(copy.origin).filter(|newest| **newest == copy.n) {
@@ -190,23 +190,23 @@ impl Broadcasts {
             if let Some(lacks) = self.known.iter().position(|other| other.ever(of) < *n) {
                 let args = [event.at_us, u64::from(node.0), of as u64, *n, lacks as u64];
                 let nodes = [node, NodeId(lacks as u16)];
-                falls.at(P::Stability, event, Note::new(&notes::STABILITY_VIOLATED, args), &[], &nodes);
+                falls.at(PropertyId::Stability, event, Note::new(&notes::STABILITY_VIOLATED, args), &[], &nodes);
             }
         }
     }
 
-    fn check_beliefs(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Falls) {
+    fn check_beliefs(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Violations) {
         let believes = |(by, known): (usize, &Known)| {
             (0..known.delivered.len()).any(|of| process.matrix().get(by, of) > known.ever(of)).then_some(by)
         };
         if let Some(by) = self.known.iter().enumerate().find_map(believes) {
             let args = [event.at_us, u64::from(node.0), by as u64];
             let nodes = [node, NodeId(by as u16)];
-            falls.at(P::Stability, event, Note::new(&notes::STABILITY_VIOLATED_BELIEF, args), &[], &nodes);
+            falls.at(PropertyId::Stability, event, Note::new(&notes::STABILITY_VIOLATED_BELIEF, args), &[], &nodes);
         }
     }
 
-    fn check_waiting(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Falls) {
+    fn check_waiting(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Violations) {
         let known = &self.known[node.index()];
         for message in process.waiting() {
             let Some(has) = known.delivered.get(message.origin) else { continue };
@@ -222,7 +222,7 @@ impl Broadcasts {
             if all {
                 let (origin, at) = (NodeId(message.origin as u16), event.at_us);
                 let note = Note::new(&notes::DELIVERY_VIOLATED, [at, u64::from(node.0), u64::from(origin.0), message.n]);
-                return falls.at(P::Delivery, event, note, &[*sent], &[node, origin]);
+                return falls.at(PropertyId::Delivery, event, note, &[*sent], &[node, origin]);
             }
         }
     }
@@ -258,19 +258,19 @@ impl Broadcasts {
 mod tests {
     use super::*;
     use crate::base::{LocalTime, Place, WriteId, ids::PlaceKind};
-    use crate::contract::core::{Core, Effects, Input, Slot};
+    use crate::node::{Core, Effects, Input, Slot};
     use crate::systems::clock::core::config::{Config, Mode};
     use crate::systems::clock::core::message::{Act, Message, Record};
     use crate::systems::clock::core::node::Node;
 
     /// Two processes, their checker, and the next event number.
-    struct Two(Vec<Node>, Broadcasts, Falls, u32);
+    struct Two(Vec<Node>, Broadcasts, Violations, u32);
 
     impl Two {
         fn new() -> Two {
             let config = Arc::new(Config { mode: Mode::Broadcast, servers: 2, ..Config::default() });
             let node = |node| Node::server(NodeId(node), &config);
-            let mut two = Two(vec![node(0), node(1)], Broadcasts::new(2), Falls::default(), 0);
+            let mut two = Two(vec![node(0), node(1)], Broadcasts::new(2), Violations::default(), 0);
             (0..2).for_each(|node| two.start(node, &[], false));
             two
         }
@@ -319,7 +319,7 @@ mod tests {
         }
 
         fn fallen(&self) -> [bool; 3] {
-            [P::CausalDelivery, P::Delivery, P::Stability].map(|property| self.2.has(property))
+            [PropertyId::CausalDelivery, PropertyId::Delivery, PropertyId::Stability].map(|property| self.2.has(property))
         }
     }
 
@@ -377,7 +377,7 @@ mod tests {
             let (cause, item) = (EventId::NONE, EventId::NONE);
             let event = Event { id, at_us: 0, cause, item, kind: EventKind::Delivered, sub: 0, peer: NodeId(0), detail: 0 };
             memory.deliver(&event, NodeId(1), Delivered { origin: NodeId(origin), n, value }, &mut falls);
-            assert!(falls.has(P::CausalDelivery), "S{} {n}: behind a gap, twice, or from nowhere", origin + 1);
+            assert!(falls.has(PropertyId::CausalDelivery), "S{} {n}: behind a gap, twice, or from nowhere", origin + 1);
         }
     }
 }

@@ -10,17 +10,17 @@
 //! but the clock algorithm is not at fault. Damaged records violate no property.
 
 mod broadcast;
+mod happens_before;
 pub mod notes;
 mod offsets;
 mod processes;
 mod truetime;
-mod truth;
 mod versions;
 
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::contract::checker::Checker;
-use crate::contract::fall::properties;
 use crate::contract::verdict::{Status, Verdict};
+use crate::contract::violation::properties;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
@@ -70,7 +70,7 @@ pub struct ClockChecks {
     mode: Mode,
     /// Number of events checked. If more were executed, the checker's state is stale.
     told: u64,
-    falls: Falls,
+    falls: Violations,
     memory: Memory,
 }
 
@@ -84,63 +84,67 @@ impl ClockChecks {
             Mode::TrueTime => Memory::TrueTime(Transactions::default()),
             Mode::Sync => Memory::Sync(Offsets::default()),
         };
-        ClockChecks { mode, told: 0, falls: Falls::default(), memory }
+        ClockChecks { mode, told: 0, falls: Violations::default(), memory }
     }
 
     /// The properties of the current mode.
-    fn applying(&self) -> Vec<P> {
+    fn applying(&self) -> Vec<PropertyId> {
         match self.mode {
             Mode::Processes(carried) => [
-                (P::ExactOrder, carried.vector || carried.itc),
-                (P::ClockCondition, carried.lamport || carried.hybrid),
-                (P::OwnEntry, carried.vector),
-                (P::MonotoneStamps, carried.vector),
-                (P::UniqueDots, carried.vector),
-                (P::HybridBounds, carried.hybrid),
-                (P::Identities, carried.itc),
+                (PropertyId::ExactOrder, carried.vector || carried.itc),
+                (PropertyId::ClockCondition, carried.lamport || carried.hybrid),
+                (PropertyId::OwnEntry, carried.vector),
+                (PropertyId::MonotoneStamps, carried.vector),
+                (PropertyId::UniqueDots, carried.vector),
+                (PropertyId::HybridBounds, carried.hybrid),
+                (PropertyId::Identities, carried.itc),
             ]
             .into_iter()
             .filter_map(|(property, applies)| applies.then_some(property))
             .collect(),
-            Mode::Broadcast => vec![P::CausalDelivery, P::Delivery, P::Stability],
-            Mode::Versions => vec![P::Siblings],
-            Mode::TrueTime => vec![P::ExternalConsistency, P::Interval],
-            Mode::Sync => vec![P::OffsetBound],
+            Mode::Broadcast => vec![PropertyId::CausalDelivery, PropertyId::Delivery, PropertyId::Stability],
+            Mode::Versions => vec![PropertyId::Siblings],
+            Mode::TrueTime => vec![PropertyId::ExternalConsistency, PropertyId::Interval],
+            Mode::Sync => vec![PropertyId::OffsetBound],
         }
     }
 
     /// Why a property is unknown although every event was checked.
-    fn out_of_reach(&self, property: P) -> Option<Note> {
+    fn out_of_reach(&self, property: PropertyId) -> Option<Note> {
         match (&self.memory, property) {
-            (Memory::Processes(memory), P::ExactOrder) if memory.is_lost() => {
+            (Memory::Processes(memory), PropertyId::ExactOrder) if memory.is_lost() => {
                 Some(Note::new(&notes::EXACT_ORDER_UNKNOWN_FAR, []))
             }
-            (Memory::Processes(memory), P::ClockCondition) if memory.is_over() => {
+            (Memory::Processes(memory), PropertyId::ClockCondition) if memory.is_over() => {
                 Some(Note::new(&notes::CLOCK_CONDITION_UNKNOWN_FAR, []))
             }
-            (Memory::Broadcast(memory), P::CausalDelivery) if memory.lost => {
+            (Memory::Broadcast(memory), PropertyId::CausalDelivery) if memory.lost => {
                 Some(Note::new(&notes::CAUSAL_DELIVERY_UNKNOWN_FAR, []))
             }
-            (Memory::Broadcast(memory), P::Delivery) if memory.lost => Some(Note::new(&notes::DELIVERY_UNKNOWN_FAR, [])),
-            (Memory::Versions(memory), P::Siblings) if memory.lost => Some(Note::new(&notes::SIBLINGS_UNKNOWN_VALUES, [])),
-            (Memory::Versions(memory), P::Siblings) if memory.spoiled_values => {
+            (Memory::Broadcast(memory), PropertyId::Delivery) if memory.lost => Some(Note::new(&notes::DELIVERY_UNKNOWN_FAR, [])),
+            (Memory::Versions(memory), PropertyId::Siblings) if memory.lost => {
+                Some(Note::new(&notes::SIBLINGS_UNKNOWN_VALUES, []))
+            }
+            (Memory::Versions(memory), PropertyId::Siblings) if memory.spoiled_values => {
                 Some(Note::new(&notes::SIBLINGS_UNKNOWN_DISK, []))
             }
-            (Memory::Sync(memory), P::OffsetBound) if memory.void => Some(Note::new(&notes::OFFSET_BOUND_UNKNOWN_CLOCK, [])),
+            (Memory::Sync(memory), PropertyId::OffsetBound) if memory.void => {
+                Some(Note::new(&notes::OFFSET_BOUND_UNKNOWN_CLOCK, []))
+            }
             _ => None,
         }
     }
 
-    fn verdict(&self, property: P, unchecked: u64) -> Verdict {
+    fn verdict(&self, property: PropertyId, unchecked: u64) -> Verdict {
         let (known, fall) = (&TABLE[property as usize], self.falls.of(property));
         let passes = |note| Verdict { property: known.id, status: Status::Holds, note, witness: None };
         let verdict = match (&self.memory, property) {
             _ if fall.has_happened() || unchecked > 0 => known.verdict(fall, unchecked),
-            (Memory::Processes(memory), P::ExactOrder) if memory.has_restarted => {
+            (Memory::Processes(memory), PropertyId::ExactOrder) if memory.has_restarted => {
                 passes(Note::new(&notes::EXACT_ORDER_HOLDS_RESTARTED, []))
             }
-            (Memory::Processes(memory), P::ExactOrder) => passes(Note::new(known.holds, [memory.compared])),
-            (Memory::Processes(memory), P::ClockCondition) if memory.has_restarted => {
+            (Memory::Processes(memory), PropertyId::ExactOrder) => passes(Note::new(known.holds, [memory.compared])),
+            (Memory::Processes(memory), PropertyId::ClockCondition) if memory.has_restarted => {
                 passes(Note::new(&notes::CLOCK_CONDITION_HOLDS_RESTARTED, []))
             }
             _ => known.verdict(fall, unchecked),

@@ -5,7 +5,7 @@
 //! unknown.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
 
@@ -34,12 +34,12 @@ impl Offsets {
         node: NodeId,
         server: LocalTime,
         (estimate_us, error_us): (i64, u64),
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         let off_us = estimate_us.abs_diff(server.wall_us);
         if off_us > error_us && !self.void {
             let note = Note::new(&notes::OFFSET_BOUND_VIOLATED, [event.at_us, u64::from(node.0), off_us, error_us]);
-            falls.at(P::OffsetBound, event, note, &[], &[node]);
+            falls.at(PropertyId::OffsetBound, event, note, &[], &[node]);
         }
     }
 

@@ -14,9 +14,9 @@
 //! send it received, which covers its past by transitivity. For each other process, it is compared with the first and last event
 //! outside its past, which bound all the rest.
 
+use super::happens_before::{Around, HappensBefore, Seen};
 use super::notes;
-use super::truth::{Around, Seen, Truth};
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, EventId, NodeId, Note, NoteKind};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::clock::core::Order;
@@ -30,7 +30,7 @@ use std::collections::BTreeMap;
 /// State of the timestamp checks.
 #[derive(Clone, Debug)]
 pub(super) struct Processes {
-    truth: Truth,
+    truth: HappensBefore,
     /// Indexed by node.
     known: Vec<Known>,
     /// The greatest number that was given under each name, and in which event.
@@ -56,7 +56,7 @@ struct Known {
 impl Processes {
     pub(super) fn new(servers: u16) -> Processes {
         Processes {
-            truth: Truth::new(servers as usize),
+            truth: HappensBefore::new(servers as usize),
             known: vec![Known::default(); servers as usize],
             dots: BTreeMap::new(),
             loose: None,
@@ -84,7 +84,7 @@ impl Processes {
         process: &Process,
         wall_us: i64,
         server: impl Fn(NodeId) -> bool,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         if event.kind == EventKind::Started {
             self.begin(event, node, process, falls);
@@ -110,7 +110,7 @@ impl Processes {
     }
 
     /// A restart loses the old share. At its first start, a process owns its initial share.
-    fn begin(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Falls) {
+    fn begin(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Violations) {
         self.truth.begin(node, event.id);
         let Some(known) = self.known.get_mut(node.index()) else { return };
         let before = std::mem::take(known);
@@ -123,7 +123,7 @@ impl Processes {
     }
 
     /// Initial shares are disjoint, and cover the interval once all processes have started.
-    fn check_first(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Falls) {
+    fn check_first(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Violations) {
         if !process.carried().itc {
             return;
         }
@@ -135,27 +135,27 @@ impl Processes {
         *others = together.unwrap_or(Id::All);
         if !right {
             let note = Note::new(&notes::IDENTITIES_VIOLATED, [event.at_us, u64::from(node.0)]);
-            falls.at(P::Identities, event, note, &[], &[node]);
+            falls.at(PropertyId::Identities, event, note, &[], &[node]);
         }
     }
 
-    fn check_dot(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Falls) {
+    fn check_dot(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Violations) {
         let Some(vector) = &process.stamp().vector else { return };
         let (actor, n) = (process.actor(), vector.get(&process.actor()));
         let (most, given) = self.dots.get(&actor).copied().unwrap_or((0, EventId::NONE));
         if n > most {
             self.dots.insert(actor, (n, event.id));
-        } else if !falls.has(P::UniqueDots) {
+        } else if !falls.has(PropertyId::UniqueDots) {
             let same = |seen: &&Seen| seen.stamp.vector.as_ref().is_some_and(|vector| vector.get(&actor) == n);
             let first = self.truth.of(node).find(same).map_or(given, |seen| seen.event);
             let note = Note::new(&notes::UNIQUE_DOTS_VIOLATED, [event.at_us, u64::from(node.0), n]);
-            falls.at(P::UniqueDots, event, note, &[first], &[node]);
+            falls.at(PropertyId::UniqueDots, event, note, &[first], &[node]);
         }
     }
 
     /// A process's share has changed. Anything it gained must have been unowned.
-    fn check_parts(&mut self, event: &Event, node: NodeId, before: &Id, after: &Id, falls: &mut Falls) {
-        if before == after || falls.has(P::Identities) {
+    fn check_parts(&mut self, event: &Event, node: NodeId, before: &Id, after: &Id, falls: &mut Violations) {
+        if before == after || falls.has(PropertyId::Identities) {
             return;
         }
         let loose = self.loose.take().unwrap_or(Id::None);
@@ -169,7 +169,7 @@ impl Processes {
                 .filter(|(at, known)| *at != node.index() && owned(&known.stamp).sum(after).is_none());
             let nodes: Vec<NodeId> = std::iter::once(node).chain(others.map(|(at, _)| NodeId(at as u16))).collect();
             let note = Note::new(&notes::IDENTITIES_VIOLATED, [event.at_us, u64::from(node.0)]);
-            falls.at(P::Identities, event, note, &[], &nodes);
+            falls.at(PropertyId::Identities, event, note, &[], &nodes);
         }
     }
 
@@ -190,7 +190,7 @@ fn owned(stamp: &Stamp) -> &Id {
     stamp.itc.as_ref().map_or(&Id::None, |stamp| &stamp.id)
 }
 
-fn check_hybrid(event: &Event, node: NodeId, hybrid: Option<Hlc>, physical: u64, most: u64, falls: &mut Falls) {
+fn check_hybrid(event: &Event, node: NodeId, hybrid: Option<Hlc>, physical: u64, most: u64, falls: &mut Violations) {
     let Some(Hlc { l, c }) = hybrid else { return };
     let (at, who) = (event.at_us, u64::from(node.0));
     let note = if l < physical {
@@ -202,23 +202,23 @@ fn check_hybrid(event: &Event, node: NodeId, hybrid: Option<Hlc>, physical: u64,
     } else {
         return;
     };
-    falls.at(P::HybridBounds, event, note, &[], &[node]);
+    falls.at(PropertyId::HybridBounds, event, note, &[], &[node]);
 }
 
-fn check_entries(event: &Event, node: NodeId, actor: Actor, before: &Stamp, after: &Stamp, falls: &mut Falls) {
+fn check_entries(event: &Event, node: NodeId, actor: Actor, before: &Stamp, after: &Stamp, falls: &mut Violations) {
     let (Some(before), Some(after)) = (&before.vector, &after.vector) else { return };
     let (old, new) = (before.get(&actor), after.get(&actor));
     if new != old + 1 {
         let note = Note::new(&notes::OWN_ENTRY_VIOLATED, [event.at_us, u64::from(node.0), old, new]);
-        falls.at(P::OwnEntry, event, note, &[], &[node]);
+        falls.at(PropertyId::OwnEntry, event, note, &[], &[node]);
     }
     if !before.is_within(after) {
         let note = Note::new(&notes::MONOTONE_STAMPS_VIOLATED, [event.at_us, u64::from(node.0)]);
-        falls.at(P::MonotoneStamps, event, note, &[], &[node]);
+        falls.at(PropertyId::MonotoneStamps, event, note, &[], &[node]);
     }
 }
 
-fn check_order(event: &Event, around: &Around<'_>, rules: Rules, falls: &mut Falls) {
+fn check_order(event: &Event, around: &Around<'_>, rules: Rules, falls: &mut Violations) {
     for earlier in around.before.iter().chain(&around.cause) {
         for said in verdicts(&earlier.stamp, &around.event.stamp, rules) {
             let kind = match said {
@@ -226,10 +226,10 @@ fn check_order(event: &Event, around: &Around<'_>, rules: Rules, falls: &mut Fal
                 Order::Equal => &notes::EXACT_ORDER_VIOLATED_EQUAL,
                 Order::After | Order::Concurrent => &notes::EXACT_ORDER_VIOLATED,
             };
-            violated(event, P::ExactOrder, kind, earlier, around.event, falls);
+            violated(event, PropertyId::ExactOrder, kind, earlier, around.event, falls);
         }
         if !numbers_grow(&earlier.stamp, &around.event.stamp) {
-            violated(event, P::ClockCondition, &notes::CLOCK_CONDITION_VIOLATED, earlier, around.event, falls);
+            violated(event, PropertyId::ClockCondition, &notes::CLOCK_CONDITION_VIOLATED, earlier, around.event, falls);
         }
     }
     for other in &around.concurrent {
@@ -239,7 +239,7 @@ fn check_order(event: &Event, around: &Around<'_>, rules: Rules, falls: &mut Fal
                 Order::Equal => &notes::EXACT_ORDER_VIOLATED_EQUAL,
                 Order::Before | Order::After => &notes::EXACT_ORDER_VIOLATED_ORDERED,
             };
-            violated(event, P::ExactOrder, kind, other, around.event, falls);
+            violated(event, PropertyId::ExactOrder, kind, other, around.event, falls);
         }
     }
 }
@@ -256,7 +256,7 @@ fn numbers_grow(a: &Stamp, b: &Stamp) -> bool {
     a.lamport.zip(b.lamport).is_none_or(|(a, b)| a < b) && a.hybrid.zip(b.hybrid).is_none_or(|(a, b)| a < b)
 }
 
-fn violated(event: &Event, property: P, kind: &'static NoteKind, a: &Seen, b: &Seen, falls: &mut Falls) {
+fn violated(event: &Event, property: PropertyId, kind: &'static NoteKind, a: &Seen, b: &Seen, falls: &mut Violations) {
     let (a_node, b_node) = (a.event.place().node(), b.event.place().node());
     let note = Note::new(kind, [event.at_us, u64::from(a_node.0), u64::from(b_node.0), a.at_us]);
     let nodes = if a_node == b_node { vec![a_node] } else { vec![a_node, b_node] };
@@ -267,7 +267,7 @@ fn violated(event: &Event, property: P, kind: &'static NoteKind, a: &Seen, b: &S
 mod tests {
     use super::*;
     use crate::base::{LocalTime, Place, ids::PlaceKind};
-    use crate::contract::core::{Core, Effects, Input};
+    use crate::node::{Core, Effects, Input};
     use crate::systems::clock::core::config::{Config, Mode};
     use crate::systems::clock::core::node::Node;
     use crate::systems::clock::core::stamp::Carried;
@@ -276,7 +276,7 @@ mod tests {
     /// Whether `identities` is violated when each process starts with the given member count.
     fn falls(members: &[u16]) -> bool {
         let servers = members.len() as u16;
-        let (mut memory, mut falls) = (Processes::new(servers), Falls::default());
+        let (mut memory, mut falls) = (Processes::new(servers), Violations::default());
         for (node, members) in (0..servers).zip(members) {
             let mode = Mode::Processes(Carried { itc: true, ..Carried::NONE });
             let config = Arc::new(Config { mode, servers, members: *members, ..Config::default() });
@@ -288,7 +288,7 @@ mod tests {
             let event = Event { id, at_us: 0, cause, item, kind: EventKind::Started, sub: 0, peer, detail: 0 };
             memory.step(&event, NodeId(node), process, 0, |_| true, &mut falls);
         }
-        falls.has(P::Identities)
+        falls.has(PropertyId::Identities)
     }
 
     #[test]

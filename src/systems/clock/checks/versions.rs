@@ -8,7 +8,7 @@
 //! its acknowledged writes must still be there unless its disk lost data.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, EventId, NodeId, Note, NoteKind, OpId};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::clock::core::client::Client;
@@ -61,7 +61,7 @@ impl Versions {
         node: NodeId,
         client: &Client,
         object: impl Fn(NodeId, u32) -> Option<Arc<Object>>,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         let now = client.open().map(|(op, request, server)| (*op, request.ask, *server));
         let before = self.open.get(&node).copied();
@@ -105,7 +105,7 @@ impl Versions {
         self.writes.get(&(key, by)).is_some_and(|write| write.replaces.contains(&value))
     }
 
-    fn check_kept(&mut self, event: &Event, node: NodeId, key: u32, value: u64, object: Option<&Object>, falls: &mut Falls) {
+    fn check_kept(&mut self, event: &Event, node: NodeId, key: u32, value: u64, object: Option<&Object>, falls: &mut Violations) {
         if object.is_some_and(|object| self.has(object, key, value)) {
             return;
         }
@@ -116,7 +116,7 @@ impl Versions {
     }
 
     /// Something happened at a replica. `spoiled`: its disk has lost something.
-    pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, spoiled: bool, falls: &mut Falls) {
+    pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, spoiled: bool, falls: &mut Violations) {
         if node.index() >= self.replicas.len() {
             return;
         }
@@ -147,7 +147,7 @@ impl Versions {
         self.replicas[node.index()] = (replica.changes(), now);
     }
 
-    fn check(&self, event: &Event, node: NodeId, key: u32, before: Option<&Object>, now: &Object, falls: &mut Falls) {
+    fn check(&self, event: &Event, node: NodeId, key: u32, before: Option<&Object>, now: &Object, falls: &mut Violations) {
         let values: Vec<u64> = now.iter().map(|(_, value)| *value).collect();
         let again = |at: usize| values[..at].contains(&values[at]);
         let replaced = |value: u64| values.iter().any(|by| self.replaced_by(key, value, *by));
@@ -163,16 +163,16 @@ impl Versions {
         }
     }
 
-    fn lost_value(&self, event: &Event, node: NodeId, key: u32, value: u64, falls: &mut Falls) {
+    fn lost_value(&self, event: &Event, node: NodeId, key: u32, value: u64, falls: &mut Violations) {
         if !self.lost {
             self.fall(event, &notes::SIBLINGS_VIOLATED_LOST, node, key, value, falls);
         }
     }
 
-    fn fall(&self, event: &Event, kind: &'static NoteKind, node: NodeId, key: u32, value: u64, falls: &mut Falls) {
+    fn fall(&self, event: &Event, kind: &'static NoteKind, node: NodeId, key: u32, value: u64, falls: &mut Violations) {
         let note = Note::new(kind, [event.at_us, u64::from(node.0), value, u64::from(key)]);
         let written: Vec<EventId> = self.writes.get(&(key, value)).iter().map(|write| write.event).collect();
-        falls.at(P::Siblings, event, note, &written, &[node]);
+        falls.at(PropertyId::Siblings, event, note, &written, &[node]);
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {
@@ -200,7 +200,7 @@ impl Versions {
 mod tests {
     use super::*;
     use crate::base::{LocalTime, Place, ids::PlaceKind};
-    use crate::contract::core::{Core, Effects, Input, Slot};
+    use crate::node::{Core, Effects, Input, Slot};
     use crate::systems::clock::core::config::{Config, Mode};
     use crate::systems::clock::core::message::Record;
     use crate::systems::clock::core::node::Node;
@@ -208,7 +208,7 @@ mod tests {
     #[test]
     fn losing_an_acknowledged_write_in_a_restart_is_a_violation() {
         for (kept, spoiled, falls) in [(true, false, false), (false, false, true), (false, true, false)] {
-            let (mut memory, mut fallen) = (Versions::new(1), Falls::default());
+            let (mut memory, mut fallen) = (Versions::new(1), Violations::default());
             memory.writes.insert((0, 7), Write { event: EventId::NONE, replaces: Arc::default() });
             memory.acknowledged[0].insert((0, 7));
             let config = Arc::new(Config { mode: Mode::Versions, servers: 1, ..Config::default() });
@@ -224,7 +224,7 @@ mod tests {
             let (cause, item, peer) = (EventId::NONE, EventId::NONE, NodeId(0));
             let event = Event { id, at_us: 0, cause, item, kind: EventKind::Started, sub: 0, peer, detail: 1 };
             memory.replica(&event, NodeId(0), replica, spoiled, &mut fallen);
-            assert_eq!(fallen.has(P::Siblings), falls, "kept: {kept}, spoiled: {spoiled}");
+            assert_eq!(fallen.has(PropertyId::Siblings), falls, "kept: {kept}, spoiled: {spoiled}");
             assert_eq!(memory.spoiled_values, !kept && spoiled, "a disk that has lost it leaves it unknown");
         }
     }

@@ -14,7 +14,7 @@ use super::message::{Act, Message, Record, Timer};
 use super::node::Node;
 use super::notes;
 use crate::base::{Chunked, Encode, Encoder, NodeId, Note, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 

@@ -6,7 +6,7 @@ use super::message::{Ask, ClockResponse, Context, Message, Request, Timer, encod
 use super::node::Node;
 use super::notes;
 use crate::base::{Encode, Encoder, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Input, Outcome};
+use crate::node::{Effects, Input, Outcome};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 

@@ -6,7 +6,7 @@ use super::matrix::Matrix;
 use super::stamp::{Actor, Stamp};
 use super::version::VersionVector;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, RecordSummary, Shape, TimerName};
+use crate::node::{Class, MessageKind, RecordSummary, Shape, TimerName};
 use std::sync::Arc;
 
 /// A client's command to a process.
@@ -147,7 +147,7 @@ const fn kind(name: &'static str, class: Class, shape: Shape) -> MessageKind {
     MessageKind { name, class, shape }
 }
 
-impl crate::contract::core::Message for Message {
+impl crate::node::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         kind("Command", Class::Request, Shape::Control),
         kind("Message", Class::OneWay, Shape::Data),
@@ -265,7 +265,7 @@ impl Encode for Act {
 
 impl Encode for Message {
     fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::contract::core::Message::kind(self));
+        to.u8(crate::node::Message::kind(self));
         match self {
             Message::Command(act) => to.put(act),
             Message::Event { n, stamp } => {

@@ -9,7 +9,7 @@ use super::replica::Replica;
 use super::time_node::TimeNode;
 use super::truetime_server::TrueTimeServer;
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, RecordSummary};
+use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A server of one kind, or a client.

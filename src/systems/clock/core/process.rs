@@ -13,7 +13,7 @@ use super::notes;
 use super::stamp::{Actor, Carried, Stamp};
 use super::vector::Vector;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, NoteKind, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use std::sync::Arc;
 
 /// A process.

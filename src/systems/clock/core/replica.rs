@@ -13,7 +13,7 @@ use super::notes;
 use super::order::Order;
 use super::rules::Rules;
 use crate::base::{Encode, Encoder, NodeId, Note, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -17,7 +17,7 @@ use super::truetime::Interval;
 use super::vector::Vector;
 use super::version::VersionVector;
 use crate::base::NodeId;
-use crate::contract::mutants::mutants;
+use crate::node::mutants::mutants;
 
 mutants! {
     LamportIgnoresMessage, "lamport_ignores_message", "lamport_of_receive", "clock-condition", "a receive only increments";

@@ -8,7 +8,7 @@ use super::node::Node;
 use super::notes;
 use super::sync::{Filter, Sample};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
-use crate::contract::core::{Effects, Input};
+use crate::node::{Effects, Input};
 use std::sync::Arc;
 
 /// The node that has the time.

@@ -9,7 +9,7 @@ use super::node::Node;
 use super::notes;
 use super::truetime::Interval;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
-use crate::contract::core::{Effects, Input};
+use crate::node::{Effects, Input};
 use std::sync::Arc;
 
 /// A transaction that waits for its timestamp to pass.

@@ -4,7 +4,7 @@
 //! A client only starts to believe it holds a lock on a grant, a renewal or a write, so the check runs only then.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{EventId, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
@@ -32,7 +32,7 @@ impl Beliefs {
         node: NodeId,
         client: Holder<'_>,
         all: impl Fn() -> I,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         for observation in client.deeds {
             let begins = match observation {
@@ -63,7 +63,7 @@ impl Beliefs {
             if let Some((other, theirs, _)) = others.into_iter().nth(room) {
                 let note = Note::new(&notes::BELIEF_VIOLATED, [event.at_us, node.0.into(), other.0.into(), key.into()]);
                 let earlier: Vec<EventId> = self.granted.get(&theirs).copied().into_iter().collect();
-                falls.at(P::Belief, event, note, &earlier, &[node, other]);
+                falls.at(PropertyId::Belief, event, note, &earlier, &[node, other]);
             }
         }
     }

@@ -2,7 +2,7 @@
 //! depends on this, so this check fails before a second holder appears.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
@@ -10,12 +10,17 @@ use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::role::Holder;
 
 /// Runs the check after any event.
-pub(super) fn step<'a, C, N>(event: &Event, config: &Config, clients: impl Fn() -> C, nodes: impl Fn() -> N, falls: &mut Falls)
-where
+pub(super) fn step<'a, C, N>(
+    event: &Event,
+    config: &Config,
+    clients: impl Fn() -> C,
+    nodes: impl Fn() -> N,
+    falls: &mut Violations,
+) where
     C: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>,
     N: Iterator<Item = (NodeId, &'a LockNode, LocalTime)>,
 {
-    if falls.has(P::Covered) {
+    if falls.has(PropertyId::Covered) {
         return;
     }
     let majority = usize::from(config.nodes() / 2) + 1;
@@ -24,7 +29,7 @@ where
             let free = nodes().filter(|(_, node, now)| node.would_grant(session.key, *now, session.token)).count();
             if free >= majority {
                 let args = [event.at_us, holder.0.into(), free as u64, config.nodes().into(), session.key.into()];
-                falls.at(P::Covered, event, Note::new(&notes::COVERED_VIOLATED, args), &[], &[holder]);
+                falls.at(PropertyId::Covered, event, Note::new(&notes::COVERED_VIOLATED, args), &[], &[holder]);
             }
         }
     }

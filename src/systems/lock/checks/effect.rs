@@ -5,11 +5,11 @@
 //! A write that the disk loses later still counts.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::lock::core::message::{Accepted, Token};
-use crate::systems::lock::core::resource::{Resource, Ruling};
+use crate::systems::lock::core::resource::{Resource, WriteDecision};
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 use std::collections::{BTreeMap, VecDeque};
@@ -60,7 +60,7 @@ impl Effects {
     }
 
     /// Checks the resource's last step, after which its disk has this many `records`. It writes one for each accepted write.
-    pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, records: u32, falls: &mut Falls) {
+    pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, records: u32, falls: &mut Violations) {
         if resource.config().consensus.permits > 1 {
             // Holders of a semaphore write side by side.
             return;
@@ -74,18 +74,18 @@ impl Effects {
         if event.kind == EventKind::Started {
             self.unsynced.clear();
         }
-        let accepted = resource.observations().iter().filter(|observation| observation.ruling == Ruling::Accepted);
+        let accepted = resource.observations().iter().filter(|observation| observation.ruling == WriteDecision::Accepted);
         self.unsynced.extend(accepted.map(|observation| observation.write));
     }
 
-    fn accepted(&mut self, event: &Event, node: NodeId, write: Accepted, falls: &mut Falls) {
+    fn accepted(&mut self, event: &Event, node: NodeId, write: Accepted, falls: &mut Violations) {
         let nth = self.nth(write.token);
         if let Some((newest, token, accepted)) = self.newest.get(&write.key).filter(|(_, token, _)| *token != write.token) {
             // A forgotten grant is older than any remembered one.
             if nth.map_or(*newest > self.forgotten, |nth| nth < *newest) {
                 let (client, by) = (write.token.client, token.client);
                 let note = Note::new(&notes::EFFECT_VIOLATED, [event.at_us, client.0.into(), by.0.into(), write.key.into()]);
-                return falls.at(P::Effect, event, note, &[*accepted], &[client, by, node]);
+                return falls.at(PropertyId::Effect, event, note, &[*accepted], &[client, by, node]);
             }
             self.lost |= nth.is_none();
         }
@@ -129,13 +129,13 @@ mod tests {
             (many, [newest(many), first], true, false),
             (many, [first, newest(many)], false, false),
         ] {
-            let (mut effects, mut falls) = (Effects::default(), Falls::default());
+            let (mut effects, mut falls) = (Effects::default(), Violations::default());
             let grants = [first, second].into_iter().chain((0..others).map(|op| token(8, op)));
             grants.for_each(|token| effects.granted(token));
             for token in writes {
                 effects.accepted(&event, NodeId(5), Accepted { key: 0, token, fence: 0, value: 0 }, &mut falls);
             }
-            assert_eq!((falls.has(P::Effect), effects.lost), (fallen, lost), "{others}: {writes:?}");
+            assert_eq!((falls.has(PropertyId::Effect), effects.lost), (fallen, lost), "{others}: {writes:?}");
         }
     }
 }

@@ -5,7 +5,7 @@
 //! The checker also times the requests and counts the renewals itself. The consensus variant has no votes to count.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::sim::{Deployment, World};
@@ -85,7 +85,7 @@ impl Grants {
     }
 
     /// Checks a client's last step, before its new requests are recorded.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, now: LocalTime, falls: &mut Falls) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, now: LocalTime, falls: &mut Violations) {
         let config = client.config;
         let (at, who) = (event.at_us, u64::from(node.0));
         let mut violated = |property, note| falls.at(property, event, note, &[], &[node]);
@@ -106,22 +106,25 @@ impl Grants {
             let redlock = config.variant == Variant::Redlock;
             if redlock && 2 * votes <= usize::from(config.nodes()) {
                 let args = [at, who, votes as u64, config.nodes().into()];
-                violated(P::ValidGrant, Note::new(&notes::VALID_GRANT_VIOLATED_VOTES, args));
+                violated(PropertyId::ValidGrant, Note::new(&notes::VALID_GRANT_VIOLATED_VOTES, args));
             }
             // A client may count from an earlier request than its last one, but not from a later time.
             let latest_us = since_us.min(grant.asked_us).saturating_add(config.ttl_us.saturating_sub(config.drift()));
             if valid_until_us > latest_us {
-                violated(P::ValidGrant, Note::new(&notes::VALID_GRANT_VIOLATED_LONG, [at, who, valid_until_us - latest_us]));
+                violated(
+                    PropertyId::ValidGrant,
+                    Note::new(&notes::VALID_GRANT_VIOLATED_LONG, [at, who, valid_until_us - latest_us]),
+                );
             }
             let before_us = std::mem::replace(&mut grant.valid_until_us, valid_until_us);
             let is_renewal = matches!(observation, SessionEvent::Extended { .. });
             grant.renewals = if is_renewal { grant.renewals.saturating_add(1) } else { 0 };
             if is_renewal && before_us <= now.monotonic_us {
-                violated(P::ValidGrant, Note::new(&notes::VALID_GRANT_VIOLATED_OVER, [at, who]));
+                violated(PropertyId::ValidGrant, Note::new(&notes::VALID_GRANT_VIOLATED_OVER, [at, who]));
             }
             if redlock && grant.renewals > config.extensions {
                 let args = [at, who, grant.renewals.into(), config.extensions.into()];
-                violated(P::BoundedExtension, Note::new(&notes::BOUNDED_EXTENSION_VIOLATED, args));
+                violated(PropertyId::BoundedExtension, Note::new(&notes::BOUNDED_EXTENSION_VIOLATED, args));
             }
         }
     }
@@ -153,12 +156,12 @@ mod tests {
         let granted = SessionEvent::Granted { key: 0, token, fence: 1, since_us, valid_until_us, votes };
         let renewed = SessionEvent::Extended { token, nth: 1, since_us, before_us: u64::MAX, valid_until_us, votes };
         for (renewals, monotonic_us, violated) in [(2, 999, [false, false]), (3, 999, [true, false]), (1, 1_000, [false, true])] {
-            let (mut grants, mut falls) = (Grants::default(), Falls::default());
+            let (mut grants, mut falls) = (Grants::default(), Violations::default());
             grants.of.entry(token).or_default().votes.insert(NodeId(0));
             let deeds = [vec![granted.clone()], vec![renewed.clone(); renewals]].concat();
             let client = Holder { sessions: &[], deeds: &deeds, config: &config, writing: 0 };
             grants.client(&test_event(), token.client, client, LocalTime { monotonic_us, wall_us: 0 }, &mut falls);
-            assert_eq!([P::BoundedExtension, P::ValidGrant].map(|property| falls.has(property)), violated);
+            assert_eq!([PropertyId::BoundedExtension, PropertyId::ValidGrant].map(|property| falls.has(property)), violated);
         }
     }
 }

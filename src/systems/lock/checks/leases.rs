@@ -7,7 +7,7 @@ use crate::sim::trace::Event;
 use crate::sim::{Deployment, World};
 use crate::systems::lock::core::message::{Accepted, Token};
 use crate::systems::lock::core::node::LockNode;
-use crate::systems::lock::core::resource::{Resource, Ruling};
+use crate::systems::lock::core::resource::{Resource, WriteDecision};
 use crate::systems::lock::core::role::{Holder, Role};
 use crate::systems::lock::core::session::{Phase, SessionEvent};
 use crate::systems::replicated::locks::command::Revision;
@@ -181,7 +181,7 @@ impl Leases {
             let came = self.writes.iter().position(|write| write.ruled_us.is_none() && write.nth == observation.nth);
             let came_us = came.and_then(|at| self.writes.remove(at)).map_or(event.at_us, |write| write.came_us);
             let shown = observation.shown.map(|shown| shown.generation);
-            let (nth, write, accepted) = (observation.nth, observation.write, observation.ruling == Ruling::Accepted);
+            let (nth, write, accepted) = (observation.nth, observation.write, observation.ruling == WriteDecision::Accepted);
             self.writes.push_back(Write { nth, came_us, ruled_us: Some(event.at_us), write, shown, accepted });
         }
         // A crash discards pending sequencer checks.

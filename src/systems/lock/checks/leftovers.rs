@@ -7,7 +7,7 @@
 //!   its time is over, as the algorithm promises of nodes that cannot be reached. Until then the property is open.
 
 use super::notes;
-use super::{Falls, P, clock};
+use super::{PropertyId, Violations, clock};
 use crate::base::{Encoder, EventId, LocalTime, NodeId, Note};
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
@@ -43,7 +43,7 @@ impl Leftovers {
         event: &Event,
         client: Holder<'_>,
         world: &World<D>,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         for observation in client.deeds {
             match observation {
@@ -68,7 +68,7 @@ impl Leftovers {
     }
 
     /// Checks a lock node's last step: it may have stored a key late, or found it on its disk.
-    pub(super) fn node(&self, event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, falls: &mut Falls) {
+    pub(super) fn node(&self, event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, falls: &mut Violations) {
         if self.failed.is_empty() || !matches!(event.kind, EventKind::Started | EventKind::Delivered) {
             return;
         }
@@ -106,12 +106,12 @@ impl Leftovers {
     }
 }
 
-fn check(event: &Event, node: NodeId, entry: &Entry, failed: &Failed, falls: &mut Falls) {
+fn check(event: &Event, node: NodeId, entry: &Entry, failed: &Failed, falls: &mut Violations) {
     if !failed.asked.contains(&node) {
         let client = entry.token.client;
         let note = Note::new(&notes::CLEAN_FAILURE_VIOLATED, [event.at_us, client.0.into(), node.0.into()]);
         let earlier: &[EventId] = if failed.event == event.id { &[] } else { &[failed.event] };
-        falls.at(P::CleanFailure, event, note, earlier, &[client, node]);
+        falls.at(PropertyId::CleanFailure, event, note, earlier, &[client, node]);
     }
 }
 

@@ -5,13 +5,13 @@
 //! - attempts that split the votes do not go on splitting them while no client holds the lock (no livelock).
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::contract::pauses::Pauses;
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::node::{LockNode, NodeEvent};
-use crate::systems::lock::core::resource::{Ruling, WriteEvent};
+use crate::systems::lock::core::resource::{WriteDecision, WriteEvent};
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::{Phase, SessionEvent};
 use std::collections::BTreeMap;
@@ -37,14 +37,14 @@ impl Liveness {
         node: NodeId,
         client: Holder<'_>,
         is_leased: impl Fn(u32) -> bool,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         for observation in client.deeds {
             match observation {
                 SessionEvent::Began(_, asked) if *asked < client.config.nodes() => {
                     let args = [event.at_us, node.0.into(), u64::from(*asked), client.config.nodes().into()];
                     let note = Note::new(&notes::BOUNDED_ATTEMPT_VIOLATED_ASKED, args);
-                    falls.at(P::BoundedAttempt, event, note, &[], &[node]);
+                    falls.at(PropertyId::BoundedAttempt, event, note, &[], &[node]);
                 }
                 SessionEvent::Failed(key, _, yes, refused) => {
                     if is_leased(*key) {
@@ -59,7 +59,7 @@ impl Liveness {
         }
     }
 
-    fn splits(&mut self, event: &Event, who: (NodeId, Holder<'_>), key: u32, votes: (usize, bool), falls: &mut Falls) {
+    fn splits(&mut self, event: &Event, who: (NodeId, Holder<'_>), key: u32, votes: (usize, bool), falls: &mut Violations) {
         let ((node, client), (yes, refused)) = (who, votes);
         let majority = usize::from(client.config.nodes() / 2) + 1;
         if yes == 0 || !refused || yes >= majority {
@@ -69,7 +69,7 @@ impl Liveness {
         *splits += 1;
         if *splits > SPLITS_MAX {
             let note = Note::new(&notes::NO_LIVELOCK_VIOLATED, [event.at_us, u64::from(*splits), key.into()]);
-            falls.at(P::NoLivelock, event, note, &[], &[node]);
+            falls.at(PropertyId::NoLivelock, event, note, &[], &[node]);
         }
     }
 
@@ -79,12 +79,12 @@ impl Liveness {
         event: &Event,
         config: &Config,
         (all, clock): (impl Fn() -> I, impl Fn(NodeId) -> LocalTime),
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         if let Some(node) = event.node() {
             self.pauses.event(event.kind, node, || clock(node).monotonic_us);
         }
-        if falls.has(P::BoundedAttempt) {
+        if falls.has(PropertyId::BoundedAttempt) {
             return;
         }
         for (node, client, now) in all() {
@@ -94,24 +94,30 @@ impl Liveness {
                 let due_us = round.began_us.saturating_add(config.node_timeout_us);
                 if now.monotonic_us > self.pauses.latest_us(node, due_us) {
                     let args = [event.at_us, node.0.into(), open_us, config.node_timeout_us];
-                    falls.at(P::BoundedAttempt, event, Note::new(&notes::BOUNDED_ATTEMPT_VIOLATED, args), &[], &[node]);
+                    falls.at(PropertyId::BoundedAttempt, event, Note::new(&notes::BOUNDED_ATTEMPT_VIOLATED, args), &[], &[node]);
                 }
             }
         }
     }
 
     /// Checks the decisions of the resource's last step, whatever it says that its highest fencing token is.
-    pub(super) fn resource(&mut self, event: &Event, node: NodeId, decisions: &[WriteEvent], falls: &mut Falls) {
+    pub(super) fn resource(&mut self, event: &Event, node: NodeId, decisions: &[WriteEvent], falls: &mut Violations) {
         for WriteEvent { write, ruling, .. } in decisions {
             let (client, greatest) = (write.token.client, self.fences.entry(write.key).or_default());
             match *ruling {
-                Ruling::Accepted => *greatest = write.fence.max(*greatest),
+                WriteDecision::Accepted => *greatest = write.fence.max(*greatest),
                 // The resource's own figure is lower after a crash that lost a write.
-                Ruling::Overtaken(claimed) if write.fence >= claimed.min(*greatest) => {
+                WriteDecision::Overtaken(claimed) if write.fence >= claimed.min(*greatest) => {
                     let args = [event.at_us, node.0.into(), client.0.into(), write.fence];
-                    falls.at(P::HolderServed, event, Note::new(&notes::HOLDER_SERVED_VIOLATED, args), &[], &[client, node]);
+                    falls.at(
+                        PropertyId::HolderServed,
+                        event,
+                        Note::new(&notes::HOLDER_SERVED_VIOLATED, args),
+                        &[],
+                        &[client, node],
+                    );
                 }
-                Ruling::Overtaken(_) | Ruling::Unproved => {}
+                WriteDecision::Overtaken(_) | WriteDecision::Unproved => {}
             }
         }
     }
@@ -128,12 +134,18 @@ impl Liveness {
 }
 
 /// Checks a lock node's last step.
-pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, falls: &mut Falls) {
+pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, falls: &mut Violations) {
     if let Some(NodeEvent::Refused(entry)) = lock.observation() {
         let age_us = now.monotonic_us.saturating_sub(entry.since.monotonic_us);
         if age_us >= entry.ttl_us {
             let args = [event.at_us, node.0.into(), entry.token.client.0.into(), age_us - entry.ttl_us];
-            falls.at(P::LeasesEnd, event, Note::new(&notes::LEASES_END_VIOLATED, args), &[], &[node, entry.token.client]);
+            falls.at(
+                PropertyId::LeasesEnd,
+                event,
+                Note::new(&notes::LEASES_END_VIOLATED, args),
+                &[],
+                &[node, entry.token.client],
+            );
         }
     }
 }
@@ -151,10 +163,10 @@ mod tests {
             WriteEvent { nth: 0, write, shown: None, ruling }
         };
         for (accepted, is_violated) in [(9, false), (5, true)] {
-            let (mut liveness, mut falls) = (Liveness::default(), Falls::default());
-            let decisions = [decision(accepted, Ruling::Accepted), decision(7, Ruling::Overtaken(9))];
+            let (mut liveness, mut falls) = (Liveness::default(), Violations::default());
+            let decisions = [decision(accepted, WriteDecision::Accepted), decision(7, WriteDecision::Overtaken(9))];
             liveness.resource(&test_event(), NodeId(5), &decisions, &mut falls);
-            assert_eq!(falls.has(P::HolderServed), is_violated, "after fencing token {accepted}");
+            assert_eq!(falls.has(PropertyId::HolderServed), is_violated, "after fencing token {accepted}");
         }
     }
 }

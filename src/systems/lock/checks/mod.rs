@@ -24,8 +24,8 @@ mod tokens;
 
 use crate::base::{Encoder, LocalTime, NodeId, Note};
 use crate::contract::checker::Checker;
-use crate::contract::fall::properties;
 use crate::contract::verdict::Verdict;
+use crate::contract::violation::properties;
 use crate::sim::kernel::Process;
 use crate::sim::plan::Cluster;
 use crate::sim::trace::{Event, EventKind};
@@ -77,7 +77,7 @@ pub struct LockChecks {
     config: Arc<Config>,
     /// The number of events checked. If more were executed, the checkers' state is stale.
     told: u64,
-    falls: Falls,
+    falls: Violations,
     belief: belief::Beliefs,
     effect: effect::Effects,
     grants: grant::Grants,
@@ -102,7 +102,7 @@ impl LockChecks {
             shown: shown::Shown::default(),
             config,
             told: 0,
-            falls: Falls::default(),
+            falls: Violations::default(),
             belief: belief::Beliefs::default(),
             effect: effect::Effects::default(),
             grants: grant::Grants::default(),

@@ -6,7 +6,7 @@
 //! - servers that have applied the same part of the log have the same locks (same table).
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::consensus::replica::Replica;
@@ -46,7 +46,7 @@ pub(super) struct Queues {
 
 impl Queues {
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Violations) {
         for observation in client.deeds {
             let SessionEvent::Granted { key, token, .. } = observation else { continue };
             let session = client.sessions.iter().find(|session| session.token == *token);
@@ -55,7 +55,13 @@ impl Queues {
             if let Some(before) = self.in_the_way(client, *key, created, shared) {
                 let other = before.lease.client;
                 let args = [event.at_us, node.0.into(), created, before.created, other.0.into()];
-                falls.at(P::QueueOrder, event, Note::new(&notes::QUEUE_ORDER_VIOLATED_BEFORE, args), &[], &[node, other]);
+                falls.at(
+                    PropertyId::QueueOrder,
+                    event,
+                    Note::new(&notes::QUEUE_ORDER_VIOLATED_BEFORE, args),
+                    &[],
+                    &[node, other],
+                );
             }
             let [any, alone] = self.granted.entry(*key).or_default();
             // A semaphore's holders hear of it in any order, and so do readers.
@@ -64,7 +70,13 @@ impl Queues {
                 && client.config.consensus.permits == 1
             {
                 let args = [event.at_us, node.0.into(), created, greatest, other.0.into()];
-                falls.at(P::QueueOrder, event, Note::new(&notes::QUEUE_ORDER_VIOLATED, args), &[earlier], &[node, other]);
+                falls.at(
+                    PropertyId::QueueOrder,
+                    event,
+                    Note::new(&notes::QUEUE_ORDER_VIOLATED, args),
+                    &[earlier],
+                    &[node, other],
+                );
             }
             let grant = Some((created, event.id, node));
             *any = (*any).max(grant);
@@ -91,11 +103,11 @@ impl Queues {
     }
 
     /// Checks a server's last step.
-    pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, falls: &mut Falls) {
+    pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, falls: &mut Violations) {
         let observation = replica.observation();
         if observation.woken as u64 > observation.freed {
             let note = Note::new(&notes::ONE_WOKEN_VIOLATED, [event.at_us, node.0.into(), observation.woken as u64]);
-            falls.at(P::OneWoken, event, note, &[], &[node]);
+            falls.at(PropertyId::OneWoken, event, note, &[], &[node]);
         }
         let applied = replica.raft().last_applied();
         let Some(table) = replica.table().filter(|_| self.applied.insert(node, applied) != Some(applied)) else { return };
@@ -111,14 +123,14 @@ impl Queues {
             self.newest = (applied, newest);
         }
         orphans(event, node, table, falls);
-        if falls.has(P::SameTable) {
+        if falls.has(PropertyId::SameTable) {
             return;
         }
         let content = content(table);
         match self.tables.get(applied as usize).copied().flatten() {
             Some((known, earlier, other)) if known != content => {
                 let note = Note::new(&notes::SAME_TABLE_VIOLATED, [event.at_us, node.0.into(), other.0.into(), applied]);
-                falls.at(P::SameTable, event, note, &[earlier], &[node, other]);
+                falls.at(PropertyId::SameTable, event, note, &[earlier], &[node, other]);
             }
             Some(_) => {}
             None => set(&mut self.tables, applied, (content, event.id, node)),
@@ -173,8 +185,8 @@ fn content(table: &Table) -> u128 {
     to.fingerprint().0
 }
 
-fn orphans(event: &Event, node: NodeId, table: &Table, falls: &mut Falls) {
-    if falls.has(P::OneEntry) {
+fn orphans(event: &Event, node: NodeId, table: &Table, falls: &mut Violations) {
+    if falls.has(PropertyId::OneEntry) {
         return;
     }
     for name in table.names() {
@@ -183,7 +195,7 @@ fn orphans(event: &Event, node: NodeId, table: &Table, falls: &mut Falls) {
         if let Some(entry) = (0..queue.len()).find(|at| second(*at)).map(|at| queue[at]) {
             let client = entry.lease.client;
             let note = Note::new(&notes::ONE_ENTRY_VIOLATED, [event.at_us, node.0.into(), client.0.into(), name.into()]);
-            falls.at(P::OneEntry, event, note, &[], &[node, client]);
+            falls.at(PropertyId::OneEntry, event, note, &[], &[node, client]);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Owner-only release: no owner releases, and no node deletes, a lock on behalf of anyone but its holder.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::node::{LockNode, NodeEvent};
@@ -9,24 +9,24 @@ use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 
 /// Checks a client's last step.
-pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
+pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Violations) {
     for observation in client.deeds {
         if let SessionEvent::Released(asker, owner) = observation
             && asker != owner
         {
             let note = Note::new(&notes::OWN_RELEASE_VIOLATED_OWNER, [event.at_us, node.0.into(), *asker, *owner]);
-            falls.at(P::OwnRelease, event, note, &[], &[node]);
+            falls.at(PropertyId::OwnRelease, event, note, &[], &[node]);
         }
     }
 }
 
 /// Checks a lock node's last step.
-pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, falls: &mut Falls) {
+pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, falls: &mut Violations) {
     if let Some(NodeEvent::Removed { stored, asked }) = lock.observation()
         && stored != asked
     {
         let args = [event.at_us, node.0.into(), stored.client.0.into(), asked.client.0.into()];
         let note = Note::new(&notes::OWN_RELEASE_VIOLATED_TOKEN, args);
-        falls.at(P::OwnRelease, event, note, &[], &[node, stored.client, asked.client]);
+        falls.at(PropertyId::OwnRelease, event, note, &[], &[node, stored.client, asked.client]);
     }
 }

@@ -3,10 +3,10 @@
 
 use super::notes;
 use super::queue::Queues;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
-use crate::systems::lock::core::resource::{Resource, Ruling};
+use crate::systems::lock::core::resource::{Resource, WriteDecision};
 use std::collections::BTreeMap;
 
 /// The checker's record of writes that the resource asks about.
@@ -20,7 +20,7 @@ pub(super) struct Shown {
 
 impl Shown {
     /// Checks the resource's last step.
-    pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, queues: &Queues, falls: &mut Falls) {
+    pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, queues: &Queues, falls: &mut Violations) {
         if !resource.config().consensus.sequencers {
             return;
         }
@@ -31,14 +31,15 @@ impl Shown {
         self.came = resource.came();
         self.late.retain(|nth, _| *nth <= self.came);
         for observation in resource.observations() {
-            let Some((since_us, ended)) = self.late.remove(&observation.nth).filter(|_| observation.ruling == Ruling::Accepted)
+            let Some((since_us, ended)) =
+                self.late.remove(&observation.nth).filter(|_| observation.ruling == WriteDecision::Accepted)
             else {
                 continue;
             };
             let client = observation.write.token.client;
             let args = [event.at_us, client.0.into(), observation.write.key.into(), event.at_us.saturating_sub(since_us)];
             let note = Note::new(&notes::VALID_SEQUENCER_VIOLATED, args);
-            falls.at(P::ValidSequencer, event, note, &[ended], &[client, node]);
+            falls.at(PropertyId::ValidSequencer, event, note, &[ended], &[client, node]);
         }
     }
 

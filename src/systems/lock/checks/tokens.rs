@@ -1,7 +1,7 @@
 //! Unique tokens: no client uses a token twice; and each grant of a key has a higher fencing token than all before it.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Variant;
@@ -29,7 +29,7 @@ pub(super) struct Tokens {
 
 impl Tokens {
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Falls) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Violations) {
         let mut raising = None;
         for observation in client.deeds {
             // The consensus variant has no rounds: a token is used when it is granted.
@@ -56,11 +56,11 @@ impl Tokens {
         }
     }
 
-    fn use_token(&mut self, event: &Event, node: NodeId, token: Token, falls: &mut Falls) {
+    fn use_token(&mut self, event: &Event, node: NodeId, token: Token, falls: &mut Violations) {
         let (used, forgotten) = self.used.entry(node).or_default();
         if let Some((_, earlier)) = used.iter().find(|(other, _)| *other == token) {
             let note = Note::new(&notes::UNIQUE_TOKENS_VIOLATED, [event.at_us, node.0.into(), token.op.into()]);
-            falls.at(P::UniqueTokens, event, note, &[*earlier], &[node]);
+            falls.at(PropertyId::UniqueTokens, event, note, &[*earlier], &[node]);
         } else {
             self.lost |= forgotten.is_some_and(|forgotten| token <= forgotten);
         }
@@ -70,13 +70,13 @@ impl Tokens {
         }
     }
 
-    fn fence(&mut self, event: &Event, node: NodeId, key: u32, fence: u64, falls: &mut Falls) {
+    fn fence(&mut self, event: &Event, node: NodeId, key: u32, fence: u64, falls: &mut Violations) {
         if let Some((greatest, earlier, other)) = self.fences.get(&key)
             && fence <= *greatest
         {
             let args = [event.at_us, node.0.into(), fence, *greatest, other.0.into()];
             let note = Note::new(&notes::UNIQUE_TOKENS_VIOLATED_FENCE, args);
-            falls.at(P::UniqueTokens, event, note, &[*earlier], &[node, *other]);
+            falls.at(PropertyId::UniqueTokens, event, note, &[*earlier], &[node, *other]);
         }
         self.fences.insert(key, (fence, event.id, node));
     }
@@ -107,14 +107,14 @@ mod tests {
         use crate::systems::lock::core::config::Config;
         let (config, client) = (Config { variant: Variant::Raft, ..Config::default() }, NodeId(6));
         for (ops, is_violated) in [([1, 2], false), ([1, 1], true)] {
-            let (mut tokens, mut falls) = (Tokens::default(), Falls::default());
+            let (mut tokens, mut falls) = (Tokens::default(), Violations::default());
             for (op, fence) in ops.into_iter().zip(1..) {
                 let token = Token { client, op, attempt: 1 };
                 let deeds = &[SessionEvent::Granted { key: 0, token, fence, since_us: 0, valid_until_us: 1, votes: None }];
                 let holder = Holder { sessions: &[], deeds, config: &config, writing: 0 };
                 tokens.client(&super::super::test_event(), client, holder, &mut falls);
             }
-            assert_eq!(falls.has(P::UniqueTokens), is_violated, "{ops:?}");
+            assert_eq!(falls.has(PropertyId::UniqueTokens), is_violated, "{ops:?}");
         }
     }
 
@@ -126,11 +126,11 @@ mod tests {
         let (cause, item) = (EventId::NONE, EventId::NONE);
         let event = Event { id, at_us: 1, cause, item, kind: EventKind::Invoked, sub: 0, peer: client, detail: 0 };
         for (between, fallen, lost) in [(10, true, false), (TOKENS_MAX as u32, false, true)] {
-            let (mut tokens, mut falls) = (Tokens::default(), Falls::default());
+            let (mut tokens, mut falls) = (Tokens::default(), Violations::default());
             let mut uses = |op| tokens.use_token(&event, client, Token { client, op, attempt: 1 }, &mut falls);
             (0..=between).for_each(&mut uses);
             uses(0);
-            assert_eq!((falls.has(P::UniqueTokens), tokens.lost), (fallen, lost), "{between}");
+            assert_eq!((falls.has(PropertyId::UniqueTokens), tokens.lost), (fallen, lost), "{between}");
         }
     }
 }

@@ -14,7 +14,7 @@ use super::session::{Alarm, Phase, Round, Session, SessionEvent, held_by, refuse
 use super::timers;
 use super::writes::{Write, Writes};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Input, Outcome};
+use crate::node::{Effects, Input, Outcome};
 use std::sync::Arc;
 
 /// The maximum number of locks per client.

@@ -3,7 +3,7 @@
 use super::message::Token;
 use super::rules::Rules;
 use crate::base::NodeId;
-use crate::base::draw::{Purpose, in_range, mix};
+use crate::base::random::{Purpose, in_range, mix};
 use crate::base::time::MS;
 use crate::systems::raft::core as raft;
 use std::fmt;

@@ -2,7 +2,7 @@
 
 use super::consensus::watches::Watch;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, Message as _, MessageKind, RecordSummary, Shape, TimerName};
+use crate::node::{Class, Message as _, MessageKind, RecordSummary, Shape, TimerName};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
 
@@ -155,7 +155,7 @@ pub const RAFT: u8 = 10;
 /// Number of the kind `Watch`.
 pub const WATCH: u8 = RAFT + raft::Message::KINDS.len() as u8;
 
-impl crate::contract::core::Message for Message {
+impl crate::node::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         kind("Set", Class::Request, Shape::Election),
         kind("SetReply", Class::Reply, Shape::Election),
@@ -227,7 +227,7 @@ impl crate::contract::core::Message for Message {
 
 impl Encode for Message {
     fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::contract::core::Message::kind(self));
+        to.u8(crate::node::Message::kind(self));
         match self {
             Message::Set { key, token, ttl_us, until_wall_us, nth } => {
                 to.u32(*key);

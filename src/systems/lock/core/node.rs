@@ -12,7 +12,7 @@ use super::message::{Entry, Message, Record, Timer, Token};
 use super::notes;
 use super::role::Role;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -14,7 +14,7 @@ use super::notes;
 use super::role::Role;
 use super::timers;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::{Command, CommandResult, Sequencer};
 use crate::systems::replicated::machine;
@@ -34,12 +34,12 @@ pub struct WriteEvent {
     /// The sequencer sent with the write as proof of holding the lock.
     pub shown: Option<Sequencer>,
     /// The resource's decision on the write.
-    pub ruling: Ruling,
+    pub ruling: WriteDecision,
 }
 
 /// The resource's decision on the write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ruling {
+pub enum WriteDecision {
     /// The write is accepted.
     Accepted,
     /// Rejected: the resource has seen this higher fencing token.
@@ -260,14 +260,14 @@ impl Resource {
         let (client, key) = (u64::from(from.0), u64::from(write.key));
         if !self.config.rules.accepts(write.fence, greatest) {
             self.rejected += 1;
-            self.observations.push(WriteEvent { nth, write, shown, ruling: Ruling::Overtaken(greatest) });
+            self.observations.push(WriteEvent { nth, write, shown, ruling: WriteDecision::Overtaken(greatest) });
             out.note(Note::new(&notes::REJECTS, [write.value, client, key, write.fence, greatest]));
             return out.send(from, Message::WriteReply { seq, ok: false });
         }
         self.accepted += 1;
         self.fences.insert(write.key, greatest.max(write.fence));
         self.last.insert(write.key, write);
-        self.observations.push(WriteEvent { nth, write, shown, ruling: Ruling::Accepted });
+        self.observations.push(WriteEvent { nth, write, shown, ruling: WriteDecision::Accepted });
         let after = out.persist(Record::Accepted(write));
         self.writing.push_back((after, write));
         out.note(match shown {
@@ -285,7 +285,7 @@ impl Resource {
         out: &mut Effects<Role>,
     ) {
         self.rejected += 1;
-        self.observations.push(WriteEvent { nth, write, shown, ruling: Ruling::Unproved });
+        self.observations.push(WriteEvent { nth, write, shown, ruling: WriteDecision::Unproved });
         out.send(from, Message::WriteReply { seq, ok: false });
     }
 }
@@ -377,10 +377,12 @@ impl Encode for Resource {
     }
 }
 
+released_names!(lock_resource);
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::contract::core::Effect;
+    use crate::node::Effect;
     use crate::systems::lock::core::config::{Consensus, Variant};
     use crate::systems::lock::core::message::Token;
     use crate::systems::replicated::locks::command::Mode;

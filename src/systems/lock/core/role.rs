@@ -9,7 +9,7 @@ use super::node::LockNode;
 use super::resource::Resource;
 use super::session::{Session, SessionEvent};
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, RecordSummary};
+use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A read-only view of a client of either variant.

@@ -12,7 +12,7 @@ use super::message::{Entry, Token};
 use super::session::Alarm;
 use crate::base::LocalTime;
 use crate::base::time::MS;
-use crate::contract::mutants::mutants;
+use crate::node::mutants::mutants;
 use crate::systems::replicated::locks::command::Revision;
 
 mutants! {

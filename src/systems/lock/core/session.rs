@@ -6,7 +6,7 @@ use super::message::{LockResponse, Request, Token};
 use super::notes;
 use super::role::Role;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Outcome};
+use crate::node::{Effects, Outcome};
 use crate::systems::replicated::locks::command::Mode;
 
 /// One round of requests to all nodes.

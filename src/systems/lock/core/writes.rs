@@ -6,7 +6,7 @@ use super::notes;
 use super::role::Role;
 use super::session::{Session, SessionEvent};
 use crate::base::{Encode, Encoder, LocalTime, Note, OpId};
-use crate::contract::core::{Effects, Outcome};
+use crate::node::{Effects, Outcome};
 use crate::systems::replicated::locks::command::Sequencer;
 
 /// What a holder is to write.

@@ -6,9 +6,9 @@
 //! Cost: one search through the past elections, sorted by term, each time a server becomes leader.
 
 use super::notes;
-use super::sight::Sight;
+use super::server_change::ServerChange;
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
-use crate::contract::fall::Fall;
+use crate::contract::violation::FirstViolation;
 use crate::systems::raft::core::Term;
 
 /// The checker of Election Safety.
@@ -16,7 +16,7 @@ use crate::systems::raft::core::Term;
 pub(super) struct ElectionSafety {
     /// The first leader of each term, by term.
     leaders: Chunked<Elected>,
-    pub(super) fall: Fall,
+    pub(super) fall: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -27,7 +27,7 @@ struct Elected {
 }
 
 impl ElectionSafety {
-    pub(super) fn step(&mut self, sight: &Sight<'_>) {
+    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
         if !sight.is_elected() || self.fall.has_happened() {
             return;
         }

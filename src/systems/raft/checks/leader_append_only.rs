@@ -7,18 +7,18 @@
 //! Cost: a comparison of prefix hashes when a leader's log has changed.
 
 use super::notes;
-use super::sight::Sight;
+use super::server_change::ServerChange;
 use crate::base::{Encoder, Note};
-use crate::contract::fall::Fall;
+use crate::contract::violation::FirstViolation;
 
 /// The checker of Leader Append-Only.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeaderAppendOnly {
-    pub(super) fall: Fall,
+    pub(super) fall: FirstViolation,
 }
 
 impl LeaderAppendOnly {
-    pub(super) fn step(&mut self, sight: &Sight<'_>) {
+    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
         let (Some(before), after) = (sight.before, sight.after) else { return };
         if !before.leads || !after.leads || before.term != after.term {
             return;

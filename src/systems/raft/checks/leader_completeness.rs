@@ -16,9 +16,9 @@
 //! commitment, a comparison of prefix hashes for each leader concerned.
 
 use super::notes;
-use super::sight::{Sight, first_difference};
+use super::server_change::{ServerChange, first_difference};
 use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note};
-use crate::contract::fall::Fall;
+use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
 use crate::systems::raft::core::{Index, Log, Term};
 use std::sync::Arc;
@@ -38,7 +38,7 @@ pub(super) struct LeaderCompleteness {
     forgotten_term: Term,
     /// Set when a commit could not be checked because the relevant election is no longer remembered.
     pub(super) lost: bool,
-    pub(super) fall: Fall,
+    pub(super) fall: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -76,7 +76,7 @@ impl Encode for Election {
 }
 
 impl LeaderCompleteness {
-    pub(super) fn step(&mut self, sight: &Sight<'_>) {
+    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
         if self.fall.has_happened() {
             return;
         }
@@ -125,7 +125,7 @@ impl LeaderCompleteness {
     }
 
     /// A new leader has everything that was committed in earlier terms.
-    fn check_leader(&mut self, sight: &Sight<'_>) {
+    fn check_leader(&mut self, sight: &ServerChange<'_>) {
         let term = sight.after.term;
         let earlier = |index: &Index| self.committed(*index).is_some_and(|committed| committed.term < term);
         let Some(last) = (1..=self.committed.len() as Index).rev().find(earlier) else { return };
@@ -141,7 +141,7 @@ impl LeaderCompleteness {
         self.fall.at(sight.event, note, &[committed.event], &[committed.node, sight.node], &[index]);
     }
 
-    fn remember(&mut self, sight: &Sight<'_>) {
+    fn remember(&mut self, sight: &ServerChange<'_>) {
         let elections = Arc::make_mut(&mut self.elections);
         if elections.len() == REMEMBERED {
             self.forgotten_term = self.forgotten_term.max(elections.remove(0).term);
@@ -152,7 +152,7 @@ impl LeaderCompleteness {
     }
 
     /// Checks that leaders of later terms had the newly committed entries when they were elected.
-    fn check_commitment(&mut self, sight: &Sight<'_>) {
+    fn check_commitment(&mut self, sight: &ServerChange<'_>) {
         let (term, commit_index) = (sight.after.term, sight.after.commit_index.min(sight.after.last_index));
         if term < self.highest_term {
             // Earlier commits from this term or before were already checked against leaders of later terms.

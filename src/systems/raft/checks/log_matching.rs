@@ -9,9 +9,9 @@
 //! Cost: for each entry that is appended (or read from disk, at a start), a look into a table of the hashes first seen.
 
 use super::notes;
-use super::sight::Sight;
+use super::server_change::ServerChange;
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
-use crate::contract::fall::Fall;
+use crate::contract::violation::FirstViolation;
 use crate::systems::raft::core::{Index, Term};
 
 /// The checker of Log Matching.
@@ -21,7 +21,7 @@ pub(super) struct LogMatching {
     first: Chunked<Seen, 256>,
     /// Entries of other terms at an index that has one already.
     others: Chunked<Seen>,
-    pub(super) fall: Fall,
+    pub(super) fall: FirstViolation,
 }
 
 /// The first occurrence of an entry.
@@ -36,7 +36,7 @@ struct Seen {
 }
 
 impl LogMatching {
-    pub(super) fn step(&mut self, sight: &Sight<'_>) {
+    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
         let Some(first) = sight.first_changed() else { return };
         if self.fall.has_happened() {
             return;

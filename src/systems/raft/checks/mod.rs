@@ -20,15 +20,15 @@ mod log_matching;
 mod monotonic_index;
 mod monotonic_term;
 pub mod notes;
-mod sight;
+mod server_change;
 mod state_machine_safety;
 #[cfg(test)]
 mod tests;
 
 use crate::base::{Encoder, NodeId, Note, WriteId};
 use crate::contract::checker::Checker;
-use crate::contract::fall::{Fall, Property, property_table};
 use crate::contract::verdict::Verdict;
+use crate::contract::violation::{FirstViolation, Property, property_table};
 use crate::sim::kernel::Process;
 use crate::sim::plan::Cluster;
 use crate::sim::trace::{Event, EventKind};
@@ -40,7 +40,7 @@ use leader_completeness::LeaderCompleteness;
 use log_matching::LogMatching;
 use monotonic_index::MonotonicIndex;
 use monotonic_term::{DiskState, MonotonicTerm};
-use sight::{Digest, Sight};
+use server_change::{Digest, ServerChange};
 use state_machine_safety::StateMachineSafety;
 
 property_table! {
@@ -100,7 +100,7 @@ impl RaftChecks {
     }
 
     /// In the order of [`PROPERTIES`].
-    fn falls(&self) -> [&Fall; PROPERTIES.len()] {
+    fn falls(&self) -> [&FirstViolation; PROPERTIES.len()] {
         [
             &self.election_safety.fall,
             &self.leader_append_only.fall,
@@ -117,7 +117,7 @@ impl RaftChecks {
     fn see(&mut self, event: &Event, node: NodeId, server: &Server, disk: DiskState) {
         let after = Digest::of(server);
         let before = self.servers[node.index()].replace(after);
-        let sight = Sight { event, node, before, after, log: server.log() };
+        let sight = ServerChange { event, node, before, after, log: server.log() };
         self.election_safety.step(&sight);
         self.leader_append_only.step(&sight);
         self.log_matching.step(&sight);
@@ -191,7 +191,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         let lost = self.leader_completeness.lost.then(|| Note::new(&notes::LEADER_COMPLETENESS_UNKNOWN_FAR, []));
         let wiped = self.monotonic_term.wiped;
         let wiped = wiped.map(|(node, term)| Note::new(&notes::MONOTONIC_TERM_UNKNOWN_DISK, [node.0.into(), term]));
-        let verdict = |(property, fall): (&Property, &Fall)| {
+        let verdict = |(property, fall): (&Property, &FirstViolation)| {
             let why = match property.id {
                 "leader-completeness" => lost,
                 "monotonic-term" => wiped,

@@ -6,9 +6,9 @@
 //! Cost: a comparison.
 
 use super::notes;
-use super::sight::{Digest, Sight};
+use super::server_change::{Digest, ServerChange};
 use crate::base::{Encoder, Note, NoteKind};
-use crate::contract::fall::Fall;
+use crate::contract::violation::FirstViolation;
 use crate::systems::raft::core::Index;
 
 /// Checks that one index (commit or applied) never decreases on any server.
@@ -16,21 +16,21 @@ use crate::systems::raft::core::Index;
 pub(super) struct MonotonicIndex {
     index: fn(&Digest) -> Index,
     violated: &'static NoteKind,
-    pub(super) fall: Fall,
+    pub(super) fall: FirstViolation,
 }
 
 impl MonotonicIndex {
     pub(super) fn commit() -> MonotonicIndex {
         let violated = &notes::MONOTONIC_COMMIT_VIOLATED;
-        MonotonicIndex { index: |digest| digest.commit_index, violated, fall: Fall::default() }
+        MonotonicIndex { index: |digest| digest.commit_index, violated, fall: FirstViolation::default() }
     }
 
     pub(super) fn applied() -> MonotonicIndex {
         let violated = &notes::MONOTONIC_APPLIED_VIOLATED;
-        MonotonicIndex { index: |digest| digest.last_applied, violated, fall: Fall::default() }
+        MonotonicIndex { index: |digest| digest.last_applied, violated, fall: FirstViolation::default() }
     }
 
-    pub(super) fn step(&mut self, sight: &Sight<'_>) {
+    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
         let (before, after) = (sight.before.map_or(0, |before| (self.index)(&before)), (self.index)(&sight.after));
         if after < before {
             let note = Note::new(self.violated, [sight.event.at_us, sight.node.0 as u64, before, after]);

@@ -16,9 +16,9 @@
 //! Cost: a comparison; an entry of a short queue when term or vote change, and its removal when they are on disk.
 
 use super::notes;
-use super::sight::Sight;
+use super::server_change::ServerChange;
 use crate::base::{Encoder, EventId, NodeId, Note, WriteId};
-use crate::contract::fall::Fall;
+use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
 use crate::systems::raft::core::{HardState, Term};
 use std::collections::VecDeque;
@@ -30,7 +30,7 @@ pub(super) struct MonotonicTerm {
     servers: Vec<Promises>,
     /// The first server that lost a saved term with its disk, and that term.
     pub(super) wiped: Option<(NodeId, Term)>,
-    pub(super) fall: Fall,
+    pub(super) fall: FirstViolation,
 }
 
 /// The term and vote that a server must not forget.
@@ -59,7 +59,7 @@ pub(super) struct DiskState {
 
 impl MonotonicTerm {
     pub(super) fn new(servers: u16) -> MonotonicTerm {
-        MonotonicTerm { servers: vec![Promises::default(); servers as usize], wiped: None, fall: Fall::default() }
+        MonotonicTerm { servers: vec![Promises::default(); servers as usize], wiped: None, fall: FirstViolation::default() }
     }
 
     /// A server's write, and all before it, are on disk.
@@ -96,9 +96,9 @@ impl MonotonicTerm {
         });
     }
 
-    pub(super) fn step(&mut self, sight: &Sight<'_>, disk: DiskState) {
+    pub(super) fn step(&mut self, sight: &ServerChange<'_>, disk: DiskState) {
         let Some(promises) = self.servers.get_mut(sight.node.index()) else { return };
-        let hard = |digest: &super::sight::Digest| HardState { term: digest.term, voted_for: digest.voted_for };
+        let hard = |digest: &super::server_change::Digest| HardState { term: digest.term, voted_for: digest.voted_for };
         let (before, after) = (sight.before.as_ref().map(hard), hard(&sight.after));
         let promise = Promise { hard: after, event: sight.id() };
         match before {
@@ -125,7 +125,7 @@ impl MonotonicTerm {
 }
 
 /// Checks that `after` neither lowers the term nor withdraws the vote of `before`.
-fn check(fall: &mut Fall, event: &Event, node: NodeId, before: HardState, after: HardState, earlier: &[EventId]) {
+fn check(fall: &mut FirstViolation, event: &Event, node: NodeId, before: HardState, after: HardState, earlier: &[EventId]) {
     let (at, who, term): (u64, u64, Term) = (event.at_us, node.0 as u64, before.term);
     if after.term < term {
         let note = Note::new(&notes::MONOTONIC_TERM_VIOLATED, [at, who, term, after.term]);

@@ -11,9 +11,9 @@
 //! for the first time.
 
 use super::notes;
-use super::sight::{Sight, first_difference};
+use super::server_change::{ServerChange, first_difference};
 use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
-use crate::contract::fall::Fall;
+use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
 use crate::systems::raft::core::Index;
 
@@ -22,7 +22,7 @@ use crate::systems::raft::core::Index;
 pub(super) struct StateMachineSafety {
     /// The first application of each entry, starting at index 1.
     applied: Chunked<Applied, 256>,
-    pub(super) fall: Fall,
+    pub(super) fall: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -33,7 +33,7 @@ struct Applied {
 }
 
 impl StateMachineSafety {
-    pub(super) fn step(&mut self, sight: &Sight<'_>) {
+    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
         let last_applied = sight.after.last_applied;
         if last_applied <= sight.before.map_or(0, |before| before.last_applied) || self.fall.has_happened() {
             return;

@@ -6,13 +6,13 @@ use super::leader_completeness::LeaderCompleteness;
 use super::log_matching::LogMatching;
 use super::monotonic_index::MonotonicIndex;
 use super::monotonic_term::{DiskState, MonotonicTerm};
-use super::sight::{Digest, Sight, first_difference};
+use super::server_change::{Digest, ServerChange, first_difference};
 use super::{PROPERTIES, TABLE, notes};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, Place, WriteId};
-use crate::contract::core::Slot;
-use crate::contract::fall::Fall;
 use crate::contract::verdict::{Status, Verdict};
+use crate::contract::violation::FirstViolation;
+use crate::node::Slot;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::raft::core::{Command, Entry, Index, Log, Record, Term};
 
@@ -60,12 +60,12 @@ fn leader(term: Term, log: &Log) -> Digest {
     Digest { leads: true, ..follower(term, log) }
 }
 
-fn sight<'a>(event: &'a Event, before: Option<Digest>, after: Digest, log: &'a Log) -> Sight<'a> {
-    Sight { event, node: event.node().unwrap(), before, after, log }
+fn sight<'a>(event: &'a Event, before: Option<Digest>, after: Digest, log: &'a Log) -> ServerChange<'a> {
+    ServerChange { event, node: event.node().unwrap(), before, after, log }
 }
 
 /// The verdict for an arbitrary property; only the violation and its evidence matter here.
-fn fallen(fall: &Fall) -> Option<Verdict> {
+fn fallen(fall: &FirstViolation) -> Option<Verdict> {
     let verdict = TABLE[0].verdict(fall, 0);
     (verdict.status == Status::Violated).then_some(verdict)
 }

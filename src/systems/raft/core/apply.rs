@@ -10,7 +10,7 @@ use super::rules::Rules;
 use super::server::Server;
 use super::sessions::Session;
 use crate::base::{NodeId, Note, sorted};
-use crate::contract::core::Effects;
+use crate::node::Effects;
 use crate::systems::replicated::machine::Op;
 
 /// Up to this many match indexes are sorted on the stack.

@@ -7,7 +7,7 @@ use super::node::{Node, Request, Timer};
 use super::node_set::NodeSet;
 use super::notes;
 use crate::base::{Encode, Encoder, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Input, Outcome};
+use crate::node::{Effects, Input, Outcome};
 use crate::systems::replicated::machine::ApplyResult;
 use std::collections::VecDeque;
 use std::sync::Arc;

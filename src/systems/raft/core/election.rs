@@ -8,7 +8,7 @@ use super::role::{Leader, Role, Votes};
 use super::rules::{LogEnd, Refusal};
 use super::server::Server;
 use crate::base::{NodeId, Note};
-use crate::contract::core::Effects;
+use crate::node::Effects;
 
 /// Role transitions.
 impl Server {

@@ -5,7 +5,7 @@
 
 use super::entry::{Entries, Index, Term};
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, Shape};
+use crate::node::{Class, MessageKind, Shape};
 use crate::systems::replicated::machine;
 
 /// A message of a Raft cluster. The sender is known from the network.
@@ -100,7 +100,7 @@ impl Message {
     }
 }
 
-impl crate::contract::core::Message for Message {
+impl crate::node::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind { name: "PreVote", class: Class::Request, shape: Shape::Election },
         MessageKind { name: "PreVoteResponse", class: Class::Reply, shape: Shape::Election },
@@ -160,7 +160,7 @@ impl crate::contract::core::Message for Message {
 
 impl Encode for Message {
     fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::contract::core::Message::kind(self));
+        to.u8(crate::node::Message::kind(self));
         match self {
             Message::RequestVote { term, last_index, last_term, .. } => {
                 to.u64(*term);

@@ -5,7 +5,7 @@ use super::message::Message;
 use super::record::Record;
 use super::server::Server;
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, RecordSummary, TimerName};
+use crate::node::{Core, Effects, Input, RecordSummary, TimerName};
 use crate::systems::replicated::{kv, machine};
 
 /// A server or a client.

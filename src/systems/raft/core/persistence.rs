@@ -6,7 +6,7 @@ use super::record::{HardState, Record};
 use super::role::Role;
 use super::server::Server;
 use crate::base::{Encode, Encoder, WriteId};
-use crate::contract::core::Effects;
+use crate::node::Effects;
 use std::collections::VecDeque;
 
 /// What a server has written, and what of that is on disk. Writes complete in order.

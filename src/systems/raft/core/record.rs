@@ -3,7 +3,7 @@
 use super::entry::{Entries, Index, Term};
 use super::log::Log;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{RecordSummary, Slot};
+use crate::node::{RecordSummary, Slot};
 
 /// Term and vote. One record, so that no crash can come between the two.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use super::progress::{ProgressState, Rejected};
 use super::role::Role;
 use super::server::Server;
 use crate::base::{NodeId, Note};
-use crate::contract::core::Effects;
+use crate::node::Effects;
 
 /// The fields of an AppendEntries (paper figure 2).
 pub(super) struct Append {

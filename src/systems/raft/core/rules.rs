@@ -10,7 +10,7 @@ use super::entry::{Index, Term};
 use super::node_set::NodeSet;
 use super::role::Votes;
 use crate::base::NodeId;
-use crate::contract::mutants::mutants;
+use crate::node::mutants::mutants;
 use crate::systems::replicated::machine::Op;
 use serde::{Deserialize, Serialize};
 use std::fmt;

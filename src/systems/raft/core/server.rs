@@ -13,7 +13,7 @@ use super::record::{HardState, ReplayError, replay};
 use super::role::Role;
 use super::sessions::Sessions;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
-use crate::contract::core::{Effects, Input};
+use crate::node::{Effects, Input};
 use crate::systems::replicated::kv;
 use crate::systems::replicated::machine::Machine;
 use std::sync::Arc;
@@ -206,7 +206,7 @@ impl Server {
         self.write_hard_state(out);
     }
 
-    fn start(&mut self, disk: &[crate::contract::core::Slot<super::record::Record>], out: &mut Effects<Node>) {
+    fn start(&mut self, disk: &[crate::node::Slot<super::record::Record>], out: &mut Effects<Node>) {
         let now_us = self.now_us;
         let (voters, config) = (self.voters.clone(), self.config.clone());
         *self = Server { now_us, ..Server::with_machine(self.id, voters, config, self.machine.clone()) };

@@ -3,7 +3,7 @@
 
 use super::*;
 use crate::base::{LocalTime, NoteKind, OpId, WriteId};
-use crate::contract::core::{Core, Effect, Effects, Input, Outcome, Slot, TimerName};
+use crate::node::{Core, Effect, Effects, Input, Outcome, Slot, TimerName};
 use crate::systems::replicated::{kv, machine};
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -180,7 +180,7 @@ pub enum CommandResult {
     /// A lease is gone.
     Ended(Lease),
     /// An entry's position in a queue.
-    Place(Place),
+    Place(QueuePosition),
     /// The result of checking a sequencer.
     Checked {
         /// The sequencer that was checked.
@@ -192,7 +192,7 @@ pub enum CommandResult {
 
 /// A place in a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct QueuePosition {
     /// The revision of the entry, as it was asked for or is found; 0 if the lease for it is gone.
     pub created: Revision,
     /// Whether the entry exists. If its lease ended while it waited, it does not hold the lock, even with no entry ahead of it
@@ -248,3 +248,5 @@ impl Encode for Lease {
         to.u32(self.op);
     }
 }
+
+released_names!(lock_command);

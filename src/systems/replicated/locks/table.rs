@@ -6,7 +6,7 @@
 //! watches the previous entry and checks again when it is removed. Lock-delay and sequencers come from Chubby (Burrows 2006,
 //! 2.4).
 
-use super::command::{Command, CommandResult, DELAY, Lease, Mode, Place, Revision, Sequencer};
+use super::command::{Command, CommandResult, DELAY, Lease, Mode, QueuePosition, Revision, Sequencer};
 use crate::base::{Encode, Encoder, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,7 +34,7 @@ impl Encode for Waiter {
 
 /// The renewal state of an active lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Life {
+pub struct LeaseState {
     /// Revision of the last grant or renewal.
     pub renewed: Revision,
     /// When it ends by the client's wall clock, in microseconds. Correct rules never read it.
@@ -76,7 +76,7 @@ pub struct Table {
     permits: usize,
     /// Whether a lock whose holder's lease ran out is delayed.
     lock_delay: bool,
-    leases: BTreeMap<Lease, Life>,
+    leases: BTreeMap<Lease, LeaseState>,
     ended: BTreeMap<NodeId, Ended>,
     locks: BTreeMap<u32, Lock>,
     /// Number of entries removed plus delays ended. Like all state here, it is determined by the log.
@@ -97,12 +97,12 @@ impl Table {
     }
 
     /// All active leases.
-    pub fn leases(&self) -> impl Iterator<Item = (Lease, Life)> + '_ {
+    pub fn leases(&self) -> impl Iterator<Item = (Lease, LeaseState)> + '_ {
         self.leases.iter().map(|(lease, life)| (*lease, *life))
     }
 
     /// The renewal state of a lease; `None` if it has ended.
-    pub fn life(&self, lease: Lease) -> Option<Life> {
+    pub fn life(&self, lease: Lease) -> Option<LeaseState> {
         self.leases.get(&lease).copied()
     }
 
@@ -132,13 +132,13 @@ impl Table {
     }
 
     /// The queue position for the entry created at this revision, whether or not it still exists.
-    pub fn place(&self, name: u32, created: Revision, mode: Mode) -> Place {
+    pub fn place(&self, name: u32, created: Revision, mode: Mode) -> QueuePosition {
         let queue = self.queue(name);
         let at = queue.iter().take_while(|waiter| waiter.created < created).count();
         let exists = queue.get(at).is_some_and(|waiter| waiter.created == created);
         let before = self.in_the_way(&queue[..at], mode).map(|waiter| waiter.created);
         let before = before.or(self.delayed(name).map(|_| DELAY));
-        Place { created, exists, before }
+        QueuePosition { created, exists, before }
     }
 
     /// The entry that blocks a waiter, given those ahead of it: the last writer for a reader, the previous entry for a writer.
@@ -226,14 +226,14 @@ impl Table {
     /// Handles a grant or keep-alive and reports whether the lease is active.
     fn live(&mut self, revision: Revision, (lease, nth): (Lease, u32), until_wall_us: i64, lives: bool) -> CommandResult {
         if lives {
-            self.leases.insert(lease, Life { renewed: revision, until_wall_us });
+            self.leases.insert(lease, LeaseState { renewed: revision, until_wall_us });
         }
         CommandResult::Lives { lease, nth, lives }
     }
 
-    fn enqueue(&mut self, revision: Revision, name: u32, (lease, number): (Lease, u32), mode: Mode) -> Place {
+    fn enqueue(&mut self, revision: Revision, name: u32, (lease, number): (Lease, u32), mode: Mode) -> QueuePosition {
         if !self.leases.contains_key(&lease) {
-            return Place { created: 0, exists: false, before: None };
+            return QueuePosition { created: 0, exists: false, before: None };
         }
         let queue = &mut self.locks.entry(name).or_default().queue;
         let known = queue.iter().find(|waiter| (waiter.lease, waiter.number) == (lease, number)).copied();
@@ -289,6 +289,8 @@ impl Encode for Table {
     }
 }
 
+released_names!(lock_table);
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -304,7 +306,7 @@ mod tests {
         Command::Grant { lease: lease(op), older: u16::MAX, nth: 0, until_wall_us: 0 }
     }
 
-    fn enqueue(table: &mut Table, revision: Revision, op: u32, mode: Mode) -> Place {
+    fn enqueue(table: &mut Table, revision: Revision, op: u32, mode: Mode) -> QueuePosition {
         table.apply(revision, grant(op));
         match table.apply(revision, Command::Enqueue { name: NAME, lease: lease(op), number: 0, mode }) {
             CommandResult::Place(place) => place,
@@ -361,7 +363,7 @@ mod tests {
                 _ = table.apply(3, Command::End(lease(1)))
             };
             assert_eq!(table.apply(4, grant(1)), refused(1), "its first keep-alive was delayed");
-            assert_eq!(enqueue(&mut table, 5, 1, Mode::Exclusive), Place { created: 0, exists: false, before: None });
+            assert_eq!(enqueue(&mut table, 5, 1, Mode::Exclusive), QueuePosition { created: 0, exists: false, before: None });
             assert_eq!(table.queue(NAME).len(), 1, "and nobody waits behind it");
         }
     }
@@ -408,7 +410,7 @@ mod tests {
         let again = Command::Enqueue { name: NAME, lease: lease(7), number: 1, mode: Mode::Exclusive };
         assert_eq!(
             table.apply(3, again),
-            CommandResult::Place(Place { created: 3, exists: true, before: Some(1) }),
+            CommandResult::Place(QueuePosition { created: 3, exists: true, before: Some(1) }),
             "an orphan is in the way"
         );
         table.apply(4, Command::End(lease(7)));

@@ -4,9 +4,9 @@
 //! be true; [`super::votes`] judges that.
 
 use super::notes;
-use super::{Falls, P, arrives};
+use super::{PropertyId, Violations, arrives};
 use crate::base::{Encoder, NodeId, Note};
-use crate::contract::core::RecordSummary;
+use crate::node::RecordSummary;
 use crate::sim::trace::Event;
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::dns::Answered;
@@ -50,7 +50,7 @@ impl Answers {
         config: &Config,
         (Answered { to, regions }, healthy): (Answered, Regions),
         unsaved: impl Iterator<Item = RecordSummary>,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         if let Some(named) = config.users_at(to).map(|at| &mut self.named[at]) {
             named.0 |= regions.0;
@@ -69,19 +69,19 @@ impl Answers {
         if let Some(wrong) = regions.without(allowed).iter().next().or(regions.iter().nth(count as usize)) {
             let node = config.region(wrong);
             let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED, [at_us, client, node.0.into()]);
-            falls.at(P::AnswersByPolicy, event, note, &[], &[to, node]);
+            falls.at(PropertyId::AnswersByPolicy, event, note, &[], &[to, node]);
         } else if regions.len() < count {
             let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED_NONE, [at_us, client]);
-            falls.at(P::AnswersByPolicy, event, note, &[], &[to]);
+            falls.at(PropertyId::AnswersByPolicy, event, note, &[], &[to]);
         }
     }
 
     /// Requests or a payment have arrived at a region. An answer must have named it, or a record must allow it now.
-    pub(super) fn arrival(&self, event: &Event, config: &Config, node: NodeId, healthy: Regions, falls: &mut Falls) {
+    pub(super) fn arrival(&self, event: &Event, config: &Config, node: NodeId, healthy: Regions, falls: &mut Violations) {
         let (Some(users), Some(region)) = (config.users_at(event.peer), config.region_at(node)) else { return };
         if !self.named[users].has(region) && !self.saved.serving(config, healthy, config.users[users].place).has(region) {
             let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED_ASTRAY, [event.at_us, event.peer.0.into(), node.0.into()]);
-            falls.at(P::AnswersByPolicy, event, note, &[], &[event.peer, node]);
+            falls.at(PropertyId::AnswersByPolicy, event, note, &[], &[event.peer, node]);
         }
     }
 

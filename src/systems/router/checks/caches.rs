@@ -1,7 +1,7 @@
 //! A resolver uses an answer for as long as it may, and asks again no sooner.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::router::core::config::Config;
@@ -33,7 +33,15 @@ impl Caches {
     }
 
     /// Users did something.
-    pub(super) fn users(&mut self, event: &Event, config: &Config, node: NodeId, now_us: u64, users: &Users, falls: &mut Falls) {
+    pub(super) fn users(
+        &mut self,
+        event: &Event,
+        config: &Config,
+        node: NodeId,
+        now_us: u64,
+        users: &Users,
+        falls: &mut Violations,
+    ) {
         let Some(at) = config.users_at(node) else { return };
         let own = &mut self.cached[self.first[at] as usize..self.first[at + 1] as usize];
         if event.kind == EventKind::Started {
@@ -58,7 +66,7 @@ impl Caches {
             let is_wrong = if matches!(step, Step::Uses { .. }) { age_us > cached.most_us } else { age_us < cached.most_us };
             if is_wrong {
                 let args = [event.at_us, node.0.into(), age_us, cached.most_us];
-                falls.at(P::CachedForTtl, event, Note::new(kind, args), &[], &[node]);
+                falls.at(PropertyId::CachedForTtl, event, Note::new(kind, args), &[], &[node]);
             }
         }
     }

@@ -3,9 +3,9 @@
 //! A charge counts once it is on the disk of the payment service, and stays counted whatever happens to that disk.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, EventId, NodeId, Note};
-use crate::contract::core::{Outcome, RecordSummary};
+use crate::node::{Outcome, RecordSummary};
 use crate::sim::history::History;
 use crate::sim::trace::Event;
 use crate::systems::router::core::message::{Request, Response};
@@ -37,12 +37,12 @@ enum Fate {
 
 impl Charges {
     /// The payment service has written a record. It writes nothing but charges.
-    pub(super) fn charge(&mut self, event: &Event, record: RecordSummary, falls: &mut Falls) {
+    pub(super) fn charge(&mut self, event: &Event, record: RecordSummary, falls: &mut Violations) {
         self.add(event, Payment { client: record.node, n: record.figure, fate: Fate::Charged, event: event.id }, falls);
     }
 
     /// Users may have reported outcomes. Only payments can fail.
-    pub(super) fn outcomes(&mut self, event: &Event, history: &History<Request, Response>, falls: &mut Falls) {
+    pub(super) fn outcomes(&mut self, event: &Event, history: &History<Request, Response>, falls: &mut Violations) {
         let seen = std::mem::replace(&mut self.outcomes, history.returns().len());
         for place in history.returns().iter_from(seen) {
             let operation = &history.operations()[*place as usize];
@@ -53,7 +53,7 @@ impl Charges {
         }
     }
 
-    fn add(&mut self, event: &Event, payment: Payment, falls: &mut Falls) {
+    fn add(&mut self, event: &Event, payment: Payment, falls: &mut Violations) {
         let Payment { client, n, fate, .. } = payment;
         let earlier = match self.payments.binary_search_by_key(&(client, n), |known| (known.client, known.n)) {
             Err(at) => return Arc::make_mut(&mut self.payments).insert(at, payment),
@@ -64,7 +64,7 @@ impl Charges {
         } else {
             Note::new(&notes::CHARGED_ONCE_VIOLATED_FAILED, [event.at_us, client.0.into(), n.into()])
         };
-        falls.at(P::ChargedOnce, event, note, &[earlier.event], &[client]);
+        falls.at(PropertyId::ChargedOnce, event, note, &[earlier.event], &[client]);
     }
 
     pub(super) fn encode(&self, to: &mut Encoder) {

@@ -4,7 +4,7 @@
 //! The core says when a check ends. Whether it passed is read from the messages: a good reply, in time after the connection.
 
 use super::notes;
-use super::{Falls, P, arrives};
+use super::{PropertyId, Violations, arrives};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::router::core::checker::Checker;
@@ -45,7 +45,7 @@ impl Health {
         node: NodeId,
         now_us: u64,
         checker: &Checker,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         let Some(at) = config.checker_at(node) else { return };
         let (own, settings) = (&mut self.due[at * self.regions..][..self.regions], &config.checkers[at]);
@@ -78,7 +78,7 @@ impl Health {
             } else {
                 continue;
             };
-            falls.at(P::SteadyCheckers, event, note, &[], &[node, region]);
+            falls.at(PropertyId::SteadyCheckers, event, note, &[], &[node, region]);
         }
     }
 

@@ -19,9 +19,9 @@ mod writes;
 
 use crate::base::Encoder;
 use crate::contract::checker::Checker;
-use crate::contract::core::Message as _;
-use crate::contract::fall::properties;
 use crate::contract::verdict::Verdict;
+use crate::contract::violation::properties;
+use crate::node::Message as _;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
@@ -45,7 +45,7 @@ pub struct RouterChecks {
     config: Arc<Config>,
     /// The number of events observed. If more were executed, some went unchecked and the checkers' state is stale.
     told: u64,
-    falls: Falls,
+    falls: Violations,
     charges: charges::Charges,
     health: health::Health,
     votes: votes::Votes,
@@ -61,7 +61,7 @@ impl RouterChecks {
     pub fn new(config: Arc<Config>) -> RouterChecks {
         RouterChecks {
             told: 0,
-            falls: Falls::default(),
+            falls: Violations::default(),
             charges: charges::Charges::default(),
             health: health::Health::new(&config),
             votes: votes::Votes::new(&config),

@@ -1,4 +1,4 @@
-//! The sentences of the verdicts on global routing. Their words are in the catalogue, under these keys.
+//! The sentences of the verdicts on global routing. Their words are in the catalog, under these keys.
 //!
 //! For each property: `router.<property>.holds`, in everything so far; and `.violated`, or a key that starts so, with the moment
 //! first. That events were not checked is said in the same words of every property.

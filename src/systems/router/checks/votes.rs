@@ -5,7 +5,7 @@
 //! not heard yet may be counted either way.
 
 use super::notes;
-use super::{Falls, P, arrives};
+use super::{PropertyId, Violations, arrives};
 use crate::base::{Encoder, Note};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::router::core::config::{Config, Regions};
@@ -33,7 +33,14 @@ impl Votes {
     }
 
     /// DNS did something, and has no write under way if `is_saved`.
-    pub(super) fn step(&mut self, event: &Event, config: &Config, now_us: u64, (dns, is_saved): (&Dns, bool), falls: &mut Falls) {
+    pub(super) fn step(
+        &mut self,
+        event: &Event,
+        config: &Config,
+        now_us: u64,
+        (dns, is_saved): (&Dns, bool),
+        falls: &mut Violations,
+    ) {
         let before = std::mem::replace(&mut self.healthy, dns.healthy());
         let was_saved = std::mem::replace(&mut self.is_saved, is_saved);
         if event.kind == EventKind::Started {
@@ -41,7 +48,7 @@ impl Votes {
             if let Some(region) = self.healthy.without(before).iter().next().filter(|_| was_saved) {
                 let node = config.region(region);
                 let note = Note::new(&notes::HEALTH_BY_VOTES_VIOLATED_FORGOT, [event.at_us, node.0.into()]);
-                falls.at(P::HealthByVotes, event, note, &[], &[node]);
+                falls.at(PropertyId::HealthByVotes, event, note, &[], &[node]);
             }
             return;
         }
@@ -67,7 +74,7 @@ impl Votes {
             if !is_right {
                 let node = config.region(region);
                 let args = [event.at_us, node.0.into(), votes.into(), (checkers - unheard).into()];
-                falls.at(P::HealthByVotes, event, Note::new(&notes::HEALTH_BY_VOTES_VIOLATED, args), &[], &[node]);
+                falls.at(PropertyId::HealthByVotes, event, Note::new(&notes::HEALTH_BY_VOTES_VIOLATED, args), &[], &[node]);
             }
         }
     }

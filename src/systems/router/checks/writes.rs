@@ -1,7 +1,7 @@
 //! The records that reach a node's disk, including those that survive a crash and so have no event of their own.
 
 use crate::base::NodeId;
-use crate::contract::core::{RecordSummary, Slot};
+use crate::node::{RecordSummary, Slot};
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
 use crate::systems::router::core::role::Role;

@@ -3,10 +3,10 @@
 use super::faults::{between, is_cut, linked_places, probes};
 use super::{config_of, place_name};
 use crate::contract::run::Run;
-use crate::drawing::words::{self, Lang};
 use crate::systems::controls::Fault;
 use crate::systems::router::conditions;
 use crate::systems::router::traffic::traffic_of;
+use crate::words::{self, Lang};
 
 /// The conditions of regions, then broken links, then blind checkers.
 pub(super) fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
@@ -20,7 +20,7 @@ pub(super) fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
     }
     let mut add = |links: Vec<_>, key: &str, args: &[(&str, &str)]| {
         if is_cut(&cut, &links) {
-            faults.push(Fault { text: words::told(lang, key, args), links });
+            faults.push(Fault { text: words::format_sentence(lang, key, args), links });
         }
     };
     // Regions come first among the places, so each pair is named once.

@@ -4,12 +4,13 @@ use super::{command, config_of, nodes_at, place_name};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::contract::run::Run;
-use crate::drawing::words::{self, Lang, render::count};
 use crate::sim::plan::{Action, Cut, Operation, Plan};
 use crate::systems::controls::{Change, Switch, SwitchGroup};
 use crate::systems::router::conditions;
 use crate::systems::router::core::config::{Config, REGIONS_MAX};
 use crate::systems::router::traffic::{CheckerTraffic, PLACES, RegionTraffic, Traffic, traffic_of};
+use crate::words::render::count;
+use crate::words::{self, Lang};
 
 type Link = (NodeId, NodeId);
 
@@ -66,7 +67,7 @@ fn status(region: &RegionTraffic, lang: Lang) -> String {
         ("votes", &*region.votes().to_string()),
         ("checkers", &*region.voters.to_string()),
     ];
-    ["router.map.rate", "router.map.errors", "router.map.health"].map(|key| words::filled(lang, key, &args)).join(", ")
+    ["router.map.rate", "router.map.errors", "router.map.health"].map(|key| words::format(lang, key, &args)).join(", ")
 }
 
 /// For each region: its links to the other regions, and then to the places where only users are.
@@ -139,6 +140,6 @@ fn cut_or_heal(cut: &[Link], links: Vec<Link>) -> (bool, Action) {
 }
 
 fn switch(lang: Lang, kind: &str, (node, name): (NodeId, &str), on: bool, action: Option<Action>) -> Switch {
-    let label = words::filled(lang, &format!("router.switch.{kind}"), &[]);
+    let label = words::format(lang, &format!("router.switch.{kind}"), &[]);
     Switch { label, command: command(lang, kind, on, name), on, nodes: vec![node], change: action.map(Change::Action) }
 }

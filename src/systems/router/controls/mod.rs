@@ -9,10 +9,10 @@ use super::Router;
 use super::core::config::Config;
 use super::traffic::place_name;
 use crate::base::NodeId;
-use crate::contract::live::Live;
 use crate::contract::run::Run;
-use crate::drawing::words::{self, Lang};
+use crate::contract::system::CheckedWorld;
 use crate::systems::controls::{Board, Controls};
+use crate::words::{self, Lang};
 
 pub(super) const CONTROLS: Controls = Controls {
     boards: &[
@@ -37,7 +37,7 @@ fn uses_setting(run: &dyn Run, node: NodeId, name: &str) -> bool {
 }
 
 fn config_of(run: &dyn Run) -> Option<&Config> {
-    Live::<Router>::of(run).map(|live| live.world().deployment().config())
+    CheckedWorld::<Router>::of(run).map(|live| live.world().deployment().config())
 }
 
 /// The nodes at a place. DNS is everywhere, so it is never among them.
@@ -48,5 +48,5 @@ fn nodes_at(config: &Config, place: u8) -> impl Iterator<Item = NodeId> {
 /// The menu item that flips a switch of this kind.
 fn command(lang: Lang, kind: &str, is_on: bool, name: &str) -> String {
     let turn = if is_on { "off" } else { "on" };
-    words::told(lang, &format!("router.switch.{kind}.{turn}"), &[("name", name)])
+    words::format_sentence(lang, &format!("router.switch.{kind}.{turn}"), &[("name", name)])
 }

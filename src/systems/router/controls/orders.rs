@@ -1,9 +1,9 @@
 //! Words for the requests that break and repair a region. A client sends them, but they are an operator's actions, not a user's.
 
 use super::place_name;
-use crate::drawing::words::{self, Lang};
 use crate::sim::plan::Operation;
 use crate::systems::router::core::places::named;
+use crate::words::{self, Lang};
 
 pub(super) fn words(operation: &Operation, lang: Lang, suffix: &str) -> Option<String> {
     let (kind, n) = match (operation.verb.as_str(), &operation.args[..]) {
@@ -17,5 +17,5 @@ pub(super) fn words(operation: &Operation, lang: Lang, suffix: &str) -> Option<S
     };
     let (percent, by) = (n.to_string(), words::duration(lang, n.saturating_mul(1_000)));
     let args = [("region", place_name(lang, named(&operation.key)?)), ("percent", &percent), ("by", &by)];
-    Some(words::told(lang, &format!("router.order.{kind}{suffix}"), &args))
+    Some(words::format_sentence(lang, &format!("router.order.{kind}{suffix}"), &args))
 }

@@ -3,12 +3,12 @@
 use super::{command, config_of, nodes_at, place_name};
 use crate::base::NodeId;
 use crate::contract::run::Run;
-use crate::drawing::words::{self, Lang};
 use crate::sim::plan::{Action, Cluster, NodePlan, Operation, Plan, Setting};
 use crate::sim::resize::renumbered;
 use crate::systems::controls::{Change, Switch, SwitchGroup};
 use crate::systems::router::core::config::{Config, REGIONS_MAX};
 use crate::systems::router::core::places::named;
+use crate::words::{self, Lang};
 
 /// For each place: whether a region serves from there. The last region cannot be removed.
 pub(super) fn places(run: &dyn Run, plan: &Plan, lang: Lang) -> Vec<SwitchGroup> {

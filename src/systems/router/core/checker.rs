@@ -11,7 +11,7 @@ use super::message::{Message, Timer};
 use super::notes;
 use super::role::Role;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
-use crate::contract::core::{Effects, Input};
+use crate::node::{Effects, Input};
 use std::sync::Arc;
 
 /// A checker.

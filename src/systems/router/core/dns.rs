@@ -7,9 +7,9 @@ use super::message::{Message, Order, Record, Timer};
 use super::notes;
 use super::policy::{self, Records};
 use super::role::Role;
-use crate::base::draw::{Purpose, mix};
+use crate::base::random::{Purpose, mix};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use std::sync::Arc;
 
 /// A report counts for this many of its checker's intervals, so one or two lost reports change nothing. The figure is the lab's own.

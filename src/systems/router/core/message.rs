@@ -2,7 +2,7 @@
 
 use super::config::{Config, Regions};
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, RecordSummary, Shape, TimerName};
+use crate::node::{Class, MessageKind, RecordSummary, Shape, TimerName};
 
 /// A payment: the same in every region where it is tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,7 +71,7 @@ impl Encode for Order {
 
 /// The outcome of a payment in one region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Says {
+pub enum PaymentResult {
     /// Charged; carries the account's new total.
     Done(u64),
     /// An error; the account may have been charged.
@@ -122,7 +122,7 @@ pub enum Message {
         /// The payment that this replies to.
         id: Key,
         /// The outcome in this region.
-        says: Says,
+        says: PaymentResult,
     },
     /// A region asks the payment service to charge an account.
     Charge(Payment),
@@ -192,7 +192,7 @@ const fn kind(name: &'static str, class: Class, shape: Shape) -> MessageKind {
     MessageKind { name, class, shape }
 }
 
-impl crate::contract::core::Message for Message {
+impl crate::node::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         kind("Query", Class::Request, Shape::Control),
         kind("Answer", Class::Reply, Shape::Control),
@@ -274,7 +274,7 @@ impl crate::contract::core::Message for Message {
 
 impl Encode for Message {
     fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::contract::core::Message::kind(self));
+        to.u8(crate::node::Message::kind(self));
         match self {
             Message::Query { resolver } => to.u32(*resolver),
             Message::Answer { resolver, regions, ttl_us } => {
@@ -293,12 +293,12 @@ impl Encode for Message {
             Message::Paid { id, says } => {
                 to.put(id);
                 match says {
-                    Says::Done(value) => {
+                    PaymentResult::Done(value) => {
                         to.u8(0);
                         to.u64(*value);
                     }
-                    Says::Failed => to.u8(1),
-                    Says::Refused => to.u8(2),
+                    PaymentResult::Failed => to.u8(1),
+                    PaymentResult::Refused => to.u8(2),
                 }
             }
             Message::Charged { id, value } => {
@@ -453,3 +453,5 @@ impl Encode for Response {
         to.u64(self.0);
     }
 }
+
+released_names!(router_message);

@@ -1,4 +1,4 @@
-//! Notes that nodes emit to explain a run. Their sentences are in the catalogue, under these keys.
+//! Notes that nodes emit to explain a run. Their sentences are in the catalog, under these keys.
 
 use crate::base::note_kinds;
 

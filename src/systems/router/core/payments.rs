@@ -5,7 +5,7 @@ use super::message::{Key, Message, Payment, Record};
 use super::notes;
 use super::role::Role;
 use crate::base::{Encode, Encoder, NodeId, Note, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use std::collections::VecDeque;
 
 /// The payment service. What it knows is on its disk, too.

@@ -25,7 +25,7 @@ pub enum Continent {
 
 /// A place on the map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct MapPlace {
     /// The name of its AWS region: `eu-west-1`.
     pub code: &'static str,
     /// The display name: `Ireland`.
@@ -47,12 +47,12 @@ const fn place(
     longitude: i32,
     country: [u8; 2],
     continent: Continent,
-) -> Place {
-    Place { code, name, latitude, longitude, country, continent }
+) -> MapPlace {
+    MapPlace { code, name, latitude, longitude, country, continent }
 }
 
 /// All places. Their numbers are their positions here.
-pub const PLACES: [Place; COUNT] = [
+pub const PLACES: [MapPlace; COUNT] = [
     place("us-east-1", "Virginia", 390, -775, *b"US", Continent::NorthAmerica),
     place("us-east-2", "Ohio", 400, -830, *b"US", Continent::NorthAmerica),
     place("us-west-1", "California", 374, -1220, *b"US", Continent::NorthAmerica),
@@ -151,6 +151,8 @@ const DISTANCES: [[u16; COUNT]; COUNT] = [
     [6816, 7120, 9584, 8696, 6141, 9517, 1413, 955, 513, 1646, 4247, 8877, 6472, 10255, 16557, 9711, 8879, 9594, 637, 0, 9351],
     [13091, 12862, 11150, 10697, 12435, 18045, 9857, 9625, 9161, 8225, 6401, 11877, 4298, 2582, 7374, 2880, 2097, 2488, 9625, 9351, 0],
 ];
+
+released_names!(router_places);
 
 #[cfg(test)]
 mod tests {

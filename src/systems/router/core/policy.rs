@@ -2,7 +2,7 @@
 
 use super::config::{Config, Regions};
 use super::places::{PLACES, distance_km, round_trip_us};
-use crate::base::draw::in_range;
+use crate::base::random::in_range;
 
 /// How queries are answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,13 +4,13 @@
 //! message, so only the backlog beyond one second counts as waiting.
 
 use super::config::{Config, RegionConfig};
-use super::message::{Key, Message, Order, Payment, Says, Timer};
+use super::message::{Key, Message, Order, Payment, PaymentResult, Timer};
 use super::notes;
 use super::role::Role;
-use crate::base::draw::{Purpose, in_range, mix};
+use crate::base::random::{Purpose, in_range, mix};
 use crate::base::time::SECOND;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Input};
+use crate::node::{Effects, Input};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -133,7 +133,7 @@ impl Region {
                 Message::Pay(payment) => {
                     self.counts.refused += 1;
                     out.note(Note::new(&notes::IS_FULL, [1, from.0.into()]));
-                    out.send(from, Message::Paid { id: payment.id, says: Says::Refused });
+                    out.send(from, Message::Paid { id: payment.id, says: PaymentResult::Refused });
                 }
                 Message::Connect { n } => out.send(from, Message::Connected { n }),
                 Message::Check { n } if !self.config().deep_check => out.send(from, Message::Checked { n, well: true }),
@@ -218,8 +218,8 @@ impl Region {
 
     /// The payment is made; the user hears of it, unless an error comes after it.
     fn charged(&mut self, id: Key, value: u64, out: &mut Effects<Role>) {
-        let says = if self.serve(1) == 0 { Says::Done(value) } else { Says::Failed };
-        if says == Says::Failed {
+        let says = if self.serve(1) == 0 { PaymentResult::Done(value) } else { PaymentResult::Failed };
+        if says == PaymentResult::Failed {
             out.note(Note::new(&notes::LOSES_PAYMENT, [id.client.0.into(), u64::from(id.n) + 1]));
         }
         out.send(id.client, Message::Paid { id, says });

@@ -8,7 +8,7 @@ use super::payments::Payments;
 use super::region::Region;
 use super::users::Users;
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, RecordSummary};
+use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A node of the system.

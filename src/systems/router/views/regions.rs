@@ -6,10 +6,10 @@ use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scale::{mark_text, nice_step};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
-use crate::drawing::thing::Thing;
-use crate::drawing::words::{self, Names};
+use crate::drawing::selectable::Selectable;
 use crate::systems::router::traffic::{Second, Traffic, place_name, seconds_of, traffic_of};
-use crate::systems::{Axis, Look, View};
+use crate::systems::{Axis, View, ViewInput};
+use crate::words::{self, Names};
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "regions", axis: Axis::Time(20_000_000), draw };
@@ -31,8 +31,8 @@ const POINTS: f64 = 300.0;
 /// Neighbors among the regions differ, and each has a rim.
 const STRENGTHS: [f64; 3] = [0.85, 0.45, 0.65];
 
-fn draw(look: &Look<'_>) -> Scene {
-    let &Look { run, names, now_us, options } = look;
+fn draw(look: &ViewInput<'_>) -> Scene {
+    let &ViewInput { run, names, now_us, options } = look;
     let Some(traffic) = traffic_of(run) else { return Scene::new(options.width, options.height, "") };
     let (from, count) = window(options, now_us);
     let mut seconds = seconds_of(run, from.max(0.0) as u64);
@@ -131,13 +131,15 @@ pub fn regions_scene(input: &RegionsInput<'_>) -> Scene {
 }
 
 fn label(input: &RegionsInput<'_>) -> String {
-    let Some(last) = input.seconds.last() else { return words::told(input.options.lang, "router.regions.nothing", &[]) };
+    let Some(last) = input.seconds.last() else {
+        return words::format_sentence(input.options.lang, "router.regions.nothing", &[]);
+    };
     let all = last.rate();
     let numbers = [last.n + 1, all.requests.into(), all.errors.into()].map(|n: u64| n.to_string());
     let args = [("n", &*numbers[0]), ("requests", &*numbers[1]), ("errors", &*numbers[2])];
     // Timeouts of earlier seconds can outnumber the requests of this one.
     let key = if all.errors > all.requests { "router.regions.says.earlier" } else { "router.regions.says" };
-    words::told(input.options.lang, key, &args)
+    words::format_sentence(input.options.lang, key, &args)
 }
 
 fn columns(input: &RegionsInput<'_>, panels: &Panels) -> Vec<Column> {
@@ -182,10 +184,12 @@ fn draw_shares(scene: &mut Scene, input: &RegionsInput<'_>, panels: &Panels, col
         let percent = ((to - from) * 100.0).round().to_string();
         let args = [("region", &*name(input, region.node)), ("percent", &*percent)];
         let area = Shape::polygon(corners).filled(TRAFFIC).outlined(Role::Paper, 1.0).faded(STRENGTHS[at % STRENGTHS.len()]);
-        scene.push(area.named(format!("node:{}", region.node.0), words::told(lang, "router.regions.says.share", &args)));
+        scene.push(
+            area.named(format!("node:{}", region.node.0), words::format_sentence(lang, "router.regions.says.share", &args)),
+        );
         if (to - from) * (bottom - top) >= NAMED {
             let middle = Point::new(panels.x(last.at) + 10.0, top + (from + to) / 2.0 * (bottom - top));
-            let text = words::filled(lang, "router.regions.share", &args);
+            let text = words::format(lang, "router.regions.share", &args);
             scene.push(Shape::text(middle, text, SIZE).anchored(Anchor::Start).rimmed());
         }
     }
@@ -218,8 +222,9 @@ fn draw_latency_lines(scene: &mut Scene, input: &RegionsInput<'_>, panels: &Pane
         draw_mark(scene, panels, y(value), format!("{value:.0}"));
     }
     let (Some(second), Some(last)) = (input.seconds.last(), columns.last()) else { return };
-    let selected = input.options.selected.as_deref().and_then(Thing::parse);
-    let selected = input.traffic.users.iter().find(|users| selected == Some(Thing::Node(users.node))).map(|users| users.place);
+    let selected = input.options.selected.as_deref().and_then(Selectable::parse);
+    let selected =
+        input.traffic.users.iter().find(|users| selected == Some(Selectable::Node(users.node))).map(|users| users.place);
     let labeled = (0..second.places.len()).max_by_key(|at| (selected == Some(second.places[*at].0), last.latencies_us[*at]));
     for (at, (place, _)) in second.places.iter().enumerate() {
         let (role, width) = if labeled == Some(at) { (TRAFFIC, 2.0) } else { (Role::Line, 1.0) };

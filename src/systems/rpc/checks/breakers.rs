@@ -3,7 +3,7 @@
 //! - once the open time is over, the next call is sent as a trial (`breaker-tries-again`).
 
 use super::notes;
-use super::{Falls, P, whose};
+use super::{PropertyId, Violations, whose};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::breaker::{SLICES, Settings};
@@ -36,7 +36,7 @@ impl Breakers {
     }
 
     /// Checks a client's last step; `now_us` is its monotonic clock.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Falls) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Violations) {
         let settings = &client.config().breaker;
         if settings.percent == 0 {
             return;
@@ -78,28 +78,28 @@ impl Breakers {
 }
 
 impl Watch {
-    fn sent(&mut self, event: &Event, settings: &Settings, id: CallId, now_us: u64, falls: &mut Falls) {
+    fn sent(&mut self, event: &Event, settings: &Settings, id: CallId, now_us: u64, falls: &mut Violations) {
         let Some(until_us) = self.rests_until_us else { return };
         let args = whose(event, id);
         if now_us < until_us {
             let note = Note::new(&notes::BREAKER_HOLDS_VIOLATED, args);
-            return falls.at(P::BreakerHolds, event, note, &[], &[id.client]);
+            return falls.at(PropertyId::BreakerHolds, event, note, &[], &[id.client]);
         }
         self.trials.insert(id);
         let [at, node, n] = args;
         let through = self.trials.len() as u64 + u64::from(self.succeeded);
         if through > u64::from(settings.probes) {
             let note = Note::new(&notes::BREAKER_HOLDS_VIOLATED_FLOOD, [at, node, n, through, settings.probes.into()]);
-            falls.at(P::BreakerHolds, event, note, &[], &[id.client]);
+            falls.at(PropertyId::BreakerHolds, event, note, &[], &[id.client]);
         }
     }
 
-    fn kept_back(&mut self, event: &Event, settings: &Settings, id: CallId, now_us: u64, falls: &mut Falls) {
+    fn kept_back(&mut self, event: &Event, settings: &Settings, id: CallId, now_us: u64, falls: &mut Violations) {
         let through = self.trials.len() as u64 + u64::from(self.succeeded);
         let may_try = self.rests_until_us.is_none_or(|until_us| now_us >= until_us) && through < u64::from(settings.probes);
         if may_try {
             let note = Note::new(&notes::BREAKER_TRIES_AGAIN_VIOLATED, whose(event, id));
-            falls.at(P::BreakerTriesAgain, event, note, &[], &[id.client]);
+            falls.at(PropertyId::BreakerTriesAgain, event, note, &[], &[id.client]);
         }
     }
 

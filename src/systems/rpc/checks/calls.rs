@@ -5,7 +5,7 @@
 //! - that result is its own, or that of the call it joined (`right-reply`).
 
 use super::notes;
-use super::{Falls, P, clock, whose};
+use super::{PropertyId, Violations, clock, whose};
 use crate::base::{Encoder, Note};
 use crate::contract::pauses::Pauses;
 use crate::sim::kernel::Process;
@@ -43,7 +43,7 @@ const LOOK_US: u64 = 100_000;
 
 impl Calls {
     /// Handles every event, at any node.
-    pub(super) fn event<D: Deployment>(&mut self, event: &Event, world: &World<D>, config: &Config, falls: &mut Falls) {
+    pub(super) fn event<D: Deployment>(&mut self, event: &Event, world: &World<D>, config: &Config, falls: &mut Violations) {
         if event.at_us / LOOK_US != self.looked {
             self.looked = event.at_us / LOOK_US;
             self.look(event, world, config, falls);
@@ -57,8 +57,8 @@ impl Calls {
     }
 
     /// Finds overdue calls that no event ends.
-    fn look<D: Deployment>(&self, event: &Event, world: &World<D>, config: &Config, falls: &mut Falls) {
-        if falls.has(P::WithinDeadline) {
+    fn look<D: Deployment>(&self, event: &Event, world: &World<D>, config: &Config, falls: &mut Violations) {
+        if falls.has(PropertyId::WithinDeadline) {
             return;
         }
         let mut now = None;
@@ -75,7 +75,7 @@ impl Calls {
     }
 
     /// Checks a client's last step; `now_us` is its monotonic clock.
-    pub(super) fn client(&mut self, event: &Event, client: &Client, now_us: u64, falls: &mut Falls) {
+    pub(super) fn client(&mut self, event: &Event, client: &Client, now_us: u64, falls: &mut Violations) {
         let config = client.config();
         for observation in client.observations() {
             match *observation {
@@ -95,7 +95,7 @@ impl Calls {
                         |observation: &CallEvent| matches!(observation, CallEvent::Ended { id: ended, .. } if *ended == id);
                     if !client.observations().iter().any(ends) {
                         let note = Note::new(&notes::REPLIES_COUNT_VIOLATED, whose(event, id));
-                        falls.at(P::RepliesCount, event, note, &[], &[id.client]);
+                        falls.at(PropertyId::RepliesCount, event, note, &[], &[id.client]);
                     }
                 }
                 CallEvent::Ended { id, told: outcome, by, .. } => {
@@ -105,7 +105,7 @@ impl Calls {
                     }
                     if matches!(outcome, CallOutcome::Ok(_)) && by != Some(open.leader.unwrap_or(id)) {
                         let note = Note::new(&notes::RIGHT_REPLY_VIOLATED, whose(event, id));
-                        falls.at(P::RightReply, event, note, &[], &[id.client]);
+                        falls.at(PropertyId::RightReply, event, note, &[], &[id.client]);
                     }
                 }
                 CallEvent::Failed(..)
@@ -117,17 +117,23 @@ impl Calls {
         }
     }
 
-    fn sent(&mut self, event: &Event, config: &Config, id: CallId, falls: &mut Falls) {
+    fn sent(&mut self, event: &Event, config: &Config, id: CallId, falls: &mut Violations) {
         let most = config.attempts;
         let open = self.open.entry(id).or_default();
         open.attempts += 1;
         let [at, node, n] = whose(event, id);
         if open.attempts > most {
             let note = Note::new(&notes::BOUNDED_ATTEMPTS_VIOLATED, [at, node, n, open.attempts.into(), most.into()]);
-            falls.at(P::BoundedAttempts, event, note, &[], &[id.client]);
+            falls.at(PropertyId::BoundedAttempts, event, note, &[], &[id.client]);
         }
         if open.refused {
-            falls.at(P::FinalRefusals, event, Note::new(&notes::FINAL_REFUSALS_VIOLATED, [at, node, n]), &[], &[id.client]);
+            falls.at(
+                PropertyId::FinalRefusals,
+                event,
+                Note::new(&notes::FINAL_REFUSALS_VIOLATED, [at, node, n]),
+                &[],
+                &[id.client],
+            );
         }
     }
 
@@ -145,9 +151,9 @@ impl Calls {
 }
 
 /// Reports a call that has exceeded its deadline.
-fn takes_long(event: &Event, id: CallId, more_us: u64, config: &Config, falls: &mut Falls) {
+fn takes_long(event: &Event, id: CallId, more_us: u64, config: &Config, falls: &mut Violations) {
     let [at, node, n] = whose(event, id);
     let took_us = config.deadline_us.saturating_add(more_us);
     let note = Note::new(&notes::WITHIN_DEADLINE_VIOLATED, [at, node, n, took_us, config.deadline_us]);
-    falls.at(P::WithinDeadline, event, note, &[], &[id.client]);
+    falls.at(PropertyId::WithinDeadline, event, note, &[], &[id.client]);
 }

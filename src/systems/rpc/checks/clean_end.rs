@@ -4,7 +4,7 @@
 //! loses is not the caller's fault.
 
 use super::notes;
-use super::{Falls, P, whose};
+use super::{PropertyId, Violations, whose};
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::rpc::core::call::CallEvent;
@@ -31,7 +31,7 @@ impl CleanEnd {
         node: NodeId,
         observations: &[CallEvent],
         has_cancelled: impl Fn(CallId) -> bool,
-        falls: &Falls,
+        falls: &Violations,
     ) {
         match event.kind {
             EventKind::Started => self.unanswered.retain(|id, _| id.client != node),
@@ -48,7 +48,7 @@ impl CleanEnd {
                 // The client's own count is the higher one if a reply came twice.
                 CallEvent::Ended { id, unanswered, .. } => {
                     let unanswered = self.unanswered.remove(&id).unwrap_or(0).max(unanswered);
-                    if unanswered > 0 && !falls.has(P::CleanEnd) && !has_cancelled(id) {
+                    if unanswered > 0 && !falls.has(PropertyId::CleanEnd) && !has_cancelled(id) {
                         self.abandoned.insert(id, event.id);
                     }
                 }
@@ -63,13 +63,13 @@ impl CleanEnd {
     }
 
     /// Checks the work that the server continued or started in its last step.
-    pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Falls) {
+    pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Violations) {
         let working = server.working().map(|job| job.attempt.origin);
         let until_now = std::mem::replace(&mut self.working, working);
         for id in until_now.into_iter().chain(working) {
             if let Some(ended) = self.abandoned.get(&id).copied() {
                 let note = Note::new(&notes::CLEAN_END_VIOLATED, whose(event, id));
-                falls.at(P::CleanEnd, event, note, &[ended], &[id.client, server.config().worker()]);
+                falls.at(PropertyId::CleanEnd, event, note, &[ended], &[id.client, server.config().worker()]);
                 self.abandoned.clear();
             }
         }
@@ -92,7 +92,7 @@ mod tests {
     #[test]
     fn a_client_that_claims_to_have_all_replies_still_abandons_its_call() {
         let attempt = test_attempt();
-        let (id, falls) = (attempt.id, Falls::default());
+        let (id, falls) = (attempt.id, Violations::default());
         let ended = CallEvent::Ended { id, told: CallOutcome::Fail, took_us: 1, unanswered: 0, by: None };
         for (kind, is_abandoned) in [(EventKind::Delivered, false), (EventKind::TimerFired, true)] {
             let mut check = CleanEnd::default();

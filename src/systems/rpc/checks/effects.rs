@@ -5,7 +5,7 @@
 //!   attempt after a crash breaks no rule; the verdict is then unknown.
 
 use super::notes;
-use super::{Falls, P, whose};
+use super::{PropertyId, Violations, whose};
 use crate::base::chunked::Chunked;
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
@@ -84,7 +84,7 @@ impl Effects {
     }
 
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Falls) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Violations) {
         for observation in client.observations() {
             match observation {
                 CallEvent::Sent(attempt) if attempt.ask.has_effect() => self.sent(attempt),
@@ -118,7 +118,7 @@ impl Effects {
         self.same.get(&id).copied().unwrap_or(id)
     }
 
-    fn ended(&mut self, event: &Event, node: NodeId, id: CallId, told: CallOutcome, falls: &mut Falls) {
+    fn ended(&mut self, event: &Event, node: NodeId, id: CallId, told: CallOutcome, falls: &mut Violations) {
         let owner = self.owner(id);
         if !self.is_known(owner) || (owner != id && told == CallOutcome::Fail) {
             // The failure of a call that reuses an id says nothing about the original.
@@ -136,20 +136,20 @@ impl Effects {
         match told {
             CallOutcome::Ok(_) if known.times == 0 => {
                 let note = Note::new(&notes::OK_MEANS_DONE_VIOLATED, [event.at_us, client, n]);
-                falls.at(P::OkMeansDone, event, note, &first, &[node]);
+                falls.at(PropertyId::OkMeansDone, event, note, &first, &[node]);
             }
             CallOutcome::Ok(value) if value != known.result => {
                 let note = Note::new(&notes::OK_MEANS_DONE_VIOLATED_OTHER, [event.at_us, client, n, value, known.result]);
-                falls.at(P::OkMeansDone, event, note, &first, &[node]);
+                falls.at(PropertyId::OkMeansDone, event, note, &first, &[node]);
             }
             CallOutcome::Fail if known.times > 0 => self.fails(event, id, &first, falls),
             CallOutcome::Ok(_) | CallOutcome::Fail | CallOutcome::Unknown => {}
         }
     }
 
-    fn fails(&self, event: &Event, id: CallId, first: &[EventId], falls: &mut Falls) {
+    fn fails(&self, event: &Event, id: CallId, first: &[EventId], falls: &mut Violations) {
         let note = Note::new(&notes::FAIL_MEANS_NONE_VIOLATED, whose(event, id));
-        falls.at(P::FailMeansNone, event, note, first, &[id.client]);
+        falls.at(PropertyId::FailMeansNone, event, note, first, &[id.client]);
     }
 
     /// A server starts.
@@ -159,7 +159,7 @@ impl Effects {
     }
 
     /// Checks the server's last step.
-    pub(super) fn server(&mut self, event: &Event, node: NodeId, server: &Server, falls: &mut Falls) {
+    pub(super) fn server(&mut self, event: &Event, node: NodeId, server: &Server, falls: &mut Violations) {
         // A crash may fall between a write and its confirmation, so count what is on disk.
         let mut found: BTreeMap<CallId, u32> = BTreeMap::new();
         for observation in server.observations() {
@@ -183,7 +183,7 @@ impl Effects {
     }
 
     /// Counts an effect that reached the disk, given the number of server starts at that time.
-    fn charged(&mut self, event: &Event, node: NodeId, (id, starts): (CallId, u32), result: u64, falls: &mut Falls) {
+    fn charged(&mut self, event: &Event, node: NodeId, (id, starts): (CallId, u32), result: u64, falls: &mut Violations) {
         let owner = self.owner(id);
         let once_more = |known: &mut Known| {
             known.times = known.times.saturating_add(1);
@@ -197,7 +197,7 @@ impl Effects {
         let first: Vec<EventId> = first.into_iter().collect();
         if times > 1 {
             let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), times.into()];
-            falls.at(P::EffectOnce, event, Note::new(&notes::EFFECT_ONCE_VIOLATED, args), &first, &[node, id.client]);
+            falls.at(PropertyId::EffectOnce, event, Note::new(&notes::EFFECT_ONCE_VIOLATED, args), &first, &[node, id.client]);
         }
         if told == Some(CallOutcome::Fail) && owner == id {
             if remembers {

@@ -8,7 +8,7 @@
 
 use super::latency::{CLASSES, class_of, percentiles};
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::time::SECOND;
 use crate::base::{Encoder, Note};
 use crate::sim::trace::{Event, EventKind};
@@ -79,7 +79,7 @@ impl Goodput {
         event: &Event,
         config: &Config,
         (has_trouble, server_us): (impl Fn() -> bool, impl Fn(u64) -> u64),
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         let now = event.at_us / SECOND;
         let acted = matches!(event.kind, EventKind::Crashed | EventKind::Paused | EventKind::Acted | EventKind::Resumed);
@@ -115,7 +115,7 @@ impl Goodput {
     }
 
     /// A second is over.
-    fn ends(&mut self, event: &Event, config: &Config, trouble: bool, falls: &mut Falls) {
+    fn ends(&mut self, event: &Event, config: &Config, trouble: bool, falls: &mut Violations) {
         let latency_us = percentiles(&mut self.times_us);
         self.times_us.clear();
         let Some(second) = self.now() else { return };
@@ -136,7 +136,7 @@ impl Goodput {
         let bad_us = self.bad_us();
         if bad_us > config.recovery_us {
             let args = [event.at_us, bad_us, second.goodput.into(), second.demand.into(), second.offered.into()];
-            falls.at(P::Recovers, event, Note::new(&notes::RECOVERS_VIOLATED, args), &[], &[config.worker()]);
+            falls.at(PropertyId::Recovers, event, Note::new(&notes::RECOVERS_VIOLATED, args), &[], &[config.worker()]);
         }
     }
 

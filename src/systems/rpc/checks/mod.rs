@@ -27,8 +27,8 @@ mod work;
 
 use crate::base::{Encoder, EventId, LocalTime, NodeId, Note};
 use crate::contract::checker::Checker;
-use crate::contract::fall::properties;
 use crate::contract::verdict::{Status, Verdict};
+use crate::contract::violation::properties;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
@@ -66,7 +66,7 @@ pub struct RpcChecks {
     config: Arc<Config>,
     /// Number of events seen. If more were executed, some went unchecked and the state is stale.
     told: u64,
-    falls: Falls,
+    falls: Violations,
     effects: effects::Effects,
     calls: calls::Calls,
     clean_end: clean_end::CleanEnd,
@@ -85,7 +85,7 @@ impl RpcChecks {
         RpcChecks {
             config,
             told: 0,
-            falls: Falls::default(),
+            falls: Violations::default(),
             effects: effects::Effects::default(),
             calls: calls::Calls::default(),
             clean_end: clean_end::CleanEnd::default(),
@@ -216,20 +216,24 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
         let unchecked = world.kernel().executed().saturating_sub(self.told);
         let not_due = if unchecked == 0 { self.recovery_not_due(world) } else { None };
         let mut told: Vec<Verdict> = self.falls.verdicts(&TABLE, unchecked).collect();
-        let open = |told: &mut Vec<Verdict>, property: P, why| {
+        let open = |told: &mut Vec<Verdict>, property: PropertyId, why| {
             let verdict = told.remove(property as usize).open_because(why);
             told.insert(property as usize, verdict);
         };
         let forgot = self.effects.has_forgotten().then(|| Note::new(&notes::FAIL_MEANS_NONE_UNKNOWN_CRASH, []));
-        open(&mut told, P::FailMeansNone, forgot);
-        open(&mut told, P::Recovers, not_due);
+        open(&mut told, PropertyId::FailMeansNone, forgot);
+        open(&mut told, PropertyId::Recovers, not_due);
         if let (Verdict { status: Status::Holds, note, .. }, Some(at_us)) =
-            (&mut told[P::Recovers as usize], self.goodput.recovered_us())
+            (&mut told[PropertyId::Recovers as usize], self.goodput.recovered_us())
         {
             *note = Note::new(&notes::RECOVERS_AT, [at_us]);
         }
-        open(&mut told, P::ReadsOwnWrites, self.reads.has_lost.then(|| Note::new(&notes::READS_OWN_WRITES_UNKNOWN_DISK, [])));
-        open(&mut told, P::BoundedWork, self.tiers.is_lost().then(|| Note::new(&notes::BOUNDED_WORK_UNKNOWN_FAR, [])));
+        open(
+            &mut told,
+            PropertyId::ReadsOwnWrites,
+            self.reads.has_lost.then(|| Note::new(&notes::READS_OWN_WRITES_UNKNOWN_DISK, [])),
+        );
+        open(&mut told, PropertyId::BoundedWork, self.tiers.is_lost().then(|| Note::new(&notes::BOUNDED_WORK_UNKNOWN_FAR, [])));
         told
     }
 

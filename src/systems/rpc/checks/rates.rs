@@ -5,7 +5,7 @@
 //! (t - K)^3 + peak` (CUBIC), at most twice what is measured, and at least one attempt in two seconds.
 
 use super::notes;
-use super::{Falls, P, whose};
+use super::{PropertyId, Violations, whose};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
@@ -64,7 +64,7 @@ impl Rates {
     }
 
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Falls) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Violations) {
         let Some(watch) = self.0.get_mut(&node).filter(|_| client.config().adaptive) else { return };
         for observation in client.observations() {
             match *observation {
@@ -92,7 +92,7 @@ impl Rates {
 }
 
 impl Watch {
-    fn sent(&mut self, event: &Event, id: CallId, now_us: u64, falls: &mut Falls) {
+    fn sent(&mut self, event: &Event, id: CallId, now_us: u64, falls: &mut Violations) {
         if !self.limits {
             return;
         }
@@ -102,7 +102,7 @@ impl Watch {
             let every_us = MILLION * MILLION / self.rate.max(1);
             let [at, node, n] = whose(event, id);
             let args = [at, node, n, every_us];
-            falls.at(P::WithinRate, event, Note::new(&notes::WITHIN_RATE_VIOLATED, args), &[], &[id.client]);
+            falls.at(PropertyId::WithinRate, event, Note::new(&notes::WITHIN_RATE_VIOLATED, args), &[], &[id.client]);
         }
     }
 

@@ -2,7 +2,7 @@
 //! older one can violate this, and so can a server that has lost its disk.
 
 use super::notes;
-use super::{Falls, P, whose};
+use super::{PropertyId, Violations, whose};
 use crate::base::{Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
@@ -40,7 +40,7 @@ impl Reads {
     }
 
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Falls) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Violations) {
         for observation in client.observations() {
             match *observation {
                 CallEvent::Began(id) => {
@@ -53,7 +53,7 @@ impl Reads {
         }
     }
 
-    fn ended(&mut self, event: &Event, id: CallId, told: CallOutcome, falls: &mut Falls) {
+    fn ended(&mut self, event: &Event, id: CallId, told: CallOutcome, falls: &mut Violations) {
         let (Some((ask, least)), CallOutcome::Ok(value)) = (self.open.remove(&id), told) else { return };
         if ask.has_effect() {
             let known = self.written.entry((id.client, ask.account())).or_insert(Least { value, since: event.id });
@@ -64,7 +64,7 @@ impl Reads {
             let [at, node, n] = whose(event, id);
             let args = [at, node, n, value, least.value];
             let note = Note::new(&notes::READS_OWN_WRITES_VIOLATED, args);
-            falls.at(P::ReadsOwnWrites, event, note, &[least.since], &[id.client]);
+            falls.at(PropertyId::ReadsOwnWrites, event, note, &[least.since], &[id.client]);
         }
     }
 

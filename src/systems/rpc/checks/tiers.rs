@@ -2,7 +2,7 @@
 //! multiply. A duplicate made by the network may be forwarded again and does not count as a retry.
 
 use super::notes;
-use super::{Falls, P};
+use super::{PropertyId, Violations};
 use crate::base::{Encoder, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::CallEvent;
@@ -16,7 +16,7 @@ const OVER_MAX: usize = 512;
 
 /// The attempts of one call that reached the last tier.
 #[derive(Clone, Debug, Default)]
-struct Came {
+struct Arrivals {
     /// Distinct attempts; network duplicates count once.
     attempts: BTreeSet<(CallId, u32)>,
     /// Whether a middle tier's retry caused any of them.
@@ -26,7 +26,7 @@ struct Came {
 /// Attempts at the last tier, by call.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tiers {
-    came: BTreeMap<CallId, Came>,
+    came: BTreeMap<CallId, Arrivals>,
     /// Finished calls, oldest first.
     over: VecDeque<CallId>,
     /// By client: the newest call whose count was discarded.
@@ -72,12 +72,12 @@ impl Tiers {
     }
 
     /// Checks the last tier's latest step.
-    pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Falls) {
+    pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Violations) {
         let config = server.config();
         let most = config.attempts;
         for observation in server.observations() {
             let ServerEvent::Arrived(attempt) = observation else { continue };
-            if config.tiers == 1 || falls.has(P::BoundedWork) {
+            if config.tiers == 1 || falls.has(PropertyId::BoundedWork) {
                 continue;
             }
             let CallId { client, seq } = attempt.origin;
@@ -91,7 +91,7 @@ impl Tiers {
             if came.retried && count > u64::from(most) {
                 let args = [event.at_us, client.0.into(), u64::from(seq) + 1, count, most.into()];
                 let note = Note::new(&notes::BOUNDED_WORK_VIOLATED, args);
-                falls.at(P::BoundedWork, event, note, &[], &[config.worker(), client]);
+                falls.at(PropertyId::BoundedWork, event, note, &[], &[config.worker(), client]);
             }
         }
     }

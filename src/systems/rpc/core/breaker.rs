@@ -4,7 +4,7 @@
 //! A *closed* breaker allows all attempts and counts their outcomes. An *open* one allows none. A *half-open* one allows a few
 //! trials; it closes if all succeed and reopens on the first failure.
 
-use super::rules::{Door, Rules};
+use super::rules::{BreakerAdmission, Rules};
 use crate::base::{Encode, Encoder};
 
 /// Thresholds and timing of a breaker.
@@ -118,9 +118,9 @@ impl Breaker {
             change = Some(Change::HalfOpens);
         }
         let door = match self.state {
-            State::Closed => Door::Open,
-            State::Open(_) => Door::Shut,
-            State::HalfOpen { out, ok } => Door::Ajar { through: out.saturating_add(ok), most: self.settings.probes },
+            State::Closed => BreakerAdmission::Open,
+            State::Open(_) => BreakerAdmission::Shut,
+            State::HalfOpen { out, ok } => BreakerAdmission::Ajar { through: out.saturating_add(ok), most: self.settings.probes },
         };
         (rules.lets_through(door), change)
     }

@@ -17,12 +17,12 @@ use super::call::{Call, CallEvent, CallOutcome, Phase};
 use super::config::Config;
 use super::latency::Latencies;
 use super::limiter::Limiter;
-use super::message::{Ask, Balance, CallId, Message, Request, Says, Timer};
+use super::message::{Ask, Balance, CallId, Message, ReplyBody, Request, Timer};
 use super::notes;
 use super::role::Role;
 use super::rules::Refusal;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Input, Outcome};
+use crate::node::{Effects, Input, Outcome};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -215,32 +215,32 @@ impl Client {
         }
     }
 
-    fn hear(&mut self, id: CallId, attempt: u32, says: Says, now_us: u64, out: &mut Effects<Role>) {
+    fn hear(&mut self, id: CallId, attempt: u32, says: ReplyBody, now_us: u64, out: &mut Effects<Role>) {
         let oldest = self.calls.keys().next().map_or(id, |seq| self.call_id(*seq));
         let seq = self.config.rules.answers(id, oldest).seq;
         let newest = self.calls.get(&seq).map_or(0, |call| call.made);
         let told = [u64::from(id.seq) + 1, u64::from(attempt)];
-        if newest > 0 && matches!(says, Says::Done { .. }) {
+        if newest > 0 && matches!(says, ReplyBody::Done { .. }) {
             self.observations.push(CallEvent::Heard(self.call_id(seq)));
         }
         let Some(call) = self.calls.get_mut(&seq).filter(|_| self.config.rules.takes(attempt, newest)) else {
             return out.note(Note::new(&notes::HEARS_TOO_LATE, told));
         };
         let (says, asked_us) = match says {
-            Says::Later(after_us) => (Says::Refused(Refusal::Overloaded), after_us),
+            ReplyBody::Later(after_us) => (ReplyBody::Refused(Refusal::Overloaded), after_us),
             says => (says, 0),
         };
         match says {
-            Says::Done { value, .. } if self.config.rules.is_answer(value) => {
+            ReplyBody::Done { value, .. } if self.config.rules.is_answer(value) => {
                 call.unanswered = call.unanswered.saturating_sub(1);
                 self.judge(seq, None, now_us, out);
                 self.succeed(seq, value, id, now_us, out);
             }
-            Says::Done { .. } => {
+            ReplyBody::Done { .. } => {
                 out.note(Note::new(&notes::HEARS_NOTHING, [told[0]]));
                 self.attempt(seq, false, now_us, out);
             }
-            Says::Seen(value) => {
+            ReplyBody::Seen(value) => {
                 // If two reads of an update are in flight, only the newer one leads to a write.
                 let looks = call.seen.is_none() && matches!(call.request.ask, Ask::Update { .. });
                 if attempt != newest || !looks || !matches!(call.phase, Phase::Waits(_)) {
@@ -252,7 +252,7 @@ impl Client {
                 self.judge(seq, None, now_us, out);
                 self.attempt(seq, true, now_us, out);
             }
-            Says::Refused(refusal) => {
+            ReplyBody::Refused(refusal) => {
                 if refusal.is_certain() && !call.is_refused(attempt) {
                     return out.note(Note::new(&notes::HEARS_TOO_LATE, told));
                 }
@@ -267,7 +267,7 @@ impl Client {
                 out.note(Note::new(kind, told));
                 self.is_refused(seq, (attempt, refusal, asked_us), now_us, out);
             }
-            Says::Later(_) => {}
+            ReplyBody::Later(_) => {}
         }
     }
 

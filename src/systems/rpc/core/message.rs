@@ -3,7 +3,7 @@
 use super::dead_letters::DeadLetter;
 use super::rules::Refusal;
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{Class, MessageKind, RecordSummary, Shape, TimerName};
+use crate::node::{Class, MessageKind, RecordSummary, Shape, TimerName};
 
 /// Uniquely identifies a call; all its attempts share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -151,7 +151,7 @@ pub enum Message {
         /// Attempt number, from 1.
         attempt: u32,
         /// The result or rejection in a reply.
-        says: Says,
+        says: ReplyBody,
     },
     /// The caller has stopped waiting.
     Cancel {
@@ -185,7 +185,7 @@ pub struct Attempt {
 
 /// The result or rejection in a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Says {
+pub enum ReplyBody {
     /// The request succeeded.
     Done {
         /// The account's balance.
@@ -201,10 +201,10 @@ pub enum Says {
     Later(u64),
 }
 
-impl Says {
+impl ReplyBody {
     /// An overload rejection, with a Retry-After in microseconds or 0 for none.
-    pub(super) fn overloaded(after_us: u64) -> Says {
-        if after_us == 0 { Says::Refused(Refusal::Overloaded) } else { Says::Later(after_us) }
+    pub(super) fn overloaded(after_us: u64) -> ReplyBody {
+        if after_us == 0 { ReplyBody::Refused(Refusal::Overloaded) } else { ReplyBody::Later(after_us) }
     }
 }
 
@@ -212,7 +212,7 @@ const fn kind(name: &'static str, class: Class, shape: Shape) -> MessageKind {
     MessageKind { name, class, shape }
 }
 
-impl crate::contract::core::Message for Message {
+impl crate::node::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         kind("Call", Class::Request, Shape::Data),
         kind("Reply", Class::Reply, Shape::Data),
@@ -245,7 +245,7 @@ impl crate::contract::core::Message for Message {
 
 impl Encode for Message {
     fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::contract::core::Message::kind(self));
+        to.u8(crate::node::Message::kind(self));
         match self {
             Message::Call(attempt) => {
                 to.put(&attempt.id);
@@ -263,16 +263,16 @@ impl Encode for Message {
                 to.put(id);
                 to.u32(*attempt);
                 match says {
-                    Says::Done { value, again } => {
+                    ReplyBody::Done { value, again } => {
                         to.u8(if *again { 1 } else { 0 });
                         to.u64(*value);
                     }
-                    Says::Refused(refusal) => to.u8(2 + *refusal as u8),
-                    Says::Seen(value) => {
+                    ReplyBody::Refused(refusal) => to.u8(2 + *refusal as u8),
+                    ReplyBody::Seen(value) => {
                         to.u8(u8::MAX);
                         to.u64(*value);
                     }
-                    Says::Later(after_us) => {
+                    ReplyBody::Later(after_us) => {
                         to.u8(u8::MAX - 1);
                         to.u64(*after_us);
                     }
@@ -434,3 +434,5 @@ impl TimerName for Timer {
         [Timer::Reply, Timer::Retry, Timer::Work, Timer::Hedge].get(usize::from(index)).copied()
     }
 }
+
+released_names!(rpc_message);

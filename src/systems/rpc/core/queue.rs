@@ -190,7 +190,7 @@ impl Encode for Queue {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::draw::{Purpose, Sequence};
+    use crate::base::random::{Purpose, Sequence};
     use crate::systems::rpc::core::message::Ask;
     use std::collections::VecDeque;
 

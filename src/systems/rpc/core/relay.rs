@@ -8,13 +8,13 @@
 
 use super::client::Client;
 use super::config::Config;
-use super::message::{Attempt, Balance, CallId, Message, Record, Request, Says};
+use super::message::{Attempt, Balance, CallId, Message, Record, ReplyBody, Request};
 use super::notes;
 use super::role::Role;
 use super::rules::{Refusal, Rules};
 use super::turned_away::TurnedAway;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
-use crate::contract::core::{Effect, Effects, Input, Outcome, Slot};
+use crate::node::{Effect, Effects, Input, Outcome, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -121,12 +121,15 @@ impl Relay {
             Input::Message { from, message: Message::Cancel { id } } if id.client == from => {
                 self.cancel(now, id, out);
             }
-            Input::Message { message: Message::Reply { id, says: says @ (Says::Refused(_) | Says::Later(_)), .. }, .. } => {
+            Input::Message {
+                message: Message::Reply { id, says: says @ (ReplyBody::Refused(_) | ReplyBody::Later(_)), .. },
+                ..
+            } => {
                 if let Some(above) = self.above.get_mut(&id.seq).filter(|_| id.client == self.id) {
                     (above.refusal, above.after_us) = match says {
-                        Says::Refused(refusal) => (Some(refusal), 0),
-                        Says::Later(after_us) => (Some(Refusal::Overloaded), after_us),
-                        Says::Done { .. } | Says::Seen(_) => (None, 0),
+                        ReplyBody::Refused(refusal) => (Some(refusal), 0),
+                        ReplyBody::Later(after_us) => (Some(Refusal::Overloaded), after_us),
+                        ReplyBody::Done { .. } | ReplyBody::Seen(_) => (None, 0),
                     };
                 }
                 self.ask(now, input, out);
@@ -194,7 +197,7 @@ impl Relay {
     /// Remembers the rejection so that a network duplicate is not executed later.
     fn turn_away(&mut self, attempt: &Attempt, after_us: u64, out: &mut Effects<Role>) {
         self.turned_away.add(attempt);
-        answer(attempt, Says::overloaded(after_us), out);
+        answer(attempt, ReplyBody::overloaded(after_us), out);
     }
 
     fn take(&mut self, seq: u32) -> Option<Above> {
@@ -257,20 +260,20 @@ impl Relay {
     fn hear(&mut self, op: OpId, outcome: Outcome<Balance>, out: &mut Effects<Role>) {
         let Some(Above { attempt, refusal, after_us, .. }) = self.take(op.n) else { return };
         let says = match (outcome, refusal) {
-            (Outcome::Ok(Balance(value)), _) => Says::Done { value, again: false },
+            (Outcome::Ok(Balance(value)), _) => ReplyBody::Done { value, again: false },
             (Outcome::Fail, Some(Refusal::Overloaded)) => return self.turn_away(&attempt, after_us, out),
-            (_, Some(refusal)) if refusal != Refusal::Overloaded => Says::Refused(refusal),
+            (_, Some(refusal)) if refusal != Refusal::Overloaded => ReplyBody::Refused(refusal),
             // Here a charge may have had an attempt that was not rejected, and a read got no reply.
-            (Outcome::Fail | Outcome::Unknown, _) => Says::Refused(Refusal::Unreachable),
+            (Outcome::Fail | Outcome::Unknown, _) => ReplyBody::Refused(Refusal::Unreachable),
         };
-        if says == Says::Refused(Refusal::Unreachable) {
+        if says == ReplyBody::Refused(Refusal::Unreachable) {
             self.unresolved.add(&attempt);
         }
         answer(&attempt, says, out);
     }
 }
 
-fn answer(attempt: &Attempt, says: Says, out: &mut Effects<Role>) {
+fn answer(attempt: &Attempt, says: ReplyBody, out: &mut Effects<Role>) {
     out.send(attempt.id.client, Message::Reply { id: attempt.id, attempt: attempt.attempt, says });
 }
 

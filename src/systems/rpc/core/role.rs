@@ -6,7 +6,7 @@ use super::message::{Balance, Message, Record, Request, Timer};
 use super::relay::Relay;
 use super::server::Server;
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, RecordSummary};
+use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A node of the system.

@@ -11,7 +11,7 @@
 use super::call::{CallOutcome, Failure};
 use super::dedup::State;
 use super::message::{Ask, CallId, Key};
-use crate::contract::mutants::mutants;
+use crate::node::mutants::mutants;
 
 /// Why a server rejects a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ impl Refusal {
 
 /// A circuit breaker pictured as a door, which is open when the circuit is closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Door {
+pub enum BreakerAdmission {
     /// The circuit is closed: everything passes.
     Open,
     /// The circuit is open: nothing does.
@@ -224,14 +224,14 @@ impl Rules {
 
     /// A closed circuit breaker allows every attempt, an open one allows none, and a half-open one allows a limited number of
     /// trials. The code pictures it as a door, which is shut while the breaker is open (see Nygard 2007, section 5.2).
-    pub fn lets_through(self, door: Door) -> bool {
+    pub fn lets_through(self, door: BreakerAdmission) -> bool {
         if self.has(Mutant::HalfOpenFloods) {
-            return door != Door::Shut;
+            return door != BreakerAdmission::Shut;
         }
         match door {
-            Door::Open => true,
-            Door::Shut => false,
-            Door::Ajar { through, most } => through < most,
+            BreakerAdmission::Open => true,
+            BreakerAdmission::Shut => false,
+            BreakerAdmission::Ajar { through, most } => through < most,
         }
     }
 
@@ -398,3 +398,5 @@ impl Rules {
         failed < most
     }
 }
+
+released_names!(rpc_rules);

@@ -6,14 +6,14 @@ mod work;
 use super::config::Config;
 use super::dead_letters::DeadLetters;
 use super::dedup::{Dedup, State};
-use super::message::{Ask, Attempt, CallId, Key, Message, Record, Says, Timer};
+use super::message::{Ask, Attempt, CallId, Key, Message, Record, ReplyBody, Timer};
 use super::notes;
 use super::queue::{FOR_EVER, Job, Queue};
 use super::role::Role;
 use super::rules::{Recognised, Refusal};
 use super::turned_away::TurnedAway;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, NoteKind, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -237,22 +237,22 @@ impl Server {
         let [client, n, nth] = of(&attempt);
         if let Ask::Charge { amount: 0, .. } = attempt.ask {
             out.note(Note::new(&notes::REFUSES, [client, n, nth]));
-            return answer(from, &attempt, Says::Refused(Refusal::Invalid), None, out);
+            return answer(from, &attempt, ReplyBody::Refused(Refusal::Invalid), None, out);
         }
         if let Ask::Redrive { account } = attempt.ask {
             let value = self.redrive(account, now_us, out);
-            return answer(from, &attempt, Says::Done { value, again: false }, None, out);
+            return answer(from, &attempt, ReplyBody::Done { value, again: false }, None, out);
         }
         if self.dead_letters.has(&attempt) {
             out.note(Note::new(&notes::STAYS_ASIDE, [client, n, nth]));
-            return answer(from, &attempt, Says::Refused(Refusal::SetAside), None, out);
+            return answer(from, &attempt, ReplyBody::Refused(Refusal::SetAside), None, out);
         }
         let known = attempt.key.and_then(|key| self.dedup.get(&key));
         // A dead letter keeps its id, since a redrive would overwrite the entry of another request. In version 4 it did not.
         let set_aside = attempt.key.filter(|_| !self.config.is_version_4).and_then(|key| self.dead_letters.payload_of(key));
         if known.map(|known| known.ask).or(set_aside).is_some_and(|ask| !self.config.rules.fits(ask, attempt.ask)) {
             out.note(Note::new(&notes::REFUSES_PAYLOAD, [client, n, nth]));
-            return answer(from, &attempt, Says::Refused(Refusal::OtherPayload), None, out);
+            return answer(from, &attempt, ReplyBody::Refused(Refusal::OtherPayload), None, out);
         }
         let state = known.map(|known| &known.state);
         match self.config.rules.recognised(state) {
@@ -261,11 +261,11 @@ impl Server {
                 let value = self.config.rules.result_again(stored, self.balance(attempt.ask.account()));
                 self.counts.recognised += 1;
                 out.note(Note::new(&notes::REPLAYS, [client, n, nth, value]));
-                answer(from, &attempt, Says::Done { value, again: true }, write, out);
+                answer(from, &attempt, ReplyBody::Done { value, again: true }, write, out);
             }
             Recognised::InProgress if attempt.key.is_some_and(|key| key.call != attempt.origin) => {
                 out.note(Note::new(&notes::IS_AT_IT, [client, n, nth]));
-                answer(from, &attempt, Says::Refused(Refusal::InProgress), None, out);
+                answer(from, &attempt, ReplyBody::Refused(Refusal::InProgress), None, out);
             }
             Recognised::InProgress => self.join(attempt, now_us, out),
             Recognised::New if self.config.rules.stays_away(self.turned_away.has(&attempt)) => {
@@ -279,7 +279,7 @@ impl Server {
         self.counts.turned_away += 1;
         self.turned_away.add(attempt);
         out.note(Note::new(why, of(attempt)));
-        answer(from, attempt, Says::overloaded(self.config.retry_after_us), None, out);
+        answer(from, attempt, ReplyBody::overloaded(self.config.retry_after_us), None, out);
     }
 
     /// Attaches a retry to the attempt already in progress.
@@ -353,7 +353,7 @@ impl Server {
     }
 }
 
-fn answer(to: NodeId, attempt: &Attempt, says: Says, after: Option<WriteId>, out: &mut Effects<Role>) {
+fn answer(to: NodeId, attempt: &Attempt, says: ReplyBody, after: Option<WriteId>, out: &mut Effects<Role>) {
     out.send_after(to, Message::Reply { id: attempt.id, attempt: attempt.attempt, says }, after);
 }
 

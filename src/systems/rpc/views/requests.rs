@@ -7,18 +7,18 @@ use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::legend::{Legend, draw_left_out};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::words;
-use crate::drawing::words::Names;
 use crate::sim::plan::Cluster;
 use crate::systems::rpc::requests::{ClientView, EffectView, JobView, RequestsView, ServerView, requests_of};
-use crate::systems::{Axis, Look, View};
+use crate::systems::{Axis, View, ViewInput};
+use crate::words;
+use crate::words::Names;
 use std::cmp::Ordering;
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "requests", axis: Axis::None, draw };
 
-fn draw(look: &Look<'_>) -> Scene {
-    let &Look { run, names, options, .. } = look;
+fn draw(look: &ViewInput<'_>) -> Scene {
+    let &ViewInput { run, names, options, .. } = look;
     let requests = requests_of(run).unwrap_or_default();
     requests_scene(&RequestsInput { requests: &requests, nodes: &run.node_sketches(), names, options })
 }
@@ -112,7 +112,7 @@ fn whole_label(input: &RequestsInput<'_>) -> String {
     let open: usize = requests.clients.iter().map(|client| client.open).sum();
     let (waiting, late) = requests.server.as_ref().map_or((0, 0), |server| server.waiting);
     let args = [("open", &*open.to_string()), ("waiting", &*waiting.to_string()), ("late", &*late.to_string())];
-    words::told(lang, "requests.label", &args)
+    words::format_sentence(lang, "requests.label", &args)
 }
 
 fn name(input: &RequestsInput<'_>, node: NodeId) -> String {
@@ -149,7 +149,7 @@ fn client_row(input: &RequestsInput<'_>, client: &ClientView) -> Row {
         let hue = hue(input, client.node);
         let (n, attempt) = (call.n.to_string(), call.attempt.to_string());
         if let Some(leader) = call.joined {
-            let text = words::filled(lang, "requests.cell.joined", &[("n", &*n), ("other", &*leader.to_string())]);
+            let text = words::format(lang, "requests.cell.joined", &[("n", &*n), ("other", &*leader.to_string())]);
             return Cell { text, brief: format!("{n} = {leader}"), ground: Ground::Outline(hue) };
         }
         let (key, ground) = match call.backs_off {
@@ -157,16 +157,16 @@ fn client_row(input: &RequestsInput<'_>, client: &ClientView) -> Row {
             false => ("requests.cell.waits", Ground::Hue(hue)),
         };
         let left = words::duration(lang, call.waits_us);
-        let text = words::filled(lang, key, &[("n", &*n), ("attempt", &*attempt), ("left", &*left)]);
+        let text = words::format(lang, key, &[("n", &*n), ("attempt", &*attempt), ("left", &*left)]);
         Cell { text, brief: format!("{n}.{attempt} {left}"), ground }
     });
     let newest = client.calls.first().map_or(String::new(), |call| {
         let (n, attempt, left) = (call.n.to_string(), call.attempt.to_string(), words::duration(lang, call.left_us));
         let args = [("n", &*n), ("attempt", &*attempt), ("left", &*left)];
-        format!(" {}", words::told(lang, "requests.oldest", &args))
+        format!(" {}", words::format_sentence(lang, "requests.oldest", &args))
     });
-    let label = words::told(lang, "requests.client", &[("client", &*own), ("open", &*client.open.to_string())]);
-    let tokens = |tokens: u64| words::filled(lang, "requests.tokens", &[("tokens", &*tokens.to_string())]);
+    let label = words::format_sentence(lang, "requests.client", &[("client", &*own), ("open", &*client.open.to_string())]);
+    let tokens = |tokens: u64| words::format(lang, "requests.tokens", &[("tokens", &*tokens.to_string())]);
     let under = client.tokens.map_or(String::new(), tokens);
     let note =
         |key| Cell { text: words::word(lang, key).to_owned(), brief: words::word(lang, key).to_owned(), ground: Ground::Note };
@@ -175,8 +175,12 @@ fn client_row(input: &RequestsInput<'_>, client: &ClientView) -> Row {
     let over = (client.open == 0 && client.done.0 > 0).then(|| {
         let (done, joined) = client.done;
         let key = if joined == 0 { "requests.cell.over" } else { "requests.cell.over-joined" };
-        let text = words::told(lang, key, &[("done", &*done.to_string()), ("joined", &*joined.to_string())]);
-        Cell { brief: words::told(lang, "requests.cell.over", &[("done", &*done.to_string())]), text, ground: Ground::Note }
+        let text = words::format_sentence(lang, key, &[("done", &*done.to_string()), ("joined", &*joined.to_string())]);
+        Cell {
+            brief: words::format_sentence(lang, "requests.cell.over", &[("done", &*done.to_string())]),
+            text,
+            ground: Ground::Note,
+        }
     });
     let label = match client.breaker {
         Some(breaker) => format!("{label} ({})", words::word(lang, breaker)),
@@ -197,7 +201,7 @@ fn job_cell(input: &RequestsInput<'_>, job: &JobView) -> Cell {
     let ground = if job.left_us == 0 { Ground::Late(hue) } else { Ground::Hue(hue) };
     let (n, attempt, age) = (job.n.to_string(), job.attempt.to_string(), words::duration(input.options.lang, job.age_us));
     let args = [("client", &*name(input, job.client)), ("n", &*n), ("attempt", &*attempt), ("age", &*age)];
-    let text = words::told(input.options.lang, "requests.cell.job", &args);
+    let text = words::format_sentence(input.options.lang, "requests.cell.job", &args);
     Cell { text, brief: format!("{} {n}.{attempt} {age}", brief(input, job.client)), ground }
 }
 
@@ -216,7 +220,7 @@ fn effect_cell(input: &RequestsInput<'_>, effect: &EffectView) -> Cell {
         (0, _) => ("requests.cell.never", format!("0x, {told}")),
         _ => ("requests.cell.done", format!("{times}x, {told}")),
     };
-    Cell { text: words::told(lang, key, &args), brief: format!("{} {n}: {done}", brief(input, effect.client)), ground }
+    Cell { text: words::format_sentence(lang, key, &args), brief: format!("{} {n}: {done}", brief(input, effect.client)), ground }
 }
 
 fn told_key(told: &str) -> &'static str {
@@ -233,14 +237,15 @@ fn server_rows(input: &RequestsInput<'_>, server: &ServerView) -> Vec<Row> {
     let own = name(input, server.node);
     let row = |key: &str, under: String, label: String, cells: Vec<Cell>, all: usize| Row {
         node: server.node,
-        name: words::filled(lang, key, &[("server", &*own)]),
+        name: words::format(lang, key, &[("server", &*own)]),
         under,
         label: with_status(input, server.node, label),
         cells,
         all,
     };
     let working: Vec<Cell> = server.working.iter().map(|job| job_cell(input, job)).collect();
-    let works = words::told(lang, if working.is_empty() { "requests.idle" } else { "requests.works" }, &[("server", &*own)]);
+    let works =
+        words::format_sentence(lang, if working.is_empty() { "requests.idle" } else { "requests.works" }, &[("server", &*own)]);
     let (waiting, late) = server.waiting;
     let counts = [waiting.to_string(), late.to_string(), server.capacity.to_string()];
     let args = [("server", &*own), ("waiting", &*counts[0]), ("late", &*counts[1]), ("capacity", &*counts[2])];
@@ -252,8 +257,12 @@ fn server_rows(input: &RequestsInput<'_>, server: &ServerView) -> Vec<Row> {
     let under = status(input, server.node).unwrap_or_default().to_owned();
     let (letters, set_aside) = &server.set_aside;
     let aside_args = [("server", &*own), ("count", &*set_aside.to_string())];
-    let aside = (*set_aside > 0).then(|| words::told(lang, "requests.aside", &aside_args));
-    let label = [works, words::told(lang, "requests.queue", &args), words::told(lang, "requests.effects", &known_args)];
+    let aside = (*set_aside > 0).then(|| words::format_sentence(lang, "requests.aside", &aside_args));
+    let label = [
+        works,
+        words::format_sentence(lang, "requests.queue", &args),
+        words::format_sentence(lang, "requests.effects", &known_args),
+    ];
     let label = label.into_iter().chain(aside.clone()).collect::<Vec<_>>().join(" ");
     let all = effects.len();
     let letters = letters.iter().map(|letter| {
@@ -261,21 +270,21 @@ fn server_rows(input: &RequestsInput<'_>, server: &ServerView) -> Vec<Row> {
         let (n, times) = (letter.n.to_string(), letter.deliveries.to_string());
         let args = [("client", &*name(input, letter.client)), ("n", &*n), ("times", &*times)];
         let brief = format!("{} {n}: {times}x", brief(input, letter.client));
-        Cell { text: words::told(lang, "requests.cell.aside", &args), brief, ground: Ground::Hue(hue) }
+        Cell { text: words::format_sentence(lang, "requests.cell.aside", &args), brief, ground: Ground::Hue(hue) }
     });
     let aside = aside.map(|label| row("requests.row.aside", String::new(), label, letters.collect(), *set_aside));
     let rows = [
         row("requests.row.works", under, label, working, server.working.iter().count()),
         row(
             "requests.row.queue",
-            words::filled(lang, "requests.of", &args),
-            words::told(lang, "requests.queue", &args),
+            words::format(lang, "requests.of", &args),
+            words::format_sentence(lang, "requests.queue", &args),
             queue,
             waiting,
         ),
         row(
             "requests.row.done",
-            words::filled(lang, "requests.knows", &[("known", &*(server.known.0 + server.known.1).to_string())]),
+            words::format(lang, "requests.knows", &[("known", &*(server.known.0 + server.known.1).to_string())]),
             String::new(),
             effects,
             all,

@@ -2,7 +2,7 @@
 
 use super::stale::Staleness;
 use crate::base::{Chunked, NodeId, OpId};
-use crate::contract::core::Outcome;
+use crate::node::Outcome;
 use crate::sim::history::History;
 use crate::systems::store::core::request::{Request, Response};
 use std::collections::BTreeMap;

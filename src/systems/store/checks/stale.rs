@@ -5,7 +5,7 @@
 //!
 //! Moments are places in the history: at moment `n`, the operations at places below `n` have begun.
 
-use crate::contract::core::Outcome;
+use crate::node::Outcome;
 use crate::systems::store::core::request::{Op, Request, Response};
 use std::collections::{BTreeMap, VecDeque};
 

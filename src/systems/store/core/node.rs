@@ -4,7 +4,7 @@ use super::config::{Config, Mode};
 use super::request::{Request, Response};
 use super::{ap, cp, join};
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{self, Core, Effect, Effects, Input, MessageKind, RecordSummary, Slot, TimerName};
+use crate::node::{self, Core, Effect, Effects, Input, MessageKind, RecordSummary, Slot, TimerName};
 use std::sync::Arc;
 
 /// A part of one store or of the other. A run has only one kind.
@@ -141,8 +141,8 @@ fn delegate<I: Core<Response = Response>>(node: &mut I, now: LocalTime, input: I
     effects
 }
 
-impl core::Message for Message {
-    const KINDS: &'static [MessageKind] = join!(<ap::Message as core::Message>::KINDS, <cp::Message as core::Message>::KINDS);
+impl node::Message for Message {
+    const KINDS: &'static [MessageKind] = join!(<ap::Message as node::Message>::KINDS, <cp::Message as node::Message>::KINDS);
 
     fn kind(&self) -> u8 {
         match self {

@@ -6,8 +6,8 @@ use super::ap::{Conflicts, Content, Object, Repair, Version};
 use super::cp::{Phase, Tag};
 use super::request::Response;
 use crate::base::{Encoder, OpId, WriteId};
-use crate::contract::core::Outcome;
-use crate::contract::mutants::mutants;
+use crate::node::Outcome;
+use crate::node::mutants::mutants;
 use std::sync::Arc;
 
 mutants! {

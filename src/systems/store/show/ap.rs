@@ -3,8 +3,8 @@
 use super::{VALUE, request_text};
 use crate::contract::inspect::{Field, FieldKind, FieldValue, field, int};
 use crate::contract::keys;
-use crate::contract::live::Description;
 use crate::contract::stored::{Item, Stored};
+use crate::contract::system::Description;
 use crate::systems::store::core::ap::{Body, Content, Message, Node, Object};
 
 const SIBLINGS: &str = "store.field.siblings";

@@ -3,8 +3,8 @@
 use super::VALUE;
 use crate::contract::inspect::{Field, FieldKind, FieldValue, field, int};
 use crate::contract::keys;
-use crate::contract::live::Description;
 use crate::contract::stored::{Item, Stored};
+use crate::contract::system::Description;
 use crate::systems::store::core::cp::{Message, Node, Tagged};
 
 const SERVING: &str = "store.cp.field.serving";

@@ -10,8 +10,8 @@ use super::core::request::{Request, Response};
 use crate::base::NodeId;
 use crate::contract::inspect::{FieldKind, Fill, RoleView};
 use crate::contract::keys;
-use crate::contract::live::{Description, Portrait};
 use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay};
 use crate::sim::World;
 
 pub(super) const ROLES: &[RoleView] = &[
@@ -27,12 +27,12 @@ const SHARED_FIELDS: &[(&str, FieldKind)] = &[(VALUE, FieldKind::Int), (READ, Fi
 
 pub(super) static FIELDS: &[(&str, FieldKind)] = join!(SHARED_FIELDS, cp::FIELDS, ap::FIELDS);
 
-pub(super) fn portray(world: &World<Store>, id: NodeId) -> Portrait {
+pub(super) fn describe_node(world: &World<Store>, id: NodeId) -> NodeDisplay {
     let fields = match world.core(id) {
         Node::Ap(node) => ap::fields(node),
         Node::Cp(node) => cp::fields(node),
     };
-    Portrait::plain(ROLES[usize::from(world.plan().cluster.is_client(id))], fields, None::<Timer>)
+    NodeDisplay::plain(ROLES[usize::from(world.plan().cluster.is_client(id))], fields, None::<Timer>)
 }
 
 pub(super) fn stored(node: &Node) -> Stored {

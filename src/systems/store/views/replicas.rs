@@ -6,9 +6,9 @@ use super::table::{self, Holder, Key, Value};
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::thing::Thing;
-use crate::drawing::words;
-use crate::systems::{Axis, Look, View};
+use crate::drawing::selectable::Selectable;
+use crate::systems::{Axis, View, ViewInput};
+use crate::words;
 use std::ops::Range;
 
 /// The view.
@@ -39,7 +39,7 @@ struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    fn new(look: &Look<'_>, keys: &'a [Key]) -> Layout<'a> {
+    fn new(look: &ViewInput<'_>, keys: &'a [Key]) -> Layout<'a> {
         let options = look.options;
         let left = ((options.width - WIDTH_MAX) / 2.0).max(GAP);
         let right = options.width - left;
@@ -79,16 +79,16 @@ fn box_width(value: &Value) -> f64 {
 }
 
 /// The visible rows and the number of all rows; `None` if the run is not a store's.
-pub(crate) fn rows(look: &Look<'_>) -> Option<(Range<usize>, usize)> {
+pub(crate) fn rows(look: &ViewInput<'_>) -> Option<(Range<usize>, usize)> {
     let keys = table::keys(look)?;
     let layout = Layout::new(look, &keys);
     Some((layout.visible, layout.rows.len()))
 }
 
-fn draw(look: &Look<'_>) -> Scene {
+fn draw(look: &ViewInput<'_>) -> Scene {
     let (options, keys) = (look.options, table::keys(look).unwrap_or_default());
     let [all, differ] = [keys.len(), keys.iter().filter(|key| !key.agreed).count()].map(|n| n.to_string());
-    let label = words::told(options.lang, "store.replicas.says", &[("keys", &all), ("differ", &differ)]);
+    let label = words::format_sentence(options.lang, "store.replicas.says", &[("keys", &all), ("differ", &differ)]);
     let mut scene = Scene::new(options.width, options.height, label);
     if keys.is_empty() {
         let middle = Point::new(options.width / 2.0, options.height / 2.0);
@@ -109,16 +109,16 @@ fn draw(look: &Look<'_>) -> Scene {
     }
     if layout.visible.len() < layout.rows.len() {
         let [from, to, rows] = [layout.visible.start + 1, layout.visible.end, layout.rows.len()].map(|n| n.to_string());
-        let text = words::filled(options.lang, "store.replicas.rows", &[("from", &from), ("to", &to), ("rows", &rows)]);
+        let text = words::format(options.lang, "store.replicas.rows", &[("from", &from), ("to", &to), ("rows", &rows)]);
         let at = Point::new(layout.right, options.height - FOOT / 2.0);
         scene.push(Shape::text(at, text, SMALL).filled(Role::Muted).anchored(Anchor::End));
     }
     scene
 }
 
-fn draw_heading(scene: &mut Scene, look: &Look<'_>, layout: &Layout<'_>, key: &Key, y: f64) {
+fn draw_heading(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, key: &Key, y: f64) {
     let says = if key.agreed { "store.replicas.agree" } else { "store.replicas.differ" };
-    let text = words::filled(look.options.lang, says, &[("key", &key.name)]);
+    let text = words::format(look.options.lang, says, &[("key", &key.name)]);
     let text = shortened(&text, LARGE * Text::BOLD, layout.right - layout.left);
     scene.push(Shape::text(Point::new(layout.left + GAP, y), text, LARGE).bold().anchored(Anchor::Start));
     let [from, to] = [layout.left, layout.right].map(|x| Point::new(x, y + layout.row_height / 2.0 - 2.0));
@@ -126,7 +126,7 @@ fn draw_heading(scene: &mut Scene, look: &Look<'_>, layout: &Layout<'_>, key: &K
 }
 
 /// A server's name, with its status unless it is running.
-fn name(look: &Look<'_>, holder: &Holder) -> String {
+fn name(look: &ViewInput<'_>, holder: &Holder) -> String {
     let name = words::node_name(look.options.lang, holder.node, look.names.nodes);
     match look.run.status(holder.node) {
         None | Some(NodeStatus::Running) => name,
@@ -135,8 +135,8 @@ fn name(look: &Look<'_>, holder: &Holder) -> String {
 }
 
 /// The name selects the server, and its label reads out the server's visible rows.
-fn draw_name(scene: &mut Scene, look: &Look<'_>, layout: &Layout<'_>, holder: &Holder, y: f64) {
-    let (options, name, id) = (look.options, name(look, holder), Thing::Node(holder.node).id());
+fn draw_name(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, holder: &Holder, y: f64) {
+    let (options, name, id) = (look.options, name(look, holder), Selectable::Node(holder.node).id());
     let mut said = Vec::new();
     for row in &layout.rows[layout.visible.clone()] {
         match row {
@@ -157,11 +157,11 @@ fn draw_name(scene: &mut Scene, look: &Look<'_>, layout: &Layout<'_>, holder: &H
     scene.push(Shape::text(Point::new(layout.left + GAP, y), name, LARGE).anchored(Anchor::Start));
 }
 
-fn missing(look: &Look<'_>) -> &'static str {
+fn missing(look: &ViewInput<'_>) -> &'static str {
     words::word(look.options.lang, "store.replicas.missing")
 }
 
-fn draw_values(scene: &mut Scene, look: &Look<'_>, layout: &Layout<'_>, values: &[Value], y: f64) {
+fn draw_values(scene: &mut Scene, look: &ViewInput<'_>, layout: &Layout<'_>, values: &[Value], y: f64) {
     let text = |x: f64, content: String, size: f64| Shape::text(Point::new(x + GAP, y), content, size).anchored(Anchor::Start);
     let (mut x, height) = (layout.values_left, layout.row_height * 0.5 + 9.0);
     if values.is_empty() {

@@ -2,13 +2,13 @@
 
 use crate::base::NodeId;
 use crate::contract::keys;
-use crate::contract::live::Live;
-use crate::drawing::words;
-use crate::systems::Look;
+use crate::contract::system::CheckedWorld;
+use crate::systems::ViewInput;
 use crate::systems::store::Store;
 use crate::systems::store::core::ap::{self, Content, Object, Version};
 use crate::systems::store::core::config::Config;
 use crate::systems::store::core::cp::Tagged;
+use crate::words;
 use std::collections::BTreeMap;
 
 pub(super) struct Key {
@@ -35,8 +35,8 @@ pub(super) struct Value {
 }
 
 /// All keys that any server stores; `None` if the run is not a store's.
-pub(super) fn keys(look: &Look<'_>) -> Option<Vec<Key>> {
-    let world = Live::<Store>::of(look.run)?.world();
+pub(super) fn keys(look: &ViewInput<'_>) -> Option<Vec<Key>> {
+    let world = CheckedWorld::<Store>::of(look.run)?.world();
     let config = world.deployment().config();
     let servers = || (0..config.replicas).map(NodeId);
     let mut table: BTreeMap<u32, Vec<Holder>> = BTreeMap::new();
@@ -65,26 +65,26 @@ pub(super) fn keys(look: &Look<'_>) -> Option<Vec<Key>> {
     Some(table.into_iter().map(key).collect())
 }
 
-fn name(look: &Look<'_>, node: NodeId) -> String {
+fn name(look: &ViewInput<'_>, node: NodeId) -> String {
     words::node_name(look.options.lang, node, look.names.nodes)
 }
 
 /// A value, or a tombstone if there is no text.
-fn value(look: &Look<'_>, text: Option<String>, about: String) -> Value {
+fn value(look: &ViewInput<'_>, text: Option<String>, about: String) -> Value {
     let tombstone = || words::word(look.options.lang, "store.replicas.tombstone").to_owned();
     Value { deleted: text.is_none(), text: text.unwrap_or_else(tombstone), about, ..Value::default() }
 }
 
-fn tagged_value(look: &Look<'_>, tagged: Tagged) -> Value {
+fn tagged_value(look: &ViewInput<'_>, tagged: Tagged) -> Value {
     let (n, writer) = (tagged.tag.counter.to_string(), name(look, tagged.tag.writer));
-    let about = words::filled(look.options.lang, "store.replicas.tag", &[("n", &n), ("node", &writer)]);
+    let about = words::format(look.options.lang, "store.replicas.tag", &[("n", &n), ("node", &writer)]);
     value(look, tagged.value.map(|value| value.to_string()), about)
 }
 
 /// Each version of a register, then the whole counter, set or map. `home` is the replica that a hint is for.
-fn values(look: &Look<'_>, config: &Config, object: &Object, home: Option<NodeId>) -> Vec<Value> {
+fn values(look: &ViewInput<'_>, config: &Config, object: &Object, home: Option<NodeId>) -> Vec<Value> {
     let lang = look.options.lang;
-    let hint = home.map(|home| words::filled(lang, "store.replicas.hint", &[("node", &name(look, home))]));
+    let hint = home.map(|home| words::format(lang, "store.replicas.hint", &[("node", &name(look, home))]));
     let described = |content: &Content, versions: &[&Version], sibling: bool| {
         let marks = hint.clone().into_iter().chain(sibling.then(|| words::word(lang, "store.replicas.sibling").to_owned()));
         let about: Vec<String> = marks.chain(versions.iter().map(|version| version_text(look, config, version))).collect();
@@ -98,7 +98,7 @@ fn values(look: &Look<'_>, config: &Config, object: &Object, home: Option<NodeId
 }
 
 /// What the conflict rule compares: a timestamp, or else the dot.
-fn version_text(look: &Look<'_>, config: &Config, version: &Version) -> String {
+fn version_text(look: &ViewInput<'_>, config: &Config, version: &Version) -> String {
     let (lang, coordinator, stamp) = (look.options.lang, version.dot.actor.node, version.stamp);
     if !config.ap.conflicts.by_clock() {
         return format!("{} #{}", name(look, coordinator), version.dot.n);
@@ -107,5 +107,5 @@ fn version_text(look: &Look<'_>, config: &Config, version: &Version) -> String {
     let sign = if stamp.wall_us < 0 { "-" } else { "" };
     let count = if stamp.count > 0 { format!(" +{}", stamp.count) } else { String::new() };
     let time = format!("{sign}{}{count}", words::time(lang, stamp.wall_us.unsigned_abs()));
-    words::filled(lang, "store.replicas.stamp", &[("time", &time), ("node", &node)])
+    words::format(lang, "store.replicas.stamp", &[("time", &time), ("node", &node)])
 }

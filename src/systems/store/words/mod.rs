@@ -1,4 +1,4 @@
-//! The English sentences about the stores. `drawing/words/en.rs` says how they are written.
+//! The English sentences about the stores. `words/common.rs` says how they are written.
 
 mod ap;
 mod cp;

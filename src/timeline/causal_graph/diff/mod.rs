@@ -162,9 +162,9 @@ impl Differences {
     }
 
     /// What only one branch has, ascending.
-    pub fn only(&self, side: Side) -> Onlies<'_> {
+    pub fn only(&self, side: Side) -> UniqueEvents<'_> {
         let line = &self.lines[side as usize];
-        Onlies { line, beyond: self.beyond(side) }
+        UniqueEvents { line, beyond: self.beyond(side) }
     }
 
     /// How many of a line's waiting events the other branch can have; those after them lie beyond its end.
@@ -241,12 +241,12 @@ impl Differences {
 
 /// The events that only one branch has, ascending.
 #[derive(Clone, Copy, Debug)]
-pub struct Onlies<'a> {
+pub struct UniqueEvents<'a> {
     line: &'a Line,
     beyond: usize,
 }
 
-impl Onlies<'_> {
+impl UniqueEvents<'_> {
     /// Number of unmatched events.
     pub fn len(&self) -> usize {
         self.line.only.len() + self.line.waiting.len() - self.beyond
@@ -270,3 +270,5 @@ impl Onlies<'_> {
         (0..self.len()).filter_map(|n| self.get(n))
     }
 }
+
+released_names!(graph_diff);

@@ -5,8 +5,8 @@ use super::super::axis::partition;
 use super::Drawing;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Role, Shape};
-use crate::drawing::words;
-use crate::timeline::causal_graph::diff::{Onlies, Only, Side};
+use crate::timeline::causal_graph::diff::{Only, Side, UniqueEvents};
+use crate::words;
 use std::ops::Range;
 
 /// Maximum number of marks of either branch in one picture.
@@ -51,7 +51,7 @@ impl Drawing<'_> {
             self.scene.push(Shape::line(Point::new(at + 3.0, top), Point::new(at + 3.0, bottom)).outlined(Role::Ink, 1.0));
             // Where the lanes are close, words would cover them; the line says it, and the page in words.
             if self.look.height >= LOW {
-                let text = words::filled(self.look.lang, "space-time.differs", &[("branch", &name)]);
+                let text = words::format(self.look.lang, "space-time.differs", &[("branch", &name)]);
                 let anchor = if at > self.look.width * 0.6 { Anchor::End } else { Anchor::Start };
                 let shift = if anchor == Anchor::End { -5.0 } else { 8.0 };
                 let foot = Point::new(at + shift, self.metrics.bottom - 9.0);
@@ -62,7 +62,7 @@ impl Drawing<'_> {
 }
 
 /// Which events lie in a window: from the first that is not before its beginning to the last that is before its end.
-fn window(onlies: Onlies<'_>, before: impl Fn(Only) -> bool, within: impl Fn(Only) -> bool) -> Range<usize> {
+fn window(onlies: UniqueEvents<'_>, before: impl Fn(Only) -> bool, within: impl Fn(Only) -> bool) -> Range<usize> {
     let all = onlies.len() as u32;
     let first = partition(0, all, |n| onlies.get(n as usize).is_some_and(&before));
     let last = partition(first, all, |n| onlies.get(n as usize).is_some_and(&within));

@@ -6,8 +6,8 @@ use super::{DIM, Drawing, STORY_MAX};
 use crate::base::Level;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Role, Shape};
-use crate::drawing::words;
 use crate::timeline::causal_graph::Kind;
+use crate::words;
 
 impl Drawing<'_> {
     pub(super) fn events(&mut self) {
@@ -65,7 +65,7 @@ impl Drawing<'_> {
             .filled(Role::Paper)
             .outlined(Role::Muted, 1.0);
         let bar = bar.faded(strength);
-        let text = words::filled(self.look.lang, "space-time.local", &[("n", &count.to_string())]);
+        let text = words::format(self.look.lang, "space-time.local", &[("n", &count.to_string())]);
         self.scene.push(if self.look.spoken { bar.named(format!("event:{first}"), text) } else { bar });
         if count > 1 && to - from > 16.0 {
             let at = Point::new((from + to) / 2.0, y - 9.0);

@@ -5,9 +5,9 @@ use super::Drawing;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::STRIP;
 use crate::drawing::scene::{Anchor, Role, Shape, Text};
-use crate::drawing::words;
 use crate::timeline::causal_graph::LaneKind;
 use crate::view::cluster::draw_chips;
+use crate::words;
 
 /// Units above the second, in microseconds.
 const LONG_UNITS: [(f64, &str); 3] = [(86_400e6, "d"), (3_600e6, "h"), (60e6, "min")];
@@ -59,7 +59,7 @@ impl Drawing<'_> {
             count += 1;
         }
         if sample > 1 && self.detail != Detail::Single {
-            let text = words::filled(self.look.lang, "space-time.sample", &[("n", &sample.to_string())]);
+            let text = words::format(self.look.lang, "space-time.sample", &[("n", &sample.to_string())]);
             let at = Point::new(self.metrics.right, self.metrics.bottom - 8.0);
             self.scene.push(Shape::text(at, text, 12.0).anchored(Anchor::End).filled(Role::Muted).rimmed());
         }
@@ -114,7 +114,7 @@ impl Drawing<'_> {
         self.scene.push(Shape::hatch(bars.collect()).outlined(Role::Muted, 2.0).faded(0.5));
         let (a, b) = (x(self.metrics.from), x(self.metrics.to));
         let frame = Shape::rect(Point::new(a, top), (b - a).max(4.0), MINIMAP - 4.0, 2.0).outlined(Role::Ink, 1.5);
-        let label = words::filled(self.look.lang, "space-time.minimap", &[]);
+        let label = words::format(self.look.lang, "space-time.minimap", &[]);
         self.scene.push(if self.look.spoken { frame.named("minimap", label) } else { frame });
         if let Some(now) = now {
             let at = x(self.now_place(now));

@@ -4,9 +4,9 @@ use super::super::Detail;
 use super::{Drawing, STORY_MAX, ends};
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Dash, Role, Shape};
-use crate::drawing::words;
 use crate::timeline::causal_graph::cone::Cones;
 use crate::timeline::causal_graph::{CausalGraph, Edge, Fate, Kind};
+use crate::words;
 
 /// More arrows than this have no heads.
 const HEADS_MAX: usize = 300;
@@ -133,7 +133,7 @@ impl Drawing<'_> {
             Fate::Copy => "space-time.copy",
             Fate::Lost => "space-time.lost",
         };
-        words::filled(self.look.lang, key, &args)
+        words::format(self.look.lang, key, &args)
     }
 }
 

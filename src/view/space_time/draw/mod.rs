@@ -9,11 +9,11 @@ mod lanes;
 mod messages;
 mod selection;
 
-use super::{Detail, Diagram, Look, Metrics, Now, Texts};
+use super::{Detail, Diagram, DiagramOptions, Metrics, Now, Texts};
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Scene, Shape};
-use crate::drawing::words;
 use crate::timeline::causal_graph::{CausalGraph, Edge, Fate};
+use crate::words;
 
 /// Maximum number of marks of the story in one picture.
 const STORY_MAX: usize = 160;
@@ -23,7 +23,7 @@ const DIM: f64 = 0.74;
 struct Drawing<'a> {
     diagram: &'a Diagram,
     graph: &'a CausalGraph,
-    look: &'a Look,
+    look: &'a DiagramOptions,
     texts: &'a dyn Texts,
     metrics: Metrics,
     rows: Vec<u16>,
@@ -32,12 +32,12 @@ struct Drawing<'a> {
     scene: Scene,
 }
 
-pub(super) fn scene(diagram: &Diagram, graph: &CausalGraph, look: &Look, now: Option<Now>, texts: &dyn Texts) -> Scene {
+pub(super) fn scene(diagram: &Diagram, graph: &CausalGraph, look: &DiagramOptions, now: Option<Now>, texts: &dyn Texts) -> Scene {
     let metrics = diagram.metrics(graph, look);
     let rows = diagram.rows(graph);
     let window = diagram.window(graph, &metrics);
     let detail = diagram.detail_in(graph, &metrics);
-    let label = words::filled(
+    let label = words::format(
         look.lang,
         "space-time.label",
         &[("lanes", &rows.len().to_string()), ("events", &(window.end - window.start).to_string())],

@@ -6,7 +6,7 @@ use super::super::role::Role;
 use super::super::session::{Alarm, Job, Phase, Round, Session, SessionEvent};
 use super::{Client, SESSIONS_MAX};
 use crate::base::{LocalTime, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Outcome};
+use crate::node::{Effects, Outcome};
 
 impl Client {
     pub(super) fn acquire(

@@ -7,7 +7,7 @@ use super::super::session::{Alarm, Job, Phase, Round, Session, SessionEvent, hel
 use super::super::writes::{Open, Write};
 use super::Client;
 use crate::base::{LocalTime, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Outcome};
+use crate::node::{Effects, Outcome};
 
 impl Client {
     pub(super) fn extend(&mut self, op: OpId, request: Request, now: LocalTime, out: &mut Effects<Role>) {

@@ -8,7 +8,7 @@ use super::finder::Finder;
 use super::queueing::{Queueing, Step};
 use super::watches::Watch;
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Input, Outcome};
+use crate::node::{Effects, Input, Outcome};
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
 use crate::systems::lock::core::notes;
@@ -18,7 +18,7 @@ use crate::systems::lock::core::timers;
 use crate::systems::lock::core::writes::{Open, Write, Writes};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command;
-use crate::systems::replicated::locks::command::{Command, DELAY, Lease, Place};
+use crate::systems::replicated::locks::command::{Command, DELAY, Lease, QueuePosition};
 use crate::systems::replicated::machine;
 use std::sync::Arc;
 
@@ -259,7 +259,7 @@ impl Contender {
         now.wall_us.saturating_add_unsigned(self.config.ttl_us)
     }
 
-    fn found(&mut self, at: usize, found: Place, now: LocalTime, out: &mut Effects<Role>) {
+    fn found(&mut self, at: usize, found: QueuePosition, now: LocalTime, out: &mut Effects<Role>) {
         let session = &mut self.sessions[at];
         let (key, left_us) = (u64::from(session.key), session.valid_until_us.saturating_sub(now.monotonic_us));
         if self.config.rules.holds_after_wait(found.exists, found.before.is_none(), left_us) {

@@ -5,7 +5,7 @@ use crate::base::{Encode, Encoder, LocalTime};
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::message::{Entry, Token};
 use crate::systems::replicated::locks::command::{Lease, Revision};
-use crate::systems::replicated::locks::table::{Life, Table};
+use crate::systems::replicated::locks::table::{LeaseState, Table};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug)]
@@ -51,7 +51,7 @@ impl Lessor {
     }
 
     /// How long a lease has left by this server's measure, microseconds; `None` if it is not measured.
-    pub fn left_us(&self, lease: Lease, life: Life, config: &Config, now: LocalTime) -> Option<u64> {
+    pub fn left_us(&self, lease: Lease, life: LeaseState, config: &Config, now: LocalTime) -> Option<u64> {
         let measured = self.leases.get(&lease)?;
         let token = Token { client: lease.client, op: lease.op, attempt: 0 };
         let entry = Entry { token, since: measured.since, ttl_us: config.ttl_us, until_wall_us: life.until_wall_us };
@@ -65,7 +65,7 @@ impl Lessor {
 
     /// Expired leases whose expiry has not been proposed yet, each with its last keep-alive.
     pub(super) fn take_expired(&mut self, table: &Table, config: &Config, now: LocalTime) -> Vec<(Lease, Revision)> {
-        let over = |(lease, life): (Lease, Life)| {
+        let over = |(lease, life): (Lease, LeaseState)| {
             let open = self.leases.get(&lease).is_some_and(|measured| !measured.proposed);
             (open && self.left_us(lease, life, config, now) == Some(0)).then_some((lease, life.renewed))
         };

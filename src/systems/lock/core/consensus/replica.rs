@@ -3,7 +3,7 @@
 use super::lessor::Lessor;
 use super::watches::{Watch, Watches};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::message::{Message, Record, Timer};
 use crate::systems::lock::core::notes;

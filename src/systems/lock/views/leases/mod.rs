@@ -11,16 +11,16 @@ use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::legend::{Legend, draw_left_out};
 use crate::drawing::scale::{mark_text, nice_step};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::words;
-use crate::drawing::words::Names;
 use crate::systems::lock::leases::{Lease, LeaseKind, LeaseRow, LeaseWrite, LeasesView, leases_of};
-use crate::systems::{Axis, Look, View};
+use crate::systems::{Axis, View, ViewInput};
+use crate::words;
+use crate::words::Names;
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "leases", axis: Axis::Ahead, draw };
 
-fn draw(look: &Look<'_>) -> Scene {
-    let &Look { run, names, now_us, options } = look;
+fn draw(look: &ViewInput<'_>) -> Scene {
+    let &ViewInput { run, names, now_us, options } = look;
     let leases = leases_of(run).unwrap_or_default();
     leases_scene(&LeasesInput { leases: &leases, nodes: &run.node_sketches(), names, now_us, options })
 }
@@ -156,7 +156,7 @@ fn whole_label(input: &LeasesInput<'_>) -> String {
     let lang = input.options.lang;
     let believing = believing(input);
     if believing.is_empty() {
-        return words::told(lang, "leases.nobody", &[]);
+        return words::format_sentence(lang, "leases.nobody", &[]);
     }
     let sentences: Vec<String> = believing.iter().map(|(_, lease)| belief_text(input, lease)).collect();
     sentences.join(" ")
@@ -176,7 +176,7 @@ fn name(input: &LeasesInput<'_>, node: NodeId) -> String {
 /// `fencing token 2`, or `sequencer 2`; nothing where there are none.
 fn fence_text(input: &LeasesInput<'_>, fence: u64) -> String {
     let key = if input.leases.sequencers { "leases.sequencer" } else { "leases.fence" };
-    if fence == 0 { String::new() } else { words::filled(input.options.lang, key, &[("fence", &fence.to_string())]) }
+    if fence == 0 { String::new() } else { words::format(input.options.lang, key, &[("fence", &fence.to_string())]) }
 }
 
 /// `#3.1`: the first attempt of its client's operation number 3, as the lock value of a key is written everywhere.
@@ -190,7 +190,7 @@ fn belief_text(input: &LeasesInput<'_>, lease: &Lease) -> String {
     let args = [("client", &*name(input, lease.holder)), ("key", &*key), ("until", &*until)];
     // A belief that ends with this moment rests on no clock: the client writes as the holder.
     let ends_now = lease.until_us as f64 <= input.now_us + 1.0;
-    words::told(lang, if ends_now { "leases.believes-now" } else { "leases.believes" }, &args)
+    words::format_sentence(lang, if ends_now { "leases.believes-now" } else { "leases.believes" }, &args)
 }
 
 /// A row's description for screen readers.
@@ -200,14 +200,14 @@ fn row_label(input: &LeasesInput<'_>, row: &LeaseRow) -> String {
     let current = row.leases.iter().rfind(|lease| input.now_us < lease.until_us as f64);
     let text = match (row.kind, current) {
         (LeaseKind::Client, Some(lease)) => belief_text(input, lease),
-        (LeaseKind::Client, None) => words::told(lang, "leases.believes-not", &[("client", &own)]),
+        (LeaseKind::Client, None) => words::format_sentence(lang, "leases.believes-not", &[("client", &own)]),
         (LeaseKind::Node, Some(lease)) => {
             let (key, until) = (words::key_name(u64::from(lease.key)), words::time(lang, lease.until_us));
             let (client, token) = (name(input, lease.holder), token_text(lease));
             let args = [("node", &*own), ("key", &*key), ("client", &*client), ("token", &*token), ("until", &*until)];
-            words::told(lang, if token.is_empty() { "leases.keeps" } else { "leases.keeps-token" }, &args)
+            words::format_sentence(lang, if token.is_empty() { "leases.keeps" } else { "leases.keeps-token" }, &args)
         }
-        (LeaseKind::Node, None) => words::told(lang, "leases.keeps-not", &[("node", &own)]),
+        (LeaseKind::Node, None) => words::format_sentence(lang, "leases.keeps-not", &[("node", &own)]),
         (LeaseKind::Resource, _) => {
             let fence = row.fence.unwrap_or(0).to_string();
             let ruled = || input.leases.writes.iter().filter(|write| write.ruled_us.is_some());
@@ -216,10 +216,14 @@ fn row_label(input: &LeasesInput<'_>, row: &LeaseRow) -> String {
             let open = (input.leases.writes.len() - ruled().count()).to_string();
             if input.leases.sequencers {
                 let args = [("node", &*own), ("open", &*open), ("accepted", &*counts[0]), ("rejected", &*counts[1])];
-                return words::told(lang, "leases.resource-asks", &args);
+                return words::format_sentence(lang, "leases.resource-asks", &args);
             }
             let args = [("node", &*own), ("fence", &*fence), ("accepted", &*counts[0]), ("rejected", &*counts[1])];
-            words::told(lang, if input.leases.permits > 1 { "leases.resource-unfenced" } else { "leases.resource" }, &args)
+            words::format_sentence(
+                lang,
+                if input.leases.permits > 1 { "leases.resource-unfenced" } else { "leases.resource" },
+                &args,
+            )
         }
     };
     let status = input.nodes.get(row.node.index()).map(|node| node.status);
@@ -276,7 +280,7 @@ fn draw_bar_text(scene: &mut Scene, input: &LeasesInput<'_>, row: &LeaseRow, bar
     };
     // With its lock value where there is room.
     let (token, wide) = (token_text(lease), |text: &str| Text::width_of(text, 12.0) + 8.0);
-    let long = format!("{short}, {}", words::filled(input.options.lang, "leases.token", &[("token", &*token)]));
+    let long = format!("{short}, {}", words::format(input.options.lang, "leases.token", &[("token", &*token)]));
     let fits = !token.is_empty() && wide(&long) <= (split - left).max(right - split);
     let text = if fits { long } else { short };
     let width = wide(&text);

@@ -3,7 +3,7 @@
 
 use super::super::testing::*;
 use super::super::*;
-use crate::base::draw::{Purpose, Sequence};
+use crate::base::random::{Purpose, Sequence};
 use crate::systems::replicated::kv;
 use std::collections::BTreeMap;
 

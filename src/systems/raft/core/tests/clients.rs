@@ -3,7 +3,7 @@
 use super::super::testing::*;
 use super::super::*;
 use crate::base::OpId;
-use crate::contract::core::{Input, Outcome};
+use crate::node::{Input, Outcome};
 use crate::systems::replicated::kv;
 use std::sync::Arc;
 

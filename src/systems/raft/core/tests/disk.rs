@@ -3,7 +3,7 @@
 use super::super::record::{ReplayError, replay};
 use super::super::testing::*;
 use super::super::*;
-use crate::contract::core::{Input, Slot};
+use crate::node::{Input, Slot};
 use crate::systems::replicated::kv;
 
 fn hard(term: Term, voted_for: Option<NodeId>) -> Slot<Record> {

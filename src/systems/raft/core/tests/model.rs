@@ -4,7 +4,7 @@ use super::super::record::replay;
 use super::super::testing::*;
 use super::super::*;
 use crate::base::Encoder;
-use crate::contract::core::Slot;
+use crate::node::Slot;
 use proptest::prelude::*;
 
 #[derive(Clone, Debug)]

@@ -3,9 +3,9 @@
 use super::resolver::Reach;
 use super::{Role, Users};
 use crate::base::{Encode, Encoder, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Outcome};
+use crate::node::{Effects, Outcome};
 use crate::systems::router::core::config::{Config, Regions};
-use crate::systems::router::core::message::{Key, Message, Order, Payment, Request, Response, Says};
+use crate::systems::router::core::message::{Key, Message, Order, Payment, PaymentResult, Request, Response};
 use crate::systems::router::core::notes;
 use crate::systems::router::core::places::round_trip_us;
 
@@ -139,10 +139,10 @@ impl Users {
         }
     }
 
-    pub(super) fn hear_of_payment(&mut self, now_us: u64, from: NodeId, id: Key, says: Says, out: &mut Effects<Role>) {
+    pub(super) fn hear_of_payment(&mut self, now_us: u64, from: NodeId, id: Key, says: PaymentResult, out: &mut Effects<Role>) {
         let Some(at) = self.buyer.purchases.iter().position(|purchase| purchase.op.n == id.n) else { return };
         let purchase = self.buyer.purchases[at];
-        if let Says::Done(value) = says {
+        if let PaymentResult::Done(value) = says {
             let op = purchase.op;
             self.buyer.purchases.remove(at);
             self.buyer.paid += 1;
@@ -152,7 +152,7 @@ impl Users {
         }
         // A refusal proves nothing: the network may have made a second copy of the payment, which the region accepts before or after
         // it refuses this one. Version 1 trusted it.
-        self.buyer.purchases[at].unsure |= says == Says::Failed || !self.config.is_version_1;
+        self.buyer.purchases[at].unsure |= says == PaymentResult::Failed || !self.config.is_version_1;
         // A late reply from a region that is no longer awaited does not trigger an attempt at the next region.
         if let Some(region) = purchase.region.filter(|region| self.config.region(*region) == from) {
             self.blame(region, 1, out);

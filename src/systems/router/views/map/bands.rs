@@ -5,9 +5,9 @@ use crate::base::NodeId;
 use crate::contract::inspect::LinkView;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Dash, Role, Scene, Shape};
-use crate::drawing::thing::Thing;
-use crate::drawing::words;
+use crate::drawing::selectable::Selectable;
 use crate::systems::router::traffic::{Rate, UsersTraffic};
+use crate::words;
 
 /// No more broken links than this are drawn, each between two nodes; of more, the picture says how many there are.
 pub(super) const FAULTS_UP_TO: usize = 60;
@@ -49,7 +49,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
 fn draw_band(scene: &mut Scene, frame: &Frame<'_>, (users, region): (NodeId, NodeId), rate: Rate, scale: f64) {
     let points = way(frame.spots[users.index()].center, frame.spots[region.index()].center);
     let (requests, errors) = (f64::from(rate.requests.max(rate.errors)), f64::from(rate.errors));
-    let thing = Thing::Link(region.min(users), region.max(users));
+    let thing = Selectable::Link(region.min(users), region.max(users));
     // Without a GPU, browsers draw a line of one pixel much faster than a slightly wider one.
     let (width, opacity) = if requests * scale < 1.5 { (1.0, 0.9) } else { (requests * scale, 0.6) };
     if frame.points_at(thing) {
@@ -94,8 +94,8 @@ pub(super) fn draw_faults(scene: &mut Scene, frame: &Frame<'_>) {
     let links = faults(frame.input.links);
     let all = links.len() <= FAULTS_UP_TO;
     for link in links {
-        let thing = Thing::Link(link.from, link.to);
-        let pointed = frame.points_at(thing) || frame.points_at(Thing::Link(link.to, link.from));
+        let thing = Selectable::Link(link.from, link.to);
+        let pointed = frame.points_at(thing) || frame.points_at(Selectable::Link(link.to, link.from));
         let (Some(from), Some(to)) = (frame.spots.get(link.from.index()), frame.spots.get(link.to.index())) else { continue };
         if !all && !pointed {
             continue;

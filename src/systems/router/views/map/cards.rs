@@ -4,12 +4,13 @@
 use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
 use crate::drawing::geometry::Point;
-use crate::drawing::layout::{NARROW, Spot, ViewOptions};
+use crate::drawing::layout::{NARROW, Placement, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
-use crate::drawing::thing::Thing;
-use crate::drawing::words::{self, Lang, render::count};
+use crate::drawing::selectable::Selectable;
 use crate::systems::router::conditions;
 use crate::systems::router::traffic::{PLACES, RegionTraffic, UsersTraffic, place_name};
+use crate::words::render::count;
+use crate::words::{self, Lang};
 use std::cmp::Reverse;
 
 const SIZE: f64 = 12.0;
@@ -72,7 +73,7 @@ struct Room {
 
 impl Room {
     /// The first free place beside a node, from the right clockwise and then farther away.
-    fn find(&self, Spot { center, radius }: Spot, (width, height): (f64, f64), away: &[f64]) -> Option<Area> {
+    fn find(&self, Placement { center, radius }: Placement, (width, height): (f64, f64), away: &[f64]) -> Option<Area> {
         let beside = |away: &f64| {
             let far = radius + away;
             let (x, y) = (center.x - width / 2.0, center.y - height / 2.0);
@@ -99,7 +100,7 @@ impl Room {
     }
 
     /// The nearest free place above or beneath a node, moved sideways to stay in the picture.
-    fn find_farther(&self, Spot { center, radius }: Spot, (width, height): (f64, f64)) -> Option<Area> {
+    fn find_farther(&self, Placement { center, radius }: Placement, (width, height): (f64, f64)) -> Option<Area> {
         let left = (center.x - width / 2.0).min(self.right - 4.0 - width).max(3.0);
         let distances = (1..=20).map(|step| radius + 5.0 * f64::from(step));
         let tops = distances.flat_map(|far| [center.y - far - height, center.y + far]);
@@ -116,7 +117,7 @@ impl Room {
     }
 
     /// As near to a node as it goes, whatever it covers.
-    fn force(&self, Spot { center, radius }: Spot, (width, height): (f64, f64)) -> Area {
+    fn force(&self, Placement { center, radius }: Placement, (width, height): (f64, f64)) -> Area {
         let left = (center.x - width / 2.0).clamp(3.0, (self.right - 3.0 - width).max(3.0));
         let above = center.y - radius - 10.0 - height;
         let top = if above >= 3.0 { above } else { center.y + radius + 10.0 };
@@ -127,7 +128,7 @@ impl Room {
 /// Draws all cards and names for which there is room.
 pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
     let traffic = frame.input.traffic;
-    let around = |spot: &Spot| {
+    let around = |spot: &Placement| {
         let (Point { x, y }, r) = (spot.center, spot.radius + 2.0);
         (x - r, y - r, x + r, y + r)
     };
@@ -135,7 +136,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
     let mut room = Room { taken, right: frame.stage.width(), bottom: frame.stage.bottom };
     draw_failover(scene, frame, &mut room);
     draw_pointed(scene, frame, &mut room);
-    let is_pointed = |node: NodeId| frame.points_at(Thing::Node(node));
+    let is_pointed = |node: NodeId| frame.points_at(Selectable::Node(node));
     let mut regions: Vec<&RegionTraffic> =
         traffic.regions.iter().filter(|region| frame.sees(region.node) && !is_pointed(region.node)).collect();
     regions.sort_by_key(|region| (!is_troubled(frame, region), Reverse(region.rate.requests), region.node));
@@ -181,7 +182,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
 }
 
 /// The first of these cards that fits into a crowded part of the map, with a line that leads to its node.
-fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Spot, mut cards: impl Iterator<Item = Card>, rim: Role) {
+fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Placement, mut cards: impl Iterator<Item = Card>, rim: Role) {
     let place = |size| room.find(spot, size, &[5.0, 14.0, 24.0]).or_else(|| room.find_farther(spot, size));
     let Some((area, card)) = cards.find_map(|card| Some((place(card.size())?, card))) else { return };
     let end = Point::new(spot.center.x.clamp(area.0, area.2), spot.center.y.clamp(area.1, area.3));
@@ -203,7 +204,7 @@ fn draw_failover(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
     let region = words::node_name(lang, failover.region, input.names.nodes);
     let title = if failover.is_over { "router.map.moved" } else { "router.map.moving" };
     let card = Card {
-        title: words::filled(lang, title, &[("region", &*region)]),
+        title: words::format(lang, title, &[("region", &*region)]),
         figure: (format!("{} s", count(lang, failover.elapsed.total_s())), TRAFFIC),
         lines: vec![
             (says::wait(input, "router.map.wait.checks", failover.elapsed), Role::Ink),
@@ -241,7 +242,7 @@ fn draw_pointed(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
     let traffic = frame.input.traffic;
     let mut seen = Vec::new();
     for thing in [frame.selected, frame.focused, frame.hovered].into_iter().flatten() {
-        let Thing::Node(node) = thing else { continue };
+        let Selectable::Node(node) = thing else { continue };
         let is_out_of_view = || frame.is_on_map(node) && !frame.sees(node);
         if seen.contains(&node) || node.index() >= frame.spots.len() || is_out_of_view() {
             continue;
@@ -275,7 +276,7 @@ fn is_troubled(frame: &Frame<'_>, region: &RegionTraffic) -> bool {
 /// A region: its name and rate, its AWS name, and then what is wrong with it, or its load.
 fn region_card(frame: &Frame<'_>, region: &RegionTraffic) -> Card {
     let (lang, place) = (frame.input.options.lang, &PLACES[usize::from(region.place)]);
-    let say = |key: &str, args: &[(&str, &str)]| (words::filled(lang, key, args), Role::Ink);
+    let say = |key: &str, args: &[(&str, &str)]| (words::format(lang, key, args), Role::Ink);
     let mut lines = vec![(place.code.to_owned(), Role::Muted)];
     // The cause comes first, because a small card has room for one line only.
     let conditions = conditions::labels(lang, region);
@@ -319,11 +320,11 @@ fn users_card(frame: &Frame<'_>, users: &UsersTraffic) -> Card {
 }
 
 fn rate(lang: Lang, requests: u32) -> String {
-    words::filled(lang, "router.map.rate", &[("requests", &count(lang, requests.into()))])
+    words::format(lang, "router.map.rate", &[("requests", &count(lang, requests.into()))])
 }
 
 fn errors(lang: Lang, errors: u32) -> String {
-    words::filled(lang, "router.map.errors", &[("errors", &count(lang, errors.into()))])
+    words::format(lang, "router.map.errors", &[("errors", &count(lang, errors.into()))])
 }
 
 fn checker_card(frame: &Frame<'_>, at: usize) -> Card {

@@ -6,12 +6,12 @@ use super::stage::Stage;
 use super::{Frame, MapInput, TRAFFIC, bands, cards, says};
 use crate::base::NodeId;
 use crate::drawing::geometry::Point;
-use crate::drawing::layout::{NARROW, Spot, ViewOptions};
+use crate::drawing::layout::{NARROW, Placement, ViewOptions};
 use crate::drawing::legend::Legend;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
-use crate::drawing::thing::Thing;
-use crate::drawing::words;
+use crate::drawing::selectable::Selectable;
 use crate::systems::router::traffic::SOURCE;
+use crate::words;
 
 const ROW: f64 = 25.0;
 const SIZE: f64 = 12.0;
@@ -26,7 +26,7 @@ pub(super) struct Foot {
     legend: Legend,
     rows: f64,
     /// Nodes with their marks.
-    marks: Vec<(NodeId, Spot)>,
+    marks: Vec<(NodeId, Placement)>,
     texts: Vec<(Point, String)>,
 }
 
@@ -39,7 +39,7 @@ impl Foot {
         let mut at = Point::new(18.0, ROW / 2.0);
         for node in [traffic.dns, traffic.payments] {
             let text = says::service_in_short(input, node);
-            foot.marks.push((node, Spot { center: at, radius: RADIUS }));
+            foot.marks.push((node, Placement { center: at, radius: RADIUS }));
             at.x += 14.0;
             let end = at.x + Text::width_of(&text, SIZE);
             // Text that does not fit appears when the mark is hovered.
@@ -62,7 +62,7 @@ impl Foot {
         let pitch = ((options.width - at.x - 4.0) / traffic.checkers.len().max(1) as f64).min(PITCH);
         let radius = (pitch / 2.0 - 1.0).clamp(1.5, RADIUS);
         for checker in &traffic.checkers {
-            foot.marks.push((checker.node, Spot { center: at, radius }));
+            foot.marks.push((checker.node, Placement { center: at, radius }));
             at.x += pitch;
         }
         foot
@@ -73,8 +73,8 @@ impl Foot {
     }
 
     /// Where its nodes stand in the picture.
-    pub(super) fn spots(&self, stage: &Stage) -> impl Iterator<Item = (NodeId, Spot)> {
-        self.marks.iter().map(|(node, spot)| (*node, Spot { center: spot.center.by(0.0, stage.bottom), ..*spot }))
+    pub(super) fn spots(&self, stage: &Stage) -> impl Iterator<Item = (NodeId, Placement)> {
+        self.marks.iter().map(|(node, spot)| (*node, Placement { center: spot.center.by(0.0, stage.bottom), ..*spot }))
     }
 
     /// Covers what of the map reaches down to it.
@@ -93,7 +93,7 @@ impl Foot {
         }
         let faults = bands::faults(input.links).len();
         if faults > bands::FAULTS_UP_TO {
-            let text = words::filled(input.options.lang, "router.map.faults", &[("n", &faults.to_string())]);
+            let text = words::format(input.options.lang, "router.map.faults", &[("n", &faults.to_string())]);
             scene.push(Shape::text(Point::new(12.0, 14.0), text, SIZE).anchored(Anchor::Start).rimmed());
         }
         self.legend.draw(scene, input.options, input.options.width - 4.0);
@@ -102,10 +102,10 @@ impl Foot {
 
 /// Services are diamonds. A checker is an eye: its pupil is there while it finds all regions healthy.
 fn draw_mark(scene: &mut Scene, frame: &Frame<'_>, node: NodeId) {
-    let (spot, thing, status) = (frame.spots[node.index()], Thing::Node(node), frame.status(node));
+    let (spot, thing, status) = (frame.spots[node.index()], Selectable::Node(node), frame.status(node));
     let traffic = frame.input.traffic;
     let Some(at) = traffic.checkers.iter().position(|checker| checker.node == node) else {
-        let diamond = |Spot { center, radius }: Spot| {
+        let diamond = |Placement { center, radius }: Placement| {
             let far = radius * 1.25;
             Shape::polygon([(0.0, -far), (far, 0.0), (0.0, far), (-far, 0.0)].map(|(x, y)| center.by(x, y)).into())
         };
@@ -114,7 +114,7 @@ fn draw_mark(scene: &mut Scene, frame: &Frame<'_>, node: NodeId) {
         scene.push(frame.named(body, thing, || says::service(frame.input, node, status)));
         return draw_status(scene, status, spot);
     };
-    let circle = |Spot { center, radius }: Spot| Shape::circle(center, radius);
+    let circle = |Placement { center, radius }: Placement| Shape::circle(center, radius);
     draw_pointed(scene, frame, node, spot, &circle);
     let body = circle(spot).filled(Role::Paper).outlined(Role::Muted, 1.5);
     scene.push(frame.named(body, thing, || says::checker(frame.input, at, status)));
@@ -145,6 +145,6 @@ fn legend(input: &MapInput<'_>) -> Legend {
         items.push((load, word("router.map.load")));
     }
     let sources = [("coasts", land::SOURCE), ("latencies", SOURCE)];
-    items.push((Vec::new(), words::filled(options.lang, "router.map.source", &sources)));
+    items.push((Vec::new(), words::format(options.lang, "router.map.source", &sources)));
     Legend::new(options, items)
 }

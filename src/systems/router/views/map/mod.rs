@@ -14,12 +14,12 @@ mod stage;
 
 use crate::base::NodeId;
 use crate::contract::inspect::{LinkView, NodeStatus};
-use crate::drawing::layout::{Naming, Spot, ViewOptions};
+use crate::drawing::layout::{Naming, Placement, ViewOptions};
 use crate::drawing::scene::{Role, Scene, Shape};
-use crate::drawing::thing::Thing;
-use crate::drawing::words::Names;
+use crate::drawing::selectable::Selectable;
 use crate::systems::router::traffic::{Rate, Traffic, traffic_of};
-use crate::systems::{Axis, Look, View};
+use crate::systems::{Axis, View, ViewInput};
+use crate::words::Names;
 use foot::Foot;
 use stage::Stage;
 
@@ -29,8 +29,8 @@ pub(crate) const VIEW: View = View { id: "map", axis: Axis::Stage, draw };
 /// The color of traffic.
 const TRAFFIC: Role = Role::Epoch(0);
 
-fn draw(look: &Look<'_>) -> Scene {
-    let &Look { run, names, now_us, options } = look;
+fn draw(look: &ViewInput<'_>) -> Scene {
+    let &ViewInput { run, names, now_us, options } = look;
     let Some(traffic) = traffic_of(run) else { return Scene::new(options.width, options.height, "") };
     let nodes = 0..names.cluster.nodes() as u16;
     let statuses: Vec<NodeStatus> = nodes.filter_map(|node| run.status(NodeId(node))).collect();
@@ -59,10 +59,10 @@ struct Frame<'a> {
     input: &'a MapInput<'a>,
     stage: Stage,
     /// Where every node stands, by number.
-    spots: Vec<Spot>,
-    selected: Option<Thing>,
-    focused: Option<Thing>,
-    hovered: Option<Thing>,
+    spots: Vec<Placement>,
+    selected: Option<Selectable>,
+    focused: Option<Selectable>,
+    hovered: Option<Selectable>,
 }
 
 impl Frame<'_> {
@@ -74,12 +74,12 @@ impl Frame<'_> {
         self.status(node) == NodeStatus::Running
     }
 
-    fn points_at(&self, thing: Thing) -> bool {
+    fn points_at(&self, thing: Selectable) -> bool {
         [self.selected, self.focused, self.hovered].contains(&Some(thing))
     }
 
     fn is_selected(&self, node: NodeId) -> bool {
-        self.selected == Some(Thing::Node(node)) || self.input.options.chosen.contains(&node)
+        self.selected == Some(Selectable::Node(node)) || self.input.options.chosen.contains(&node)
     }
 
     /// Whether a node stands in the world, and not in the foot.
@@ -94,7 +94,7 @@ impl Frame<'_> {
     }
 
     /// The shape as what shows this thing, with an id and a label if the options ask for them.
-    fn named(&self, shape: Shape, thing: Thing, label: impl FnOnce() -> String) -> Shape {
+    fn named(&self, shape: Shape, thing: Selectable, label: impl FnOnce() -> String) -> Shape {
         match self.input.options.naming {
             Naming::Full => shape.named(thing.id(), label()),
             Naming::Ids => shape.named(thing.id(), ""),
@@ -114,7 +114,7 @@ pub fn map_scene(input: &MapInput<'_>) -> Scene {
     let foot = Foot::new(input);
     let stage = Stage::new(options, foot.height());
     let spots = stage::spots(input, &stage, &foot);
-    let thing = |id: &Option<String>| id.as_deref().and_then(Thing::parse);
+    let thing = |id: &Option<String>| id.as_deref().and_then(Selectable::parse);
     let frame = Frame {
         input,
         stage,

@@ -4,12 +4,12 @@ use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
 use crate::drawing::geometry::Point;
-use crate::drawing::layout::Spot;
+use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Dash, Role, Scene, Shape};
-use crate::drawing::thing::Thing;
+use crate::drawing::selectable::Selectable;
 use crate::systems::router::traffic::{RegionTraffic, UsersTraffic};
 
-fn square(Spot { center, radius }: Spot, corners: f64) -> Shape {
+fn square(Placement { center, radius }: Placement, corners: f64) -> Shape {
     Shape::rect(center.by(-radius, -radius), radius * 2.0, radius * 2.0, corners)
 }
 
@@ -20,9 +20,9 @@ pub(super) fn draw_region(scene: &mut Scene, frame: &Frame<'_>, region: &RegionT
     let is_named = region.is_healthy && !region.is_drained;
     let rim = if runs { TRAFFIC } else { Role::Ink };
     // A rim of paper keeps it apart from the bands.
-    scene.push(square(Spot { radius: spot.radius + 2.0, ..spot }, 5.0).filled(Role::Paper));
+    scene.push(square(Placement { radius: spot.radius + 2.0, ..spot }, 5.0).filled(Role::Paper));
     let body = square(spot, 3.0).filled(Role::Paper).stroked(rim, 2.0, if is_named { Dash::Solid } else { Dash::Dashed });
-    scene.push(frame.named(body, Thing::Node(region.node), || says::region(frame.input, region, frame.status(region.node))));
+    scene.push(frame.named(body, Selectable::Node(region.node), || says::region(frame.input, region, frame.status(region.node))));
     let load = f64::from(region.rate.requests) / f64::from(region.capacity.max(1));
     if runs && load > 0.0 {
         let (side, height) = (2.0 * spot.radius - 4.0, (2.0 * spot.radius - 4.0) * load.min(1.0));
@@ -35,15 +35,15 @@ pub(super) fn draw_region(scene: &mut Scene, frame: &Frame<'_>, region: &RegionT
 /// Users: a circle.
 pub(super) fn draw_users(scene: &mut Scene, frame: &Frame<'_>, users: &UsersTraffic) {
     let spot = frame.spots[users.node.index()];
-    let circle = |Spot { center, radius }: Spot| Shape::circle(center, radius);
+    let circle = |Placement { center, radius }: Placement| Shape::circle(center, radius);
     draw_pointed(scene, frame, users.node, spot, &circle);
     let body = circle(spot).filled(Role::Paper).outlined(Role::Ink, 1.5);
-    scene.push(frame.named(body, Thing::Node(users.node), || says::users(frame.input, users, frame.status(users.node))));
+    scene.push(frame.named(body, Selectable::Node(users.node), || says::users(frame.input, users, frame.status(users.node))));
     draw_status(scene, frame.status(users.node), spot);
 }
 
 /// Crosses out a node that is down, and draws two bars on a paused one.
-pub(super) fn draw_status(scene: &mut Scene, status: NodeStatus, Spot { center, radius }: Spot) {
+pub(super) fn draw_status(scene: &mut Scene, status: NodeStatus, Placement { center, radius }: Placement) {
     let half = radius * 0.55;
     let mut line = |from: Point, to: Point| scene.push(Shape::line(from, to).outlined(Role::Ink, 2.0));
     match status {
@@ -60,10 +60,16 @@ pub(super) fn draw_status(scene: &mut Scene, status: NodeStatus, Spot { center, 
 }
 
 /// Selection: ink, 3 wide. Focus: ink, 2 wide, farther out. Pointer: a hairline.
-pub(super) fn draw_pointed(scene: &mut Scene, frame: &Frame<'_>, node: NodeId, spot: Spot, body: &dyn Fn(Spot) -> Shape) {
-    let thing = Some(Thing::Node(node));
+pub(super) fn draw_pointed(
+    scene: &mut Scene,
+    frame: &Frame<'_>,
+    node: NodeId,
+    spot: Placement,
+    body: &dyn Fn(Placement) -> Shape,
+) {
+    let thing = Some(Selectable::Node(node));
     let mut ring = |by: f64, role: Role, width: f64| {
-        scene.push(body(Spot { radius: spot.radius + by, ..spot }).filled(Role::Paper).outlined(role, width));
+        scene.push(body(Placement { radius: spot.radius + by, ..spot }).filled(Role::Paper).outlined(role, width));
     };
     if frame.focused == thing {
         ring(if frame.is_selected(node) { 9.5 } else { 5.5 }, Role::Ink, 2.0);

@@ -3,17 +3,18 @@
 use super::{MapInput, sum};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeStatus;
-use crate::drawing::words::{self, render::count};
 use crate::systems::router::conditions;
 use crate::systems::router::failover::Wait;
 use crate::systems::router::traffic::{PLACES, Rate, RegionTraffic, UsersTraffic};
+use crate::words;
+use crate::words::render::count;
 
 /// The sentence with this key, after what has been said.
 fn add(input: &MapInput<'_>, said: &mut String, key: &str, args: &[(&str, &str)]) {
     if !said.is_empty() {
         said.push(' ');
     }
-    said.push_str(&words::told(input.options.lang, key, args));
+    said.push_str(&words::format_sentence(input.options.lang, key, args));
 }
 
 fn name(input: &MapInput<'_>, node: NodeId) -> String {
@@ -41,7 +42,7 @@ pub(super) fn map(input: &MapInput<'_>) -> String {
     let all = sum(input.traffic.users.iter().map(UsersTraffic::rate));
     let (at, requests) = (words::time(input.options.lang, input.now_us as u64), all.requests.to_string());
     let args = [("at", &*at), ("healthy", &*healthy), ("regions", &regions.len().to_string()), ("requests", &*requests)];
-    let mut said = words::told(input.options.lang, "router.map.says", &args);
+    let mut said = words::format_sentence(input.options.lang, "router.map.says", &args);
     add_errors(input, &mut said, all.errors);
     said
 }
@@ -85,7 +86,7 @@ pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeS
 pub(super) fn wait(input: &MapInput<'_>, key: &str, wait: Wait) -> String {
     let [checks, caches, total] =
         [wait.checks_s, wait.caches_s, wait.total_s()].map(|seconds| format!("{} s", count(input.options.lang, seconds)));
-    words::filled(input.options.lang, key, &[("checks", &*checks), ("caches", &*caches), ("total", &*total)])
+    words::format(input.options.lang, key, &[("checks", &*checks), ("caches", &*caches), ("total", &*total)])
 }
 
 /// Under weighted routing, a text with a region's actual and expected share of requests.
@@ -94,7 +95,7 @@ pub(super) fn share(input: &MapInput<'_>, key: &str, region: &RegionTraffic) -> 
     let all = sum(input.traffic.regions.iter().map(|region| region.rate)).requests;
     let ppm = u64::from(region.rate.requests) * 1_000_000 / u64::from(all.max(1));
     let [share, expected] = [ppm, expected_ppm].map(|ppm| words::render::per_cent(lang, (ppm + 500) / 1_000 * 1_000));
-    Some(words::filled(lang, key, &[("share", &*share), ("expected", &*expected)]))
+    Some(words::format(lang, key, &[("share", &*share), ("expected", &*expected)]))
 }
 
 /// Users: where their requests go.
@@ -114,7 +115,7 @@ pub(super) fn flows(input: &MapInput<'_>, users: &UsersTraffic) -> String {
     let flow = |(at, rate): &(u8, Rate)| {
         let region = name(input, regions.get(usize::from(*at))?.node);
         let args = [("requests", &*count(input.options.lang, rate.requests.into())), ("region", &*region)];
-        Some(words::filled(input.options.lang, "router.map.flow", &args))
+        Some(words::format(input.options.lang, "router.map.flow", &args))
     };
     users.flows.iter().filter_map(flow).collect::<Vec<_>>().join(", ")
 }
@@ -122,7 +123,7 @@ pub(super) fn flows(input: &MapInput<'_>, users: &UsersTraffic) -> String {
 /// The requests of some users to a region.
 pub(super) fn band(input: &MapInput<'_>, users: NodeId, region: NodeId, rate: Rate) -> String {
     let args = [("requests", &*rate.requests.to_string()), ("users", &*name(input, users)), ("region", &*name(input, region))];
-    let mut said = words::told(input.options.lang, "router.map.says.band", &args);
+    let mut said = words::format_sentence(input.options.lang, "router.map.says.band", &args);
     add_errors(input, &mut said, rate.errors);
     said
 }
@@ -151,7 +152,7 @@ pub(super) fn service_in_short(input: &MapInput<'_>, node: NodeId) -> String {
         return words::word(lang, "router.map.payments").to_owned();
     }
     let ttl = words::duration(lang, traffic.ttl_us);
-    words::filled(lang, "router.map.dns", &[("policy", words::word(lang, traffic.policy)), ("ttl", &*ttl)])
+    words::format(lang, "router.map.dns", &[("policy", words::word(lang, traffic.policy)), ("ttl", &*ttl)])
 }
 
 /// The DNS service or the payment service.

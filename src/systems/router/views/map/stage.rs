@@ -4,7 +4,7 @@ use super::MapInput;
 use super::foot::Foot;
 use super::land::{LAND, project};
 use crate::drawing::geometry::Point;
-use crate::drawing::layout::{Camera, NARROW, Spot, ViewOptions};
+use crate::drawing::layout::{Camera, NARROW, Placement, ViewOptions};
 use crate::drawing::scene::{Role, Scene, Shape};
 use crate::systems::router::traffic::PLACES;
 
@@ -69,20 +69,20 @@ impl Stage {
 }
 
 /// Where every node stands, by number. At places where there are several they stand beside each other.
-pub(super) fn spots(input: &MapInput<'_>, stage: &Stage, foot: &Foot) -> Vec<Spot> {
+pub(super) fn spots(input: &MapInput<'_>, stage: &Stage, foot: &Foot) -> Vec<Placement> {
     let (region, users, single) = if stage.is_narrow() { (7.0, 4.5, 3.5) } else { (10.0, 6.0, 4.5) };
     let traffic = input.traffic;
     let regions = traffic.regions.iter().map(|at| (at.node, at.place, region));
     let all_users = traffic.users.iter().map(|at| (at.node, at.place, if at.is_single { single } else { users }));
-    let (nodes, mut placed): (Vec<_>, Vec<Spot>) = regions
+    let (nodes, mut placed): (Vec<_>, Vec<Placement>) = regions
         .chain(all_users)
         .map(|(node, place, radius)| {
             let place = &PLACES[usize::from(place)];
-            (node, Spot { center: stage.at(place.longitude, place.latitude), radius })
+            (node, Placement { center: stage.at(place.longitude, place.latitude), radius })
         })
         .unzip();
     part(&mut placed, stage);
-    let mut spots = vec![Spot { center: Point::new(-100.0, -100.0), radius: 0.0 }; input.names.cluster.nodes()];
+    let mut spots = vec![Placement { center: Point::new(-100.0, -100.0), radius: 0.0 }; input.names.cluster.nodes()];
     for (node, spot) in nodes.into_iter().zip(placed).chain(foot.spots(stage)) {
         if let Some(at) = spots.get_mut(node.index()) {
             *at = spot;
@@ -92,7 +92,7 @@ pub(super) fn spots(input: &MapInput<'_>, stage: &Stage, foot: &Foot) -> Vec<Spo
 }
 
 /// Moves nodes apart that touch each other, and none out of view: a few rounds settle it.
-fn part(spots: &mut [Spot], stage: &Stage) {
+fn part(spots: &mut [Placement], stage: &Stage) {
     const ROUNDS: usize = 40;
     let in_view: Vec<bool> = spots.iter().map(|spot| stage.sees(spot.center)).collect();
     for _ in 0..ROUNDS {

@@ -7,7 +7,7 @@ use super::super::notes;
 use super::super::role::Role;
 use super::Client;
 use crate::base::Note;
-use crate::contract::core::Effects;
+use crate::node::Effects;
 
 impl Client {
     /// Joins a call to an identical one, if the rules allow it.

@@ -7,8 +7,8 @@ use super::super::role::Role;
 use super::super::rules::Refusal;
 use super::Client;
 use crate::base::Note;
-use crate::base::draw::{Purpose, in_range, mix};
-use crate::contract::core::Effects;
+use crate::base::random::{Purpose, in_range, mix};
+use crate::node::Effects;
 
 impl Client {
     /// Handles a rejection, with the server's Retry-After in microseconds or 0. If another attempt of the same round is in

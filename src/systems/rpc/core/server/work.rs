@@ -1,14 +1,14 @@
 //! The worker takes each request from the queue to its effect or to the dead-letter queue.
 
 use super::super::dead_letters::DeadLetter;
-use super::super::message::{Ask, Record, Says, Timer};
+use super::super::message::{Ask, Record, ReplyBody, Timer};
 use super::super::notes;
 use super::super::queue::{FOR_EVER, Job};
 use super::super::role::Role;
 use super::super::rules::Refusal;
 use super::{RESTART_US, Server, ServerEvent, Unsynced, answer, of};
 use crate::base::{Note, WriteId};
-use crate::contract::core::Effects;
+use crate::node::Effects;
 
 impl Server {
     /// Rejects a queued request. A redriven one returns to the dead-letter queue.
@@ -21,7 +21,7 @@ impl Server {
         self.dead_letters.add(letter);
         let [client, n, _] = of(&job.attempt);
         out.note(Note::new(&notes::SETS_ASIDE, [client, n, letter.deliveries.into()]));
-        answer(job.from, &job.attempt, Says::Refused(Refusal::SetAside), None, out);
+        answer(job.from, &job.attempt, ReplyBody::Refused(Refusal::SetAside), None, out);
     }
 
     pub(super) fn let_go(&mut self, job: &Job) {
@@ -78,18 +78,18 @@ impl Server {
                 let balance = self.balance(account).saturating_add(amount);
                 out.note(Note::new(&notes::CHARGES, [client, n, u64::from(account), balance]));
                 let write = self.charge(&job, account, balance, now_us, out);
-                answer(job.from, &job.attempt, Says::Done { value: balance, again: false }, Some(write), out);
+                answer(job.from, &job.attempt, ReplyBody::Done { value: balance, again: false }, Some(write), out);
             }
             Ask::Update { account, seen } => self.update(&job, account, seen, now_us, out),
             Ask::Look { account } => {
                 let value = self.balance(account);
                 out.note(Note::new(&notes::READS, [client, n, u64::from(account), value]));
-                answer(job.from, &job.attempt, Says::Seen(value), None, out);
+                answer(job.from, &job.attempt, ReplyBody::Seen(value), None, out);
             }
             Ask::Read { account } | Ask::Redrive { account } => {
                 let value = self.balance(account);
                 out.note(Note::new(&notes::READS, [client, n, u64::from(account), value]));
-                answer(job.from, &job.attempt, Says::Done { value, again: false }, None, out);
+                answer(job.from, &job.attempt, ReplyBody::Done { value, again: false }, None, out);
             }
         }
         self.begin_next(now_us, out);
@@ -105,12 +105,12 @@ impl Server {
             out.note(Note::new(&notes::HAS_CHANGED, [client, n, u64::from(account), holds]));
             // The conflicting write may not be on disk yet.
             let write = self.unsynced.last().map(|effect| effect.write);
-            return answer(job.from, &job.attempt, Says::Refused(Refusal::Changed), write, out);
+            return answer(job.from, &job.attempt, ReplyBody::Refused(Refusal::Changed), write, out);
         }
         let balance = seen.saturating_add(1);
         out.note(Note::new(&notes::CHARGES, [client, n, u64::from(account), balance]));
         let write = self.charge(job, account, balance, now_us, out);
-        answer(job.from, &job.attempt, Says::Done { value: balance, again: false }, Some(write), out);
+        answer(job.from, &job.attempt, ReplyBody::Done { value: balance, again: false }, Some(write), out);
     }
 
     /// Redelivers a failed request or moves it to the dead-letter queue.
@@ -128,7 +128,7 @@ impl Server {
         self.dead_letters.add(letter);
         out.note(Note::new(&notes::SETS_ASIDE, told));
         let write = out.persist(Record::Dead(letter));
-        answer(job.from, &job.attempt, Says::Refused(Refusal::SetAside), Some(write), out);
+        answer(job.from, &job.attempt, ReplyBody::Refused(Refusal::SetAside), Some(write), out);
     }
 
     /// Requeues as many of an account's dead letters as fit. They have no deadline.

@@ -4,8 +4,8 @@
 use super::{Metrics, NAMES, PlotInput, SIZE, draw_cursor, draw_head, draw_trouble, lines_of, whole};
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::words;
 use crate::systems::rpc::requests::LoadSecond;
+use crate::words;
 
 /// Number of seconds covered by the histogram.
 const RECENT: usize = 10;
@@ -58,7 +58,7 @@ pub(super) fn draw(scene: &mut Scene, input: &PlotInput<'_>, metrics: &Metrics, 
     if has_spread(input) {
         draw_spread(scene, input, &scale, spread_left);
         let last = words::duration(input.options.lang, RECENT as u64 * 1_000_000);
-        let title = words::filled(input.options.lang, "plot.spread", &[("for", &*last)]);
+        let title = words::format(input.options.lang, "plot.spread", &[("for", &*last)]);
         let end = spread_left + Text::width_of(&title, SIZE);
         if above.x <= spread_left && end < input.options.width {
             let at = Point::new(spread_left, scale.top - NAMES);
@@ -119,7 +119,7 @@ fn draw_spread(scene: &mut Scene, input: &PlotInput<'_>, scale: &Scale, left: f6
 pub(super) fn label(input: &PlotInput<'_>) -> Option<String> {
     let lang = input.options.lang;
     let [p50, p95, p99] = whole(input).last()?.latency_us?.map(|us| words::duration(lang, us));
-    Some(words::told(lang, "plot.latency-label", &[("p50", &*p50), ("p95", &*p95), ("p99", &*p99)]))
+    Some(words::format_sentence(lang, "plot.latency-label", &[("p50", &*p50), ("p95", &*p95), ("p99", &*p99)]))
 }
 
 /// Writes the percentiles beside the goodput plot, as many as fit.

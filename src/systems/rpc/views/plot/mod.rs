@@ -7,14 +7,14 @@ use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scale::{mark_text, nice_step};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
-use crate::drawing::words;
 use crate::systems::rpc::requests::{LoadSecond, load_of};
-use crate::systems::{Axis, Look, View};
+use crate::systems::{Axis, View, ViewInput};
+use crate::words;
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "plot", axis: Axis::Time(SECONDS.0 * 1_000_000), draw };
 
-fn draw(look: &Look<'_>) -> Scene {
+fn draw(look: &ViewInput<'_>) -> Scene {
     plot_scene(&PlotInput { seconds: &load_of(look.run), now_us: look.now_us, options: look.options })
 }
 
@@ -161,10 +161,10 @@ pub fn plot_scene(input: &PlotInput<'_>) -> Scene {
 
 fn label(input: &PlotInput<'_>) -> String {
     let lang = input.options.lang;
-    let Some(last) = whole(input).last() else { return words::told(lang, "plot.nothing", &[]) };
+    let Some(last) = whole(input).last() else { return words::format_sentence(lang, "plot.nothing", &[]) };
     let numbers = [last.n + 1, last.goodput.into(), last.demand.into(), last.offered.into()].map(|n: u64| n.to_string());
     let args = [("n", &*numbers[0]), ("goodput", &*numbers[1]), ("demand", &*numbers[2]), ("offered", &*numbers[3])];
-    let counts = words::told(lang, "plot.label", &args);
+    let counts = words::format_sentence(lang, "plot.label", &args);
     latency::label(input).map_or(counts.clone(), |latency| format!("{counts} {latency}"))
 }
 

@@ -1,6 +1,6 @@
 //! Without writes and faults, copies agree and hints are delivered within a bounded number of rounds.
 
-use super::{Falls, P, Step, notes, replica, replicas};
+use super::{PropertyId, Step, Violations, notes, replica, replicas};
 use crate::base::{Encode, Encoder, NodeId, Note};
 use crate::contract::verdict::{Status, Verdict};
 use crate::sim::World;
@@ -26,7 +26,7 @@ impl Quiet {
         self.rounds.clear();
     }
 
-    pub(super) fn round(&mut self, &Step { event, node, world }: &Step<'_, impl AnyStore>, falls: &mut Falls) {
+    pub(super) fn round(&mut self, &Step { event, node, world }: &Step<'_, impl AnyStore>, falls: &mut Violations) {
         let config = world.deployment().config();
         if !is_healthy(world) {
             return self.disturb();
@@ -42,8 +42,10 @@ impl Quiet {
             return;
         }
         self.judged = true;
-        let findings =
-            [(P::Hints, &notes::HINTS_VIOLATED, hint(world)), (P::Convergence, &notes::CONVERGENCE_VIOLATED, difference(world))];
+        let findings = [
+            (PropertyId::Hints, &notes::HINTS_VIOLATED, hint(world)),
+            (PropertyId::Convergence, &notes::CONVERGENCE_VIOLATED, difference(world)),
+        ];
         for (property, kind, found) in findings {
             if let Some((key, a, b)) = found {
                 falls.at(

@@ -11,9 +11,9 @@ pub(crate) use sessions::reconcile;
 
 use crate::base::{Encoder, NodeId};
 use crate::contract::checker::Checker;
-use crate::contract::core::Outcome;
-use crate::contract::fall::properties;
 use crate::contract::verdict::{Status, Verdict};
+use crate::contract::violation::properties;
+use crate::node::Outcome;
 use crate::sim::World;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::store::checks::AnyStore;
@@ -43,7 +43,7 @@ pub struct Checks {
     quiet: convergence::Quiet,
     versions: versions::Versions,
     sessions: sessions::Sessions,
-    falls: Falls,
+    falls: Violations,
 }
 
 /// An event, the node at which it happened, and the world after it.

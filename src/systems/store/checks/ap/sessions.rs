@@ -2,7 +2,7 @@
 //!
 //! The check keeps its own record of what each client has written and read, and ignores the dependencies that nodes exchange.
 
-use super::{Falls, P, Step, notes};
+use super::{PropertyId, Step, Violations, notes};
 use crate::base::{Chunked, Encode, Encoder, NodeId, Note, OpId};
 use crate::contract::consistency::Consistency;
 use crate::contract::verdict::{Status, Verdict};
@@ -67,7 +67,7 @@ impl Sessions {
         op: OpId,
         key: u32,
         answer: Option<&(Arc<Object>, Option<Dot>)>,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         let (Some(at_call), Some((object, dot))) = (self.open.remove(&op), answer) else { return };
         let session = Arc::make_mut(self.clients.entry(op.client).or_default());
@@ -80,7 +80,13 @@ impl Sessions {
             (&at_call.inherited, &notes::SESSIONS_CAUSE),
         ] {
             if !object.seen.includes(&required.of_key(key)) {
-                falls.at(P::Sessions, event, Note::new(kind, [event.at_us, key.into(), op.client.0.into()]), &[], &[op.client]);
+                falls.at(
+                    PropertyId::Sessions,
+                    event,
+                    Note::new(kind, [event.at_us, key.into(), op.client.0.into()]),
+                    &[],
+                    &[op.client],
+                );
             }
         }
         session.read.add(key, &object.seen);

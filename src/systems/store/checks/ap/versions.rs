@@ -1,6 +1,6 @@
 //! Compares each change of a copy with what the writers intended, as far as they knew what they replaced.
 
-use super::{Falls, P, Step, notes, replicas};
+use super::{PropertyId, Step, Violations, notes, replicas};
 use crate::base::{Encode, Encoder, EventId, NodeId, Note, OpId};
 use crate::sim::kernel::Process;
 use crate::sim::trace::Event;
@@ -68,7 +68,7 @@ impl Versions {
             || latest_first.find(|it| it.op == op).is_none_or(|it| !matches!(it.request.op, Op::Put(_) | Op::Delete))
     }
 
-    pub(super) fn changed(&mut self, step: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Falls) {
+    pub(super) fn changed(&mut self, step: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Violations) {
         let incoming = match &change.cause {
             Cause::Write { op, dot, intended } => {
                 if self.latest.insert((op.client, change.key), op.n) == Some(op.n) {
@@ -108,7 +108,7 @@ impl Versions {
         &Step { event, node, world }: &Step<'_, impl AnyStore>,
         change: &Change,
         incoming: &Object,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         let Change { key, before, after, .. } = change;
         for lost in before.versions.iter().chain(&incoming.versions).filter(|version| after.has_replaced(version)) {
@@ -121,7 +121,7 @@ impl Versions {
                 }
                 let note =
                     Note::new(&notes::NO_LOSS_VIOLATED, [event.at_us, (*key).into(), node.0.into(), lost.op.client.0.into()]);
-                falls.at(P::NoLoss, event, note, write.earlier_than(event), &[node, lost.op.client]);
+                falls.at(PropertyId::NoLoss, event, note, write.earlier_than(event), &[node, lost.op.client]);
             }
         }
     }
@@ -130,7 +130,7 @@ impl Versions {
         &self,
         &Step { event, node, .. }: &Step<'_, impl AnyStore>,
         change: &Change,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) -> bool {
         let siblings = change.after.versions.iter().filter(|version| version.is_register());
         let mut writes = siblings.clone().filter_map(|version| self.current.get(&(change.key, version.dot)));
@@ -138,11 +138,11 @@ impl Versions {
             return false;
         };
         let note = Note::new(&notes::TRUE_CONFLICTS_VIOLATED, [event.at_us, change.key.into(), node.0.into()]);
-        falls.at(P::TrueConflicts, event, note, newer.earlier_than(event), &[node]);
+        falls.at(PropertyId::TrueConflicts, event, note, newer.earlier_than(event), &[node]);
         true
     }
 
-    fn check_returns(&mut self, &Step { event, node, .. }: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Falls) {
+    fn check_returns(&mut self, &Step { event, node, .. }: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Violations) {
         let reflected = self.reflected.entry((node, change.key)).or_default();
         let is_back = |version: &Version| {
             reflected.covers(version.dot)
@@ -151,7 +151,7 @@ impl Versions {
         };
         if change.after.versions.iter().any(is_back) {
             let note = Note::new(&notes::NO_RESURRECTION_VIOLATED, [event.at_us, change.key.into(), node.0.into()]);
-            falls.at(P::NoResurrection, event, note, &[], &[node]);
+            falls.at(PropertyId::NoResurrection, event, note, &[], &[node]);
         }
         reflected.join(&change.after.seen);
     }
@@ -169,7 +169,7 @@ impl Versions {
 }
 
 /// Tests the two merged copies, with another replica's copy as the third.
-fn check_laws(&Step { event, node, world }: &Step<'_, impl AnyStore>, change: &Change, b: &Arc<Object>, falls: &mut Falls) {
+fn check_laws(&Step { event, node, world }: &Step<'_, impl AnyStore>, change: &Change, b: &Arc<Object>, falls: &mut Violations) {
     let (config, a) = (world.deployment().config(), &change.before);
     let merge = |a: &Arc<Object>, b: &Arc<Object>| config.rules.merged(config.ap.conflicts, a, b);
     let others = replicas(world).filter(|(other, _)| *other != node && world.process(*other) == Process::Running);
@@ -181,7 +181,7 @@ fn check_laws(&Step { event, node, world }: &Step<'_, impl AnyStore>, change: &C
     } else {
         return;
     };
-    falls.at(P::Laws, event, Note::new(kind, [event.at_us, change.key.into(), node.0.into()]), &[], &[node]);
+    falls.at(PropertyId::Laws, event, Note::new(kind, [event.at_us, change.key.into(), node.0.into()]), &[], &[node]);
 }
 
 impl Encode for Versions {

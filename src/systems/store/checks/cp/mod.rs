@@ -6,9 +6,9 @@ mod tags;
 
 use crate::base::{Encoder, NodeId};
 use crate::contract::checker::Checker;
-use crate::contract::core::Outcome;
-use crate::contract::fall::properties;
 use crate::contract::verdict::Verdict;
+use crate::contract::violation::properties;
+use crate::node::Outcome;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{World, history};
 use crate::systems::store::checks::AnyStore;
@@ -33,7 +33,7 @@ pub struct Checks {
     seen: u64,
     tags: tags::Tags,
     reach: reach::Reach,
-    falls: Falls,
+    falls: Violations,
 }
 
 fn replicas(world: &World<impl AnyStore>) -> impl Iterator<Item = (NodeId, &Replica)> {

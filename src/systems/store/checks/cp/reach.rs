@@ -1,6 +1,6 @@
 //! A client is served if it reaches a majority, and only then. Both checks watch the network, not the client's own count.
 
-use super::{Falls, Operation, P, majority, notes, replicas};
+use super::{Operation, PropertyId, Violations, majority, notes, replicas};
 use crate::base::{Encoder, NodeId, Note, OpId};
 use crate::sim::World;
 use crate::sim::kernel::Process;
@@ -67,18 +67,24 @@ impl Reach {
         self.clients.get(&client).map_or(&[], |(_, connections)| connections)
     }
 
-    pub(super) fn on_served(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Falls) {
+    pub(super) fn on_served(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Violations) {
         let OpId { client, n } = operation.op;
         let heard = self.connections(client).iter().filter(|connection| connection.heard > n).count();
         if heard < majority(world) {
             let args = [event.at_us, client.0.into(), heard as u64, world.plan().cluster.servers.into()];
-            falls.at(P::MinorityRefuses, event, Note::new(&notes::MINORITY_VIOLATED, args), &[operation.invoked.1], &[client]);
+            falls.at(
+                PropertyId::MinorityRefuses,
+                event,
+                Note::new(&notes::MINORITY_VIOLATED, args),
+                &[operation.invoked.1],
+                &[client],
+            );
         }
     }
 
     /// A replica excuses a timeout if it was down or has lost records, if a message was lost, or if a message or a disk write is
     /// still on its way.
-    pub(super) fn on_timeout(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Falls) {
+    pub(super) fn on_timeout(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Violations) {
         let OpId { client, n } = operation.op;
         let idle = |id: NodeId| world.process(id) == Process::Running && world.hosts()[id.index()].disk.head().is_none();
         let mut connected: Vec<NodeId> = replicas(world)
@@ -92,7 +98,7 @@ impl Reach {
                 let args = [event.at_us, client.0.into(), connected.len() as u64, world.plan().cluster.servers.into()];
                 let note = Note::new(&notes::MAJORITY_VIOLATED, args);
                 connected.insert(0, client);
-                return falls.at(P::MajorityServes, event, note, &[operation.invoked.1], &connected);
+                return falls.at(PropertyId::MajorityServes, event, note, &[operation.invoked.1], &connected);
             };
             let ends = [flight.envelope.from, flight.envelope.to];
             if ends.contains(&client) {

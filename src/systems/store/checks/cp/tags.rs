@@ -1,6 +1,6 @@
 //! What the replicas' disks must hold: tags grow, a tag names one value, and what a client was told stays on a majority.
 
-use super::{Falls, Operation, P, majority, notes, replicas};
+use super::{Operation, PropertyId, Violations, majority, notes, replicas};
 use crate::base::{Encode, Encoder, EventId, NodeId, Note};
 use crate::sim::World;
 use crate::sim::trace::Event;
@@ -23,7 +23,7 @@ impl Tags {
         replica: &Replica,
         event: &Event,
         world: &World<impl AnyStore>,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         let (key, tagged) = (event.detail, replica.saved(event.detail));
         self.check_growth(id, key, tagged.tag, event, world, falls);
@@ -37,7 +37,7 @@ impl Tags {
         replica: &Replica,
         event: &Event,
         world: &World<impl AnyStore>,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         if replica.is_serving() {
             for (&(_, key), _) in self.saved.range((id, 0)..=(id, u32::MAX)) {
@@ -58,7 +58,7 @@ impl Tags {
         tagged: Tagged,
         event: &Event,
         world: &World<impl AnyStore>,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         let (key, read) = (operation.request.key, operation.request.op.is_read());
         self.check_copies((key, read), (tagged.tag, operation.invoked.1), event, world, falls);
@@ -69,9 +69,15 @@ impl Tags {
     }
 
     /// Only a tag that goes back can take a served value off a majority.
-    fn check_growth(&self, id: NodeId, key: u32, tag: Tag, event: &Event, world: &World<impl AnyStore>, falls: &mut Falls) {
+    fn check_growth(&self, id: NodeId, key: u32, tag: Tag, event: &Event, world: &World<impl AnyStore>, falls: &mut Violations) {
         let Some(&(_, earlier)) = self.saved.get(&(id, key)).filter(|(before, _)| tag < *before) else { return };
-        falls.at(P::TagsGrow, event, Note::new(&notes::GROW_VIOLATED, [event.at_us, id.0.into(), key.into()]), &[earlier], &[id]);
+        falls.at(
+            PropertyId::TagsGrow,
+            event,
+            Note::new(&notes::GROW_VIOLATED, [event.at_us, id.0.into(), key.into()]),
+            &[earlier],
+            &[id],
+        );
         for (access, served) in self.served.range((key, false)..=(key, true)) {
             self.check_copies(*access, *served, event, world, falls);
         }
@@ -84,7 +90,7 @@ impl Tags {
         (tag, earlier): (Tag, EventId),
         event: &Event,
         world: &World<impl AnyStore>,
-        falls: &mut Falls,
+        falls: &mut Violations,
     ) {
         let saved = |id: NodeId, replica: &Replica| match self.saved.get(&(id, key)) {
             Some((before, _)) if !replica.is_serving() => *before,
@@ -93,19 +99,22 @@ impl Tags {
         let behind = || replicas(world).filter(|(id, replica)| saved(*id, replica) < tag).map(|(id, _)| id);
         let (count, of) = (behind().count(), usize::from(world.plan().cluster.servers));
         if of - count < majority(world) {
-            let (property, kind) =
-                if read { (P::ReadOnMajority, &notes::READ_VIOLATED) } else { (P::WriteOnMajority, &notes::WRITE_VIOLATED) };
+            let (property, kind) = if read {
+                (PropertyId::ReadOnMajority, &notes::READ_VIOLATED)
+            } else {
+                (PropertyId::WriteOnMajority, &notes::WRITE_VIOLATED)
+            };
             let note = Note::new(kind, [event.at_us, key.into(), count as u64, of as u64]);
             falls.at(property, event, note, &[earlier], &behind().collect::<Vec<_>>());
         }
     }
 }
 
-fn check_unique(id: NodeId, key: u32, tagged: Tagged, event: &Event, world: &World<impl AnyStore>, falls: &mut Falls) {
+fn check_unique(id: NodeId, key: u32, tagged: Tagged, event: &Event, world: &World<impl AnyStore>, falls: &mut Violations) {
     let clashes = |saved: Tagged| saved.tag == tagged.tag && saved.value != tagged.value;
     if let Some((other, _)) = replicas(world).find(|(_, replica)| clashes(replica.saved(key))) {
         let note = Note::new(&notes::UNIQUE_VIOLATED, [event.at_us, id.0.into(), other.0.into(), key.into(), tagged.tag.counter]);
-        falls.at(P::UniqueTags, event, note, &[], &[id, other]);
+        falls.at(PropertyId::UniqueTags, event, note, &[], &[id, other]);
     }
 }
 

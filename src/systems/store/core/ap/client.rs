@@ -6,7 +6,7 @@ use super::update::Context;
 use super::vector::{Dependencies, Dot, Stamp};
 use super::{Body, Conflicts, Message, Node, Object, Request, Response, Ring, StoreConfig, notes};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Input, Outcome};
+use crate::node::{Effects, Input, Outcome};
 use crate::systems::store::core::request::Op;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

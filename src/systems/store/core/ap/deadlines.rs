@@ -2,7 +2,7 @@
 
 use super::{Node, Timer};
 use crate::base::{Encode, Encoder};
-use crate::contract::core::Effects;
+use crate::node::Effects;
 use std::collections::VecDeque;
 
 /// Items that each wait equally long, so they are due in the order in which they were added.

@@ -5,7 +5,7 @@ use super::update::Context;
 use super::vector::{Dependencies, Dot, Stamp};
 use super::{Object, Request};
 use crate::base::{Encode, Encoder, NodeId, OpId};
-use crate::contract::core::{self, Class, MessageKind, RecordSummary, Shape, TimerName};
+use crate::node::{self, Class, MessageKind, RecordSummary, Shape, TimerName};
 use std::sync::Arc;
 
 /// A message of the AP store.
@@ -86,7 +86,7 @@ pub(crate) enum Body {
     Pong,
 }
 
-impl core::Message for Message {
+impl node::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind { name: "Read", class: Class::Request, shape: Shape::Control },
         MessageKind { name: "Write", class: Class::Request, shape: Shape::Data },
@@ -147,7 +147,7 @@ impl Encode for Call {
 
 impl Encode for Message {
     fn encode(&self, to: &mut Encoder) {
-        to.u8(core::Message::kind(self));
+        to.u8(node::Message::kind(self));
         match &self.0 {
             Body::Call(call) => to.put(&**call),
             Body::Answer { n, object, dot } => {

@@ -30,7 +30,7 @@ pub(crate) use vector::{Actor, Dependencies, Dot, Vector};
 use super::config::Config as StoreConfig;
 use super::request::{Request, Response};
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, RecordSummary};
+use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A node of the AP store.

@@ -3,7 +3,7 @@ use super::update::{Context, Update};
 use super::vector::Stamp;
 use super::*;
 use crate::base::OpId;
-use crate::base::draw::{Purpose, Sequence};
+use crate::base::random::{Purpose, Sequence};
 use crate::systems::store::core::request::Op;
 use crate::systems::store::core::rules::Rules;
 

@@ -2,7 +2,7 @@
 
 use super::{Body, Message, Node, Phase, Tagged, notes};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
-use crate::contract::core::{Effects, Input, Outcome, TimerName};
+use crate::node::{Effects, Input, Outcome, TimerName};
 use crate::systems::store::core::config::Config;
 use crate::systems::store::core::request::{Op, Request, Response};
 use std::collections::{BTreeMap, VecDeque};

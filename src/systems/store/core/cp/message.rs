@@ -1,7 +1,7 @@
 //! Tags, and the messages of the two phases.
 
 use crate::base::{Encode, Encoder, NodeId};
-use crate::contract::core::{self, Class, MessageKind, Shape};
+use crate::node::{self, Class, MessageKind, Shape};
 
 /// The version of a value, ordered field by field. A key that was never written has the default.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,7 +66,7 @@ impl Message {
     }
 }
 
-impl core::Message for Message {
+impl node::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind { name: "Query", class: Class::Request, shape: Shape::Control },
         MessageKind { name: "QueryOk", class: Class::Reply, shape: Shape::Data },
@@ -106,7 +106,7 @@ impl Encode for Tagged {
 
 impl Encode for Message {
     fn encode(&self, to: &mut Encoder) {
-        to.u8(core::Message::kind(self));
+        to.u8(node::Message::kind(self));
         to.u32(self.request);
         to.u32(self.key);
         to.option(self.tagged().as_ref());

@@ -15,7 +15,7 @@ pub use replica::{Record, Replica};
 use super::config::Config;
 use super::request::{Request, Response};
 use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::contract::core::{Core, Effects, Input, RecordSummary};
+use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
 /// A node of the CP store.

@@ -2,7 +2,7 @@
 
 use super::{Body, Message, Node, Tag, Tagged, notes};
 use crate::base::{Encode, Encoder, NodeId, Note, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use crate::systems::store::core::rules::Rules;
 use std::collections::{BTreeMap, VecDeque};
 

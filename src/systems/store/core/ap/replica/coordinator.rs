@@ -6,7 +6,7 @@ use super::super::vector::{Actor, Dot, Stamp, Vector};
 use super::super::{Body, Conflicts, Node, Object, Repair, notes};
 use super::{Cause, Change, Replica};
 use crate::base::{Encode, Encoder, NodeId, Note, OpId};
-use crate::contract::core::Effects;
+use crate::node::Effects;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -8,7 +8,7 @@ use super::super::{Body, Node, Record, notes};
 use super::Replica;
 use super::coordinator::Handled;
 use crate::base::{NodeId, Note, OpId};
-use crate::contract::core::Effects;
+use crate::node::Effects;
 use std::sync::Arc;
 
 impl Replica {

@@ -11,7 +11,7 @@ use super::message::{Call, encode_copy, encode_op};
 use super::vector::{Actor, Dot, Stamp};
 use super::{Body, Message, Node, Object, Record, Ring, StoreConfig, Timer, notes};
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
-use crate::contract::core::{Effects, Input, Slot};
+use crate::node::{Effects, Input, Slot};
 use coordinator::{Applied, PARTS, Round};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -4,7 +4,7 @@ use super::super::merkle::Branch;
 use super::super::{Body, Node, Object, Repair, Timer, notes};
 use super::{Cause, Change, Replica};
 use crate::base::{NodeId, Note};
-use crate::contract::core::Effects;
+use crate::node::Effects;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -1,0 +1,648 @@
+//! A running system: a world with its live checkers, behind the object-safe [`Run`].
+
+use super::consistency::{Consistency, Meaning, is_unsupported};
+use super::inspect::{
+    Detail, Enabled, EntryView, Field, LinkView, LogSummary, MessageView, NodeStatus, NodeView, OperationView, PeerView,
+    RoleView, SystemInfo, TimerView, Verdict,
+};
+use super::requirements::Requirement;
+use super::run::Run;
+use super::stored::Stored;
+use super::tally::{Anomalies, Tally};
+use super::validate::OpenError;
+use crate::base::ids::PlaceKind;
+use crate::base::{Encoder, EventId, Fingerprint, NodeId, Note, OpId, sorted};
+use crate::contract::checker::Checker;
+use crate::judge::Model;
+use crate::node::{Class, Core, Outcome, TimerName};
+use crate::sim::choices::{Budgets, Choice};
+use crate::sim::fault_counts::FaultCounts;
+use crate::sim::history::{self, PENDING};
+use crate::sim::kernel::{Flight, Process, timer_item};
+use crate::sim::naming::NodeNames;
+use crate::sim::plan::{Action, Cluster, Cut, Operation, Plan, Refusal};
+use crate::sim::trace::{Event, EventKind, Sink};
+use crate::sim::world::MessageOf;
+use crate::sim::{Deployment, World};
+use std::any::Any;
+use std::sync::Arc;
+
+/// What a catalog entry adds to a deployment: its checkers, and how its state is shown.
+pub trait System: Deployment + 'static {
+    /// Its live checkers.
+    type Checks: Checker<Self> + 'static;
+
+    /// The conditions under which its settings, broken rules and faults take effect. Those not listed always do.
+    const REQUIREMENTS: &'static [Requirement] = &[];
+
+    /// Whether a list that a read returns holds concurrent values of a register.
+    const READS_SIBLINGS: bool = false;
+
+    /// Whether a client refuses requests of unsupported data types at once. They are neither judged nor counted as refused.
+    const REFUSES_UNSUPPORTED: bool = false;
+
+    /// The static description of the system.
+    fn info() -> &'static SystemInfo;
+
+    /// The deployment of a plan whose common parts have been checked.
+    fn deploy(plan: &Plan) -> Result<Self, OpenError>;
+
+    /// Checkers that have seen nothing yet.
+    fn checks(&self, cluster: Cluster) -> Self::Checks;
+
+    /// The consistency models promised with these settings; `None` if the history is not judged. Their verdicts follow those of
+    /// the checkers, and [`SystemInfo::properties`] must list their names. All other models are only measured.
+    fn promised_models(&self) -> Option<&'static [Model]> {
+        None
+    }
+
+    /// Whether a counter or a set is stored as one value, so that an update may overwrite a concurrent one.
+    fn overwrites_concurrent_updates(&self) -> bool {
+        false
+    }
+
+    /// Corrects verdicts of the checkers that the judge's findings contradict. It must not add or remove a violation.
+    fn reconcile(_: &mut [Verdict], _: &Consistency) {}
+
+    /// What a request is to the judge. Asked at the call and again at the return, then with the response if there is one.
+    fn meaning(_: &<Self::Node as Core>::Request, _: Option<&<Self::Node as Core>::Response>) -> Meaning {
+        Meaning::Unsupported
+    }
+
+    /// A short name for these settings, the same in every language, and a line about them. They head a run in a pair.
+    fn label(&self) -> Option<(&'static str, Note)> {
+        None
+    }
+
+    /// Stale reads and conflicts so far, if the system counts them. Asked in every frame.
+    fn anomalies(_: &World<Self>, _: &Self::Checks) -> Option<Anomalies> {
+        None
+    }
+
+    /// How a node is shown.
+    fn portray(world: &World<Self>, node: NodeId) -> NodeDisplay;
+
+    /// How all nodes are shown, by number: for systems that can do it faster than one by one.
+    fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
+        let _ = detail;
+        (0..world.hosts().len() as u16).map(|node| Self::portray(world, NodeId(node))).collect()
+    }
+
+    /// What only the checkers know of a node: it follows the fields of its portrait.
+    fn checked_fields(_: &World<Self>, _: &Self::Checks, _node: NodeId) -> Vec<Field> {
+        Vec::new()
+    }
+
+    /// Entries `first..=last` of a node's log, as far as they exist; none if nodes have no logs.
+    fn entries(_: &World<Self>, _node: NodeId, _first: u64, _last: u64) -> Vec<EntryView> {
+        Vec::new()
+    }
+
+    /// The servers on whose disks the last write of a node's log is; `None` if there is no such write.
+    fn last_write(_: &World<Self>, _node: NodeId) -> Option<Vec<NodeId>> {
+        None
+    }
+
+    /// A node's stored data: the cluster view draws it beside the node.
+    fn stored(_: &World<Self>, _node: NodeId) -> Stored {
+        Stored::default()
+    }
+
+    /// Whether an operation is a stale read. The cluster view says so beside its client.
+    fn is_stale(_: &Self::Checks, _: OpId) -> bool {
+        false
+    }
+
+    /// The server that was asked first and the one that answered, if they differ and the operation is a client's latest such one.
+    /// The cluster view names both in the result.
+    fn detour(_: &World<Self>, _: OpId) -> Option<[NodeId; 2]> {
+        None
+    }
+
+    /// Whether a node counts toward a majority. The sides of a partition then say which of them has one.
+    fn is_voter(_: &World<Self>, _node: NodeId) -> bool {
+        false
+    }
+
+    /// How a message is shown.
+    fn describe(_: &MessageOf<Self>) -> Description {
+        Description::default()
+    }
+
+    /// How a message is shown without its fields, for systems that can do that faster.
+    fn describe_sketch(message: &MessageOf<Self>) -> Description {
+        Self::describe(message)
+    }
+
+    /// Whether each server calls the next one, so that they are laid out in a row.
+    fn is_chain(_: &World<Self>) -> bool {
+        false
+    }
+
+    /// A request in short: `put x 7`.
+    fn request_text(request: &<Self::Node as Core>::Request) -> String;
+
+    /// A response in short: `7`.
+    fn response_text(response: &<Self::Node as Core>::Response) -> String;
+}
+
+/// The system-specific part of a node's view.
+#[derive(Clone, Debug)]
+pub struct NodeDisplay {
+    /// The node's current role.
+    pub role: RoleView,
+    /// Term, ballot, view.
+    pub epoch: Option<u64>,
+    /// Its state, in the order to be read.
+    pub fields: Vec<Field>,
+    /// A summary of the node's log, if it keeps one.
+    pub log: Option<LogSummary>,
+    /// Its view of the others' logs.
+    pub peers: Vec<PeerView>,
+    /// Nodes that voted for it.
+    pub votes: Vec<NodeId>,
+    /// Number of the timer that the ring shows.
+    pub main_timer: Option<u8>,
+}
+
+impl NodeDisplay {
+    /// The portrait of a node without epochs, log or votes.
+    pub fn plain(role: RoleView, fields: Vec<Field>, main_timer: Option<impl TimerName>) -> NodeDisplay {
+        let main_timer = main_timer.map(TimerName::index);
+        NodeDisplay { role, epoch: None, fields, log: None, peers: Vec::new(), votes: Vec::new(), main_timer }
+    }
+}
+
+/// The system-specific part of a message's view.
+#[derive(Clone, Debug, Default)]
+pub struct Description {
+    /// The term, ballot or view that the message belongs to.
+    pub epoch: Option<u64>,
+    /// Routine traffic.
+    pub faint: bool,
+    /// For replies: whether the answer is yes or no.
+    pub answer: Option<bool>,
+    /// The payload fields.
+    pub fields: Vec<Field>,
+}
+
+/// A world and its checkers.
+#[derive(Clone)]
+pub struct CheckedWorld<S: System> {
+    world: World<S>,
+    checks: S::Checks,
+    consistency: Option<Consistency>,
+    checking: bool,
+    /// The number of requests for a data type that the system does not have.
+    unsupported: u64,
+    /// The viewer's most recent actions, kept so that their events can be described.
+    user_actions: Vec<(u32, Action)>,
+}
+
+impl<S: System> CheckedWorld<S> {
+    /// The run of a plan with its types, for benchmarks and searches; [`open`](crate::systems::open) checks what is common, too.
+    pub fn open(plan: &Plan) -> Result<CheckedWorld<S>, OpenError> {
+        let deployment = S::deploy(plan)?;
+        Ok(CheckedWorld::new(World::new(Arc::new(plan.clone()), deployment)))
+    }
+
+    /// A world before its first event.
+    pub fn new(world: World<S>) -> CheckedWorld<S> {
+        let checks = world.deployment().checks(world.plan().cluster);
+        let promised = world.deployment().promised_models();
+        let consistency = promised.map(|models| Consistency::new(world.deployment(), models, world.plan().cluster.servers));
+        CheckedWorld { world, checks, consistency, checking: true, unsupported: 0, user_actions: Vec::new() }
+    }
+
+    /// A run with its types, if it is one of this system.
+    pub fn of(run: &dyn Run) -> Option<&CheckedWorld<S>> {
+        run.as_any()?.downcast_ref()
+    }
+
+    /// The checkers, with their concrete types.
+    pub fn checks(&self) -> &S::Checks {
+        &self.checks
+    }
+
+    /// The world, with its concrete types.
+    pub fn world(&self) -> &World<S> {
+        &self.world
+    }
+
+    /// Switches to search mode: nothing is random from now on, and faults become choices within `budgets`.
+    pub fn begin_search(&mut self, budgets: Budgets) {
+        self.world.begin_search(budgets);
+    }
+
+    /// Executes a choice and checks the result.
+    pub fn take(&mut self, choice: Choice, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
+        let event = self.world.take(choice, sink)?;
+        self.check(&event);
+        Ok(event)
+    }
+
+    /// Executes the earliest due item without dynamic dispatch.
+    #[inline]
+    pub fn step_with(&mut self, sink: &mut (impl Sink + ?Sized)) -> Option<Event> {
+        let event = self.world.step(sink)?;
+        self.check(&event);
+        Some(event)
+    }
+
+    #[inline]
+    fn check(&mut self, event: &Event) {
+        if S::REFUSES_UNSUPPORTED && event.kind == EventKind::Invoked {
+            self.unsupported += u64::from(self.world.history().operations().last().is_some_and(is_unsupported::<S>));
+        }
+        if self.checking {
+            self.checks.step(event, &self.world);
+        }
+        match &mut self.consistency {
+            Some(consistency) if self.checking => consistency.step::<S>(event, self.world.history()),
+            Some(consistency) => consistency.skip(),
+            None => {}
+        }
+    }
+
+    fn timers(&self, node: NodeId, main: Option<u8>) -> Vec<TimerView> {
+        let names = <<S::Node as Core>::Timer as TimerName>::NAMES;
+        let kernel = self.world.kernel();
+        let armed = (0..kernel.timers()).filter_map(|timer| Some((timer, kernel.timer(node, timer)?)));
+        armed
+            .map(|(timer, armed)| TimerView {
+                name: names.get(timer as usize).copied().unwrap_or(""),
+                item: timer_item(node, timer),
+                set_us: armed.set_us,
+                due_us: armed.due_us,
+                main: main == Some(timer),
+            })
+            .collect()
+    }
+
+    fn node_view(&self, id: NodeId, display: NodeDisplay) -> Option<NodeView> {
+        let state = self.world.kernel().node(id)?;
+        let host = self.world.hosts().get(id.index())?;
+        let now_us = self.now_us();
+        let local = state.clock.read(now_us);
+        Some(NodeView {
+            id,
+            client: self.cluster().is_client(id),
+            role: display.role,
+            epoch: display.epoch,
+            status: self.status(id)?,
+            queue: state.slow.map(|slow| (slow.waiting, slow.capacity)),
+            wall_skew_us: local.wall_us.saturating_sub_unsigned(now_us),
+            rate_ppm: state.clock.rate_ppm(),
+            fields: display.fields,
+            timers: self.timers(id, display.main_timer),
+            log: display.log,
+            peers: display.peers,
+            votes: display.votes,
+            disk: host.disk.counts(),
+        })
+    }
+
+    fn node_views(&self, detail: Detail) -> Vec<NodeView> {
+        let displays = S::portray_all(&self.world, detail).into_iter().zip((0..).map(NodeId));
+        let view = |(mut display, node): (NodeDisplay, NodeId)| {
+            if detail == Detail::Whole {
+                display.fields.extend(S::checked_fields(&self.world, &self.checks, node));
+            }
+            self.node_view(node, display)
+        };
+        displays.filter_map(view).collect()
+    }
+
+    fn message_views(&self, detail: Detail) -> Vec<MessageView> {
+        let flights = self.world.kernel().flights();
+        let flights: Vec<(u32, &Flight)> = flights.collect();
+        // Sort by id, with the id in the high bits and the position in the low bits.
+        let ids = flights.iter().enumerate().map(|(at, (_, flight))| u128::from(flight.id.0) << 64 | at as u128);
+        let mut order: Vec<u128> = ids.collect();
+        sorted::sort_pairs(&mut order);
+        let in_order = order.into_iter().filter_map(|item| flights.get(item as u32 as usize));
+        in_order.filter_map(|(slot, flight)| self.message_view(*slot, flight, detail)).collect()
+    }
+
+    fn message_view(&self, slot: u32, flight: &Flight, detail: Detail) -> Option<MessageView> {
+        let payload = self.world.payload(slot)?;
+        let described = match detail {
+            Detail::Whole => S::describe(payload),
+            Detail::Sketch => S::describe_sketch(payload),
+        };
+        let kernel = self.world.kernel();
+        let link = (flight.envelope.from, flight.envelope.to);
+        let stands = kernel.node(link.1).is_some_and(|node| node.process == Process::Paused) && flight.due_us <= kernel.now_us();
+        let waiting = flight.held || flight.queued || stands;
+        let clogged = kernel.links.clogged_until(link, kernel.now_us()).is_some();
+        Some(MessageView {
+            id: flight.id,
+            from: link.0,
+            to: link.1,
+            kind: flight.envelope.kind,
+            sent_us: flight.sent_us,
+            due_us: (!waiting).then_some(flight.due_us),
+            lost: flight.lost.is_some(),
+            copy: flight.id.place().kind() != PlaceKind::Link,
+            waiting: waiting || clogged,
+            delayed: flight.delayed,
+            count: flight.envelope.count,
+            size_bytes: flight.envelope.size_bytes,
+            epoch: described.epoch,
+            faint: described.faint,
+            answer: described.answer,
+            fields: described.fields,
+        })
+    }
+
+    fn operation_view(operation: &history::Operation<<S::Node as Core>::Request, <S::Node as Core>::Response>) -> OperationView {
+        OperationView {
+            client: operation.op.client,
+            n: operation.op.n,
+            process: operation.process,
+            request: S::request_text(&operation.request),
+            invoked_us: operation.invoked.0,
+            returned_us: operation.returned.as_ref().map(|returned| returned.0),
+            outcome: operation.returned.as_ref().map_or(PENDING, |(.., outcome)| outcome.name()),
+            response: match operation.returned.as_ref().map(|returned| &returned.2) {
+                Some(Outcome::Ok(response)) => Some(S::response_text(response)),
+                _ => None,
+            },
+        }
+    }
+
+    fn enabled_view(&self, due_us: u64, item: EventId) -> Enabled {
+        let place = item.place();
+        let (kind, sub, node) = match place.kind() {
+            PlaceKind::Timer => (EventKind::TimerFired, item.n() as u8, place.node()),
+            PlaceKind::Disk => (EventKind::Persisted, 0, place.node()),
+            PlaceKind::Workload => (EventKind::Invoked, 0, place.node()),
+            PlaceKind::Plan => (EventKind::Acted, 0, NodeId(0)),
+            PlaceKind::Node => (EventKind::Started, 0, place.node()),
+            _ => {
+                let flight = self.world.kernel().find(item).and_then(|slot| self.world.kernel().flight(slot));
+                (EventKind::Delivered, flight.map_or(0, |flight| flight.envelope.kind), place.to())
+            }
+        };
+        Enabled { item, due_us, kind, sub, node }
+    }
+
+    fn link_view(&self, link: (NodeId, NodeId)) -> LinkView {
+        let kernel = self.world.kernel();
+        let links = &kernel.links;
+        let channels = [Class::Request, Class::Reply, Class::OneWay].map(|class| links.channel_now(link, class));
+        let default = links.unruled_channel(link);
+        let unusual = channels.iter().find(|c| (c.delay_us_min, c.delay_us_max) != (default.delay_us_min, default.delay_us_max));
+        LinkView {
+            from: link.0,
+            to: link.1,
+            cut: links.is_cut(link),
+            clogged_until_us: links.clogged_until(link, kernel.now_us()),
+            held: links.is_held(link),
+            loss_ppm: channels.map(|channel| channel.loss_ppm),
+            duplicate_ppm: channels.iter().map(|channel| channel.duplicate_ppm).max().unwrap_or(0),
+            reorder_ppm: channels.iter().map(|channel| channel.reorder_ppm).max().unwrap_or(0),
+            delay_us: unusual.map(|channel| (channel.delay_us_min, channel.delay_us_max)),
+        }
+    }
+}
+
+/// How many of the viewer's actions are kept for their descriptions. A timeline keeps all of them.
+const HAND_MEMORY: usize = 32;
+
+impl<S: System> Run for CheckedWorld<S> {
+    fn boxed_clone(&self) -> Box<dyn Run> {
+        Box::new(self.clone())
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
+    }
+
+    fn info(&self) -> &'static SystemInfo {
+        S::info()
+    }
+
+    fn requirements(&self) -> &'static [Requirement] {
+        S::REQUIREMENTS
+    }
+
+    fn cluster(&self) -> Cluster {
+        self.world.plan().cluster
+    }
+
+    fn naming(&self) -> NodeNames {
+        self.world.naming()
+    }
+
+    fn now_us(&self) -> u64 {
+        self.world.kernel().now_us()
+    }
+
+    fn executed(&self) -> u64 {
+        self.world.kernel().executed()
+    }
+
+    fn next_due_us(&self) -> Option<u64> {
+        self.world.kernel().next_due_us()
+    }
+
+    fn step(&mut self, sink: &mut dyn Sink) -> Option<Event> {
+        self.step_with(sink)
+    }
+
+    fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal> {
+        let event = self.world.act(n, action, sink)?;
+        if self.user_actions.len() == HAND_MEMORY {
+            self.user_actions.remove(0);
+        }
+        self.user_actions.push((n, action.clone()));
+        self.check(&event);
+        Ok(event)
+    }
+
+    fn advance_to(&mut self, at_us: u64) {
+        self.world.advance_to(at_us);
+    }
+
+    fn enabled(&self) -> Vec<Enabled> {
+        self.world.kernel().enabled().into_iter().map(|(due_us, item)| self.enabled_view(due_us, item)).collect()
+    }
+
+    fn run_fingerprint(&self) -> Fingerprint {
+        self.world.run_fingerprint()
+    }
+
+    fn state_fingerprint(&self) -> Fingerprint {
+        let mut to = Encoder::new();
+        self.world.encode_state(&mut to);
+        self.checks.encode_state(&self.world, &mut to);
+        if let Some(consistency) = &self.consistency {
+            consistency.encode_state(&mut to);
+        }
+        to.fingerprint()
+    }
+
+    fn set_checking(&mut self, on: bool) {
+        self.checking = on;
+    }
+
+    fn nodes(&self) -> Vec<NodeView> {
+        self.node_views(Detail::Whole)
+    }
+
+    fn node_sketches(&self) -> Vec<NodeView> {
+        self.node_views(Detail::Sketch)
+    }
+
+    fn status(&self, id: NodeId) -> Option<NodeStatus> {
+        let state = self.world.kernel().node(id)?;
+        Some(match state.process {
+            Process::Running => NodeStatus::Running,
+            Process::Crashed if !state.has_started() => NodeStatus::NotStarted,
+            Process::Crashed => NodeStatus::Crashed,
+            Process::Paused => NodeStatus::Paused,
+            Process::Halted => NodeStatus::Halted,
+        })
+    }
+
+    fn node(&self, id: NodeId) -> Option<NodeView> {
+        self.world.hosts().get(id.index())?;
+        let mut display = S::portray(&self.world, id);
+        display.fields.extend(S::checked_fields(&self.world, &self.checks, id));
+        self.node_view(id, display)
+    }
+
+    fn log(&self, id: NodeId, first: u64, last: u64) -> Vec<EntryView> {
+        if id.index() < self.world.hosts().len() { S::entries(&self.world, id, first, last) } else { Vec::new() }
+    }
+
+    fn last_write(&self, id: NodeId) -> Option<Vec<NodeId>> {
+        self.world.hosts().get(id.index())?;
+        S::last_write(&self.world, id)
+    }
+
+    fn messages(&self) -> Vec<MessageView> {
+        self.message_views(Detail::Whole)
+    }
+
+    fn message_sketches(&self) -> Vec<MessageView> {
+        self.message_views(Detail::Sketch)
+    }
+
+    fn cut_links(&self) -> Vec<(NodeId, NodeId)> {
+        self.world.kernel().links.all_cut().collect()
+    }
+
+    fn links_beside_cuts(&self) -> Vec<LinkView> {
+        let links = &self.world.kernel().links;
+        let split = |link: (NodeId, NodeId)| links.is_cut(link) && links.is_cut((link.1, link.0));
+        let troubled = links.troubled_beside(self.now_us(), split);
+        troubled.iter().map(|link| self.link_view(link)).collect()
+    }
+
+    fn links(&self) -> Vec<LinkView> {
+        let troubled = self.world.kernel().links.troubled(self.now_us());
+        troubled.iter().map(|link| self.link_view(link)).collect()
+    }
+
+    fn cuts(&self) -> Vec<Cut> {
+        self.world.kernel().links.cuts().to_vec()
+    }
+
+    fn operations(&self, most: usize) -> Vec<OperationView> {
+        let all = self.world.history().operations();
+        all.iter_from(all.len().saturating_sub(most)).map(Self::operation_view).collect()
+    }
+
+    fn latest_operations(&self, client: NodeId) -> Vec<OperationView> {
+        self.world.history().latest(client).map(Self::operation_view).collect()
+    }
+
+    fn is_stale(&self, operation: &OperationView) -> bool {
+        S::is_stale(&self.checks, OpId { client: operation.client, n: operation.n })
+    }
+
+    fn is_unsupported(&self, operation: &OperationView) -> bool {
+        let op = OpId { client: operation.client, n: operation.n };
+        self.world.history().invoked_at(operation.invoked_us).any(|own| own.op == op && is_unsupported::<S>(own))
+    }
+
+    fn detour(&self, operation: &OperationView) -> Option<[NodeId; 2]> {
+        S::detour(&self.world, OpId { client: operation.client, n: operation.n })
+    }
+
+    fn stored(&self, id: NodeId) -> Stored {
+        if id.index() < self.world.hosts().len() { S::stored(&self.world, id) } else { Stored::default() }
+    }
+
+    fn is_voter(&self, id: NodeId) -> bool {
+        id.index() < self.world.hosts().len() && S::is_voter(&self.world, id)
+    }
+
+    fn is_chain(&self) -> bool {
+        S::is_chain(&self.world)
+    }
+
+    fn operations_with(&self, outcome: &str) -> usize {
+        self.world.history().count(outcome)
+    }
+
+    fn operation_count(&self) -> usize {
+        self.world.history().operations().len()
+    }
+
+    fn returned(&self, n: usize) -> Option<OperationView> {
+        let history = self.world.history();
+        history.operations().get(*history.returns().get(n)? as usize).map(Self::operation_view)
+    }
+
+    fn counterpart(&self, other: &OperationView) -> Option<OperationView> {
+        let found =
+            self.world.history().invoked_at(other.invoked_us).find(|own| (own.op.client, own.op.n) == (other.client, other.n));
+        found.map(Self::operation_view).filter(|own| own.request == other.request)
+    }
+
+    fn tally(&self) -> Tally {
+        let tally = Tally::of(self.world.history(), S::anomalies(&self.world, &self.checks));
+        Tally { refused: tally.refused - self.unsupported, ..tally }
+    }
+
+    fn label(&self) -> Option<(&'static str, Note)> {
+        self.world.deployment().label()
+    }
+
+    fn understands(&self, operation: &Operation) -> bool {
+        self.world.deployment().parse(operation).is_ok()
+    }
+
+    fn verdicts(&self) -> Vec<Verdict> {
+        let mut verdicts = self.checks.verdicts(&self.world);
+        if let Some(consistency) = &self.consistency {
+            S::reconcile(&mut verdicts, consistency);
+            verdicts.extend(consistency.verdicts());
+        }
+        verdicts
+    }
+
+    fn fallen(&self) -> u32 {
+        self.checks.fallen() + self.consistency.as_ref().map_or(0, Consistency::violated)
+    }
+
+    fn consistency(&self) -> Option<&Consistency> {
+        self.consistency.as_ref()
+    }
+
+    fn fired(&self) -> FaultCounts {
+        *self.world.fired()
+    }
+
+    fn planned_action(&self, n: u32) -> Option<Action> {
+        let planned = self.world.plan().faults.get(n as usize).map(|planned| planned.action.clone());
+        planned.or_else(|| self.user_actions.iter().rev().find(|(number, _)| *number == n).map(|(_, action)| action.clone()))
+    }
+
+    fn memory_bytes(&self) -> usize {
+        self.world.memory_bytes()
+    }
+}

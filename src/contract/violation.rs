@@ -1,0 +1,176 @@
+//! Records the first violation of a property, with its evidence. Later violations never replace it.
+
+use crate::base::{ArgType, Encoder, EventId, Level, NodeId, Note, NoteKind};
+use crate::contract::verdict::{Status, Verdict, ViolationEvidence};
+use crate::sim::trace::Event;
+use std::marker::PhantomData;
+use std::sync::Arc;
+
+/// Empty while the property holds. Cheap to clone.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct FirstViolation(Option<Arc<(Note, ViolationEvidence)>>);
+
+impl FirstViolation {
+    /// Whether the property is violated, in which case there is nothing left to check.
+    #[inline]
+    pub fn has_happened(&self) -> bool {
+        self.0.is_some()
+    }
+
+    /// Appends whether the property is violated and, if it is not, its checker's state.
+    pub fn encode_with(&self, to: &mut Encoder, memory: impl FnOnce(&mut Encoder)) {
+        to.bool(self.has_happened());
+        if !self.has_happened() {
+            memory(to);
+        }
+    }
+
+    /// Records a violation at `event`, unless there already is one. The `earlier` events come first in the evidence.
+    pub fn at(&mut self, event: &Event, note: Note, earlier: &[EventId], nodes: &[NodeId], indexes: &[u64]) {
+        if self.has_happened() {
+            return;
+        }
+        let mut events = earlier.to_vec();
+        events.push(event.id);
+        let witness = ViolationEvidence {
+            at_us: event.at_us,
+            event: Some(event.id),
+            events,
+            nodes: nodes.to_vec(),
+            indexes: indexes.to_vec(),
+            operations: Vec::new(),
+        };
+        self.0 = Some(Arc::new((note, witness)));
+    }
+}
+
+/// A property with its sentences.
+#[derive(Debug)]
+pub struct Property {
+    /// The property's id, e.g. `election-safety`.
+    pub id: &'static str,
+    /// The sentence shown while the check passes.
+    pub holds: &'static NoteKind,
+    /// The sentence shown when events were not checked; its argument is their number.
+    pub unknown: &'static NoteKind,
+}
+
+impl Property {
+    /// The current verdict. If there are `unchecked` events, only a violation is certain.
+    pub fn verdict(&self, fall: &FirstViolation, unchecked: u64) -> Verdict {
+        let (status, note, witness) = match &fall.0 {
+            Some(fallen) => (Status::Violated, fallen.0, Some(fallen.1.clone())),
+            None if unchecked > 0 => (Status::Unknown, Note::new(self.unknown, [unchecked]), None),
+            None => (Status::Holds, Note::new(self.holds, []), None),
+        };
+        Verdict { property: self.id, status, note, witness }
+    }
+}
+
+impl Verdict {
+    /// Turns a passing verdict into *unknown* if there is a reason.
+    pub fn open_because(self, why: Option<Note>) -> Verdict {
+        match why.filter(|_| self.status == Status::Holds) {
+            Some(note) => Verdict { status: Status::Unknown, note, ..self },
+            None => self,
+        }
+    }
+}
+
+/// The violations of `N` properties, indexed by `P`.
+#[derive(Clone, Debug)]
+pub struct Violations<P, const N: usize>([FirstViolation; N], PhantomData<P>);
+
+impl<P, const N: usize> Default for Violations<P, N> {
+    fn default() -> Self {
+        Violations(std::array::from_fn(|_| FirstViolation::default()), PhantomData)
+    }
+}
+
+impl<P: Into<usize>, const N: usize> Violations<P, N> {
+    /// Whether a property is violated.
+    pub fn has(&self, property: P) -> bool {
+        self.0[property.into()].has_happened()
+    }
+
+    /// The record of a property's violation, which may be empty.
+    pub fn of(&self, property: P) -> &FirstViolation {
+        &self.0[property.into()]
+    }
+
+    /// Records a violation at `event`, unless the property already has one.
+    pub fn at(&mut self, property: P, event: &Event, note: Note, earlier: &[EventId], nodes: &[NodeId]) {
+        self.0[property.into()].at(event, note, earlier, nodes, &[]);
+    }
+
+    /// The number of violated properties.
+    pub fn count(&self) -> u32 {
+        self.0.iter().filter(|fall| fall.has_happened()).count() as u32
+    }
+
+    /// Appends which properties are violated.
+    pub fn encode(&self, to: &mut Encoder) {
+        self.0.iter().for_each(|fall| to.bool(fall.has_happened()));
+    }
+
+    /// The verdict on each property in `table`, which is in the order of `P`. See [`Property::verdict`].
+    pub fn verdicts<'a>(&'a self, table: &'a [Property; N], unchecked: u64) -> impl Iterator<Item = Verdict> + 'a {
+        table.iter().zip(&self.0).map(move |(property, fall)| property.verdict(fall, unchecked))
+    }
+}
+
+/// The note that says how many events were not checked. Its wording is the same for all properties.
+pub const fn unchecked(key: &'static str) -> NoteKind {
+    NoteKind::new(key, Level::Story, None, &[("events", ArgType::Int)])
+}
+
+/// Declares a system's properties. Give the system's name, then one line per property: its name in code, its id, the note kind
+/// (in the sibling module `notes`) for a passing check, and a name for the note kind for unchecked events. Generates the enum
+/// `PropertyId`, the ids `PROPERTIES`, their `TABLE`, and `Violations`.
+#[macro_export]
+macro_rules! properties {
+    ($system:literal; $($property:ident, $id:literal, $holds:ident, $unknown:ident;)*) => {
+        /// The properties, by number.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        enum PropertyId { $($property),* }
+
+        impl From<PropertyId> for usize {
+            fn from(property: PropertyId) -> usize {
+                property as usize
+            }
+        }
+
+        $crate::contract::violation::property_table! { $system; $($id, $holds, $unknown;)* }
+
+        /// The violations of this system's properties.
+        type Violations = $crate::contract::violation::Violations<PropertyId, { PROPERTIES.len() }>;
+
+        // The names that earlier releases generated.
+        #[allow(unused_imports)]
+        use self::{PropertyId as P, Violations as Falls};
+    };
+}
+pub use properties;
+
+/// The part of [`properties`] for systems whose checkers keep a [`FirstViolation`] each: only the ids `PROPERTIES` and their `TABLE`.
+#[macro_export]
+macro_rules! property_table {
+    ($system:literal; $($id:literal, $holds:ident, $unknown:ident;)*) => {
+        /// Ids of the properties, in the order to be shown.
+        pub const PROPERTIES: &[&str] = &[$($id),*];
+        static TABLE: [$crate::contract::violation::Property; PROPERTIES.len()] = [$(
+            $crate::contract::violation::Property { id: $id, holds: &notes::$holds, unknown: &unchecked::$unknown }
+        ),*];
+
+        // Systems that were released with names for these make them public.
+        #[allow(unreachable_pub)]
+        mod unchecked {
+            $(
+                #[doc = concat!("The verdict on `", $id, "` is unknown because some events were not checked.")]
+                pub static $unknown: $crate::base::NoteKind =
+                    $crate::contract::violation::unchecked(concat!($system, ".", $id, ".unknown"));
+            )*
+        }
+    };
+}
+pub use property_table;

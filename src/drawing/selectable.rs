@@ -1,0 +1,58 @@
+//! Selectable objects on the stage and their ids.
+
+use crate::base::{EventId, NodeId};
+use crate::words;
+
+/// A node, a message in flight or a directed link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Selectable {
+    /// `node:0`.
+    Node(NodeId),
+    /// `message:n0>n1#3`.
+    Message(EventId),
+    /// `link:0:1`.
+    Link(NodeId, NodeId),
+}
+
+impl Selectable {
+    /// Parses a shape id; `None` if it is not a node, message or link.
+    pub(crate) fn parse(id: &str) -> Option<Selectable> {
+        let (kind, name) = id.split_once(':')?;
+        match kind {
+            "node" => name.parse().ok().map(|node| Selectable::Node(NodeId(node))),
+            "message" => name.parse().ok().map(Selectable::Message),
+            "link" => {
+                let (from, to) = name.split_once(':')?;
+                Some(Selectable::Link(NodeId(from.parse().ok()?), NodeId(to.parse().ok()?)))
+            }
+            _ => None,
+        }
+    }
+
+    /// The id of the shape that shows this object.
+    pub(crate) fn id(self) -> String {
+        match self {
+            Selectable::Node(node) => format!("node:{}", node.0),
+            Selectable::Message(message) => words::message_id(message),
+            Selectable::Link(from, to) => format!("link:{}:{}", from.0, to.0),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::Place;
+    use crate::base::ids::PlaceKind;
+
+    #[test]
+    fn an_id_names_what_it_was_made_of() {
+        let message = EventId::new(Place::of_link(PlaceKind::Link, NodeId(3), NodeId(999)), 12);
+        for thing in [Selectable::Node(NodeId(7)), Selectable::Message(message), Selectable::Link(NodeId(0), NodeId(70))] {
+            assert_eq!(Selectable::parse(&thing.id()), Some(thing));
+        }
+        for id in ["", "node", "node:x", "link:1", "entry:0:5", "message:"] {
+            assert_eq!(Selectable::parse(id), None, "{id}");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Reads vector clocks: JSON objects from hosts to counts, also as Python and TLC print them.
+
+use super::trace::{Draft, Entry, Span};
+use crate::import::finding::Finding;
+use crate::import::json::{Json, Unexpected};
+use crate::import::text::Text;
+use crate::import::time::scaled;
+
+/// True, with a notice, if all counts are 0: a model checker prints such a state before the first event.
+pub(super) fn skip_initial(draft: &mut Draft, text: &Text, clock: Span) -> bool {
+    let zero = |entry: &str| entry.rsplit_once(':').is_some_and(|(_, count)| count.trim_matches([' ', '\n', '"', '}']) == "0");
+    let initial = text.slice(clock).split(',').all(zero);
+    if initial {
+        draft.find_at(text, clock.0, Finding::notice("clock-zero", &[]));
+    }
+    initial
+}
+
+/// Completes the event that a draft has begun, or leaves it out if its clock cannot be read.
+pub(super) fn add_event(draft: &mut Draft, text: &Text, clock: Span, entry: Entry<'_>) {
+    let written = text.slice(clock);
+    let read = entries(draft, written).or_else(|wrong| {
+        let quote = ["\\\"", "'"].into_iter().find(|quote| written.contains(quote)).ok_or(wrong)?;
+        draft.clear_clock();
+        entries(draft, &written.replace(quote, "\"")).map(|replaced| replaced.and(Some(0))).map_err(|_| wrong)
+    });
+    match read {
+        Ok(replaced) => {
+            if let Some(at) = replaced {
+                draft.find_at(text, clock.0 + at as u32, Finding::notice("json-surrogate", &[]));
+            }
+            draft.event(entry, text);
+        }
+        Err(wrong) => {
+            let args = [("expected", wrong.expected), ("example", r#"{"a":1, "b":2}"#)];
+            draft.leave_out(text, clock.0 + wrong.at as u32, Finding::error("clock-json", &args));
+        }
+    }
+}
+
+/// Reads a clock into a draft. An array has the counts of the hosts 0, 1, 2 and so on. Returns the position of an unpaired
+/// surrogate, if any.
+pub(super) fn entries(draft: &mut Draft, written: &str) -> Result<Option<usize>, Unexpected> {
+    let mut json = Json::new(written);
+    if json.take(b'[') {
+        let mut host = 0_u32;
+        while !json.take(b']') {
+            draft.clock(&host.to_string(), count(&mut json)?);
+            json.take(b',');
+            host += 1;
+        }
+    } else {
+        json.object(|json, host, _| count(json).map(|count| draft.clock(&host, count)))?;
+    }
+    json.end().map_err(|wrong| Unexpected { expected: "}", ..wrong })?;
+    Ok(json.replaced())
+}
+
+/// A whole number in any spelling: `1`, `1.0`, `"1"`.
+fn count(json: &mut Json<'_>) -> Result<u32, Unexpected> {
+    json.peek();
+    let at = json.position();
+    let out_of_range = Unexpected { at, expected: "0-4294967294" };
+    let whole = match json.whole_if_it_is() {
+        Some(whole) => whole,
+        None => {
+            let written = json.any().map_err(|_| out_of_range)?;
+            let (whole, exact) = scaled(written.trim_matches(['"', ' ']), 0).ok_or(out_of_range)?;
+            exact.then_some(whole).ok_or(Unexpected { at: at + written.find('.').unwrap_or(0), expected: "0-9" })?
+        }
+    };
+    u32::try_from(whole).ok().filter(|count| *count < u32::MAX).ok_or(out_of_range)
+}

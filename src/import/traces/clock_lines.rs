@@ -1,0 +1,296 @@
+//! Reads logs that have vector clocks but no parser.
+//!
+//! A *clock line* has a host and then a clock that names this host. The event's text is on the same line, on the next (GoVector)
+//! or on the previous one (ShiViz). The wrong side would move every text to a neighboring event, so a first pass over the whole
+//! file counts the clock lines that would be left without a text on either side.
+
+use super::format::{Form, Lines, Skipped};
+use super::trace::{EXECUTIONS_MAX, Entry, Executions};
+use super::{clock, shiviz};
+use crate::import::finding::Finding;
+use crate::import::regex::{Outcome, Program, Search};
+use crate::import::text::{File, Text};
+use crate::import::time::{self, Unit};
+use std::collections::HashMap;
+
+/// The parts of a clock line.
+#[derive(Clone, Copy)]
+pub(super) struct ClockLine<'a> {
+    /// The text before the host.
+    prefix: &'a str,
+    host: &'a str,
+    clock: &'a str,
+    /// The text after the clock, or else between host and clock.
+    message: &'a str,
+}
+
+/// Words before a clock that are tried as its host.
+const WORDS_MAX: usize = 8;
+
+impl<'a> ClockLine<'a> {
+    pub(super) fn of(line: &'a str) -> Option<ClockLine<'a>> {
+        let (before, rest) = line.split_at(line.find('{')?);
+        let (clock, after) = rest.split_at(rest.find('}')? + 1);
+        let key = |entry: &'a str| {
+            let key = entry.rsplit_once(':')?.0.trim();
+            key.ends_with(['"', '\'']).then(|| key.trim_matches(['"', '\'', '\\']))
+        };
+        let keys = || clock[1..].split(',').filter_map(key).filter(|key| !key.is_empty());
+        let ends_word = |sign: char| is_separator(sign) || matches!(sign, '[' | ']' | '"' | '/' | '=');
+        let host_until = |end: usize| {
+            let words = before[..end].trim_end_matches(ends_word);
+            let prefixes = keys().filter_map(|key| words.strip_suffix(key));
+            let prefix =
+                prefixes.filter(|prefix| prefix.is_empty() || prefix.ends_with(ends_word)).min_by_key(|prefix| prefix.len())?;
+            let has_text = |part: &&str| !part.trim_matches(ends_word).is_empty();
+            let message = [after, &before[end..]].into_iter().find(has_text).unwrap_or(&after[..0]);
+            let message = message.trim_start_matches(is_separator).trim_end();
+            Some(ClockLine { prefix: prefix.trim_matches(is_separator), host: &words[prefix.len()..], clock, message })
+        };
+        let mut word_ends = before.match_indices([' ', '\t']).map(|(at, _)| at).take(WORDS_MAX);
+        // The host next to the clock may only be the end of a text: `a sends to b {..}`.
+        let first_word = |line: &ClockLine<'_>| line.prefix.is_empty() || line.at_us().is_some();
+        let next_to_clock = host_until(before.len());
+        next_to_clock.filter(first_word).or_else(|| word_ends.find_map(host_until)).or(next_to_clock)
+    }
+
+    /// The time, if the prefix is nothing else.
+    fn at_us(&self) -> Option<u64> {
+        time::whole(self.prefix)
+    }
+
+    /// True if it has only a host, a clock and perhaps a time or a number.
+    pub(super) fn is_plain(&self) -> bool {
+        self.message.is_empty() && (self.prefix.is_empty() || self.at_us().or(Unit::NS.read(self.prefix)).is_some())
+    }
+}
+
+pub(super) fn is_separator(sign: char) -> bool {
+    sign.is_whitespace() || matches!(sign, ':' | ',' | ';' | '|')
+}
+
+enum Kind<'a> {
+    Blank,
+    Clock(ClockLine<'a>),
+    /// Begins the execution with this name.
+    Delimiter(&'a str),
+    Text,
+}
+
+/// Where an event's text is, seen from its clock line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Side {
+    Same,
+    Next,
+    Previous,
+}
+
+/// Evidence for one side, the strongest first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Evidence {
+    /// The first clock line has the text there that GoVector logs first.
+    initialization: bool,
+    /// Clock lines with a text on that side, and those without a blank line in between.
+    texts: u32,
+    adjacent: u32,
+}
+
+#[derive(Debug)]
+pub(super) struct Reader {
+    file: File,
+    lines: Lines,
+    delimiter: Option<Program>,
+    /// Clock lines are plain, so that `put x {"x":1}` is a text.
+    plain: bool,
+    /// `None` during the first pass.
+    side: Option<Side>,
+    clocks: u32,
+    with_message: u32,
+    next: Evidence,
+    previous: Evidence,
+    /// The last nonblank line, if it is a clock line or a text that is still unpaired.
+    open_clock: Option<u32>,
+    open_text: Option<u32>,
+    /// The current execution: its name, and its draft from its first event onward.
+    name: String,
+    draft: Option<usize>,
+    repeats: HashMap<String, u32>,
+    skipped: Skipped,
+}
+
+impl Reader {
+    pub(super) fn new(text: &Text, file: File, delimiter: Option<Program>) -> Reader {
+        let plain: Vec<bool> = text.head(file).filter_map(|(_, line)| Some(ClockLine::of(line)?.is_plain())).collect();
+        Reader {
+            file,
+            lines: Lines::of(file),
+            delimiter,
+            plain: plain.iter().filter(|plain| **plain).count() * 2 >= plain.len(),
+            side: None,
+            clocks: 0,
+            with_message: 0,
+            next: Evidence::default(),
+            previous: Evidence::default(),
+            open_clock: None,
+            open_text: None,
+            name: String::new(),
+            draft: None,
+            repeats: HashMap::new(),
+            skipped: Skipped::default(),
+        }
+    }
+
+    fn kind<'a>(&self, line: &'a str) -> Kind<'a> {
+        if line.trim().is_empty() {
+            return Kind::Blank;
+        }
+        let clock = || ClockLine::of(line).filter(|clock| !self.plain || clock.is_plain()).map(Kind::Clock);
+        self.execution(line).map(Kind::Delimiter).or_else(clock).unwrap_or(Kind::Text)
+    }
+
+    /// The name of the execution that this line begins.
+    fn execution<'a>(&self, line: &'a str) -> Option<&'a str> {
+        let Some(program) = &self.delimiter else {
+            let name = line.trim_end().strip_prefix("=== ")?.strip_suffix(" ===")?;
+            let is_text = self.side == Some(Side::Next) && self.open_clock.is_some();
+            // GoVector names an execution by the time at which each process started, which differs between the files.
+            return (!is_text).then_some(if name.starts_with("Execution #") { "" } else { name });
+        };
+        let fuel = (line.len() as u64 + 8) * shiviz::STEPS_MAX;
+        let Outcome::Found(found) = Search::new(program, 0, line.len()).next(program, line, fuel) else { return None };
+        Some(program.group("trace").and_then(|group| found.group(group)).map_or("", |(from, to)| &line[from..to]))
+    }
+
+    /// One line of the first pass.
+    fn survey(&mut self, text: &Text, line: u32) {
+        let kind = self.kind(text.line(line));
+        if matches!(kind, Kind::Blank) {
+            return;
+        }
+        let (open_clock, open_text) = (self.open_clock.take(), self.open_text.take());
+        let (evidence, pair) = match kind {
+            Kind::Clock(clock) => {
+                self.clocks += 1;
+                self.with_message += u32::from(!clock.message.is_empty());
+                self.open_clock = Some(line);
+                (&mut self.previous, open_text.zip(Some(line)))
+            }
+            Kind::Text => {
+                self.open_text = Some(line);
+                (&mut self.next, Some(line).zip(open_clock))
+            }
+            Kind::Blank | Kind::Delimiter(_) => return,
+        };
+        if let Some((message, clock)) = pair {
+            evidence.initialization |= self.clocks == 1 && text.line(message).contains("Initialization Complete");
+            evidence.texts += 1;
+            evidence.adjacent += u32::from(message.abs_diff(clock) == 1);
+        }
+    }
+
+    /// Chooses the side, says so, and begins the second pass.
+    fn decide(&mut self, text: &Text, into: &mut Executions) {
+        // Two empty lines are ShiViz's way to ask for its default parser.
+        let asked = text.slice((self.file.from, self.file.to)).starts_with("\n\n");
+        let (side, code, won, lost) = match self.previous > self.next || (asked && self.previous == self.next) {
+            _ if self.with_message * 2 > self.clocks => (Side::Same, "text-same-line", self.next, Evidence::default()),
+            true => (Side::Previous, "text-previous-line", self.previous, self.next),
+            false => (Side::Next, "text-next-line", self.next, self.previous),
+        };
+        let file = text.source(self.file.first).0;
+        into.findings.push(Finding::notice(code, &[]).in_file(file));
+        if !won.initialization && lost.adjacent >= won.adjacent.max(1) {
+            let other = if side == Side::Next { shiviz::PARSER } else { shiviz::PARSER_GO };
+            let unsure = Finding { args: vec![("parser", other.to_owned())], ..Finding::notice("text-unsure", &[]) };
+            into.findings.push(unsure.in_file(file));
+        }
+        (self.side, self.lines, self.open_clock, self.open_text) = (Some(side), Lines::of(self.file), None, None);
+    }
+
+    /// One line of the second pass.
+    fn pair(&mut self, text: &Text, into: &mut Executions, line: u32, side: Side) {
+        match (self.kind(text.line(line)), side) {
+            (Kind::Blank, _) => {}
+            (Kind::Delimiter(name), _) => {
+                self.close(text, into);
+                if into.drafts.len() < EXECUTIONS_MAX as usize {
+                    (self.name, self.draft) = (name.to_owned(), None);
+                } else {
+                    self.skipped.add(line);
+                }
+            }
+            (Kind::Clock(_), Side::Next) => {
+                self.close(text, into);
+                self.open_clock = Some(line);
+            }
+            (Kind::Clock(_), _) => {
+                let message = self.open_text.take();
+                self.event(text, into, line, message);
+            }
+            (Kind::Text, Side::Previous) => {
+                self.close(text, into);
+                self.open_text = Some(line);
+            }
+            (Kind::Text, _) => match self.open_clock.take() {
+                Some(clock) => self.event(text, into, clock, Some(line)),
+                None => self.skipped.add(line),
+            },
+        }
+    }
+
+    /// Ends a line that has found no partner.
+    fn close(&mut self, text: &Text, into: &mut Executions) {
+        if let Some(line) = self.open_clock.take() {
+            self.event(text, into, line, None);
+        }
+        if let Some(line) = self.open_text.take() {
+            self.skipped.add(line);
+        }
+    }
+
+    fn event(&mut self, text: &Text, into: &mut Executions, line: u32, message: Option<u32>) {
+        let Some(parts) = ClockLine::of(text.line(line)) else { return };
+        let number = *self.draft.get_or_insert_with(|| {
+            let repeats = self.repeats.entry(self.name.clone()).and_modify(|repeats| *repeats += 1).or_default();
+            into.number(&self.name, *repeats)
+        });
+        let (draft, span) = (&mut into.drafts[number], text.span(parts.clock));
+        if clock::skip_initial(draft, text, span) {
+            return;
+        }
+        draft.begin(parts.host);
+        if parts.prefix.contains(char::is_alphanumeric) {
+            draft.detail(text, if parts.at_us().is_some() { "timestamp" } else { "prefix" }, text.span(parts.prefix), span.0);
+        }
+        let entry = Entry {
+            host: parts.host,
+            line: message.unwrap_or(line).min(line),
+            clock_at: span.0,
+            message: text.span(message.map_or(parts.message, |line| text.line(line).trim_end())),
+            at_us: time::leading(parts.prefix).map(|(us, _)| into.days.place(us)),
+        };
+        clock::add_event(draft, text, span, entry);
+    }
+}
+
+impl Form for Reader {
+    fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
+        while !self.lines.pause(spent) {
+            match (self.lines.next(text), self.side) {
+                (Some(line), None) => self.survey(text, line),
+                (None, None) => self.decide(text, into),
+                (Some(line), Some(side)) => self.pair(text, into, line, side),
+                (None, Some(_)) => {
+                    self.close(text, into);
+                    into.findings.extend(self.skipped.finding(text));
+                    return true;
+                }
+            }
+        }
+        false
+    }
+
+    fn position(&self, text: &Text) -> u32 {
+        self.lines.position(text).min(self.file.to).midpoint(if self.side.is_some() { self.file.to } else { self.file.from })
+    }
+}

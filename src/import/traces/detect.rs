@@ -1,0 +1,102 @@
+//! Tells the form of a file from its first lines.
+
+use super::clock_lines::{self, ClockLine};
+use super::format::{Form, Skipped};
+use super::importer::{Format, Options};
+use super::shiviz::{self, Layout, Pattern};
+use super::{jaeger, jsonl};
+use crate::import::finding::Finding;
+use crate::import::regex::Program;
+use crate::import::text::{File, Text};
+use crate::import::time;
+
+/// Nonblank lines that may come before a parser or JSON.
+const TITLE_MAX: usize = 20;
+/// Bytes of JSON that decide its form.
+const JSON_HEAD: usize = 1 << 14;
+
+type Detected = Result<Option<Box<dyn Form>>, Vec<Finding>>;
+
+/// The reader for a file that has a parser, JSON or vector clocks. A skipped title is added to `findings`.
+pub(super) fn form(text: &Text, file: File, options: &Options, findings: &mut Vec<Finding>) -> Detected {
+    let (format, delimiter) = (options.format, options.delimiter.as_deref());
+    let with_parser = |line: Option<u32>| -> Detected {
+        let layout = Layout::at(text, file, line, options.parser.as_deref(), delimiter)?;
+        Ok(Some(Box::new(shiviz::Reader::until(layout, text, file.to))))
+    };
+    let from_line = |first: u32| File { first, from: text.line_start(first), ..file };
+    let json_only = format == Some(Format::JsonLines);
+    if options.parser.is_some() && !json_only {
+        return with_parser(None);
+    }
+    let delimiter_line = Some(file.first + 1).filter(|_| !json_only && has_only_delimiter(text, file));
+    let log = delimiter_line.map_or(file, |line| from_line(line + 1));
+    let mut title = Skipped::default();
+    for (number, line) in text.head(log).take(TITLE_MAX) {
+        if !json_only && is_parser(line) {
+            findings.extend(title.finding(text));
+            return with_parser(Some(number));
+        }
+        if format != Some(Format::Shiviz) && begins_json(text, from_line(number)) {
+            findings.extend(title.finding(text));
+            return Ok(Some(json(text, from_line(number))));
+        }
+        if ClockLine::of(line).is_some() || time::leading(line).is_some() {
+            break;
+        }
+        title.add(number);
+    }
+    if json_only {
+        return Ok(Some(json(text, file)));
+    }
+    let broken_parser = || text.line(file.first + 1).is_empty() && Program::anywhere(text.line(file.first)).is_err();
+    match has_clocks(text, log) {
+        clocks if format.is_some() && (!clocks || broken_parser()) => with_parser(Some(file.first)),
+        true => Ok(Some(Box::new(clock_lines::Reader::new(
+            text,
+            log,
+            shiviz::pattern(Pattern::Delimiter, delimiter, text, delimiter_line)?,
+        )))),
+        false => Ok(None),
+    }
+}
+
+fn json(text: &Text, file: File) -> Box<dyn Form> {
+    let all = text.slice((file.from, file.to));
+    let head = &all[..all.floor_char_boundary(JSON_HEAD)];
+    match jaeger::Reader::detect(head, file).filter(|_| !jsonl::begins_with_event(head)) {
+        Some(reader) => Box::new(reader),
+        None => Box::new(jsonl::Reader::of(head, file)),
+    }
+}
+
+/// A JSON event may quote a part of a pattern.
+fn is_parser(line: &str) -> bool {
+    let complete = || ["(?<host>", "(?<clock>", "(?<event>"].iter().all(|group| line.contains(group));
+    (line.contains("(?<") || line.contains("(?P<")) && (!(line.starts_with('{') || line.starts_with("[{")) || complete())
+}
+
+/// True if an object or an array of objects begins the file, and is not the text of a clock line.
+fn begins_json(text: &Text, file: File) -> bool {
+    let mut signs = text.slice((file.from, file.to)).chars().filter(|sign| !sign.is_whitespace());
+    let opens = matches!([signs.next(), signs.next()], [Some('{'), Some('"' | '\'' | '}')] | [Some('['), Some('{')]);
+    opens && !ClockLine::of(text.line(file.first + 1)).is_some_and(|line| line.is_plain())
+}
+
+/// A stray line that prints a map by host does not make a log one with clocks.
+fn has_clocks(text: &Text, file: File) -> bool {
+    let clocks: Vec<_> = text.head(file).filter_map(|(_, line)| ClockLine::of(line)).collect();
+    clocks.iter().any(ClockLine::is_plain) || clocks.len() * 5 > text.head(file).count()
+}
+
+/// True if line 1 leaves the parser empty and line 2 is a delimiter: it looks like a pattern, or it recurs and is no event's text.
+fn has_only_delimiter(text: &Text, file: File) -> bool {
+    let [first, second, third] = [0, 1, 2].map(|n| text.line(file.first + n).trim());
+    let pattern = second.starts_with('^') || ["(?<", ".*", ".+", "\\d", "=+", "-+"].iter().any(|part| second.contains(part));
+    let recurs = || ClockLine::of(third).is_none() && text.head(file).skip(1).any(|(_, line)| line == second);
+    let other = second.contains("<host>")
+        || second.contains("<event>")
+        || second.starts_with(['{', '['])
+        || ClockLine::of(second).is_some();
+    first.is_empty() && file.first + 2 <= file.last && !other && (pattern || recurs())
+}

@@ -1,0 +1,159 @@
+//! Reads all files, each in its own form, into the same executions.
+
+use super::importer::Options;
+use super::trace::Executions;
+use super::{detect, timed};
+use crate::import::finding::Finding;
+use crate::import::text::{File, Text};
+use std::collections::VecDeque;
+use std::fmt::Debug;
+
+/// The reader of one form of log.
+pub(super) trait Form: Debug + Send + Sync {
+    /// Continues until all is read, or until `spent` returns true. True when all is read.
+    fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool;
+
+    /// How far it has got, in bytes of the text.
+    fn position(&self, text: &Text) -> u32;
+}
+
+/// Bytes read between checks of the time budget.
+pub(super) const SLICE: usize = 4_096;
+
+/// Goes through the lines of a file, in slices.
+#[derive(Debug)]
+pub(super) struct Lines {
+    left: std::ops::Range<u32>,
+    /// Work since the last check of the time budget, in bytes.
+    cost: usize,
+}
+
+impl Lines {
+    pub(super) fn of(file: File) -> Lines {
+        Lines { left: file.first..file.last + 1, cost: 0 }
+    }
+
+    pub(super) fn next(&mut self, text: &Text) -> Option<u32> {
+        self.left.next().inspect(|line| self.cost += text.line(*line).len() + 8)
+    }
+
+    /// True if a slice is complete and the time is spent.
+    pub(super) fn pause(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
+        if self.cost < SLICE {
+            return false;
+        }
+        self.cost = 0;
+        spent()
+    }
+
+    pub(super) fn position(&self, text: &Text) -> u32 {
+        text.line_start(self.left.start)
+    }
+}
+
+/// Nonblank lines that belong to no event.
+#[derive(Debug, Default)]
+pub(super) struct Skipped {
+    count: u32,
+    first: Option<u32>,
+}
+
+impl Skipped {
+    pub(super) fn add(&mut self, line: u32) {
+        self.count += 1;
+        self.first.get_or_insert(line);
+    }
+
+    pub(super) fn finding(&self, text: &Text) -> Option<Finding> {
+        Some(text.locate(Finding::notice("skipped", &[("n", &self.count.to_string())]), text.line_start(self.first?)))
+    }
+}
+
+/// Reads the files of a text one after the other, in slices.
+#[derive(Debug, Default)]
+pub(super) struct Reading {
+    text: Text,
+    executions: Executions,
+    form: Option<Box<dyn Form>>,
+    /// The number of files begun.
+    begun: usize,
+    /// Files without a parser, JSON or vector clocks, and whether the text can no longer be read as one log.
+    unknown: VecDeque<File>,
+    file_by_file: bool,
+    position: u32,
+}
+
+impl Reading {
+    pub(super) fn new(text: Text) -> Reading {
+        Reading { text, ..Reading::default() }
+    }
+
+    /// How far it has got, in bytes of the text.
+    pub(super) fn position(&self) -> u32 {
+        self.position
+    }
+
+    /// Continues until all is read, or until `spent` returns true. True when all is read.
+    pub(super) fn work(&mut self, options: &Options, spent: &mut dyn FnMut() -> bool) -> bool {
+        loop {
+            if let Some(form) = &mut self.form {
+                let done = form.read(&self.text, &mut self.executions, spent);
+                self.position = self.position.max(form.position(&self.text));
+                if !done {
+                    return false;
+                }
+                self.form = None;
+            } else if let Some(file) = self.text.file(self.begun) {
+                self.begun += 1;
+                self.begin(file, options);
+            } else if let Some(file) = self.unknown.pop_front() {
+                self.begin_unknown(file);
+            } else {
+                return true;
+            }
+            if spent() {
+                return false;
+            }
+        }
+    }
+
+    /// The executions, with the text that they refer to.
+    pub(super) fn finish(mut self) -> Executions {
+        self.executions.texts.file = self.text;
+        self.executions
+    }
+
+    fn begin(&mut self, file: File, options: &Options) {
+        if self.text.slice((file.from, file.to)).trim().is_empty() {
+            // One process of several may have logged nothing.
+            let finding = if self.text.as_str().trim().is_empty() { Finding::error } else { Finding::notice };
+            return self.executions.findings.push(finding("empty", &[]).in_file(self.text.source(file.first).0));
+        }
+        match detect::form(&self.text, file, options, &mut self.executions.findings) {
+            Ok(None) => return self.unknown.push_back(file),
+            Ok(form) => self.form = form,
+            Err(wrong) => self.executions.findings.extend(wrong),
+        }
+        self.file_by_file = true;
+    }
+
+    fn begin_unknown(&mut self, file: File) {
+        if !std::mem::replace(&mut self.file_by_file, true)
+            && let Some(form) = without_clocks(&self.text)
+        {
+            self.form = Some(form);
+            self.unknown.clear();
+        } else if let Some(reader) = timed::Reader::detect(&self.text, file) {
+            self.form = Some(Box::new(reader));
+        } else {
+            self.executions.findings.push(self.text.locate(Finding::error("unknown-form", &[]), file.from));
+        }
+    }
+}
+
+// Logs without clocks are read all at once, because a message is sent in one file and received in another.
+
+/// The reader for a text whose lines tell of messages but have no clocks.
+fn without_clocks(text: &Text) -> Option<Box<dyn Form>> {
+    super::raft_log::recognizes(text).then(|| Box::new(super::raft_log::Reader::default()) as Box<dyn Form>)
+}

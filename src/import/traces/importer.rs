@@ -1,0 +1,236 @@
+//! From the bytes of a file to traces, in slices.
+
+use super::format::Reading;
+use super::trace::{Build, Draft, Executions, Texts, Trace};
+use crate::import::finding::{Finding, Findings};
+use crate::import::text::{BYTES_MAX, Decoder, Text};
+use std::sync::Arc;
+
+/// The format of a trace file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    /// [`shiviz`](super::shiviz).
+    Shiviz,
+    /// [`jsonl`](super::jsonl).
+    JsonLines,
+}
+
+impl Format {
+    /// All formats, by name.
+    pub const ALL: [(&'static str, Format); 2] = [("shiviz", Format::Shiviz), ("jsonl", Format::JsonLines)];
+}
+
+/// How a file is to be read.
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// The format. `None` means ShiViz if a parser is given, and otherwise detects it for each file.
+    pub format: Option<Format>,
+    /// The parser, if the file does not begin with it; then it has no delimiter either.
+    pub parser: Option<String>,
+    /// The delimiter, in place of the file's.
+    pub delimiter: Option<String>,
+}
+
+/// The result of an import.
+#[derive(Debug, Default)]
+pub struct Imported {
+    /// Its executions, those with most events first, as ShiViz has them.
+    pub traces: Vec<Trace>,
+    /// Findings about the file as a whole.
+    pub findings: Findings,
+}
+
+impl Imported {
+    /// True if part of the file was unusable or inconsistent.
+    pub fn partial(&self) -> bool {
+        self.findings.errors > 0 || self.traces.iter().any(Trace::partial)
+    }
+
+    /// Everything that was found: of the file, then of each execution.
+    pub fn all_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.listed.iter().chain(self.traces.iter().flat_map(|trace| &trace.findings.listed))
+    }
+}
+
+/// How far an import has got.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    /// Progress in thousandths.
+    pub permille: u32,
+    /// Events read so far.
+    pub events: u64,
+    /// True when all is done.
+    pub done: bool,
+}
+
+/// Reads a file: [`push`](Importer::push) its bytes, [`close`](Importer::close) it, and [`work`](Importer::work).
+#[derive(Debug)]
+pub struct Importer {
+    options: Options,
+    stage: Stage,
+    imported: Imported,
+    /// The name of the file that is being taken, and the files before it.
+    name: Option<String>,
+    text: Text,
+    events: u64,
+    total: u32,
+}
+
+#[derive(Debug)]
+enum Stage {
+    Taking(Decoder),
+    Reading(Box<Reading>),
+    Building { waiting: Vec<Draft>, build: Option<Box<Build>>, texts: Arc<Texts> },
+    Done,
+}
+
+impl Importer {
+    /// Starts an import with no input yet.
+    pub fn new(options: Options) -> Importer {
+        let stage = Stage::Taking(Decoder::with_fallback());
+        Importer { options, stage, imported: Imported::default(), name: None, text: Text::default(), events: 0, total: 0 }
+    }
+
+    /// Imports a whole file in one call.
+    pub fn read(options: Options, bytes: &[u8]) -> Imported {
+        let mut importer = Importer::new(options);
+        importer.push(bytes);
+        importer.close();
+        importer.work(&mut || false);
+        importer.into_imported()
+    }
+
+    /// Begins one of several files that make up the same executions. Call it before the bytes of each, the first included.
+    pub fn next_file(&mut self, name: &str) {
+        let Stage::Taking(decoder) = &mut self.stage else { return };
+        if let Some(previous) = self.name.replace(name.to_owned()) {
+            let decoder = std::mem::replace(decoder, Decoder::with_fallback());
+            self.end_file(decoder, Some(previous));
+        }
+    }
+
+    /// `name` is `None` for the only file.
+    fn end_file(&mut self, decoder: Decoder, name: Option<String>) {
+        let (text, mut findings) = decoder.finish();
+        match &name {
+            None => self.text = text,
+            Some(_) if self.text.as_str().len() + text.as_str().len() > BYTES_MAX => {
+                findings = vec![Finding::error("file-too-large", &[("max", &(BYTES_MAX >> 20).to_string())])];
+            }
+            Some(name) => self.text.append(name.clone(), text),
+        }
+        findings.into_iter().for_each(|finding| self.imported.findings.add(finding.in_file(name.as_deref())));
+    }
+
+    /// Takes the next bytes. After [`close`](Importer::close), nothing more.
+    pub fn push(&mut self, bytes: &[u8]) {
+        if let Stage::Taking(decoder) = &mut self.stage {
+            decoder.push(bytes);
+        }
+    }
+
+    /// Reserves memory for a file of this size.
+    pub fn reserve(&mut self, bytes: usize) {
+        if let Stage::Taking(decoder) = &mut self.stage {
+            decoder.reserve(bytes);
+        }
+    }
+
+    /// Marks the end of the input.
+    pub fn close(&mut self) {
+        let Stage::Taking(decoder) = std::mem::replace(&mut self.stage, Stage::Done) else { return };
+        let name = self.name.take().filter(|_| self.text.lines() > 0);
+        self.end_file(decoder, name);
+        self.total = self.text.as_str().len() as u32;
+        self.stage = Stage::Reading(Box::new(Reading::new(std::mem::take(&mut self.text))));
+    }
+
+    /// Continues until it is done, or until `spent` returns true.
+    pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> Progress {
+        loop {
+            let stage = std::mem::replace(&mut self.stage, Stage::Done);
+            let (stage, go_on) = self.go_on(stage, spent);
+            self.stage = stage;
+            if !go_on || spent() {
+                return self.progress();
+            }
+        }
+    }
+
+    /// The progress so far.
+    pub fn progress(&self) -> Progress {
+        let part = |done: u32, total: u32| (u64::from(done) * 500 / u64::from(total.max(1))) as u32;
+        let permille = match &self.stage {
+            Stage::Taking(_) => 0,
+            Stage::Reading(reading) => part(reading.position(), self.total),
+            Stage::Building { waiting, build, .. } => {
+                let here = build.as_ref().map_or(0, |build| build.done_permille().into());
+                let done = self.imported.traces.len() as u64;
+                let all = done + waiting.len() as u64 + u64::from(build.is_some());
+                500 + ((done * 1000 + here) / all.max(1) / 2) as u32
+            }
+            Stage::Done => 1000,
+        };
+        Progress { permille, events: self.events, done: matches!(self.stage, Stage::Done) }
+    }
+
+    /// Consumes the importer and returns the result.
+    pub fn into_imported(mut self) -> Imported {
+        self.take()
+    }
+
+    /// Moves the result out of the importer.
+    pub fn take(&mut self) -> Imported {
+        std::mem::take(&mut self.imported)
+    }
+
+    /// One stage on: what comes next, and whether there is something to do.
+    fn go_on(&mut self, stage: Stage, spent: &mut dyn FnMut() -> bool) -> (Stage, bool) {
+        match stage {
+            Stage::Taking(_) | Stage::Done => (stage, false),
+            Stage::Reading(mut reading) => {
+                if !reading.work(&self.options, spent) {
+                    return (Stage::Reading(reading), false);
+                }
+                (self.build(reading.finish()), true)
+            }
+            Stage::Building { mut waiting, build, texts } => {
+                let mut build = match build {
+                    Some(build) => build,
+                    None => match waiting.pop() {
+                        Some(draft) => Box::new(Build::new(draft, Arc::clone(&texts))),
+                        None => {
+                            self.finish();
+                            return (Stage::Done, false);
+                        }
+                    },
+                };
+                if !build.work(spent) {
+                    return (Stage::Building { waiting, build: Some(build), texts }, false);
+                }
+                self.imported.traces.push(build.finish_into());
+                (Stage::Building { waiting, build: None, texts }, true)
+            }
+        }
+    }
+
+    fn build(&mut self, executions: Executions) -> Stage {
+        let Executions { mut drafts, texts, findings, .. } = executions;
+        self.events = drafts.iter().map(|draft| draft.len() as u64).sum();
+        findings.into_iter().for_each(|finding| self.imported.findings.add(finding));
+        drafts.reverse();
+        Stage::Building { waiting: drafts, build: None, texts: Arc::new(texts) }
+    }
+
+    fn finish(&mut self) {
+        // Executions without events have nothing to show; what was found in them concerns the file.
+        let (empty, mut full): (Vec<Trace>, Vec<Trace>) =
+            std::mem::take(&mut self.imported.traces).into_iter().partition(|trace| trace.events.is_empty());
+        empty.into_iter().flat_map(|trace| trace.findings.listed).for_each(|finding| self.imported.findings.add(finding));
+        if full.is_empty() && self.imported.findings.errors == 0 {
+            self.imported.findings.add(Finding::error("no-lines", &[]));
+        }
+        full.sort_by_key(|trace| std::cmp::Reverse(trace.events.len()));
+        self.imported.traces = full;
+    }
+}

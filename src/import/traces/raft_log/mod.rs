@@ -1,0 +1,207 @@
+//! Reads the debug output of Raft homework: lines with a time, a server and free text. See `docs/raft-logs.md`.
+//!
+//! What a line states becomes fields of its event, so the reader can see what was understood.
+
+pub(crate) mod check;
+mod messages;
+mod phrases;
+mod prefix;
+
+use super::format::Form;
+use super::trace::{Entry, Executions};
+use super::{Event, Finding, Trace};
+use crate::import::text::Text;
+use messages::{End, Pending};
+use phrases::Facts;
+use prefix::{Line, heading, is_result, is_topic, without_colors};
+use std::collections::BTreeMap;
+
+pub(crate) const TERM: &str = "raft_term";
+pub(crate) const ROLE: &str = "raft_role";
+pub(crate) const VOTE: &str = "raft_vote";
+const TOPIC: &str = "raft_topic";
+const COMMIT: &str = "raft_commit";
+const APPENDED: &str = "raft_appended";
+const APPLIED: &str = "raft_applied";
+const COMMAND: &str = "raft_command";
+const LAST_INDEX: &str = "raft_last_index";
+
+/// Lines that decide whether a text is such a log.
+const HEAD: u32 = 500;
+/// Lines between checks of the time budget.
+const SLICE: usize = 32;
+/// Goroutines print out of order, but not by more than this.
+const DISORDER_US: u64 = 50_000;
+
+pub(crate) fn has_facts(trace: &Trace) -> bool {
+    trace.fields.iter().any(|name| name.starts_with("raft_"))
+}
+
+pub(crate) fn field<'a>(trace: &'a Trace, event: &Event, name: &str) -> Option<&'a str> {
+    trace.details(event).find(|(field, _)| *field == name).map(|(_, value)| value)
+}
+
+/// Whether an early line has the course's prefix, or tells of an election.
+pub(super) fn recognizes(text: &Text) -> bool {
+    (1..=text.lines().min(HEAD)).any(|number| {
+        Line::parse(&without_colors(text.line(number))).is_some_and(|line| {
+            (line.ticks && is_topic(line.topic))
+                || Facts::read(&line).fields.iter().any(|(name, _)| [ROLE, VOTE, APPLIED].contains(name))
+        })
+    })
+}
+
+/// The lines of one execution.
+#[derive(Debug, Default)]
+struct Test {
+    name: String,
+    /// Named by `=== RUN`; the test's own heading may follow.
+    awaits_title: bool,
+    /// Times and line numbers.
+    lines: Vec<(u64, u32)>,
+    /// The latest time and line of each host.
+    latest: BTreeMap<(char, u64), (u64, u32)>,
+}
+
+/// A test whose lines are becoming events.
+#[derive(Debug, Default)]
+struct Replay {
+    name: String,
+    /// The remaining times and line numbers, latest first.
+    lines: Vec<(u64, u32)>,
+    counts: BTreeMap<(char, u64), u32>,
+    pending: Pending,
+}
+
+/// Collects a test's lines, then adds them in the order of their times, because each server may have its own file.
+#[derive(Debug, Default)]
+pub(super) struct Reader {
+    /// Lines collected so far.
+    line: u32,
+    test: Test,
+    replay: Replay,
+    /// How often each name of a test has occurred.
+    names: BTreeMap<String, u32>,
+    /// The first skipped line, and how many there are.
+    skipped: Option<(u32, u32)>,
+    ticks: bool,
+}
+
+impl Form for Reader {
+    fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
+        loop {
+            for _ in 0..SLICE {
+                if let Some((_, number)) = self.replay.lines.pop() {
+                    self.replay.add(text, number, into);
+                } else if self.line < text.lines() {
+                    self.line += 1;
+                    self.collect(text, into);
+                } else if self.test.lines.is_empty() {
+                    self.report(text, into);
+                    return true;
+                } else {
+                    self.end_test();
+                }
+            }
+            if spent() {
+                return false;
+            }
+        }
+    }
+
+    fn position(&self, text: &Text) -> u32 {
+        text.line_start((self.line - (self.test.lines.len() + self.replay.lines.len()) as u32).max(1))
+    }
+}
+
+impl Reader {
+    fn collect(&mut self, text: &Text, into: &mut Executions) {
+        let written = without_colors(text.line(self.line));
+        if let Some(line) = Line::parse(&written) {
+            let file_start = self.line + 1 - text.source(self.line).1;
+            let again = |&(at_us, number): &(u64, u32)| at_us.saturating_sub(line.at_us) > DISORDER_US || number < file_start;
+            // In a file that servers share, the first line of a new run may come from any of them.
+            let shared =
+                self.test.lines.last().filter(|(_, number)| *number >= file_start && self.test.latest.contains_key(&line.host));
+            if self.test.latest.get(&line.host).into_iter().chain(shared).any(again) {
+                self.end_test();
+                into.findings.push(text.locate(Finding::notice("raft-again", &[]), text.line_start(self.line)));
+            }
+            self.ticks |= line.ticks;
+            self.test.latest.insert(line.host, (line.at_us, self.line));
+            self.test.lines.push((line.at_us, self.line));
+        } else if let Some(name) = heading(&written) {
+            self.begin_test(name, written.contains("=== RUN"));
+        } else if is_result(&written) {
+            self.end_test();
+        } else if !written.trim().is_empty() {
+            self.skipped.get_or_insert((self.line, 0)).1 += 1;
+        }
+    }
+
+    fn begin_test(&mut self, name: &str, run: bool) {
+        if std::mem::take(&mut self.test.awaits_title) && !run {
+            return;
+        }
+        // A test starts its servers just before it prints its title.
+        let ends = self.test.lines.first().zip(self.test.lines.last());
+        if run || !self.test.name.is_empty() || ends.is_some_and(|(first, last)| first.0.abs_diff(last.0) > DISORDER_US) {
+            self.end_test();
+        }
+        (self.test.name, self.test.awaits_title) = (name.to_owned(), run);
+    }
+
+    fn end_test(&mut self) {
+        let Test { name, mut lines, latest, .. } = std::mem::take(&mut self.test);
+        if lines.is_empty() {
+            return;
+        }
+        let count = self.names.entry(name.clone()).or_default();
+        *count += 1;
+        let name = if *count == 1 { name } else { format!("{name} #{count}").trim_start().to_owned() };
+        lines.sort_unstable_by(|a, b| b.cmp(a));
+        self.replay =
+            Replay { name, lines, counts: latest.into_keys().map(|host| (host, 0)).collect(), pending: Pending::default() };
+    }
+
+    /// Says what was assumed and what was skipped.
+    fn report(&self, text: &Text, into: &mut Executions) {
+        into.findings.push(Finding::notice("raft-log", &[]));
+        into.findings.extend(self.ticks.then(|| Finding::notice("raft-ticks", &[])));
+        if let Some((first, n)) = self.skipped {
+            into.findings.push(text.locate(Finding::notice("raft-skipped", &[("n", &n.to_string())]), text.line_start(first)));
+        }
+    }
+}
+
+impl Replay {
+    fn add(&mut self, text: &Text, number: u32, into: &mut Executions) {
+        let written = without_colors(text.line(number));
+        let Some(line @ Line { at_us, topic, host: (letter, id), text: said, .. }) = Line::parse(&written) else { return };
+        let facts = if letter == 'S' { Facts::read(&line) } else { Facts::default() };
+        let values = [(TOPIC, topic)].into_iter().chain(facts.fields.iter().map(|(name, value)| (*name, value.as_str())));
+        let fields: Vec<_> =
+            values.filter(|(_, value)| !value.is_empty()).map(|(name, value)| (name, into.texts.make(value))).collect();
+        let (message, host, start) = (into.texts.make(said.trim_end()), format!("{letter}{id}"), text.line_start(number));
+        let draft = into.draft(&self.name);
+        if draft.is_empty() {
+            self.counts.keys().for_each(|(letter, id)| draft.host(&format!("{letter}{id}")));
+        }
+        let count = self.counts.entry((letter, id)).or_default();
+        *count += 1;
+        draft.begin(&host);
+        if let Some(end) = facts.received
+            && let Some((from, n)) = self.pending.receive(id, end)
+        {
+            if !end.reply {
+                self.pending.imply_reply(id, *count, at_us, End { peer: Some(from), ..end });
+            }
+            draft.clock(&format!("S{from}"), n);
+        }
+        if let Some(end) = facts.sent {
+            self.pending.send(id, *count, at_us, end);
+        }
+        fields.into_iter().for_each(|(name, value)| draft.detail(text, name, value, start));
+        draft.event_after(Entry { host: &host, line: number, clock_at: start, message, at_us: Some(at_us) });
+    }
+}

@@ -1,0 +1,278 @@
+//! Uses of the second cursor: comparing two branches and peeking at one.
+
+use super::playback::{Playback, Spent, TickRow};
+use crate::base::Level;
+use crate::sim::plan::{Action, Intervention};
+use crate::timeline::{Acted, BranchId, BranchName, Error, Graft, Progress, Stop};
+use crate::view::rows::{About, EventRow};
+use crate::words;
+use serde::Serialize;
+
+/// Number of events between checks of the time budget.
+const SLICE: u64 = 64;
+/// Maximum number of slices played to catch up before a user action: 4,096 events, about 10 ms on a phone.
+const NEAR_SLICES: u32 = 64;
+/// Characters of the longest sentence.
+const SENTENCE_MAX: usize = 110;
+
+/// The compared branch, where its cursor stands.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ComparedRow {
+    /// The branch's id.
+    pub branch: u32,
+    /// The display name.
+    pub name: String,
+    /// It is at the time of the cursor.
+    pub there: bool,
+    /// How far it has come.
+    pub at_us: u64,
+    /// Number of executed events before that time.
+    pub event: u64,
+    /// The newest story event before that time.
+    pub latest: Option<EventRow>,
+}
+
+/// Where two branches first differ.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct DivergenceRow {
+    /// Number of events that they share.
+    pub position: u64,
+    /// The event there on the first branch, if it has been played so far.
+    pub event_a: Option<EventRow>,
+    /// The event there on the second branch, if it has been played so far.
+    pub event_b: Option<EventRow>,
+    /// When: the earlier of the two.
+    pub at_us: u64,
+    /// All of it as a sentence, in which branches are called by their letters.
+    pub text: String,
+}
+
+/// What acting did on both branches that are compared.
+#[derive(Clone, Debug)]
+pub struct ActedInBoth {
+    /// The result on the current branch.
+    pub here: Result<Vec<Acted>, Error>,
+    /// The result on the compared branch.
+    pub there: Result<Vec<Acted>, Error>,
+}
+
+/// The letter of a branch, as the page has it beside its name: `A` to `Z`, then `AA`.
+fn letter(BranchId(id): BranchId) -> String {
+    let before = if id < 26 { String::new() } else { letter(BranchId(id / 26 - 1)) };
+    format!("{before}{}", char::from(b'A' + (id % 26) as u8))
+}
+
+/// Shortens a sentence by dropping its reason.
+fn without_reason(sentence: &str) -> String {
+    let reason = [": ", ", so ", ", because ", " because ", ", weil "].iter().filter_map(|start| sentence.find(start)).min();
+    reason.map_or(sentence.to_owned(), |at| format!("{}.", &sentence[..at]))
+}
+
+impl Playback {
+    /// Compares with another branch from now on, or ends the comparison: it gets a cursor that follows this one.
+    pub fn compare(&mut self, branch: Option<u32>) -> Result<(), Error> {
+        self.session.compare(branch.map(BranchId))?;
+        self.interventions_there.clear();
+        if self.change_places() {
+            self.branch_changed();
+            self.change_places();
+        }
+        Ok(())
+    }
+
+    /// The compared branch, where its cursor stands.
+    pub fn compared(&mut self) -> Option<ComparedRow> {
+        let branch = self.session.compared()?;
+        let there = self.session.follows();
+        let at_us = self.session.followed_us();
+        let (event, latest) = self.on_other(|lab| {
+            let latest = lab.recent(Level::Story, 1).pop();
+            (lab.session().cursor().position, latest)
+        })?;
+        Some(ComparedRow { branch: branch.0, name: self.name_of(branch), there, at_us, event, latest })
+    }
+
+    /// Reads something of the compared branch, as if its cursor were the only one. `None` if there is none.
+    pub fn on_other<T>(&mut self, read: impl FnOnce(&mut Playback) -> T) -> Option<T> {
+        if !self.change_places() {
+            return None;
+        }
+        let read = read(self);
+        self.change_places();
+        Some(read)
+    }
+
+    fn change_places(&mut self) -> bool {
+        let changed = self.session.change_places();
+        if changed {
+            std::mem::swap(&mut self.interventions, &mut self.interventions_there);
+        }
+        changed
+    }
+
+    /// Brings the other cursor to the time of this one, until the time for that is spent.
+    pub(super) fn bring_along(&mut self, row: &mut TickRow, spent: Spent<'_>) {
+        row.moved |= !self.session.follows();
+        while self.session.compared().is_some() {
+            let Progress { events, stop } = self.session.follow(SLICE);
+            row.moved |= events > 0;
+            match stop {
+                Some(Stop::Violation) if self.playing => {
+                    self.playing = false;
+                    row.paused_by = Some(super::playback::PausedBy::Violation);
+                    row.paused_there = true;
+                }
+                Some(Stop::Goal(_) | Stop::Violation) => {}
+                Some(_) => return,
+                None => {}
+            }
+            if spent(self.session.cursor().position) {
+                row.behind = true;
+                return;
+            }
+        }
+    }
+
+    /// Catches the other cursor up if it is a few frames behind, so that a user action applies to both branches at the same time.
+    /// Fails if it is too far behind for one call; later ticks will catch it up.
+    pub(super) fn catch_up(&mut self) -> Result<(), Error> {
+        let mut slices = 0;
+        self.bring_along(&mut TickRow::default(), &mut |_| {
+            slices += 1;
+            slices == NEAR_SLICES
+        });
+        if self.session.follows() { Ok(()) } else { Err(Error::Behind) }
+    }
+
+    /// Does something to the world at the cursor, and the same on the compared branch. What is refused on one of them is done on
+    /// the other all the same. An error, and nothing is done, while the other one is far behind.
+    pub fn act_in_both(&mut self, actions: Vec<Action>) -> Result<ActedInBoth, Error> {
+        self.settle();
+        self.catch_up()?;
+        self.halt();
+        let here = self.act_all(actions.clone());
+        let there = self.on_other(|lab| lab.act_all(actions));
+        let there = there.unwrap_or(Err(Error::NothingToUndo));
+        Ok(ActedInBoth { here, there })
+    }
+
+    /// Undoes on the compared branch what was undone here.
+    pub(super) fn undo_there(&mut self, undone: &[Intervention]) {
+        let Some(parent) = self.session.compared() else { return };
+        if self.session.undo_there(undone) && self.change_places() {
+            self.branch_changed();
+            self.groups.inherit(parent, self.session.cursor().branch, &self.interventions);
+            self.change_places();
+        }
+    }
+
+    /// Begins a new branch with this script of interventions, as far as it is another one: what a link to a comparison carries.
+    pub fn graft_begin(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<Graft, Error> {
+        self.halt();
+        self.session.graft_begin(script, name.map(BranchName::Custom))
+    }
+
+    /// The same in one call: the branch's number.
+    pub fn graft(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<u32, Error> {
+        let mut graft = self.graft_begin(script, name)?;
+        loop {
+            if let Some(branch) = self.graft_work(&mut graft, &mut |_| false)? {
+                return Ok(branch);
+            }
+        }
+    }
+
+    /// Continues with a graft until the time for that is spent: the branch's number, once it is there.
+    pub fn graft_work(&mut self, graft: &mut Graft, spent: Spent<'_>) -> Result<Option<u32>, Error> {
+        loop {
+            if let Some(branch) = self.session.graft_slice(graft, SLICE)? {
+                return Ok(Some(branch.0));
+            }
+            if spent(self.session.cursor().position) {
+                return Ok(None);
+            }
+        }
+    }
+
+    /// Where two branches first differ; `None` as far as they are played equal.
+    pub fn divergence(&mut self, a: u32, b: u32) -> Result<Option<DivergenceRow>, Error> {
+        let (a, b) = (BranchId(a), BranchId(b));
+        let Some(found) = self.session.divergence(a, b)? else { return Ok(None) };
+        let (event_a, event_b) = (self.event_on(a, found.position), self.event_on(b, found.position));
+        let text = self.difference_text(found.at_us, found.position, [(a, &event_a), (b, &event_b)]);
+        Ok(Some(DivergenceRow { position: found.position, event_a, event_b, at_us: found.at_us, text }))
+    }
+
+    /// A user action on only one branch is the difference; otherwise describe both events. If the sentence gets too long, drop
+    /// the reasons first, then the descriptions.
+    fn difference_text(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
+        let short = |text: &String| text.chars().count() <= SENTENCE_MAX;
+        let told = [str::to_owned, without_reason].map(|shorten| self.difference_told(at_us, position, both, shorten));
+        told.into_iter().find(short).unwrap_or_else(|| self.difference_place(at_us, both))
+    }
+
+    fn difference_told(
+        &self,
+        at_us: u64,
+        position: u64,
+        both: [(BranchId, &Option<EventRow>); 2],
+        shorten: fn(&str) -> String,
+    ) -> String {
+        let lang = self.row_context.lang;
+        let at = words::time(lang, at_us);
+        let by_hand = |branch| self.session.event_on(branch, position).is_some_and(|event| event.by_hand());
+        let acted = both.iter().filter(|(branch, _)| by_hand(*branch)).collect::<Vec<_>>();
+        if let [(branch, Some(event))] = acted[..] {
+            let args = [("at", &*at), ("branch", &*letter(*branch)), ("what", &*shorten(&event.text))];
+            return words::format(lang, "compare.acted", &args);
+        }
+        let [a, b] = both.map(|(branch, event)| match event {
+            Some(event) => format!("{}: {}", letter(branch), shorten(&event.text)),
+            None => words::format(lang, "compare.nothing", &[("branch", &letter(branch))]),
+        });
+        words::format(lang, "compare.differ", &[("at", &at), ("a", &a), ("b", &b)])
+    }
+
+    /// When they first differ, and whom that concerns.
+    fn difference_place(&self, at_us: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
+        let lang = self.row_context.lang;
+        let [in_a, in_b] = both.map(|(branch, _)| letter(branch));
+        let [a, b] = both.map(|(_, event)| match event.as_ref().map(|event| event.node) {
+            Some(Some(node)) => words::node_name(lang, node, self.row_context.names.nodes),
+            Some(None) => words::word(lang, "compare.network").to_owned(),
+            None => words::word(lang, "compare.nobody").to_owned(),
+        });
+        let at = words::time(lang, at_us);
+        words::format(lang, "compare.concern", &[("at", &at), ("in_a", &in_a), ("a", &a), ("in_b", &in_b), ("b", &b)])
+    }
+
+    /// The row of an event of any branch.
+    fn event_on(&self, branch: BranchId, n: u64) -> Option<EventRow> {
+        let event = self.session.event_on(branch, n)?;
+        let notes = self.session.notes_on(branch, n);
+        let branches = self.session.branches();
+        let script = branches.iter().find(|info| info.id == branch).map(|info| &info.interventions[..]);
+        let action = self.action_among(script.unwrap_or_default(), &event);
+        let row = self.row_context.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() });
+        Some(EventRow { text: self.attributed(&event, row.key, row.text), ..row })
+    }
+
+    pub(super) fn name_of(&self, branch: BranchId) -> String {
+        let branches = self.session.branches();
+        let names = self.branch_names(&branches);
+        branches.iter().zip(names).find(|(info, _)| info.id == branch).map(|(_, name)| name).unwrap_or_default()
+    }
+
+    /// Takes a short look at the end of a branch: there, `look` reads and draws. The cursor is where it was afterwards.
+    pub fn glance<T>(&mut self, branch: u32, look: impl FnOnce(&mut Playback) -> T) -> Result<T, Error> {
+        let elsewhere = self.session.look_at_end(BranchId(branch))?;
+        let playing = std::mem::take(&mut self.playing);
+        let interventions = std::mem::take(&mut self.interventions);
+        self.branch_changed();
+        let seen = look(self);
+        self.session.look_back(elsewhere);
+        self.interventions = interventions;
+        self.playing = playing;
+        Ok(seen)
+    }
+}

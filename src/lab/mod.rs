@@ -1,0 +1,12 @@
+//! The application without a browser. `web` and the command line only convert its arguments and results.
+//!
+//! A [`Playback`](playback::Playback) owns a session, plays it, and returns the rows and pictures at the cursor. Each other module
+//! adds one feature to it.
+
+pub mod compare;
+pub mod diagram;
+pub mod failure;
+mod groups;
+pub mod pair;
+pub mod playback;
+pub mod recorder;

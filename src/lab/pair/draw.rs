@@ -1,0 +1,89 @@
+//! Both runs in one picture, for files, printouts and the catalog.
+
+use super::RunSummary;
+use crate::base::RunSide;
+use crate::drawing::geometry::Point;
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
+use crate::judge::Model;
+use crate::lab::playback::{FigureRow, Playback};
+use crate::view::history::Position;
+
+const MARGIN: f64 = 12.0;
+const LINE: f64 = 20.0;
+const TALLY: f64 = 48.0;
+const HISTORY: f64 = 200.0;
+/// The results are left out if they would leave the view less than this width or height.
+const VIEW_MIN: (f64, f64) = (400.0, 240.0);
+
+type Draw<'a> = &'a dyn Fn(&Playback, &ViewOptions) -> Option<Scene>;
+
+impl Playback {
+    /// Like [`Playback::scene`], with both runs of a pair side by side.
+    pub fn whole_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        self.side_by_side(view, options, &|lab, options| lab.scene(view, options))
+    }
+
+    /// Calls `draw` for each run. The ids of the second run's shapes start with `second:`.
+    pub(crate) fn side_by_side(&self, view: &str, options: &ViewOptions, draw: Draw<'_>) -> Option<Scene> {
+        if !self.is_pair() {
+            return draw(self, options);
+        }
+        // A zoomed view would reach into the other half.
+        let half = ViewOptions { width: options.width * 0.49, camera: Default::default(), ..options.clone() };
+        let [first, second] = RunSide::BOTH.map(|run| self.with_focus(run, |lab| lab.column(view, &half, draw)));
+        let (first, second) = first.zip(second)?;
+        let mut scene = Scene::new(options.width, options.height, format!("{} {}", first.label, second.label));
+        scene.shapes = first.shapes;
+        for mut shape in second.shapes {
+            shape.id = shape.id.map(|id| format!("second:{id}"));
+            scene.push(shape.moved(options.width - half.width, 0.0));
+        }
+        Some(scene)
+    }
+
+    fn column(&self, view: &str, options: &ViewOptions, draw: Draw<'_>) -> Option<Scene> {
+        let RunSummary { row, standing, .. } = self.summary();
+        let room = options.width - 2.0 * MARGIN;
+        let mut shapes = vec![text(MARGIN, 14.0, &row.name, 15.0, room / Text::BOLD).bold()];
+        if options.height > VIEW_MIN.1 {
+            shapes.push(text(MARGIN, 14.0 + LINE, &row.about, Text::LEAST, room).filled(Role::Muted));
+        }
+        let top = 6.0 + LINE * shapes.len() as f64;
+        let fits = |height: f64| options.width >= VIEW_MIN.0 && options.height - top - height >= VIEW_MIN.1;
+        let sized = |height: f64| ViewOptions { height: height.max(1.0), ..options.clone() };
+        let mut bottom = options.height;
+        if view == "cluster" && standing.is_some() && fits(TALLY + HISTORY) {
+            bottom -= HISTORY;
+            let history = self.history(Model::Linearizable).scene(Position::Evidence, &sized(HISTORY));
+            shapes.extend(history.shapes.into_iter().map(|shape| shape.moved(0.0, bottom)));
+        }
+        if fits(TALLY) {
+            bottom -= TALLY;
+            draw_tally(&mut shapes, &row.tally, bottom, room);
+        }
+        let stage = draw(self, &sized(bottom - top))?;
+        shapes.extend(stage.shapes.into_iter().map(|shape| shape.moved(0.0, top)));
+        Some(Scene { shapes, ..Scene::new(options.width, options.height, format!("{}: {}", row.name, stage.label)) })
+    }
+}
+
+fn draw_tally(shapes: &mut Vec<Shape>, figures: &[FigureRow], top: f64, room: f64) {
+    const SIZE: f64 = 16.0;
+    let need = |figure: &FigureRow| Text::width_of(&figure.label, Text::LEAST).max(Text::width_of(&figure.text, SIZE)) + 4.0;
+    let scale = room / figures.iter().map(need).sum::<f64>();
+    let mut left = MARGIN;
+    for figure in figures {
+        let width = need(figure) * scale;
+        shapes.push(text(left, top + 16.0, &figure.label, Text::LEAST, width).filled(Role::Muted));
+        shapes.push(text(left, top + 16.0 + LINE, &figure.text, SIZE, f64::INFINITY).bold());
+        left += width;
+    }
+}
+
+/// A line that ends in an ellipsis if it is wider than `room`.
+fn text(x: f64, y: f64, content: &str, size: f64, room: f64) -> Shape {
+    let shorter = content.char_indices().rev().map(|(end, _)| format!("{}…", &content[..end]));
+    let fitting = std::iter::once(content.to_owned()).chain(shorter).find(|line| Text::width_of(line, size) <= room);
+    Shape::text(Point::new(x, y), fitting.unwrap_or_default(), size).anchored(Anchor::Start)
+}

@@ -1,0 +1,75 @@
+//! What surrounds the stage of each run in a pair: its name, settings and results.
+
+mod draw;
+
+use super::playback::{Playback, RunRow};
+use crate::base::RunSide;
+use crate::judge::Model;
+use crate::systems::entry;
+use crate::view::history::StandingRow;
+use crate::view::rows::MutantRow;
+use serde::Serialize;
+
+/// One run at the cursor.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct RunSummary {
+    /// Its place in the pair.
+    pub run: RunSide,
+    /// Its name and figures.
+    #[serde(flatten)]
+    pub row: RunRow,
+    /// The broken rules that are on.
+    pub broken: Vec<MutantRow>,
+    /// Whether its history is linearizable; `None` if the system has no History view.
+    pub standing: Option<StandingRow>,
+    /// The settings to offer beside its name.
+    pub featured: Vec<FeaturedSetting>,
+}
+
+/// A setting with named values.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct FeaturedSetting {
+    /// Its name in plans.
+    pub name: &'static str,
+    /// The display name.
+    pub label: &'static str,
+    /// A position in `choices`.
+    pub value: i64,
+    /// The names of its values, from 0.
+    pub choices: Vec<&'static str>,
+}
+
+impl Playback {
+    /// Both runs of a pair. A single run is listed only if its system gives it a name.
+    pub fn summaries(&self) -> Vec<RunSummary> {
+        let count = if self.is_pair() { 2 } else { usize::from(self.session().run().label().is_some()) };
+        RunSide::BOTH.into_iter().take(count).map(|run| self.with_focus(run, Playback::summary)).collect()
+    }
+
+    fn summary(&self) -> RunSummary {
+        let judged = self.session().run().info().views.contains(&"history");
+        RunSummary {
+            run: self.focus(),
+            row: self.run_row(self.focus()),
+            broken: self.system().broken,
+            standing: judged.then(|| self.history(Model::Linearizable).standing()),
+            featured: self.featured(),
+        }
+    }
+
+    fn featured(&self) -> Vec<FeaturedSetting> {
+        let plan = self.session().plan().alone(self.focus());
+        let names = entry(self.session().run().info().id).map_or(&[][..], |entry| (entry.controls.featured)(&plan));
+        let settings = self.rules().settings.into_iter().filter(|setting| names.contains(&setting.name));
+        settings
+            .map(|setting| FeaturedSetting {
+                name: setting.name,
+                label: setting.label,
+                value: plan.setting(setting.name).unwrap_or(setting.default),
+                choices: setting.choices,
+            })
+            .collect()
+    }
+}

@@ -1,0 +1,93 @@
+//! The open system's own controls at the cursor.
+
+use super::Playback;
+use crate::base::NodeId;
+use crate::contract::inspect::{NodeStatus, Scope};
+use crate::sim::plan::Cut;
+use crate::systems::controls::{Board, Controls, SwitchGroup};
+use crate::systems::entry;
+use crate::view::notices::NoticeRow;
+use crate::words;
+use serde::Serialize;
+
+/// A list of switches, as a toolbar offers it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct BoardRow {
+    /// The argument for [`Playback::switches`].
+    pub id: &'static str,
+    /// The view whose toolbar offers it.
+    pub view: &'static str,
+    /// The label of its button.
+    pub title: &'static str,
+    /// What its switches do.
+    pub about: String,
+}
+
+/// An active fault.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct FaultRow {
+    /// The sentence about it.
+    pub spoken: String,
+    /// Healing all links ends it.
+    pub cut: bool,
+}
+
+impl Playback {
+    /// The nodes that are down or paused, the faults that the system names itself, and all other cuts.
+    pub fn faults(&self) -> Vec<FaultRow> {
+        let (run, lang) = (self.session.run(), self.row_context.lang);
+        let stopped = (0..run.cluster().nodes() as u16).map(NodeId).filter_map(|node| {
+            let status = run.status(node).filter(|status| !matches!(status, NodeStatus::Running | NodeStatus::NotStarted))?;
+            let args =
+                [("node", &*words::node_name(lang, node, self.row_context.names.nodes)), ("status", words::status(lang, status))];
+            Some(FaultRow { spoken: words::format_sentence(lang, "fault.node", &args), cut: false })
+        });
+        let (mut cuts, mut named) = (run.cuts(), (self.controls().faults)(run, lang));
+        // A partition is one fault, even if it happens to blind a checker.
+        let single: Vec<_> =
+            cuts.iter().flat_map(|cut| if let Cut::Links(links) = cut { &links[..] } else { &[] }).copied().collect();
+        named.retain(|fault| fault.links.iter().all(|link| single.contains(link)));
+        cuts.retain_mut(|cut| {
+            let Cut::Links(links) = cut else { return true };
+            links.retain(|link| named.iter().all(|fault| !fault.links.contains(link)));
+            !links.is_empty()
+        });
+        let named = named.into_iter().map(|fault| FaultRow { spoken: fault.text, cut: !fault.links.is_empty() });
+        stopped
+            .chain(named)
+            .chain(cuts.iter().map(|cut| FaultRow { spoken: self.row_context.cut(cut).spoken, cut: true }))
+            .collect()
+    }
+
+    /// The system's lists of switches.
+    pub fn boards(&self) -> Vec<BoardRow> {
+        let lang = self.row_context.lang;
+        let row = |&Board { id, view, .. }: &Board| {
+            let about = words::format(lang, &format!("{id}.about"), &[]);
+            BoardRow { id, view, title: words::word(lang, id), about }
+        };
+        self.controls().boards.iter().map(row).collect()
+    }
+
+    /// The switches of a board; none for an unknown id.
+    pub fn switches(&self, board: &str) -> Vec<SwitchGroup> {
+        let Some(board) = self.controls().boards.iter().find(|known| known.id == board) else { return Vec::new() };
+        (board.groups)(self.session.run(), &self.session.plan(), self.row_context.lang)
+    }
+
+    /// For each node, the names of the settings that it can override.
+    pub fn node_settings(&self) -> Vec<Vec<&'static str>> {
+        let (run, uses) = (self.session.run(), self.controls().uses_setting);
+        let names = || run.info().scopes.iter().filter(|(_, scope)| *scope == Scope::Node).map(|(name, _)| *name);
+        (0..run.cluster().nodes() as u16).map(|node| names().filter(|name| uses(run, NodeId(node), name)).collect()).collect()
+    }
+
+    /// The settings, broken rules and faults, including the user's, that have no effect in the focused run.
+    pub fn notices(&self) -> Vec<NoticeRow> {
+        self.row_context.notices(&self.session.plan().alone(self.focus()), self.session.run())
+    }
+
+    pub(super) fn controls(&self) -> &'static Controls {
+        entry(self.session.run().info().id).map_or(&Controls::NONE, |entry| &entry.controls)
+    }
+}

@@ -1,0 +1,148 @@
+//! The pictures at the cursor.
+
+use super::Playback;
+use crate::base::{Level, NodeId};
+use crate::contract::inspect::Status;
+use crate::drawing::geometry::Point;
+use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
+use crate::drawing::scene::Scene;
+use crate::judge::Model;
+use crate::systems::{ViewInput, entry};
+use crate::view::cluster::{Chip, ClusterInput, draw_chips, run_scene};
+use crate::view::history::{HistoryView, Position};
+use crate::view::rows::RowContext;
+use crate::view::sides::sides_of;
+use crate::view::space_time;
+use crate::words;
+
+/// How long a new role pulses, milliseconds of real time.
+const PULSE_MS: f64 = 240.0;
+/// In clusters of up to this many nodes every link is looked at in every picture.
+const LISTED_LINKS: usize = 60;
+
+impl Playback {
+    /// The picture of a view at the cursor; `None` if there is no such view.
+    pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        match view {
+            "cluster" => Some(self.cluster(options)),
+            "history" if self.session.run().info().views.contains(&view) => {
+                Some(self.history_scene(Model::Linearizable, Position::Evidence, options))
+            }
+            "space-time" => Some(self.space_time_scene(&space_time::DiagramOptions::plain(options))),
+            _ => {
+                let own = entry(self.row_context.names.system)?.views.iter().find(|own| own.id == view)?;
+                Some(self.beneath_chips(options, |options| (own.draw)(&self.look(options))))
+            }
+        }
+    }
+
+    /// The history up to the cursor, judged by one model.
+    pub fn history(&self, model: Model) -> HistoryView<'_> {
+        HistoryView::of_run(self.session.run(), model, self.playing, self.row_context.lang)
+    }
+
+    /// The History view for any model and position.
+    pub fn history_scene(&self, model: Model, position: Position, options: &ViewOptions) -> Scene {
+        self.beneath_chips(options, |options| self.history(model).scene(position, options))
+    }
+
+    pub(super) fn look<'a>(&'a self, options: &'a ViewOptions) -> ViewInput<'a> {
+        let cursor = self.session.cursor();
+        let now_us = cursor.moment.at_us as f64 + f64::from(cursor.fraction_ppm) / 1e6;
+        ViewInput { run: self.session.run(), names: self.row_context.names, now_us, options }
+    }
+
+    /// A view that knows of no chips, below a strip with those that there are.
+    fn beneath_chips(&self, options: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
+        let chips = self.stage_chips(options);
+        let lower = self.strip_above(options);
+        let mut scene = draw(&ViewOptions { height: options.height - lower, ..options.clone() });
+        scene.lower(lower);
+        draw_chips(&mut scene.shapes, &chips, Point::new(12.0, STRIP / 2.0), options.width);
+        scene
+    }
+
+    /// How much of the height of such a view the chips take.
+    pub(super) fn strip_above(&self, options: &ViewOptions) -> f64 {
+        if self.stage_chips(options).is_empty() { 0.0 } else { STRIP }
+    }
+
+    /// The left and right end of the chips for broken rules, on a stage of this width that shows no verdicts.
+    pub fn broken_rule_chips(&self, width: f64) -> Option<(f64, f64)> {
+        let chips = self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
+        let first = chips.iter().position(|chip| !chip.violated)?;
+        let end = |chips: &[Chip]| draw_chips(&mut Vec::new(), chips, Point::new(12.0, 0.0), width);
+        Some((end(&chips[..first]), end(&chips).min(width)))
+    }
+
+    /// The chips shown in every view: a run that differs from its link, violations and broken rules.
+    pub(in crate::lab) fn stage_chips(&self, options: &ViewOptions) -> Vec<Chip> {
+        let RowContext { lang, names } = self.row_context;
+        let mut chips = Vec::new();
+        if self.provenance().is_some_and(|provenance| provenance.matches == Some(false)) {
+            chips.push(Chip { text: words::format(lang, "chip.not-sent", &[]), violated: true });
+        }
+        if !options.verdicts_elsewhere && self.session.run().fallen() > 0 {
+            let verdicts = self.session.run().verdicts();
+            let fallen = verdicts.iter().filter(|verdict| verdict.status == Status::Violated);
+            let properties: Vec<&str> = fallen.map(|verdict| verdict.property).collect();
+            chips.push(Chip { text: words::violated_properties(lang, &properties), violated: true });
+        }
+        match self.mutants() {
+            few if few.len() <= 2 => {
+                chips.extend(
+                    few.iter().map(|mutant| Chip { text: words::broken_rule(lang, names.system, mutant), violated: false }),
+                );
+            }
+            many => chips.push(Chip { text: words::broken_rules(lang, many.len()), violated: false }),
+        }
+        chips
+    }
+
+    fn cluster(&self, options: &ViewOptions) -> Scene {
+        let run = self.session.run();
+        let layout = if run.is_chain() && options.layout == LayoutKind::Ring { LayoutKind::Row } else { options.layout };
+        let options = &ViewOptions { layout, ..options.clone() };
+        let cursor = self.session.cursor();
+        let verdicts = if run.fallen() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
+        let chips = self.stage_chips(options);
+        // Show the most recent violation, as the caption does.
+        let witness = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).max_by_key(|witness| witness.at_us);
+        // In a large cluster, a partition has too many links to process in one frame.
+        let cuts = run.cuts();
+        let large = run.cluster().nodes() > LISTED_LINKS;
+        let islands = large.then(|| sides_of(run.cluster().nodes(), &run.cut_links(), &cuts));
+        let input = ClusterInput {
+            nodes: &run.node_sketches(),
+            messages: &run.message_sketches(),
+            links: &if large { run.links_beside_cuts() } else { run.links() },
+            cuts: &cuts,
+            islands: islands.as_deref(),
+            names: self.row_context.names,
+            now_us: cursor.moment.at_us as f64 + f64::from(cursor.fraction_ppm) / 1e6,
+            chips: &chips,
+            pulses: &self.pulses(options),
+            witness,
+            options,
+        };
+        run_scene(&input, Some(run))
+    }
+
+    /// Nodes whose role is new, and how much of their pulse has passed. It takes so much virtual time as goes by in
+    /// [`PULSE_MS`] at this pace: the picture is a function of run, cursor and pace alone.
+    fn pulses(&self, options: &ViewOptions) -> Vec<(NodeId, f64)> {
+        const MOST: usize = 8;
+        if !self.playing || options.reduced_motion {
+            return Vec::new();
+        }
+        let moment = self.session.cursor().moment;
+        let whole = PULSE_MS * self.speed;
+        let pulse = |n: u64| {
+            let event = self.session.event(n)?;
+            let part = moment.at_us.checked_sub(event.at_us)? as f64 / whole;
+            let node = event.node().filter(|_| part < 1.0 && event.id.which() == self.focus())?;
+            self.session.notes(n).iter().any(|note| note.kind.role.is_some()).then_some((node, part))
+        };
+        self.session.recent(Level::Story, MOST).into_iter().rev().filter_map(pulse).collect()
+    }
+}

@@ -1,0 +1,664 @@
+//! Interactive playback of a session: speed, one job at a time, and rows and pictures at the cursor.
+//!
+//! This is the Lab handle without its JavaScript. It has no clock: the caller says when a time slice is used up. Every call is
+//! total, whatever its arguments and whatever came before.
+
+mod controls;
+mod drawing;
+mod lesson;
+mod links;
+mod pair;
+mod reading;
+mod requests;
+mod rows;
+mod time_bar;
+
+pub use controls::{BoardRow, FaultRow};
+pub use lesson::{ChangeRow, EndRow};
+pub use pair::{DifferenceRow, FigureRow, PairRow, RunRow};
+pub use requests::RouteRow;
+pub use rows::{BranchRow, Census, CursorRow, InterventionRow, LogPartRow, MarkRow, ProvenanceRow, StoryStepRow, TickRow};
+pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
+
+use super::diagram::LiveDiagram;
+use super::groups::Groups;
+use crate::base::{EventId, Level, NodeId, RunSide};
+use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
+use crate::scenario::{Compiled, Lesson};
+use crate::sim::plan::{Action, Intervention, Moment, Plan};
+use crate::timeline::steps::Steps;
+use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
+use crate::view::rows::{EventRow, RowContext};
+use crate::words;
+use crate::words::Names;
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// Takes the number of executed events before the cursor and returns whether the time budget is spent.
+pub type Spent<'a> = &'a mut dyn FnMut(u64) -> bool;
+
+/// Number of a long piece of work: a seek, a *run until*. Never reused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct JobId(u64);
+
+/// The state of a job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum JobState {
+    /// There is more to do.
+    Working,
+    /// It has ended.
+    Ended(Stop),
+}
+
+/// The reason that playback paused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum PausedBy {
+    /// A property was violated.
+    Violation,
+    /// A step of the scenario was done for the first time.
+    Step,
+    /// The goal was reached for the first time.
+    Goal,
+    /// No more events are pending.
+    Quiet,
+}
+
+/// The conditions that pause playback.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PauseOn {
+    /// When a property is violated.
+    pub violation: bool,
+    /// When a step of the scenario is done for the first time.
+    pub step: bool,
+    /// When the goal is reached for the first time.
+    pub goal: bool,
+}
+
+impl Default for PauseOn {
+    fn default() -> Self {
+        PauseOn { violation: true, step: false, goal: false }
+    }
+}
+
+/// A session with playback controls.
+pub struct Playback {
+    pub(super) session: Session,
+    /// The space-time graph and diagram, created on first use.
+    pub(super) space_time: Option<Box<LiveDiagram>>,
+    pub(super) row_context: RowContext,
+    /// The scenario whose lesson is played, with its own plan.
+    scenario: Option<Box<Compiled>>,
+    pub(super) playing: bool,
+    speed: f64,
+    /// Events come one by one, however far apart they are.
+    by_event: bool,
+    /// Real milliseconds since the last of them.
+    waited_ms: f64,
+    pause_on: PauseOn,
+    job: Option<JobId>,
+    /// The job of a call that did not wait for it: what is called next finishes it first.
+    begun: Option<JobId>,
+    ended: Option<(JobId, Stop)>,
+    jobs: u64,
+    /// The plan of each run as it was opened, for its settings and broken rules.
+    plans: Vec<Plan>,
+    /// The user's actions on the current branch, needed for their sentences.
+    pub(super) interventions: Vec<Intervention>,
+    /// The same for the compared branch.
+    pub(super) interventions_there: Vec<Intervention>,
+    /// Snapshots of nodes just before a user action affected them.
+    before: Vec<(EventId, NodeBefore)>,
+    /// Actions that are undone together.
+    pub(super) groups: Groups,
+    told: Option<(BranchId, u64)>,
+    promise: Option<links::Promised>,
+    /// Marks of links that were taken.
+    taken: links::Taken,
+}
+
+/// The predicates that a scenario watches: its steps, and last its goal. [`Playback::of_lesson`] also knows the lesson's start
+/// and actions.
+#[derive(Clone, Debug, Default)]
+pub struct Goals {
+    /// One for each step.
+    pub steps: Vec<Predicate>,
+    /// The goal.
+    pub goal: Option<Predicate>,
+    /// Properties that are expected to be violated. Playback does not pause for them.
+    pub plays_on: Vec<String>,
+}
+
+impl From<&Lesson> for Goals {
+    fn from(lesson: &Lesson) -> Goals {
+        Goals {
+            steps: lesson.steps.iter().map(|step| step.until.clone()).collect(),
+            goal: Some(lesson.goal.clone()),
+            plays_on: lesson.plays_on.clone(),
+        }
+    }
+}
+
+/// Slowest pace, virtual microseconds for each real millisecond: a microsecond in ten seconds.
+pub const SPEED_MIN: f64 = 0.0001;
+/// Fastest pace: a thousand seconds in a second.
+pub const SPEED_MAX: f64 = 1e6;
+/// Longest real time that one tick makes up for, milliseconds: a tab that was hidden does not jump.
+const TICK_MS_MAX: f64 = 100.0;
+/// Number of events between checks of the time budget.
+const SLICE: u64 = 64;
+/// Maximum number of events that a synchronous call plays: about 50 ms in the page.
+const CALL_EVENTS: u64 = 50_000;
+/// Event by event: how long each can be looked at, milliseconds of real time.
+pub const EVENT_MS: f64 = 800.0;
+/// Maximum number of nodes remembered as they were before an intervention.
+const BEFORE_MAX: usize = 256;
+/// Pending operations are counted among this many of the most recent.
+const PENDING_MAX: usize = 10_000;
+
+impl Playback {
+    /// Watches a session; `speed` is virtual microseconds for each real millisecond.
+    pub fn new(mut session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
+        let names = Names::of(session.run());
+        session.set_steps(Steps { untils: goals.steps, goal: goals.goal, ..Steps::default() });
+        session.play_on(goals.plays_on);
+        let plan = session.plan();
+        let mut playback = Playback {
+            plans: plan.runs().iter().map(|which| plan.alone(*which)).collect(),
+            interventions: plan.interventions,
+            session,
+            space_time: None,
+            row_context: RowContext { lang, names },
+            scenario: None,
+            playing: false,
+            speed: speed.clamp(SPEED_MIN, SPEED_MAX),
+            by_event: false,
+            waited_ms: 0.0,
+            interventions_there: Vec::new(),
+            pause_on: PauseOn::default(),
+            job: None,
+            begun: None,
+            ended: None,
+            jobs: 0,
+            before: Vec::new(),
+            groups: Groups::default(),
+            told: None,
+            promise: None,
+            taken: links::Taken::new(),
+        };
+        playback.set_pause_on(PauseOn::default());
+        playback
+    }
+
+    /// The session.
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
+    /// The language and the names that rows are made with.
+    pub fn row_context(&self) -> &RowContext {
+        &self.row_context
+    }
+
+    /// Makes rows in another language from now on.
+    pub fn set_lang(&mut self, lang: words::Lang) {
+        self.row_context.lang = lang;
+    }
+
+    // ---- time
+
+    /// The cursor's position.
+    pub fn cursor(&self) -> CursorRow {
+        let cursor = self.session.cursor();
+        CursorRow {
+            at_us: cursor.moment.at_us,
+            event: cursor.position,
+            events: cursor.events,
+            end_us: cursor.end_us,
+            branch: cursor.branch.0,
+            playing: self.playing,
+            speed: self.speed,
+            by_event: self.by_event,
+            at_end: cursor.at_end,
+            fraction: f64::from(cursor.fraction_ppm) / 1e6,
+            busy: self.job.is_some() || !self.session.follows(),
+        }
+    }
+
+    /// Whether ticks move the cursor.
+    pub fn set_playing(&mut self, playing: bool) {
+        self.playing = playing;
+    }
+
+    /// Sets the pace; false (and nothing changes) if it is out of range.
+    pub fn set_speed(&mut self, us_per_ms: f64) -> bool {
+        let fine = (SPEED_MIN..=SPEED_MAX).contains(&us_per_ms);
+        if fine {
+            self.speed = us_per_ms;
+            self.by_event = false;
+        }
+        fine
+    }
+
+    /// Plays event by event, each [`EVENT_MS`] of real time, however far apart they are, until a speed is set.
+    pub fn set_by_event(&mut self) {
+        self.by_event = true;
+        self.waited_ms = EVENT_MS;
+    }
+
+    /// The conditions that pause playback.
+    pub fn pause_on(&self) -> PauseOn {
+        self.pause_on
+    }
+
+    /// Sets what pauses playing.
+    pub fn set_pause_on(&mut self, on: PauseOn) {
+        self.pause_on = on;
+        self.session.pause_on_violation(on.violation);
+    }
+
+    /// Continues for one frame: with the job if there is one, otherwise by `elapsed_ms` of real time if playing.
+    pub fn tick(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
+        let (position, from_us) = (self.session.cursor().position, self.session.cursor().moment.at_us);
+        let mut row = if self.job.is_some() {
+            self.work(spent);
+            TickRow { moved: self.session.cursor().position != position || self.job.is_none(), ..TickRow::default() }
+        } else if self.playing && elapsed_ms > 0.0 {
+            self.play(elapsed_ms.min(TICK_MS_MAX), spent)
+        } else {
+            TickRow::default()
+        };
+        self.bring_along(&mut row, spent);
+        row.story =
+            self.news().map(|newest| if row.events > 0 { self.outcome_since(position).unwrap_or(newest) } else { newest });
+        if row.events > 0 {
+            row.story = self.request_news(position, from_us).or(row.story.take());
+        }
+        row
+    }
+
+    fn play(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
+        self.waited_ms += elapsed_ms;
+        if self.by_event && self.waited_ms < EVENT_MS {
+            return TickRow::default();
+        }
+        self.waited_ms = 0.0;
+        let cursor = self.session.cursor();
+        let advance_us = elapsed_ms * self.speed + f64::from(cursor.fraction_ppm) / 1e6;
+        let until_us = if self.by_event { u64::MAX } else { cursor.moment.at_us.saturating_add(advance_us as u64) };
+        let slice = if self.by_event { 1 } else { SLICE };
+        let mut row = TickRow { moved: true, ..TickRow::default() };
+        self.session.play_begin(until_us);
+        loop {
+            let Progress { events, stop } = self.session.slice(slice);
+            row.events += events;
+            match stop {
+                None if self.by_event && row.events > 0 => self.session.drop_job(),
+                None if spent(self.session.cursor().position) => {
+                    row.behind = true;
+                    self.session.drop_job();
+                }
+                None => continue,
+                Some(Stop::Goal(n)) if self.pause_on.step && n < self.session.step_count() => {
+                    row.paused_by = Some(PausedBy::Step);
+                }
+                // The last step may be the goal itself.
+                Some(Stop::Goal(_)) if self.pause_on.goal && self.goal_is_new() => {
+                    row.paused_by = Some(PausedBy::Goal);
+                }
+                Some(Stop::Goal(_)) if self.by_event => {}
+                Some(Stop::Goal(_)) => {
+                    self.session.play_begin(until_us);
+                    continue;
+                }
+                Some(Stop::Violation) => {
+                    row.paused_by = Some(PausedBy::Violation);
+                    self.focus_on_latest();
+                }
+                Some(Stop::Quiet) => row.paused_by = Some(PausedBy::Quiet),
+                Some(Stop::Reached) => self.session.set_fraction((advance_us.fract() * 1e6) as u32),
+                Some(Stop::Limit | Stop::Dropped) => {}
+            }
+            break;
+        }
+        self.playing &= row.paused_by.is_none();
+        row
+    }
+
+    /// The newest story event, if it has not been reported yet.
+    fn news(&mut self) -> Option<EventRow> {
+        let n = *self.session.recent(Level::Story, 1).last()?;
+        let now = Some((self.session.cursor().branch, n));
+        if self.told == now {
+            return None;
+        }
+        self.told = now;
+        self.event(n)
+    }
+
+    /// One event forward: the event, or `None` if no more events are pending.
+    pub fn step(&mut self) -> Option<EventRow> {
+        self.halt();
+        if self.session.step() != Stop::Reached {
+            return None;
+        }
+        self.latest()
+    }
+
+    /// Begins to go on to just after the next story event, or to the last event at or before `limit_us` if there is none.
+    pub fn step_story(&mut self, limit_us: u64) -> JobId {
+        self.settle();
+        self.session.step_story_begin(limit_us);
+        self.begin()
+    }
+
+    /// The event just before the cursor.
+    pub fn latest(&mut self) -> Option<EventRow> {
+        let last = self.session.cursor().position.checked_sub(1)?;
+        self.event(last)
+    }
+
+    /// One step back. False at the beginning.
+    pub fn step_back(&mut self, kind: StepKind) -> bool {
+        self.halt();
+        self.session.step_back(kind)
+    }
+
+    /// Begins a seek to just after `position` events.
+    pub fn seek_event(&mut self, position: u64) -> JobId {
+        self.session.seek_begin(position);
+        self.begin()
+    }
+
+    /// Begins a seek to a time, microseconds.
+    pub fn seek_time(&mut self, at_us: u64) -> JobId {
+        self.session.seek_time_begin(at_us);
+        self.begin()
+    }
+
+    /// Begins a seek to a moment.
+    pub fn seek_moment(&mut self, moment: Moment) -> JobId {
+        self.session.seek_moment_begin(moment);
+        self.begin()
+    }
+
+    /// Begins to run until the predicate holds, or `limit_us` has come.
+    pub fn run_until(&mut self, predicate: Predicate, limit_us: u64) -> JobId {
+        self.settle();
+        self.session.run_until_begin(predicate, limit_us);
+        self.begin()
+    }
+
+    /// Continues the current job until it ends or the time is spent.
+    pub fn work(&mut self, spent: Spent<'_>) {
+        let Some(job) = self.job else { return };
+        loop {
+            if let Some(stop) = self.session.slice(SLICE).stop {
+                self.job = None;
+                self.ended = Some((job, stop));
+                self.keep_promise(job);
+                return;
+            }
+            if spent(self.session.cursor().position) {
+                return;
+            }
+        }
+    }
+
+    /// Advances the job by a fixed amount, the same on every machine. Ticks do the rest, or else the next call finishes the job
+    /// before it starts its own work.
+    pub fn set_out(&mut self) {
+        let mut slices = CALL_EVENTS / SLICE;
+        self.work(&mut |_| {
+            slices -= 1;
+            slices == 0
+        });
+        self.begun = self.job;
+    }
+
+    /// Finishes what an earlier call [set out](Playback::set_out) for. A seek does not need it: it ends at the same place anyhow.
+    pub fn settle(&mut self) {
+        if self.begun.take().is_some_and(|begun| self.job == Some(begun)) {
+            self.work(&mut |_| false);
+        }
+    }
+
+    /// How a job stands. One that another call replaced has ended as dropped.
+    pub fn job(&self, id: JobId) -> JobState {
+        match (self.job, self.ended) {
+            (Some(job), _) if job == id => JobState::Working,
+            (_, Some((job, stop))) if job == id => JobState::Ended(stop),
+            _ => JobState::Ended(Stop::Dropped),
+        }
+    }
+
+    /// Drops the job if it is this one.
+    pub fn cancel(&mut self, id: JobId) {
+        if self.job == Some(id) {
+            self.drop_job();
+        }
+    }
+
+    pub(super) fn begin(&mut self) -> JobId {
+        self.jobs += 1;
+        let id = JobId(self.jobs);
+        self.job = Some(id);
+        id
+    }
+
+    /// Ends the job, before a call that moves the cursor by itself.
+    pub(in crate::lab) fn halt(&mut self) {
+        self.settle();
+        self.drop_job();
+    }
+
+    fn drop_job(&mut self) {
+        if self.job.take().is_some() {
+            self.session.drop_job();
+        }
+    }
+
+    // ---- branches and acting
+
+    /// Acts on the world at the cursor, on the current branch alone.
+    pub fn act(&mut self, action: Action) -> Result<Acted, crate::timeline::Error> {
+        self.halt();
+        let action = if action.reaches(RunSide::First) { action.in_run(self.focus()) } else { action };
+        if !action.reaches(RunSide::First) {
+            // The second run's events must be reported in the order in which it executed them.
+            for _ in 0..self.session.pair().map_or(0, |pair| pair.echoes()) {
+                self.session.step();
+            }
+        }
+        let mut before = target(&action).and_then(|node| self.session.part(RunSide::First).node_before(node));
+        let client = if let Action::Request { client, .. } = &action { Some(*client) } else { None };
+        let sent_before = client.map(|client| self.sent_by(client));
+        let parent = self.session.cursor().branch;
+        let acted = self.session.act(action)?;
+        if acted.branched {
+            let script = self.session.plan().interventions;
+            let inherited: Vec<Intervention> = script.into_iter().filter(|done| done.n != acted.n).collect();
+            self.groups.inherit(parent, acted.branch, &inherited);
+        }
+        if let (Some(before), Some(client), Some(known)) = (&mut before, client, sent_before) {
+            before.request = self.way_of_request(client, &known, acted.position);
+        }
+        if let Some(before) = before.filter(|_| acted.event.id.which() == RunSide::First) {
+            self.before.retain(|(id, _)| *id != acted.event.id);
+            if self.before.len() == BEFORE_MAX {
+                self.before.remove(0);
+            }
+            self.before.push((acted.event.id, before));
+        }
+        self.branch_changed();
+        Ok(acted)
+    }
+
+    /// The messages of a node that are under way, with their receivers.
+    fn sent_by(&self, node: NodeId) -> Vec<(EventId, NodeId)> {
+        let messages = self.session.part(RunSide::First).message_sketches().into_iter().filter(|message| message.from == node);
+        messages.map(|message| (message.id, message.to)).collect()
+    }
+
+    /// Where a request went that a client was given just now, in the event at `position`; `known`: what the client had sent before.
+    fn way_of_request(&self, client: NodeId, known: &[(EventId, NodeId)], position: u64) -> Option<RequestWay> {
+        let run = self.session.part(RunSide::First);
+        let mut to: Vec<NodeId> =
+            self.sent_by(client).into_iter().filter(|sent| !known.contains(sent)).map(|(_, to)| to).collect();
+        to.sort();
+        to.dedup();
+        if !to.is_empty() {
+            let links = run.cut_links();
+            let is_down = |node: &NodeId| matches!(run.status(*node), Some(NodeStatus::Crashed | NodeStatus::Halted));
+            let cut = to.iter().copied().filter(|to| links.contains(&(client, *to))).collect();
+            return Some(RequestWay::Sent { cut, down: to.iter().copied().filter(is_down).collect(), to });
+        }
+        // A client that handles the request differently reports that itself.
+        let open = run.operations(PENDING_MAX).iter().filter(|op| op.client == client && op.returned_us.is_none()).count();
+        (open > 1 && self.session.notes(position).is_empty()).then(|| RequestWay::Queued(open - 1))
+    }
+
+    /// A new branch from the cursor.
+    pub fn fork(&mut self, name: Option<String>) -> u32 {
+        self.halt();
+        let parent = self.session.cursor().branch;
+        let branch = self.session.fork(name);
+        self.branch_changed();
+        self.groups.inherit(parent, branch, &self.interventions);
+        branch.0
+    }
+
+    /// Does several things to the world at the cursor, as one: undoing takes them back together. What is refused is left out; if
+    /// all are, the first refusal is the error, and nothing has changed.
+    pub fn act_all(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, crate::timeline::Error> {
+        let (mut done, mut refused) = (Vec::new(), None);
+        for action in actions {
+            match self.act(action) {
+                Ok(acted) => done.push(acted),
+                Err(error) => _ = refused.get_or_insert(error),
+            }
+        }
+        match refused {
+            Some(error) if done.is_empty() => Err(error),
+            _ => {
+                self.groups.add(self.session.cursor().branch, done.iter().map(|acted| acted.n).collect());
+                Ok(done)
+            }
+        }
+    }
+
+    /// Undoes the last intervention, and what was done with it as one, on a new branch; begins a seek to the cursor's time there.
+    /// While branches are compared, on both.
+    pub fn undo(&mut self) -> Result<JobId, crate::timeline::Error> {
+        self.settle();
+        self.catch_up()?;
+        let parent = self.session.cursor().branch;
+        let undone = self.session.undo_among(self.groups.on(parent))?;
+        let before = std::mem::take(&mut self.interventions);
+        self.branch_changed();
+        self.groups.inherit(parent, undone.branch, &self.interventions);
+        let left: Vec<u32> = self.interventions.iter().map(|done| done.n).collect();
+        let gone: Vec<Intervention> = before.into_iter().filter(|done| !left.contains(&done.n)).collect();
+        self.undo_there(&gone);
+        Ok(self.begin())
+    }
+
+    /// Makes a branch the current one.
+    pub fn switch_branch(&mut self, branch: u32) -> Result<(), crate::timeline::Error> {
+        self.halt();
+        let there = self.session.cursor().branch;
+        self.session.switch_branch(BranchId(branch))?;
+        if self.session.compared() == Some(there) {
+            std::mem::swap(&mut self.interventions, &mut self.interventions_there);
+        }
+        self.branch_changed();
+        Ok(())
+    }
+
+    /// Gives a branch a name.
+    pub fn rename_branch(&mut self, branch: u32, name: String) -> Result<(), crate::timeline::Error> {
+        self.session.rename_branch(BranchId(branch), name)
+    }
+
+    /// All branches, by number.
+    pub fn branches(&self) -> Vec<BranchRow> {
+        let branches = self.session.branches();
+        branches.iter().zip(self.branch_names(&branches)).map(|(branch, name)| self.branch(branch, name)).collect()
+    }
+
+    /// The branch names. Sentences identify branches only by name, so duplicates get a number appended.
+    pub(super) fn branch_names(&self, branches: &[BranchInfo]) -> Vec<String> {
+        let mut names: Vec<String> = branches.iter().map(|branch| self.branch_name(&branch.name)).collect();
+        if names.len() > 1 {
+            tell_apart(&mut names);
+        }
+        names
+    }
+
+    pub(super) fn branch_changed(&mut self) {
+        self.interventions = self.session.plan().interventions;
+    }
+
+    fn branch(&self, branch: &BranchInfo, name: String) -> BranchRow {
+        let intervention = |done: &Intervention| InterventionRow {
+            n: done.n,
+            at_us: done.at.at_us,
+            text: words::action_title(self.row_context.lang, &done.action, &self.row_context.names),
+            action: done.action.clone(),
+            missed: branch.missed.iter().any(|missed| missed.n == done.n),
+        };
+        BranchRow {
+            id: branch.id.0,
+            name,
+            parent: branch.parent.map(|parent| parent.0),
+            from_event: branch.from_event,
+            from_us: branch.from_us,
+            events: branch.events,
+            end_us: branch.end_us,
+            current: branch.current,
+            interventions: branch.interventions.iter().map(intervention).collect(),
+        }
+    }
+
+    fn branch_name(&self, name: &BranchName) -> String {
+        let RowContext { lang, names } = &self.row_context;
+        let title = |action: &Action| words::action_title(*lang, action, names);
+        let property = |id: &'static str| words::property_name(*lang, id).to_owned();
+        let (key, action, at_us) = match name {
+            BranchName::Custom(name) => return name.clone(),
+            BranchName::Found { property: id, at_us } => ("branch.found", property(id), *at_us),
+            BranchName::Shrinker { property: id, at_us } => ("branch.shortest", property(id), *at_us),
+            BranchName::Original => ("branch.original", String::new(), 0),
+            BranchName::Acted { action, at_us } => ("branch.acted", title(action), *at_us),
+            BranchName::Forked { at_us } => ("branch.forked", String::new(), *at_us),
+            BranchName::Undone { action, at_us } => ("branch.undone", title(action), *at_us),
+        };
+        words::format(*lang, key, &[("action", &action), ("at", &words::time(*lang, at_us))])
+    }
+}
+
+/// Puts a number behind every name that an earlier one has already.
+fn tell_apart(names: &mut [String]) {
+    let mut taken = BTreeMap::new();
+    for name in names {
+        let own = name.clone();
+        let mut n = taken.get(&own).copied().unwrap_or(0);
+        while taken.contains_key(name) {
+            n += 1;
+            *name = format!("{own} ({})", n + 1);
+        }
+        taken.insert(own, n);
+        taken.entry(name.clone()).or_insert(0);
+    }
+}
+
+/// The node that an action is done to, if it is one.
+fn target(action: &Action) -> Option<NodeId> {
+    match action {
+        Action::Crash(node) | Action::Pause(node) | Action::Resume(node) => Some(*node),
+        Action::Restart { node, .. } | Action::Slow { node, .. } => Some(*node),
+        Action::Clock { node, .. } | Action::Disk { node, .. } => Some(*node),
+        Action::Request { client, .. } => Some(*client),
+        _ => None,
+    }
+}

@@ -1,0 +1,282 @@
+//! Queries at the cursor: rows for events, marks, nodes, messages, operations and verdicts.
+
+use super::{Census, LogPartRow, MarkRow, Playback};
+use crate::base::ids::PlaceKind;
+use crate::base::{EventId, Level, NodeId};
+use crate::contract::inspect::NodeStatus;
+use crate::drawing::layout::ViewOptions;
+use crate::sim::plan::{Action, Intervention, Operation};
+use crate::sim::trace::Event;
+use crate::systems::replicated::log_grid::{log_rows, log_window};
+use crate::systems::store::views::replicas;
+use crate::systems::{Number, entry};
+use crate::timeline::{Before, Mark, MarkShape};
+use crate::view::help::HelpText;
+use crate::view::rows::{
+    About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, LinkRow, MessageRow, NodeRow, NumberRow, OperationRow,
+    RulesText, SystemText, VerdictRow, is_action,
+};
+use crate::words;
+use std::ops::Range;
+
+/// Maximum number of rows that one call answers with.
+const ROWS_MAX: u64 = 10_000;
+/// Number of events between checks of the time budget.
+const BEFORE_SLICE: u64 = 64;
+
+impl Playback {
+    /// The row of the event with this index.
+    pub fn event(&self, n: u64) -> Option<EventRow> {
+        let event = self.session.event(n)?;
+        let notes = self.session.notes(n);
+        let action = self.action_of(&event);
+        let before = self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node);
+        let about = About { notes: &notes, action: action.as_ref(), before, cause_n: self.session.cause(n) };
+        let row = self.row_context.event(n, &event, about);
+        Some(match self.session.difference().filter(|difference| difference.position == n) {
+            Some(difference) => EventRow {
+                text: self.difference_row(difference).text,
+                key: "pair.differs",
+                level: Level::Story,
+                weighty: true,
+                ..row
+            },
+            None => EventRow { text: self.attributed(&event, row.key, row.text), ..row },
+        })
+    }
+
+    /// The sentence of the event with this index.
+    pub fn sentence(&self, n: u64) -> Option<String> {
+        let event = self.session.event(n)?;
+        let action = self.action_of(&event);
+        let before = self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node);
+        let context = words::Context { action: action.as_ref(), before };
+        Some(words::headline(self.row_context.lang, &event, context, &self.session.notes(n), &self.row_context.names).text)
+    }
+
+    /// Every sentence of the event with this index, where its row has only the most important one.
+    pub fn sentences(&self, n: u64) -> Vec<String> {
+        let Some(event) = self.session.event(n) else { return Vec::new() };
+        let (notes, action) = (self.session.notes(n), self.action_of(&event));
+        let before = self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node);
+        let all = self.row_context.sentences(&event, About { notes: &notes, action: action.as_ref(), before, cause_n: None });
+        let difference = self.session.difference().filter(|difference| difference.position == n);
+        let attributed = all.into_iter().map(|(key, text)| self.attributed(&event, key, text));
+        attributed.chain(difference.map(|difference| self.difference_row(difference).text)).collect()
+    }
+
+    /// The rows of a range of indexes, as far as they exist; at most ten thousand.
+    pub fn events(&mut self, range: Range<u64>) -> Vec<EventRow> {
+        let end = range.end.min(self.session.event_count()).min(range.start.saturating_add(ROWS_MAX));
+        if range.start >= end {
+            return Vec::new();
+        }
+        self.session.recall(range.start..end);
+        (range.start..end).filter_map(|n| self.event(n)).collect()
+    }
+
+    /// The last rows of a level up to the cursor, oldest first; at most ten thousand.
+    pub fn recent(&self, level: Level, most: usize) -> Vec<EventRow> {
+        self.session.recent(level, most.min(ROWS_MAX as usize)).into_iter().filter_map(|n| self.event(n)).collect()
+    }
+
+    /// The outcome of a message before the cursor; `None` if it has not arrived or vanished by then.
+    pub fn fate(&self, message: EventId) -> Option<FateRow> {
+        let n = self.session.find_item(message, 0).filter(|n| *n < self.session.cursor().position)?;
+        let text = words::fate(self.row_context.lang, &self.session.event(n)?, &self.row_context.names)?;
+        Some(FateRow { text, event: self.event(n)? })
+    }
+
+    pub(super) fn action_of(&self, event: &Event) -> Option<Action> {
+        self.action_among(&self.interventions, event)
+    }
+
+    /// What was done in an event of a branch with this script.
+    pub(in crate::lab) fn action_among(&self, script: &[Intervention], event: &Event) -> Option<Action> {
+        if !is_action(event) {
+            return None;
+        }
+        let n = event.item.n();
+        match event.item.place().kind() {
+            PlaceKind::Hand => script.iter().find(|done| done.n == n).map(|done| done.action.clone()),
+            _ => self.session.run().planned_action(n),
+        }
+    }
+
+    /// The marks of the current branch, in order.
+    pub fn marks(&self) -> Vec<MarkRow> {
+        let mut marks: Vec<MarkRow> = self.session.marks().iter().map(|mark| self.mark(mark)).collect();
+        if let Some(row) = self.session.difference().map(|difference| self.difference_row(difference)) {
+            let place = marks.partition_point(|mark| mark.event <= row.event);
+            marks.insert(place, MarkRow { at_us: row.at_us, event: row.event, shape: "difference", label: row.text });
+        }
+        marks
+    }
+
+    fn mark(&self, mark: &Mark) -> MarkRow {
+        let action = self.action_of(&mark.event);
+        let notes = mark.note.as_slice();
+        let row =
+            self.row_context.event(mark.position, &mark.event, About { notes, action: action.as_ref(), ..About::default() });
+        let shape = match mark.shape {
+            MarkShape::Epoch => "epoch",
+            MarkShape::Commit => "commit",
+            MarkShape::Fault => "fault",
+            MarkShape::Violation => "violation",
+            MarkShape::Intervention => "intervention",
+        };
+        MarkRow { at_us: mark.at_us, event: mark.position, shape, label: self.attributed(&mark.event, row.key, row.text) }
+    }
+
+    /// All nodes, by number.
+    pub fn nodes(&self) -> Vec<NodeRow> {
+        self.session.run().nodes().iter().map(|node| self.row_context.node(node)).collect()
+    }
+
+    /// Goes on to just before an event until the time is spent: the node as it was there, or `None` of no such node, once it is found.
+    pub fn node_before(&self, id: NodeId, before: &mut Before, spent: &mut dyn FnMut() -> bool) -> Option<Option<NodeRow>> {
+        loop {
+            if let Some(run) = before.slice(BEFORE_SLICE) {
+                return Some(run.node(id).map(|node| self.row_context.node(&node)));
+            }
+            if spent() {
+                return None;
+            }
+        }
+    }
+
+    /// One node.
+    pub fn node(&self, id: NodeId) -> Option<NodeRow> {
+        self.session.run().node(id).map(|node| self.row_context.node(&node))
+    }
+
+    /// How many nodes are in which state.
+    pub fn census(&self) -> Census {
+        let run = self.session.run();
+        let mut census = Census { cut: !run.cuts().is_empty(), ..Census::default() };
+        for status in (0..run.cluster().nodes() as u16).filter_map(|node| run.status(NodeId(node))) {
+            *match status {
+                NodeStatus::Running => &mut census.running,
+                NodeStatus::Paused => &mut census.paused,
+                NodeStatus::Crashed | NodeStatus::Halted => &mut census.down,
+                NodeStatus::NotStarted => &mut census.not_started,
+            } += 1;
+        }
+        census
+    }
+
+    /// Which part of the logs the log view shows. For a store, the visible rows of the Replicas view.
+    pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
+        let nodes = self.session.run().node_sketches();
+        let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
+        if let Some((rows, of)) = replicas::rows(&self.look(options)) {
+            return LogPartRow { first: 1, last: 1, newest: 1, row: rows.start, rows: rows.len(), of };
+        }
+        let window = log_window(&nodes, options.log.first, options);
+        let newest = log_window(&nodes, None, options);
+        let rows = log_rows(&nodes, options);
+        LogPartRow {
+            first: window.first,
+            last: window.last,
+            newest: newest.first,
+            row: rows.start,
+            rows: rows.len(),
+            of: nodes.iter().filter(|node| node.log.is_some()).count(),
+        }
+    }
+
+    /// Messages in flight.
+    pub fn messages(&self) -> Vec<MessageRow> {
+        self.session.run().messages().iter().map(|message| self.row_context.message(message)).collect()
+    }
+
+    /// Links with something wrong.
+    pub fn links(&self) -> Vec<LinkRow> {
+        self.session.run().links().iter().map(|link| self.row_context.link(link)).collect()
+    }
+
+    /// Active partitions.
+    pub fn cuts(&self) -> Vec<CutRow> {
+        self.session.run().cuts().iter().map(|cut| self.row_context.cut(cut)).collect()
+    }
+
+    /// Entries of a node's log, as far as they exist; at most ten thousand.
+    pub fn log(&self, node: NodeId, first: u64, last: u64) -> Vec<EntryRow> {
+        let entries = self.session.run().log(node, first, last.min(first.saturating_add(ROWS_MAX - 1)));
+        entries.iter().map(|entry| self.row_context.entry(node, entry)).collect()
+    }
+
+    /// The last operations, oldest first; at most ten thousand.
+    pub fn operations(&self, most: usize) -> Vec<OperationRow> {
+        let operations = self.session.run().operations(most.min(ROWS_MAX as usize));
+        operations.iter().map(|operation| self.row_context.operation(operation)).collect()
+    }
+
+    /// The verdict for every property.
+    pub fn verdicts(&self) -> Vec<VerdictRow> {
+        let index = |id: EventId| self.session.find(id.in_run(self.focus()));
+        self.session.run().verdicts().iter().map(|verdict| self.row_context.verdict(verdict, &index)).collect()
+    }
+
+    /// What can happen next, by (due, id).
+    pub fn enabled(&self) -> Vec<EnabledRow> {
+        let messages = self.session.run().messages();
+        self.session.run().enabled().iter().map(|item| self.row_context.enabled(item, &messages)).collect()
+    }
+
+    /// The system's description.
+    pub fn system(&self) -> SystemText {
+        self.row_context.system(self.session.run().info(), self.mutants())
+    }
+
+    /// The legends of the system's views, and its glossary.
+    pub fn help(&self) -> HelpText {
+        HelpText::new(self.row_context.lang, self.session.run().info())
+    }
+
+    /// The requests that this run's clients accept, in the system's order. Found by offering the system every form of operation.
+    pub fn asks(&self) -> Vec<AskRow> {
+        let run = self.session.run();
+        let Some(entry) = entry(run.info().id) else { return Vec::new() };
+        let numbers_of = |verb| entry.numbers.iter().find(|(known, _)| *known == verb).map_or(&[][..], |(_, numbers)| numbers);
+        let row =
+            |number: &Number| NumberRow { name: words::word(self.row_context.lang, number.key).to_owned(), usual: number.usual };
+        let names = run.naming();
+        let given: Vec<&str> = (0..run.cluster().servers).filter_map(|node| names.given(NodeId(node))).collect();
+        let mut asks = Vec::new();
+        for verb in run.info().verbs {
+            for (key, names_server) in [("x", false), ("S2", true)].into_iter().chain(given.iter().map(|name| (*name, true))) {
+                let mut operation = Operation { verb: (*verb).into(), key: key.into(), args: Vec::new(), target: None };
+                let mut fitting = Vec::new();
+                for numbers in 0..4 {
+                    if run.understands(&operation) {
+                        fitting.push(numbers);
+                    }
+                    operation.args.push(1);
+                }
+                let Some((&least, &most)) = fitting.first().zip(fitting.last()) else { continue };
+                operation.args.truncate(least);
+                operation.target = Some(NodeId(0));
+                let numbers = numbers_of(*verb).iter().map(row).collect();
+                let (target, usual) = (run.understands(&operation), *verb == entry.usual_verb);
+                asks.push(AskRow { verb, least, most, names_server, target, usual, numbers });
+                break;
+            }
+        }
+        asks
+    }
+
+    /// The untranslated names of the servers that a verb accepts as its key.
+    pub fn servers_for(&self, verb: &str) -> Vec<String> {
+        let Some(ask) = self.asks().into_iter().find(|ask| ask.verb == verb && ask.names_server) else { return Vec::new() };
+        let run = self.session.run();
+        let operation = |key: &str| Operation { verb: verb.into(), key: key.into(), args: vec![5; ask.least], target: None };
+        let names = (0..run.cluster().servers).map(|node| self.row_context.names.nodes.name(NodeId(node)));
+        names.filter(|name| run.understands(&operation(name))).collect()
+    }
+
+    /// The system's broken rules, settings and properties.
+    pub fn rules(&self) -> RulesText {
+        self.row_context.rules(self.session.run().info(), self.mutants())
+    }
+}

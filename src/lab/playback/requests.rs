@@ -1,0 +1,127 @@
+//! A request of the user: whether it can reach the chosen server, and what happens to it during playback.
+
+use super::Playback;
+use crate::base::{Level, NodeId};
+use crate::contract::inspect::{NodeStatus, OperationView};
+use crate::sim::plan::{Action, Cut, Operation};
+use crate::view::rows::EventRow;
+use crate::view::sides::sides_of;
+use crate::words;
+use serde::Serialize;
+
+/// How many protocol events of one tick are searched for a change of server.
+const CHANGE_SEARCH_MAX: usize = 64;
+
+/// The route from a client to the server that a request names.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RouteRow {
+    /// Why the server will not respond now, and what the client does then. `None` if nothing is in the way.
+    pub warning: Option<String>,
+    /// If a partition is in the way: a running client that it does not affect.
+    pub other_client: Option<NodeId>,
+    /// If the server is on another side of a partition: the actions that move the client to that side.
+    pub moves: Vec<Action>,
+}
+
+impl Playback {
+    /// The route from a client to a server at the cursor; `None` if they are not a client and a server.
+    pub fn route(&self, client: NodeId, server: NodeId) -> Option<RouteRow> {
+        let run = self.session.run();
+        let cluster = run.cluster();
+        if !cluster.is_client(client) || client.index() >= cluster.nodes() || server.0 >= cluster.servers {
+            return None;
+        }
+        let cut = run.cut_links();
+        let at_server: Vec<_> = cut.iter().copied().filter(|(from, to)| *from == server || *to == server).collect();
+        let is_cut_off = |client: NodeId| at_server.contains(&(client, server)) || at_server.contains(&(server, client));
+        let obstacle = match run.status(server)? {
+            NodeStatus::Crashed | NodeStatus::Halted => Some("route.down"),
+            _ if at_server.contains(&(client, server)) => Some("route.cut"),
+            _ if at_server.contains(&(server, client)) => Some("route.response-cut"),
+            NodeStatus::Paused => Some("route.paused"),
+            NodeStatus::Running | NodeStatus::NotStarted => None,
+        };
+        let (lang, names) = (self.row_context.lang, &self.row_context.names);
+        let [from, to] = [client, server].map(|node| words::node_name(lang, node, names.nodes));
+        let warning = obstacle.map(|key| {
+            let why = words::format_sentence(lang, key, &[("client", &from), ("server", &to)]);
+            format!("{why} {}", words::system_text(lang, names.system, "unanswered"))
+        });
+        if !is_cut_off(client) {
+            return Some(RouteRow { warning, ..RouteRow::default() });
+        }
+        let mut clients = (cluster.servers..cluster.nodes() as u16).map(NodeId);
+        let other_client = clients.find(|other| run.status(*other) == Some(NodeStatus::Running) && !is_cut_off(*other));
+        Some(RouteRow { warning, other_client, moves: moves(client, server, &sides_of(cluster.nodes(), &cut, &[])) })
+    }
+
+    /// The newest event from index `from` on in which a request of the user ended or went to another server. The tick began at
+    /// `from_us`. Pairs and stores tell results in their own way.
+    pub(super) fn request_news(&self, from: u64, from_us: u64) -> Option<EventRow> {
+        let has_requests = self.interventions.iter().any(|done| matches!(done.action, Action::Request { .. }));
+        if !has_requests || self.is_pair() || self.session.run().label().is_some() {
+            return None;
+        }
+        let news = [self.result_since(from, from_us), self.change_since(from)];
+        news.into_iter().flatten().max_by_key(|row| row.n).map(|row| EventRow { weighty: true, ..row })
+    }
+
+    /// The end of a request that named its server, or that another server answered.
+    fn result_since(&self, from: u64, from_us: u64) -> Option<EventRow> {
+        let (run, lang) = (self.session.run(), self.row_context.lang);
+        let returned = run.operation_count() - run.operations_with(crate::sim::history::PENDING);
+        let newest = (0..returned).rev().filter_map(|n| run.returned(n));
+        let ended = newest.take_while(|operation| operation.returned_us >= Some(from_us)).find(|operation| {
+            self.sent_by_user(operation).is_some_and(|sent| sent.target.is_some() || run.detour(operation).is_some())
+        })?;
+        let is_end = |n: &u64| {
+            self.session
+                .event(*n)
+                .is_some_and(|event| Some(event.at_us) == ended.returned_us && event.node() == Some(ended.client))
+        };
+        let row = self.event((from..self.session.cursor().position).rev().find(is_end)?)?;
+        let [_, result] = words::stage::result(lang, run, &ended, row.at_us);
+        let client = words::node_name(lang, ended.client, self.row_context.names.nodes);
+        Some(EventRow {
+            text: words::format_sentence(lang, "world.returned.you", &[("client", &client), ("result", &result)]),
+            ..row
+        })
+    }
+
+    /// A step of a client that works on a request of the user, if its note has a sentence for the user.
+    fn change_since(&self, from: u64) -> Option<EventRow> {
+        let recent = self.session.recent(Level::Protocol, CHANGE_SEARCH_MAX);
+        recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| {
+            let event = self.session.event(n).filter(|event| !event.by_hand())?;
+            let text = words::for_user(self.row_context.lang, &self.session.notes(n), event.node(), &self.row_context.names)?;
+            let current = self.session.run().latest_operations(event.node()?).pop()?;
+            let is_open = current.returned_us.is_none() && current.invoked_us <= event.at_us;
+            self.sent_by_user(&current).filter(|_| is_open)?;
+            Some(EventRow { text, ..self.event(n)? })
+        })
+    }
+
+    /// The user's request that started an operation.
+    pub(super) fn sent_by_user(&self, operation: &OperationView) -> Option<&Operation> {
+        self.interventions.iter().rev().find_map(|done| match &done.action {
+            Action::Request { client, operation: sent }
+                if (*client, done.at.at_us) == (operation.client, operation.invoked_us) =>
+            {
+                Some(sent)
+            }
+            _ => None,
+        })
+    }
+}
+
+/// The actions that move a client to a server's side. They change only the client's own links.
+fn moves(client: NodeId, server: NodeId, sides: &[Vec<NodeId>]) -> Vec<Action> {
+    let side_of = |node: NodeId| sides.iter().find(|side| side.contains(&node));
+    let Some((old, new)) = side_of(client).zip(side_of(server)).filter(|(old, new)| old != new) else { return Vec::new() };
+    let links = |side: &[NodeId]| -> Vec<(NodeId, NodeId)> {
+        side.iter().filter(|node| **node != client).flat_map(|node| [(client, *node), (*node, client)]).collect()
+    };
+    let leave = Some(links(old)).filter(|links| !links.is_empty()).map(|links| Action::Cut(Cut::Links(links)));
+    leave.into_iter().chain([Action::Heal(links(new))]).collect()
+}

@@ -1,0 +1,105 @@
+//! The contents of the time bar. The page lays them out.
+
+use super::Playback;
+use crate::base::RunSide;
+use crate::sim::plan::Action;
+use crate::timeline::spans::{Condition, Span};
+use crate::timeline::{Mark, MarkShape};
+use crate::view::rows::RowContext;
+use crate::words;
+use serde::Serialize;
+
+/// The current branch, as far as it has been played.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct TimeBarRow {
+    /// Leaders and lock holders, in the order of their starts.
+    pub roles: Vec<RoleSpanRow>,
+    /// Start and end of each partition, microseconds. The last one may not have ended.
+    pub partitions: Vec<(u64, Option<u64>)>,
+    /// Times of commits.
+    pub commits_us: Vec<u64>,
+    /// Faults, user actions and violations, except for the starts and ends of partitions.
+    pub marks: Vec<ShortMarkRow>,
+}
+
+/// A period in which a node believes that it leads or holds a lock.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct RoleSpanRow {
+    /// Virtual time of the start.
+    pub from_us: u64,
+    /// `None` if it has not ended.
+    pub to_us: Option<u64>,
+    /// One of the four epoch hues, from 1. Lock holders have the hue of their leases.
+    pub hue: u8,
+    /// Alternative labels, longest first.
+    pub labels: Vec<String>,
+}
+
+/// A mark with a label of a few words.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct ShortMarkRow {
+    /// Virtual time of the event.
+    pub at_us: u64,
+    /// `fault`, `violation`, `intervention` or `difference`.
+    pub shape: &'static str,
+    /// Such as `Crash S2`.
+    pub label: String,
+}
+
+impl Playback {
+    /// The contents of the time bar.
+    pub fn time_bar(&self) -> TimeBarRow {
+        let (spans, marks) = (self.session.spans(), self.session.marks());
+        let partitions = || self.session.spans_of(RunSide::First).iter().filter(|span| span.condition == Condition::Partition);
+        let edges: Vec<u64> =
+            partitions().flat_map(|span| [Some(span.from), span.to]).flatten().map(|edge| edge.position).collect();
+        let others =
+            marks.iter().filter(|mark| mark.shape == MarkShape::Violation || edges.binary_search(&mark.position).is_err());
+        let mut labeled: Vec<ShortMarkRow> = others.filter_map(|mark| self.short_mark(mark)).collect();
+        // Violations in the same event share a mark.
+        labeled.dedup();
+        if let Some(at_us) = self.session.difference().map(|difference| difference.at_us) {
+            let label = words::word(self.row_context.lang, "pair.first-difference").to_owned();
+            labeled
+                .insert(labeled.partition_point(|mark| mark.at_us <= at_us), ShortMarkRow { at_us, shape: "difference", label });
+        }
+        TimeBarRow {
+            roles: spans.iter().filter_map(|span| self.role_span(span)).collect(),
+            partitions: partitions().map(|span| (span.from.at_us, span.to.map(|to| to.at_us))).collect(),
+            commits_us: marks.iter().filter(|mark| mark.shape == MarkShape::Commit).map(|mark| mark.at_us).collect(),
+            marks: labeled,
+        }
+    }
+
+    fn role_span(&self, span: &Span) -> Option<RoleSpanRow> {
+        let Condition::Role { node, key, epoch } = span.condition else { return None };
+        let RowContext { lang, names } = self.row_context;
+        let (name, role) = (words::node_name(lang, node, names.nodes), words::word(lang, key));
+        let labels = match epoch.map(|n| words::epoch(lang, names.system, n)) {
+            Some(epoch) => vec![format!("{name}, {role}, {epoch}"), format!("{name}, {epoch}"), name],
+            None => vec![format!("{name}, {role}"), name],
+        };
+        let turn = epoch.map_or(u64::from(node.0.saturating_sub(names.cluster.servers)), |epoch| epoch.wrapping_sub(1));
+        Some(RoleSpanRow { from_us: span.from.at_us, to_us: span.to.map(|to| to.at_us), hue: (turn % 4) as u8 + 1, labels })
+    }
+
+    fn short_mark(&self, mark: &Mark) -> Option<ShortMarkRow> {
+        let RowContext { lang, names } = &self.row_context;
+        let title = |action: Action| words::action_title(*lang, &action, names);
+        let (shape, label) = match mark.shape {
+            MarkShape::Epoch | MarkShape::Commit => return None,
+            MarkShape::Intervention => ("intervention", title(self.action_of(&mark.event)?)),
+            MarkShape::Fault => match self.action_of(&mark.event)? {
+                // A scenario's requests and its choice of the next event are not faults.
+                Action::Request { .. } | Action::Choose(_) => return None,
+                action => ("fault", title(action)),
+            },
+            MarkShape::Violation => {
+                let here = self.session.violated().iter().filter(|(_, position)| *position == mark.position);
+                let properties: Vec<&str> = here.map(|(property, _)| *property).collect();
+                ("violation", self.attributed(&mark.event, "", words::violated_properties(*lang, &properties)))
+            }
+        };
+        Some(ShortMarkRow { at_us: mark.at_us, shape, label })
+    }
+}

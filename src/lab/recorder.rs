@@ -1,0 +1,90 @@
+//! Exports the lab's own run as a trace, so that the tools for imported traces can read it.
+
+use super::playback::Playback;
+use crate::base::ids::PlaceKind;
+use crate::base::{EventId, NodeId};
+use crate::import::traces::Trace;
+use crate::import::traces::trace::{Build, Draft, Entry, Texts};
+use crate::words;
+use std::sync::Arc;
+
+/// Exports a run as a trace, in slices. Each node event gets its sentence, its time, and its two causal edges: the previous event
+/// at the same node, and the cause.
+#[derive(Debug)]
+pub struct Recorder {
+    stage: Stage,
+}
+
+#[derive(Debug)]
+enum Stage {
+    Reading { draft: Box<Draft>, texts: Box<Texts>, names: Vec<String>, from: u64, to: u64 },
+    Building(Box<Build>),
+    Done(Box<Trace>),
+}
+
+/// The number of events read between two checks of the time.
+const SLICE: u64 = 64;
+
+impl Recorder {
+    /// A recorder for all events before the cursor.
+    pub fn new(playback: &Playback) -> Recorder {
+        let context = playback.row_context();
+        let nodes = context.names.cluster.nodes() as u16;
+        let name = |node| words::node_name(context.lang, NodeId(node), context.names.nodes).replace(' ', "-");
+        let names: Vec<String> = (0..nodes).map(name).collect();
+        let mut draft = Box::new(Draft::named(""));
+        names.iter().for_each(|name| draft.host(name));
+        Recorder { stage: Stage::Reading { draft, texts: Box::default(), names, from: 0, to: playback.cursor().event } }
+    }
+
+    /// Records until the trace is complete or `spent` returns true. Returns whether the trace is complete.
+    pub fn work(&mut self, playback: &mut Playback, spent: &mut dyn FnMut() -> bool) -> bool {
+        loop {
+            match &mut self.stage {
+                Stage::Done(_) => return true,
+                Stage::Reading { draft, texts, names, from, to } => {
+                    let rows = playback.events(*from..(*from + SLICE).min(*to));
+                    *from += rows.len() as u64;
+                    for row in rows.iter().filter(|row| row.id.which() == playback.focus()) {
+                        let Some(host) = row.node.and_then(|node| names.get(node.index())) else { continue };
+                        let message = texts.make(&row.text);
+                        if let Some((other, n)) = playback.session().event(row.n).and_then(|event| at_node(event.cause)) {
+                            draft.clock(&names[other.index()], n);
+                        }
+                        draft.begin(host);
+                        draft.event_after(Entry { host, line: 0, clock_at: 0, message, at_us: Some(row.at_us) });
+                    }
+                    if rows.is_empty() || *from >= *to {
+                        let (draft, texts) = (std::mem::take(&mut **draft), std::mem::take(&mut **texts));
+                        self.stage = Stage::Building(Box::new(Build::new(draft, Arc::new(texts))));
+                    }
+                }
+                Stage::Building(build) => {
+                    if !build.work(spent) {
+                        return false;
+                    }
+                    let empty = Box::new(Build::new(Draft::default(), Arc::default()));
+                    let build = std::mem::replace(build, empty);
+                    self.stage = Stage::Done(Box::new(build.finish_into()));
+                }
+            }
+            if spent() {
+                return matches!(self.stage, Stage::Done(_));
+            }
+        }
+    }
+
+    /// The trace, once it is complete.
+    pub fn trace(&self) -> Option<&Trace> {
+        match &self.stage {
+            Stage::Done(trace) => Some(trace),
+            _ => None,
+        }
+    }
+}
+
+/// The node and the count, from 1, of an event at a node.
+fn at_node(id: EventId) -> Option<(NodeId, u32)> {
+    let there = id != EventId::NONE && id.place().kind() == PlaceKind::Node;
+    there.then(|| (id.place().node(), id.n() + 1))
+}

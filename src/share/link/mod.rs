@@ -1,0 +1,293 @@
+//! A link: a whole run in a few hundred bytes, and a position in it.
+//!
+//! The packed form, before compression:
+//!
+//! | bytes | what |
+//! |---|---|
+//! | 1 | version of the format: 3 |
+//! | 3 | length of the link's text in characters, least byte first; 0 if it is not known. The text encoder fills it in, so that a reader can tell how much of a link is missing |
+//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario that tells its story, the branch's name, the cursor, its fingerprint, and [`Marks`] on the way there. A lesson that is not built in follows as `lesson`, in TOML. Phrases that many runs have are written as codes |
+//!
+//! The text is `#v1.` and base64url(deflate-raw(packed)): that `1` is of the text, and the same for all versions. The page makes it with what the browser has
+//! (`www/app/link.ts`), the command line with [`link_text`](super::link_text).
+//!
+//! A link opens in every later version and gives the run that was sent: it holds the whole plan, and rules that were corrected since
+//! are [undone](crate::contract::corrections) in it. Links of versions 1 and 2 are read by `old`. A lab that does not know a field of
+//! a link says so, and does not open it.
+
+use super::saved::SavedRun;
+use crate::base::Fingerprint;
+use crate::base::plain::{Plain, Wrong, to_json};
+use crate::import::json::Json;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::library;
+use crate::sim::plan::{Moment, Plan};
+use crate::systems::corrections::as_of;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+mod old;
+mod phrases;
+
+/// Version of the format that is written.
+pub const VERSION: u8 = 3;
+/// Longest packed link, bytes: no longer one is made, and none is read. No value in it takes more than a hundred times its bytes
+/// in memory.
+pub const PACKED_MAX: usize = 1 << 18;
+/// Longest JSON of a link, bytes.
+const JSON_MAX: usize = 1 << 20;
+/// Deepest nesting of it.
+const DEPTH_MAX: usize = 32;
+/// Bytes before the content: the version, and the length of the text.
+const HEAD: usize = 4;
+/// Longest name of a branch, characters.
+const NAME_MAX: usize = 200;
+/// The furthest moment that a link may name, microseconds: what a number in JavaScript holds.
+const MOMENT_MAX_US: u64 = (1 << 53) - 1;
+const ASK_AGAIN: &str = "Ask for the link again, or open the scenario without the sender's actions.";
+
+/// What a link carries.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Link {
+    /// Id of the built-in scenario that the run belongs to, if any.
+    pub scenario: Option<String>,
+    /// The input of the run, including the viewer's actions.
+    pub plan: Plan,
+    /// The sender's name for the branch; `None` for the original.
+    pub branch: Option<String>,
+    /// The position at which the link opens.
+    pub cursor: Moment,
+    /// Version of the system's behavior with which it was made.
+    pub behaviour: u32,
+    /// Fingerprint of everything up to the cursor.
+    pub fingerprint: Fingerprint,
+    /// Fingerprints on the way there.
+    pub marks: Marks,
+}
+
+/// Truncated fingerprints at evenly spaced events before the cursor. They locate where a replay starts to differ; the full
+/// fingerprint at the cursor decides whether it does. Links of version 1 have none.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Marks {
+    /// Number of events before the cursor.
+    pub events: u64,
+    /// The first 32 bits of the fingerprint at each multiple of the [spacing](Marks::spacing).
+    pub prints: Vec<u32>,
+}
+
+/// Maximum number of marks of a link.
+const MARKS_MAX: u64 = 16;
+
+impl Marks {
+    /// Events between marks in a run of this length. It is a power of two, so marks stay in place as the run grows.
+    pub fn spacing(events: u64) -> u64 {
+        (events / (MARKS_MAX + 1) + 1).next_power_of_two()
+    }
+
+    /// The event counts at which a run of this length has marks, ascending and all before its end.
+    pub fn places(events: u64) -> impl Iterator<Item = u64> {
+        let spacing = Marks::spacing(events);
+        (1..=MARKS_MAX).map(move |n| n * spacing).take_while(move |place| *place < events)
+    }
+
+    /// Each mark's event count, with the expected fingerprint prefix.
+    pub fn placed(&self) -> impl Iterator<Item = (u64, u32)> {
+        Marks::places(self.events).zip(self.prints.iter().copied())
+    }
+
+    /// What a mark keeps of a fingerprint.
+    pub fn print(fingerprint: Fingerprint) -> u32 {
+        fingerprint.0 as u32
+    }
+}
+
+/// Why a link cannot be opened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LinkError {
+    /// For programs: `link-empty`, `link-version`, `link-truncated`, `link-damaged`, `link-too-long`, `link-scenario`,
+    /// `link-value`, `link-text`.
+    pub code: &'static str,
+    /// Where (`byte 17`, `character 812`), what, and what to do about it.
+    pub diagnostic: Diagnostic,
+}
+
+impl LinkError {
+    pub(super) fn new(
+        code: &'static str,
+        place: impl Into<String>,
+        message: impl Into<String>,
+        hint: impl Into<String>,
+    ) -> LinkError {
+        LinkError { code, diagnostic: Diagnostic::at(place, message, hint) }
+    }
+
+    pub(super) fn ask_again(code: &'static str, place: impl Into<String>, message: impl Into<String>) -> LinkError {
+        LinkError::new(code, place, message, ASK_AGAIN)
+    }
+
+    fn damaged(at: usize, length: usize) -> LinkError {
+        LinkError::ask_again("link-damaged", format!("byte {at}"), format!("This link is damaged at byte {at} of {length}."))
+    }
+
+    fn ends_early(at: usize, length: usize) -> LinkError {
+        let message = format!("This link ends too early: more data was expected at byte {at} of {length}.");
+        LinkError::ask_again("link-truncated", format!("byte {at}"), message)
+    }
+
+    fn goes_on(at: usize, rest: usize) -> LinkError {
+        let message = format!("This link has {rest} extra bytes at the end.");
+        LinkError::ask_again("link-damaged", format!("byte {at}"), message)
+    }
+}
+
+impl fmt::Display for LinkError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.diagnostic.fmt(f)
+    }
+}
+
+impl std::error::Error for LinkError {}
+
+/// The contents of a link other than the run.
+#[derive(Serialize, Deserialize)]
+struct Position {
+    scenario: Option<String>,
+    branch: Option<String>,
+    cursor: Moment,
+    events: u64,
+    /// Hexadecimal digits, as the marks: 8 each.
+    fingerprint: String,
+    prints: String,
+}
+
+/// The content of a link: a saved run and a position in it.
+#[derive(Serialize)]
+struct Content {
+    link: Position,
+    #[serde(flatten)]
+    run: SavedRun,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    lesson: Option<String>,
+}
+
+impl Content {
+    fn read(from: &Plain) -> Result<Content, Wrong> {
+        let place = from.get("link").unwrap_or(&Plain::Null).read().map_err(|wrong| wrong.below("link"))?;
+        let lesson = from.get("lesson").unwrap_or(&Plain::Null).read().map_err(|wrong| wrong.below("lesson"))?;
+        Ok(Content { link: place, run: SavedRun::read(from)?, lesson })
+    }
+}
+
+impl Link {
+    /// The packed form. Fails with `link-too-long` if it exceeds the size limit.
+    pub fn pack(&self) -> Result<Vec<u8>, LinkError> {
+        self.pack_with(None)
+    }
+
+    /// Like [`pack`](Link::pack), with the [text of a lesson](super::write::lesson) that is not built in.
+    pub fn pack_with(&self, lesson: Option<&str>) -> Result<Vec<u8>, LinkError> {
+        let place = Position {
+            scenario: self.scenario.clone(),
+            branch: self.branch.as_ref().map(|name| name.chars().take(NAME_MAX).collect()),
+            cursor: self.cursor,
+            events: self.marks.events,
+            fingerprint: self.fingerprint.to_string(),
+            prints: self.marks.prints.iter().map(|print| format!("{print:08x}")).collect(),
+        };
+        let run = SavedRun { behaviour: self.behaviour, plan: self.plan.clone() };
+        let json = to_json(&Content { link: place, run, lesson: lesson.map(str::to_owned) });
+        let mut packed = vec![VERSION, 0, 0, 0];
+        phrases::fold(&json, &mut packed);
+        if packed.len() > PACKED_MAX || json.len() > JSON_MAX {
+            let message = format!("A link to this run would take {} bytes; the limit is {PACKED_MAX}.", packed.len());
+            return Err(too_long(message));
+        }
+        Ok(packed)
+    }
+
+    /// Reads the packed form. Any input gives a link or an error, never a panic.
+    pub fn unpack(bytes: &[u8]) -> Result<Link, LinkError> {
+        Link::unpack_with_lesson(bytes).map(|(link, _)| link)
+    }
+
+    /// Like [`unpack`](Link::unpack), with the text of the lesson if the link carries one.
+    pub fn unpack_with_lesson(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
+        let Some(version) = bytes.first() else {
+            return Err(LinkError::ask_again("link-empty", "byte 0", "This link is empty."));
+        };
+        if bytes.len() > PACKED_MAX {
+            let message = format!("This link has {} bytes; the limit is {PACKED_MAX}.", bytes.len());
+            return Err(too_long(message));
+        }
+        let (link, lesson) = match version {
+            1 | 2 => (old::unpack(*version, bytes)?, None),
+            &VERSION => unpack(bytes)?,
+            _ => {
+                let message = format!("This link uses format version {version}; this lab reads versions 1 to {VERSION}.");
+                return Err(newer("byte 0", message));
+            }
+        };
+        Ok((link.checked()?, lesson))
+    }
+
+    fn checked(self) -> Result<Link, LinkError> {
+        let Marks { events, prints } = &self.marks;
+        if *events > MOMENT_MAX_US || prints.len() as u64 > MARKS_MAX {
+            let message = format!("This link has {} fingerprints for {events} events, which is over the limit.", prints.len());
+            return Err(LinkError::ask_again("link-value", "marks", message));
+        }
+        if self.cursor.at_us > MOMENT_MAX_US {
+            let message = format!("This link points to {} us, later than any run can last.", self.cursor.at_us);
+            return Err(LinkError::ask_again("link-value", "cursor", message));
+        }
+        if let Some(name) = self.branch.as_ref().filter(|name| name.chars().count() > NAME_MAX) {
+            let message = format!("This link's branch name has {} characters; the limit is {NAME_MAX}.", name.chars().count());
+            return Err(LinkError::ask_again("link-value", "branch", message));
+        }
+        // The run still opens if its scenario has been removed.
+        Ok(Link { scenario: self.scenario.filter(|id| library::find(id).is_some()), ..self })
+    }
+}
+
+/// Reads the packed form of this version.
+fn unpack(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
+    let damaged = |at: usize| LinkError::damaged(at, bytes.len());
+    let json = phrases::unfold(bytes.get(HEAD..).unwrap_or_default(), JSON_MAX);
+    if json.len() > JSON_MAX {
+        return Err(too_long(format!("This link expands to more than {JSON_MAX} bytes.")));
+    }
+    let json = String::from_utf8(json).map_err(|wrong| damaged(wrong.utf8_error().valid_up_to()))?;
+    let mut text = Json::new(&json);
+    let told = text.plain(DEPTH_MAX).map_err(|wrong| match wrong.at == json.len() {
+        true => LinkError::ends_early(bytes.len(), bytes.len()),
+        false => damaged(wrong.at),
+    })?;
+    if text.end().is_err() {
+        return Err(LinkError::goes_on(text.position(), json.len() - text.position()));
+    }
+    // Ignoring an unknown field or value would replay a different run.
+    let unknown =
+        |wrong: Wrong| newer(&wrong.place, format!("This lab cannot read {} in this link: {}.", wrong.place, wrong.why));
+    let content = Content::read(&told).map_err(unknown)?;
+    let read = Json::new(&to_json(&content)).plain(DEPTH_MAX).unwrap_or(Plain::Null);
+    if let Some(place) = told.missing_in(&read) {
+        return Err(unknown(Wrong { place, why: "unknown field or value".into() }));
+    }
+    let Content { link: Position { scenario, branch, cursor, events, fingerprint, prints }, run, lesson } = content;
+    let digits = |digits: &str| u32::from_str_radix(digits, 16).ok();
+    let prints = prints.as_bytes().chunks(8).map(|print| digits(str::from_utf8(print).ok()?)).collect::<Option<_>>();
+    let (Some(prints), Ok(fingerprint)) = (prints, fingerprint.parse()) else {
+        return Err(LinkError::ask_again("link-value", "fingerprint", "This link's fingerprints are damaged."));
+    };
+    let SavedRun { behaviour, plan } = run;
+    let plan = as_of(plan, behaviour);
+    Ok((Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints } }, lesson))
+}
+
+fn newer(place: &str, message: String) -> LinkError {
+    LinkError::new("link-version", place, message, "Open it in the version of the lab that created it, or a newer one.")
+}
+
+fn too_long(message: String) -> LinkError {
+    LinkError::new("link-too-long", format!("byte {PACKED_MAX}"), message, "Save the run as a file instead.")
+}

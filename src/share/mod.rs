@@ -1,0 +1,11 @@
+//! The forms in which a run leaves the lab and comes back: a [`link`] of a few hundred bytes, and a [`saved`] run in JSON.
+//!
+//! `link_text` (feature `cli`) compresses a link into its text natively; the page uses the browser's compression.
+
+pub mod link;
+#[cfg(feature = "cli")]
+pub mod link_text;
+pub mod saved;
+
+pub use link::{Link, LinkError, Marks};
+pub use saved::SavedRun;

@@ -1,0 +1,78 @@
+//! The second run of a plan: other settings and broken rules, with everything else in common.
+
+use super::plan::{Action, MessageAct, Plan, Setting};
+use crate::base::RunSide;
+use serde::{Deserialize, Serialize};
+
+/// Replaces two fields of the plan for its second run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SecondRun {
+    /// A setting that is not named has its default, whatever the first run uses.
+    pub settings: Vec<Setting>,
+    /// Ids of the enabled broken rules.
+    pub mutants: Vec<String>,
+}
+
+impl Plan {
+    /// The first run, and the second if there is one.
+    pub fn runs(&self) -> &'static [RunSide] {
+        if self.second.is_some() { &RunSide::BOTH } else { &[RunSide::First] }
+    }
+
+    /// The plan of one run by itself, with the user's actions that reach it.
+    pub fn alone(&self, which: RunSide) -> Plan {
+        let mut plan = self.clone();
+        let Some(second) = plan.second.take() else { return plan };
+        if which == RunSide::Second {
+            (plan.settings, plan.mutants) = (second.settings, second.mutants);
+        }
+        plan.interventions.retain(|done| done.action.reaches(which));
+        plan.interventions.iter_mut().for_each(|done| done.action = done.action.in_run(RunSide::First));
+        plan
+    }
+
+    /// Gives one run the settings and broken rules of `from`. The other run and the user's actions stay.
+    pub fn set_rules(&mut self, which: RunSide, from: &Plan) {
+        let (settings, mutants) = (from.settings.clone(), from.mutants.clone());
+        match which {
+            RunSide::First => (self.settings, self.mutants) = (settings, mutants),
+            RunSide::Second => self.second = Some(SecondRun { settings, mutants }),
+        }
+    }
+
+    /// The broken rules that are on in either run.
+    pub fn all_mutants(&self) -> Vec<String> {
+        let second = self.second.iter().flat_map(|second| &second.mutants).filter(|id| !self.mutants.contains(id));
+        self.mutants.iter().chain(second).cloned().collect()
+    }
+
+    /// Switches these broken rules off in both runs.
+    pub fn fix(&mut self, mutants: &[String]) {
+        for on in self.second.iter_mut().map(|second| &mut second.mutants).chain([&mut self.mutants]) {
+            on.retain(|id| !mutants.contains(id));
+        }
+    }
+}
+
+impl Action {
+    /// A user's action on a single message, timer or write reaches only the run that has it. All others reach both.
+    pub fn reaches(&self, which: RunSide) -> bool {
+        match self {
+            Action::Message { message: item, .. } | Action::Choose(item) => item.which() == which,
+            _ => true,
+        }
+    }
+
+    /// The same action on the messages, timers or writes of this run.
+    pub fn in_run(&self, which: RunSide) -> Action {
+        match *self {
+            Action::Choose(item) => Action::Choose(item.in_run(which)),
+            Action::Message { message, act } => {
+                let act = if let MessageAct::Swap(other) = act { MessageAct::Swap(other.in_run(which)) } else { act };
+                Action::Message { message: message.in_run(which), act }
+            }
+            _ => self.clone(),
+        }
+    }
+}

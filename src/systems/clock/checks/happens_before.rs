@@ -1,0 +1,377 @@
+//! True happens-before among the events of processes (Lamport 1978): the order at each process, and from send to receive.
+//!
+//! Sending a join request is not an event, so the request carries the past of the sender's previous event.
+//!
+//! A lane is one incarnation of a process. A restarted process counts as new: its earlier events enter its past only through
+//! messages. Each event stores how many events of each lane are in its past.
+//!
+//! An event can be dropped once it is in the past of every live lane, since no later event will be concurrent with it. So only
+//! events that some lane has not seen are stored, at most [`KEPT_MAX`] per lane.
+//!
+//! Once the limits leave the past of any event unknown, comparing stops.
+
+use crate::base::{Encode, Encoder, EventId, NodeId};
+use crate::systems::clock::core::stamp::Stamp;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// Maximum events kept per lane. Beyond it, not every pair can be compared.
+pub(super) const KEPT_MAX: usize = 4_096;
+/// More lanes are not followed.
+const LANES_MAX: usize = 256;
+/// How often forgotten events are cleared away.
+const SWEEP_EVERY: u32 = 32;
+
+/// An event with its true causal past and its timestamp.
+#[derive(Clone, Debug)]
+pub(super) struct Seen {
+    pub(super) event: EventId,
+    pub(super) at_us: u64,
+    /// How many events of each lane are in its past, itself included; 0 for lanes beyond.
+    past: Arc<[u32]>,
+    pub(super) stamp: Stamp,
+}
+
+#[derive(Clone, Debug)]
+struct Lane {
+    node: NodeId,
+    /// The start with which it begins.
+    from: EventId,
+    living: bool,
+    /// The first event, kept for lanes that start later and have seen none.
+    first: Option<Seen>,
+    /// Number of events that are forgotten.
+    forgotten: u32,
+    kept: VecDeque<Seen>,
+}
+
+impl Lane {
+    fn count(&self) -> u32 {
+        self.forgotten + self.kept.len() as u32
+    }
+
+    /// Event number `n`, from 0; `None` if it is forgotten, or has not happened.
+    fn get(&self, n: u32) -> Option<&Seen> {
+        match n.checked_sub(self.forgotten) {
+            Some(at) => self.kept.get(at as usize),
+            None => self.first.as_ref().filter(|_| n == 0),
+        }
+    }
+}
+
+/// The causal past of a message.
+enum Sent {
+    /// This event of a lane, by its place among those that are kept.
+    Event(usize, usize),
+    /// No event of its sender.
+    Nothing,
+    /// One that is forgotten, of this lane.
+    Forgotten(usize),
+}
+
+/// The happens-before relation across all lanes.
+#[derive(Clone, Debug, Default)]
+pub(super) struct HappensBefore {
+    lanes: Vec<Lane>,
+    /// The living lane of each node.
+    current: Vec<Option<usize>>,
+    since_sweep: u32,
+    /// Not every pair of events could be compared.
+    pub(super) lost: bool,
+    /// The past of some event is unknown, and therefore so is that of later ones.
+    pub(super) over: bool,
+}
+
+/// The events that a new event is compared with.
+pub(super) struct Around<'a> {
+    /// The event before it at its process.
+    pub(super) before: Option<&'a Seen>,
+    /// The send that it received.
+    pub(super) cause: Option<&'a Seen>,
+    /// For each other lane, the first and last event outside its past. Timestamps grow along a lane, so if both compare as
+    /// concurrent, so do all events between them.
+    pub(super) concurrent: Vec<&'a Seen>,
+    pub(super) event: &'a Seen,
+}
+
+impl HappensBefore {
+    pub(super) fn new(nodes: usize) -> HappensBefore {
+        HappensBefore { current: vec![None; nodes], ..HappensBefore::default() }
+    }
+
+    /// A process starts, for the first time or again.
+    pub(super) fn begin(&mut self, node: NodeId, from: EventId) {
+        let Some(current) = self.current.get_mut(node.index()) else { return };
+        if current.is_some_and(|lane| self.lanes[lane].first.is_none()) {
+            // Nothing happened since the last start: one lane is enough for both.
+            return;
+        }
+        if let Some(lane) = current.take().and_then(|lane| self.lanes.get_mut(lane)) {
+            lane.living = false;
+        }
+        if self.lanes.len() >= LANES_MAX {
+            return self.end();
+        }
+        *current = Some(self.lanes.len());
+        self.lanes.push(Lane { node, from, living: true, first: None, forgotten: 0, kept: VecDeque::new() });
+    }
+
+    /// Nothing is compared from now on.
+    fn end(&mut self) {
+        *self = HappensBefore { lost: true, over: true, ..HappensBefore::default() };
+    }
+
+    /// An event happens at a process; `cause` is the event in which the message was sent that it receives. `None` if there is
+    /// nothing to compare it with, because too much was forgotten.
+    pub(super) fn add(
+        &mut self,
+        node: NodeId,
+        (event, at_us): (EventId, u64),
+        cause: Option<EventId>,
+        stamp: Stamp,
+    ) -> Option<Around<'_>> {
+        let own = (*self.current.get(node.index())?)?;
+        let mut past: Vec<u32> = self.lanes[own].kept.back().map_or(Vec::new(), |seen| seen.past.to_vec());
+        past.resize(self.lanes.len(), 0);
+        match cause.map_or(Sent::Nothing, |cause| self.sent(cause)) {
+            Sent::Event(lane, at) => {
+                let theirs = &self.lanes[lane].kept[at].past;
+                past.iter_mut().zip(theirs.iter()).for_each(|(mine, theirs)| *mine = (*mine).max(*theirs));
+            }
+            Sent::Forgotten(lane) if past[lane] < self.lanes[lane].forgotten => {
+                self.end();
+                return None;
+            }
+            // An event that every lane had seen adds nothing.
+            Sent::Forgotten(_) => {}
+            Sent::Nothing => {}
+        }
+        past[own] += 1;
+        let seen = Seen { event, at_us, past: past.into(), stamp };
+        let lane = &mut self.lanes[own];
+        lane.first.get_or_insert_with(|| seen.clone());
+        lane.kept.push_back(seen);
+        self.since_sweep += 1;
+        if self.since_sweep >= SWEEP_EVERY {
+            self.since_sweep = 0;
+            self.sweep();
+        }
+        self.notice_gaps(own);
+        self.around(own, cause)
+    }
+
+    /// Kept events of a node in all its lives, oldest first.
+    pub(super) fn of(&self, node: NodeId) -> impl Iterator<Item = &Seen> {
+        let lanes = self.lanes.iter().filter(move |lane| lane.node == node);
+        lanes.flat_map(|lane| lane.first.iter().filter(|_| lane.forgotten > 0).chain(&lane.kept))
+    }
+
+    fn sent(&self, cause: EventId) -> Sent {
+        let node = cause.place().node();
+        let lanes = self.lanes.iter().enumerate().rev();
+        let Some((n, lane)) = lanes.filter(|(_, lane)| lane.node == node).find(|(_, lane)| lane.from <= cause) else {
+            return Sent::Nothing;
+        };
+        let came_first = lane.first.as_ref().is_none_or(|first| cause < first.event);
+        match lane.kept.partition_point(|seen| seen.event <= cause) {
+            0 if !came_first => Sent::Forgotten(n),
+            0 => Sent::Nothing,
+            after => Sent::Event(n, after - 1),
+        }
+    }
+
+    /// An event needed for comparison may already be dropped, because a restarted process has an empty past.
+    fn notice_gaps(&mut self, own: usize) {
+        let Some(event) = self.lanes[own].kept.back() else { return };
+        let gap = self.lanes.iter().enumerate().filter(|(n, _)| *n != own).any(|(n, lane)| {
+            let known = event.past.get(n).copied().unwrap_or(0);
+            known < lane.count() && lane.get(known).is_none()
+        });
+        self.lost |= gap;
+    }
+
+    fn around(&self, own: usize, cause: Option<EventId>) -> Option<Around<'_>> {
+        let event = self.lanes[own].kept.back()?;
+        let mut concurrent = Vec::new();
+        for (n, lane) in self.lanes.iter().enumerate().filter(|(n, _)| *n != own) {
+            let (known, count) = (event.past.get(n).copied().unwrap_or(0), lane.count());
+            if known < count {
+                concurrent.extend(lane.get(known));
+                concurrent.extend(lane.kept.back().filter(|_| known + 1 < count));
+            }
+        }
+        let kept = &self.lanes[own].kept;
+        let before = kept.len().checked_sub(2).and_then(|at| kept.get(at));
+        let cause = cause.and_then(|cause| match self.sent(cause) {
+            Sent::Event(lane, at) => self.lanes[lane].kept.get(at),
+            Sent::Nothing | Sent::Forgotten(_) => None,
+        });
+        Some(Around { before, cause, concurrent, event })
+    }
+
+    /// Drops events that every live lane has seen, except the last two of each lane.
+    fn sweep(&mut self) {
+        let living = self.lanes.iter().filter(|lane| lane.living);
+        let latest: Vec<Option<Arc<[u32]>>> = living.map(|lane| lane.kept.back().map(|seen| seen.past.clone())).collect();
+        for n in 0..self.lanes.len() {
+            let known = |past: &Option<Arc<[u32]>>| past.as_ref().and_then(|past| past.get(n).copied()).unwrap_or(0);
+            let by_all = latest.iter().map(known).min().unwrap_or(0);
+            let lane = &mut self.lanes[n];
+            while lane.kept.len() > 2 && (lane.forgotten < by_all || lane.kept.len() > KEPT_MAX) {
+                self.lost |= lane.forgotten >= by_all;
+                lane.kept.pop_front();
+                lane.forgotten += 1;
+            }
+        }
+    }
+
+    /// The stored events of each lane, without their ids. There are no lanes once comparing has stopped.
+    pub(super) fn encode(&self, to: &mut Encoder) {
+        to.bool(self.lost);
+        to.len(self.lanes.len());
+        for lane in &self.lanes {
+            to.put(&lane.node);
+            to.bool(lane.living);
+            to.len(lane.kept.len());
+            for seen in &lane.kept {
+                to.list(seen.past.iter());
+                seen.stamp.encode(to);
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::Place;
+    use crate::base::ids::PlaceKind;
+    use proptest::prelude::*;
+    use std::collections::BTreeSet;
+
+    fn id(node: u16, n: u32) -> EventId {
+        EventId::new(Place::of_node(PlaceKind::Node, NodeId(node)), n)
+    }
+
+    type Life = (u16, u32);
+
+    /// An event as a story has it: its name, its process and life, and all that is in its past.
+    #[derive(Clone)]
+    struct ModelEvent(EventId, Life, BTreeSet<EventId>);
+
+    proptest! {
+        /// Against sets of events, with restarts: the neighbours are those that they should be.
+        #[test]
+        fn neighbours_are_the_true_ones(steps in proptest::collection::vec((0..3u16, 0..4u8, any::<prop::sample::Index>()), 1..200)) {
+            let mut truth = HappensBefore::new(3);
+            (0..3).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
+            let (mut counts, mut lives) = ([0u32; 3], [0u32; 3]);
+            let mut all: Vec<ModelEvent> = Vec::new();
+            for (node, what, which) in steps {
+                if what == 3 && all.len() % 17 == 16 {
+                    truth.begin(NodeId(node), id(node, counts[node as usize]));
+                    lives[node as usize] += 1;
+                    continue;
+                }
+                let me = (node, lives[node as usize]);
+                let before = all.iter().rev().find(|told| told.1 == me).cloned();
+                let cause = (what == 1 && !all.is_empty()).then(|| all[which.index(all.len())].clone()).filter(|told| told.1.0 != node);
+                let event = id(node, counts[node as usize]);
+                counts[node as usize] += 1;
+                let mut past: BTreeSet<EventId> = before.iter().chain(&cause).flat_map(|told| told.2.iter().copied()).collect();
+                past.insert(event);
+                let around = truth.add(NodeId(node), (event, 0), cause.as_ref().map(|told| told.0), Stamp::default());
+                let Some(around) = around else {
+                    prop_assert!(truth.over, "it has a lane");
+                    break;
+                };
+                prop_assert_eq!(around.event.event, event);
+                prop_assert_eq!(around.before.map(|seen| seen.event), before.map(|told| told.0));
+                let concurrent: Vec<EventId> = around.concurrent.iter().map(|seen| seen.event).collect();
+                let count: u32 = around.event.past.iter().sum();
+                all.push(ModelEvent(event, me, past.clone()));
+                if truth.lost {
+                    break;
+                }
+                prop_assert_eq!(count as usize, past.len());
+                prop_assert!(concurrent.iter().all(|told| !past.contains(told)));
+                for life in all.iter().map(|told| told.1).filter(|life| *life != me) {
+                    let mut outside = all.iter().filter(|told| told.1 == life && !past.contains(&told.0)).map(|told| told.0);
+                    if let Some(first) = outside.next() {
+                        let last = outside.next_back().unwrap_or(first);
+                        prop_assert!(concurrent.contains(&first) && concurrent.contains(&last));
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn what_everybody_knows_is_forgotten() {
+        let mut truth = HappensBefore::new(2);
+        (0..2).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
+        for n in 0..10_000 {
+            truth.add(NodeId(0), (id(0, n), 0), n.checked_sub(1).map(|n| id(1, n)), Stamp::default());
+            truth.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
+        }
+        assert!(truth.lanes.iter().all(|lane| lane.kept.len() < 64) && !truth.lost);
+        // Events that no other lane has seen are kept, up to the limit.
+        for n in 10_000..20_000 {
+            truth.add(NodeId(0), (id(0, n), 0), None, Stamp::default());
+        }
+        assert!(truth.lost && truth.lanes[0].kept.len() <= KEPT_MAX + SWEEP_EVERY as usize);
+    }
+
+    #[test]
+    fn more_lives_than_lanes_leave_the_truth_unknown() {
+        let lives = |count: u32, with_events: bool| {
+            let mut truth = HappensBefore::new(2);
+            truth.begin(NodeId(0), id(0, 0));
+            for life in 0..count {
+                truth.begin(NodeId(1), id(1, 2 * life));
+                if with_events {
+                    truth.add(NodeId(1), (id(1, 2 * life + 1), 0), None, Stamp::default());
+                }
+            }
+            truth
+        };
+        let most = LANES_MAX as u32 - 1;
+        assert!(!lives(most, true).over);
+        let mut truth = lives(most + 1, true);
+        assert!(truth.lost && truth.over);
+        let newest = id(1, 2 * most + 1);
+        assert!(truth.add(NodeId(0), (id(0, 1), 0), Some(newest), Stamp::default()).is_none(), "its past is not known");
+        assert!(!lives(10 * most, false).over, "a life without an event takes no room");
+    }
+
+    #[test]
+    fn a_message_of_long_ago_is_compared_with_nothing() {
+        let mut truth = HappensBefore::new(3);
+        (0..3).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
+        // S2 knows of S1, and S3 soon knows of both.
+        truth.add(NodeId(0), (id(0, 1), 0), None, Stamp::default());
+        truth.add(NodeId(1), (id(1, 1), 0), Some(id(0, 1)), Stamp::default());
+        let old = id(1, 1);
+        for n in 2..200 {
+            truth.add(NodeId(0), (id(0, n), 0), Some(id(2, n - 1)), Stamp::default());
+            truth.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
+            truth.add(NodeId(2), (id(2, n), 0), Some(id(1, n)), Stamp::default());
+        }
+        truth.begin(NodeId(2), id(2, 200));
+        assert!(truth.add(NodeId(2), (id(2, 201), 0), Some(old), Stamp::default()).is_none() && truth.over);
+    }
+
+    #[test]
+    fn a_message_without_an_event_has_the_event_before_it_in_its_past() {
+        let mut truth = HappensBefore::new(2);
+        (0..2).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
+        truth.add(NodeId(0), (id(0, 1), 0), None, Stamp::default());
+        let around = truth.add(NodeId(1), (id(1, 1), 0), Some(id(0, 4)), Stamp::default()).expect("it has a lane");
+        assert_eq!(around.cause.map(|seen| seen.event), Some(id(0, 1)));
+        assert!(around.concurrent.is_empty());
+        // A restarted process has none.
+        truth.begin(NodeId(0), id(0, 5));
+        let around = truth.add(NodeId(1), (id(1, 2), 0), Some(id(0, 6)), Stamp::default()).expect("it has a lane");
+        assert!(around.cause.is_none());
+    }
+}

@@ -1,0 +1,97 @@
+//! The sides of a partition: which nodes still reach each other.
+
+use crate::base::{NodeId, sorted};
+use crate::contract::inspect::LinkView;
+use crate::sim::plan::Cut;
+
+/// The sides of the current partition: groups of nodes with no traffic between them in either direction.
+///
+/// Sides are derived from the links, so two partitions combine and a healed link joins two sides. The exception is a bridge,
+/// which keeps all nodes connected through one node and is shown as it was created. Empty if the cluster is not split.
+pub(crate) fn sides_of_links(nodes: usize, links: &[LinkView], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
+    let cut: Vec<(NodeId, NodeId)> = links.iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect();
+    sides_of(nodes, &cut, cuts)
+}
+
+/// The same from the directed links that are cut.
+pub(crate) fn sides_of(nodes: usize, cut: &[(NodeId, NodeId)], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
+    let islands = if cut.is_empty() { Vec::new() } else { components(nodes, cut) };
+    if islands.len() > 1 {
+        return islands;
+    }
+    let bridged = cuts.iter().find_map(|cut| match cut {
+        Cut::Bridge { left, right, .. } => Some(vec![left.clone(), right.clone()]),
+        _ => None,
+    });
+    bridged.unwrap_or_default()
+}
+
+/// The parts of the cluster that are joined by links of which at least one direction is open. Sets of nodes are bits, so that a
+/// thousand nodes are a matter of thousands of words.
+fn components(nodes: usize, cut: &[(NodeId, NodeId)]) -> Vec<Vec<NodeId>> {
+    const WORD: usize = u64::BITS as usize;
+    let words = nodes.div_ceil(WORD);
+    // For each node: whom it does not reach, and who does not reach it.
+    let (mut to, mut from) = (vec![0u64; nodes * words], vec![0u64; nodes * words]);
+    for (a, b) in cut.iter().map(|(a, b)| (a.index(), b.index())).filter(|(a, b)| *a < nodes && *b < nodes) {
+        to[a * words + b / WORD] |= 1 << (b % WORD);
+        from[b * words + a / WORD] |= 1 << (a % WORD);
+    }
+    let mut unseen: Vec<u64> = (0..words).map(|word| !0 >> (WORD - (nodes - word * WORD).min(WORD))).collect();
+    let mut islands = Vec::new();
+    for first in 0..nodes {
+        if unseen[first / WORD] >> (first % WORD) & 1 == 0 {
+            continue;
+        }
+        unseen[first / WORD] &= !(1 << (first % WORD));
+        let mut island = vec![NodeId(first as u16)];
+        let mut at = 0;
+        while let Some(a) = island.get(at).map(|node| node.index()) {
+            for word in 0..words {
+                let mut reached = unseen[word] & !(to[a * words + word] & from[a * words + word]);
+                unseen[word] &= !reached;
+                while reached != 0 {
+                    island.push(NodeId((word * WORD) as u16 + reached.trailing_zeros() as u16));
+                    reached &= reached - 1;
+                }
+            }
+            at += 1;
+        }
+        sorted::sort_few(&mut island, |a, b| a < b);
+        islands.push(island);
+    }
+    islands
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn cut(from: u16, to: u16) -> LinkView {
+        LinkView {
+            from: NodeId(from),
+            to: NodeId(to),
+            cut: true,
+            clogged_until_us: None,
+            held: false,
+            loss_ppm: [0; 3],
+            duplicate_ppm: 0,
+            reorder_ppm: 0,
+            delay_us: None,
+        }
+    }
+
+    fn between(a: &[u16], b: &[u16]) -> Vec<LinkView> {
+        a.iter().flat_map(|&a| b.iter().flat_map(move |&b| [cut(a, b), cut(b, a)])).collect()
+    }
+
+    #[test]
+    fn sides_are_groups_that_no_link_joins() {
+        let links = between(&[0, 1], &[2, 3, 4]);
+        let ids = |nodes: &[u16]| nodes.iter().map(|&n| NodeId(n)).collect::<Vec<_>>();
+        assert_eq!(sides_of_links(5, &links, &[]), [ids(&[0, 1]), ids(&[2, 3, 4])]);
+        assert_eq!(sides_of_links(5, &links[1..], &[]).len(), 0, "one direction is open");
+        let bridge = Cut::Bridge { bridge: NodeId(2), left: ids(&[0, 1]), right: ids(&[3, 4]) };
+        assert_eq!(sides_of_links(5, &between(&[0, 1], &[3, 4]), &[bridge]), [ids(&[0, 1]), ids(&[3, 4])]);
+    }
+}

@@ -1,0 +1,61 @@
+//! Texts for what nodes store and for the results of clients.
+
+use super::{Lang, Names, duration, field_value, format, render, text, word};
+use crate::contract::inspect::OperationView;
+use crate::contract::run::Run;
+use crate::contract::stored::{Item, Stored};
+
+/// A sentence names this many items and counts the rest.
+const NAMED: usize = 6;
+
+/// For screen readers: `stores x = 1 and x = 2 (pending)`. `None` if the node stores nothing.
+pub(crate) fn stored(lang: Lang, stored: &Stored, names: &Names) -> Option<String> {
+    let mut items: Vec<String> = stored.items.iter().take(NAMED).map(|each| item(lang, each, names)).collect();
+    if stored.items.len() > NAMED {
+        items.push(format(lang, "stored.more", &[("n", &(stored.items.len() - NAMED).to_string())]));
+    }
+    (!items.is_empty()).then(|| format(lang, "stored.label", &[("items", &render::listed(lang, &items))]))
+}
+
+fn item(lang: Lang, item: &Item, names: &Names) -> String {
+    let mut text = field_value(lang, &item.key, names);
+    let values: Vec<String> = item.values.iter().map(|value| field_value(lang, value, names)).collect();
+    if !values.is_empty() {
+        text = format!("{text} = {}", render::listed(lang, &values));
+    }
+    let states = [(values.len() > 1, "stored.conflicting"), (item.deleted, "stored.deleted"), (item.pending, "stored.pending")];
+    let states: Vec<&str> = states.iter().filter(|(is, _)| *is).map(|(_, key)| word(lang, key)).collect();
+    if states.is_empty() { text } else { format!("{text} ({})", states.join(", ")) }
+}
+
+/// `2 of 3 copies`.
+pub(crate) fn copies(lang: Lang, stored: &Stored) -> Option<String> {
+    let (has, needs) = stored.copies.filter(|(has, needs)| has < needs)?;
+    Some(format(lang, "stored.copies", &[("has", &has.to_string()), ("needs", &needs.to_string())]))
+}
+
+/// A request and its result, with and without its duration: `put x 7: done after 21 ms`, `put x 7: done`.
+pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_us: u64) -> [String; 2] {
+    let response = operation.response.as_deref().unwrap_or_default();
+    let outcome = if response.starts_with(|first: char| first.is_ascii_digit() || first == '-') {
+        format(lang, "result.value", &[("value", &response.replace(" | ", ", "))])
+    } else if run.is_unsupported(operation) {
+        word(lang, "result.unsupported").to_owned()
+    } else {
+        let known = |name: &str| text(lang, &format!("result.{}", name.replace(' ', "-")));
+        let systems_own = text(lang, &format!("{}.result.{}", run.info().id, operation.outcome));
+        known(response).or(systems_own).or_else(|| known(operation.outcome)).unwrap_or_default().to_owned()
+    };
+    let outcome = if run.is_stale(operation) { format(lang, "result.stale", &[("result", &outcome)]) } else { outcome };
+    let outcome = match run.detour(operation).map(|servers| servers.map(|server| render::node(lang, run.naming(), server))) {
+        Some([first, server]) => format(lang, "result.detour", &[("result", &outcome), ("server", &server), ("first", &first)]),
+        None => outcome,
+    };
+    let short = format!("{}: {outcome}", operation.request);
+    let took_us = operation.returned_us.unwrap_or(now_us).saturating_sub(operation.invoked_us);
+    if took_us < 1_000 {
+        return [short.clone(), short];
+    }
+    let key = if operation.returned_us.is_some() { "result.after" } else { "result.for" };
+    [format(lang, key, &[("result", &short), ("time", &duration(lang, took_us / 1_000 * 1_000))]), short]
+}
