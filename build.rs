@@ -1,6 +1,6 @@
-//! Gathers the data files of each system in `src/systems/`: its scenarios, as one compact blob for `scenario::library`, so that
-//! the page parses no TOML to start, and its texts in other languages. A broken scenario breaks the build, with file, line, column and a
-//! hint.
+//! Gathers the data files of each system in `src/systems/`: its texts in all languages, for `words`, and its scenarios, as one
+//! compact blob for `scenario::library`, so that the page parses no TOML to start. A broken scenario breaks the build, with file, line,
+//! column and a hint.
 
 /// The build script needs no aliases for old names.
 macro_rules! released_names {
@@ -49,7 +49,25 @@ fn main() {
     scenarios.sort_by_key(|(name, scenario)| (!scenario.plan.mutants.is_empty(), scenario.level, name.clone()));
     let scenarios: Vec<schema::Scenario> = scenarios.into_iter().map(|(_, scenario)| scenario).collect();
     write("scenarios.postcard", &postcard::to_allocvec(&scenarios).unwrap_or_else(|error| stop(&error.to_string())));
+    write("english.rs", english().as_bytes());
     write("languages.rs", languages().as_bytes());
+}
+
+/// The file `words.rs` of each system as a module with the system's name, and `SYSTEM_TEXTS`, the list of their tables.
+fn english() -> String {
+    let root = env::var("CARGO_MANIFEST_DIR").unwrap_or_default();
+    let (mut modules, mut tables) = (String::new(), String::new());
+    for path in files(Path::new(SYSTEMS), "rs") {
+        let Some(folder) =
+            path.parent().filter(|folder| path.ends_with("words.rs") && folder.parent() == Some(Path::new(SYSTEMS)))
+        else {
+            continue;
+        };
+        let system = folder.file_name().unwrap_or_default().display();
+        modules += &format!("#[path = {:?}]\npub(crate) mod {system};\n", Path::new(&root).join(&path));
+        tables += &format!("{system}::TEXTS, ");
+    }
+    format!("{modules}static SYSTEM_TEXTS: &[&[(&str, &str)]] = &[{tables}];\n")
 }
 
 /// The files `words.<code>.json` of all systems, as a Rust array of codes and texts.

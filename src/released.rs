@@ -158,7 +158,15 @@ macro_rules! released_names {
             mod words = words {
                 use filled = words::format;
                 use told = words::format_sentence;
-                use own = words::system_text;
+                use own = view::sentences::system_text;
+                use Context = view::sentences::Context;
+                use Headline = view::sentences::Headline;
+                use headline = view::sentences::headline;
+                use action_sentence = view::sentences::action_sentence;
+                use action_title = view::sentences::action_title;
+                use cut_label = view::sentences::cut_label;
+                use event_sentence = view::sentences::event_sentence;
+                use prepare = released::prepare;
                 use island = words::side;
                 use island_letter = words::side_letter;
             }
@@ -422,3 +430,8 @@ impl crate::contract::inspect::Mutant {
         Self::catalog(of)
     }
 }
+
+/// Does nothing: the catalog needs no preparation.
+#[cfg(not(test))]
+#[deprecated(note = "not needed")]
+pub fn prepare() {}

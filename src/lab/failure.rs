@@ -5,6 +5,7 @@ use crate::search::random::Tried;
 use crate::search::{Failure, RandomSearch, Shrinker};
 use crate::sim::plan::Intervention;
 use crate::timeline::{BranchName, Error, Graft};
+use crate::view::sentences;
 use crate::words;
 use serde::Serialize;
 
@@ -107,7 +108,7 @@ impl Playback {
 
     /// The row of a failure that was made shorter.
     pub fn shortest_row(&self, shortest: &Shrinker, failure: FailureRow) -> ShortestRow {
-        let title = |done: &Intervention| words::action_title(self.row_context.lang, &done.action, &self.row_context.names);
+        let title = |done: &Intervention| sentences::action_title(self.row_context.lang, &done.action, &self.row_context.names);
         ShortestRow {
             failure,
             kept: shortest.best().script.iter().map(title).collect(),

@@ -10,6 +10,7 @@ pub mod history;
 pub mod notices;
 pub mod problem;
 pub mod rows;
+pub mod sentences;
 pub(crate) mod sides;
 pub mod space_time;
 pub mod trace_checks;

@@ -15,8 +15,10 @@ use crate::scenario::{Card, Lesson, Prediction, library, schema};
 use crate::sim::plan::{Action, Cut};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::{Axis, Category, DefaultValue, SYSTEMS, entry};
+use crate::view::sentences;
+use crate::view::sentences::Context;
 use crate::words;
-use crate::words::{Context, Lang, Names};
+use crate::words::{Lang, Names};
 use serde::Serialize;
 
 /// The language and names used to render rows.
@@ -686,7 +688,7 @@ impl RowContext {
     /// The row of the event with index `n`.
     pub fn event(&self, n: u64, event: &Event, about: About<'_>) -> EventRow {
         let context = Context { action: about.action, before: about.before };
-        let headline = words::headline(self.lang, event, context, about.notes, &self.names);
+        let headline = sentences::headline(self.lang, event, context, about.notes, &self.names);
         let note = |note: &Note| NoteRow {
             key: note.kind.key,
             level: note.kind.level,
@@ -713,7 +715,8 @@ impl RowContext {
 
     /// Every sentence of an event with its key: the event's own, then those of its notes.
     pub fn sentences(&self, event: &Event, about: About<'_>) -> Vec<(&'static str, String)> {
-        let own = words::event_sentence(self.lang, event, Context { action: about.action, before: about.before }, &self.names);
+        let own =
+            sentences::event_sentence(self.lang, event, Context { action: about.action, before: about.before }, &self.names);
         let notes = about.notes.iter().map(|note| (note.kind.key, words::sentence(self.lang, note, event.node(), &self.names)));
         [(event.class().key, own)].into_iter().chain(notes).collect()
     }
@@ -788,7 +791,7 @@ impl RowContext {
 
     /// The row of an active partition.
     pub fn cut(&self, cut: &Cut) -> CutRow {
-        CutRow { cut: cut.clone(), spoken: words::cut_label(self.lang, cut, &self.names) }
+        CutRow { cut: cut.clone(), spoken: sentences::cut_label(self.lang, cut, &self.names) }
     }
 
     /// The row of an entry in a node's log.
@@ -847,7 +850,7 @@ impl RowContext {
             .iter()
             .find(|message| message.id == enabled.item)
             .map(|message| words::message_label(self.lang, message, &self.names))
-            .unwrap_or_else(|| words::action_title(self.lang, &Action::Choose(enabled.item), &self.names));
+            .unwrap_or_else(|| sentences::action_title(self.lang, &Action::Choose(enabled.item), &self.names));
         EnabledRow { item: enabled.item, due_us: enabled.due_us, kind, node: enabled.node, text }
     }
 
@@ -857,8 +860,8 @@ impl RowContext {
         SystemText {
             id: info.id,
             name: system_name(self.lang, info.id),
-            epoch_name: words::system_text(self.lang, info.id, "epoch.name"),
-            asked: words::system_text(self.lang, info.id, "asked"),
+            epoch_name: sentences::system_text(self.lang, info.id, "epoch.name"),
+            asked: sentences::system_text(self.lang, info.id, "asked"),
             behaviour: info.behaviour,
             messages: info
                 .messages

@@ -1,8 +1,12 @@
-//! The English texts by key, from the tables of all systems.
+//! The English texts by key.
+//!
+//! `build.rs` gathers the `words.rs` of every system, as it gathers the other languages. So the catalog is complete without a call to
+//! set it up, and imports no system.
 
 use super::{common, judge};
-use crate::systems::SYSTEMS;
 use std::sync::LazyLock;
+
+include!(concat!(env!("OUT_DIR"), "/english.rs"));
 
 /// The text with this key.
 pub(super) fn text(key: &str) -> Option<&'static str> {
@@ -17,5 +21,5 @@ pub(super) fn text(key: &str) -> Option<&'static str> {
 
 /// The common texts, followed by each system's.
 pub(super) fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
-    common::TEXTS.iter().chain(judge::TEXTS).chain(SYSTEMS.iter().flat_map(|entry| entry.words)).copied()
+    common::TEXTS.iter().chain(judge::TEXTS).chain(SYSTEM_TEXTS.iter().copied().flatten()).copied()
 }

@@ -32,7 +32,7 @@ impl Lang {
         Lang::ALL.into_iter().find(|lang| lang.code() == code)
     }
 
-    /// Its code, as HTML's `lang` takes it.
+    /// The language's code, as in HTML's `lang` attribute.
     pub fn code(self) -> &'static str {
         match self {
             Lang::En => "en",
@@ -40,7 +40,7 @@ impl Lang {
         }
     }
 
-    /// Its files: the page's, and one of each system.
+    /// The contents of the language's files: the page's, and one per system.
     #[cfg(any(test, feature = "cli"))]
     pub(crate) fn files(self) -> Vec<&'static str> {
         const SYSTEMS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
@@ -48,7 +48,7 @@ impl Lang {
         PAGE.iter().chain(SYSTEMS).filter(|(code, _)| *code == self.code()).map(|(_, text)| *text).collect()
     }
 
-    /// The texts of its files.
+    /// The texts in the language's files.
     #[cfg(any(test, feature = "cli"))]
     fn built_in(self) -> Option<&'static Texts> {
         #[derive(serde::Deserialize)]
@@ -71,7 +71,7 @@ pub fn learn(lang: Lang, texts: HashMap<String, String>) {
     let _ = LEARNT[lang as usize].set(texts);
 }
 
-/// What a language other than English says for this key.
+/// The translation with this key; `None` for English.
 pub(crate) fn text(lang: Lang, key: &str) -> Option<&'static str> {
     if lang == Lang::En {
         return None;

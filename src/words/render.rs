@@ -65,7 +65,7 @@ pub(crate) fn fill_counts(lang: Lang, template: &str, args: &[(&str, Arg)]) -> S
     fill(&template, args)
 }
 
-/// With a capital at the beginning: a sentence may begin with `client 1`.
+/// Capitalizes a sentence, which may begin with a name such as `client 1`.
 pub(crate) fn capital(sentence: String) -> String {
     let mut sentence = sentence;
     if let Some(first) = sentence.get_mut(..1) {
@@ -74,7 +74,7 @@ pub(crate) fn capital(sentence: String) -> String {
     sentence
 }
 
-/// An argument of a note by its declared type.
+/// Formats a note's argument according to its declared type.
 pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
     match ty {
         ArgType::Int => Arg::Number(value),
@@ -90,7 +90,7 @@ pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
     }
 }
 
-/// `S1`, `client 1`.
+/// A node's name: `S1`, `client 1`.
 pub(crate) fn node(lang: Lang, naming: NodeNames, node: NodeId) -> String {
     if naming.given(node).is_some() || !naming.is_client(node) {
         let name = naming.name(node);
@@ -102,10 +102,10 @@ pub(crate) fn node(lang: Lang, naming: NodeNames, node: NodeId) -> String {
 
 /// Lists of up to this many nodes name every node.
 const NAMED_UP_TO: usize = 9;
-/// Longer lists name only this many.
+/// The number of nodes that a longer list names.
 const NAMED_OF_MANY: usize = 3;
 
-/// `S1, S2 and S4`; of many nodes, `S1, S2, S3 and 97 others`.
+/// A list of nodes: `S1, S2 and S4`, or if it is long, `S1, S2, S3 and 97 others`.
 pub(crate) fn nodes(lang: Lang, nodes: &[NodeId], naming: NodeNames) -> String {
     some_nodes(lang, &NodesArg { named: nodes.to_vec(), others: 0 }, naming)
 }
@@ -121,7 +121,7 @@ fn some_nodes(lang: Lang, nodes: &NodesArg, naming: NodeNames) -> String {
     listed(lang, &names)
 }
 
-/// `a, b and c`, or `none` for an empty list.
+/// A list as `a, b and c`, or `none` for an empty list.
 pub(crate) fn listed(lang: Lang, names: &[String]) -> String {
     match names {
         [] => text(lang, "list.none").unwrap_or_default().to_owned(),
@@ -130,12 +130,12 @@ pub(crate) fn listed(lang: Lang, names: &[String]) -> String {
     }
 }
 
-/// The same, but an empty list gives an empty string.
+/// Like [`listed`], but an empty list gives an empty string.
 pub(crate) fn listed_or_empty(lang: Lang, names: &[String]) -> String {
     if names.is_empty() { String::new() } else { listed(lang, names) }
 }
 
-/// `1.204 s`.
+/// A virtual time: `1.204 s`.
 pub(crate) fn time(lang: Lang, at_us: u64) -> String {
     format!("{}{}{:03} s", at_us / 1_000_000, point(lang), at_us / 1_000 % 1_000)
 }
@@ -166,7 +166,7 @@ fn point(lang: Lang) -> &'static str {
     text(lang, "number.point").unwrap_or(".")
 }
 
-/// `850 µs`, `3.2 ms`, `214 ms`, `1.2 s`.
+/// A duration: `850 µs`, `3.2 ms`, `214 ms`, `1.2 s`.
 pub(crate) fn duration(lang: Lang, us: u64) -> String {
     let (unit, name) = match us {
         0 => return "0 ms".to_owned(),
@@ -178,7 +178,7 @@ pub(crate) fn duration(lang: Lang, us: u64) -> String {
     if tenths == 0 || whole >= 100 { format!("{whole} {name}") } else { format!("{whole}{}{tenths} {name}", point(lang)) }
 }
 
-/// `+400 ms`, `-1.2 s`.
+/// A duration with its sign: `+400 ms`, `-1.2 s`.
 pub(crate) fn signed_duration(lang: Lang, us: i64) -> String {
     format!("{}{}", if us < 0 { '-' } else { '+' }, duration(lang, us.unsigned_abs()))
 }

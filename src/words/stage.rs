@@ -5,10 +5,10 @@ use crate::contract::inspect::OperationView;
 use crate::contract::run::Run;
 use crate::contract::stored::{Item, Stored};
 
-/// A sentence names this many items and counts the rest.
+/// The number of items that a sentence names; it counts the rest.
 const NAMED: usize = 6;
 
-/// For screen readers: `stores x = 1 and x = 2 (pending)`. `None` if the node stores nothing.
+/// A node's data for screen readers: `stores x = 1 and x = 2 (pending)`. `None` if the node stores nothing.
 pub(crate) fn stored(lang: Lang, stored: &Stored, names: &Names) -> Option<String> {
     let mut items: Vec<String> = stored.items.iter().take(NAMED).map(|each| item(lang, each, names)).collect();
     if stored.items.len() > NAMED {
@@ -28,7 +28,7 @@ fn item(lang: Lang, item: &Item, names: &Names) -> String {
     if states.is_empty() { text } else { format!("{text} ({})", states.join(", ")) }
 }
 
-/// `2 of 3 copies`.
+/// The label of incomplete replication: `2 of 3 copies`.
 pub(crate) fn copies(lang: Lang, stored: &Stored) -> Option<String> {
     let (has, needs) = stored.copies.filter(|(has, needs)| has < needs)?;
     Some(format(lang, "stored.copies", &[("has", &has.to_string()), ("needs", &needs.to_string())]))

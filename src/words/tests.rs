@@ -1,15 +1,21 @@
 //! Checks the catalog in every language: every key has a text, every placeholder has an argument, and no sentence is too long.
 
 use super::*;
+use crate::base::ids::PlaceKind;
 use crate::base::{ArgType, NodeId, NoteKind, Place};
+use crate::base::{EventId, Note};
 use crate::contract::consistency;
+use crate::contract::inspect::*;
 use crate::contract::verdict::ViolationEvidence;
 use crate::node::{Class, Shape};
+use crate::sim::plan::{Action, Refusal};
 use crate::sim::plan::{ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Plan, Selector};
+use crate::sim::trace::Event;
 use crate::sim::trace::{EventKind, Loss, NoTrace};
 use crate::systems::SYSTEMS;
 use crate::systems::raft::core::notes;
 use crate::view::findings;
+use crate::view::sentences::*;
 use std::collections::BTreeSet;
 
 static KINDS: &[MessageKind] = &[MessageKind { name: "AppendEntriesResponse", class: Class::Reply, shape: Shape::Control }];
@@ -423,6 +429,14 @@ fn the_weightiest_note_is_the_sentence_for_everybody() {
     assert_eq!(told(&[leads, counts]).key, "raft.becomes-leader");
     assert_eq!(told(&[counts]).rule, Some("tally"));
     assert_eq!(told(&[]).text, "S3 learns that S3 accepts it as leader.");
+}
+
+#[test]
+fn a_system_names_epochs_like_the_system_it_is_built_on() {
+    for (lang, entry) in Lang::ALL.into_iter().flat_map(|lang| SYSTEMS.iter().map(move |entry| (lang, entry))) {
+        let inherited = system_text(lang, entry.id, "epoch").replace("{n}", "3");
+        assert_eq!(epoch(lang, entry.id, 3), inherited, "add the text {}.epoch", entry.id);
+    }
 }
 
 #[test]

@@ -15,7 +15,8 @@ use netsplit::systems::router::ENTRY;
 use netsplit::systems::router::traffic::traffic_of;
 use netsplit::systems::{ViewInput, open};
 use netsplit::timeline::Session;
-use netsplit::words::{Lang, Names, action_sentence, action_title, node_name};
+use netsplit::view::sentences::{action_sentence, action_title};
+use netsplit::words::{Lang, Names, node_name};
 
 const VIRGINIA: NodeId = NodeId(2);
 const PARIS: NodeId = NodeId(22);

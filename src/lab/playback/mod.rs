@@ -29,6 +29,7 @@ use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::timeline::steps::Steps;
 use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
 use crate::view::rows::{EventRow, RowContext};
+use crate::view::sentences;
 use crate::words;
 use crate::words::Names;
 use serde::Serialize;
@@ -603,7 +604,7 @@ impl Playback {
         let intervention = |done: &Intervention| InterventionRow {
             n: done.n,
             at_us: done.at.at_us,
-            text: words::action_title(self.row_context.lang, &done.action, &self.row_context.names),
+            text: sentences::action_title(self.row_context.lang, &done.action, &self.row_context.names),
             action: done.action.clone(),
             missed: branch.missed.iter().any(|missed| missed.n == done.n),
         };
@@ -622,7 +623,7 @@ impl Playback {
 
     fn branch_name(&self, name: &BranchName) -> String {
         let RowContext { lang, names } = &self.row_context;
-        let title = |action: &Action| words::action_title(*lang, action, names);
+        let title = |action: &Action| sentences::action_title(*lang, action, names);
         let property = |id: &'static str| words::property_name(*lang, id).to_owned();
         let (key, action, at_us) = match name {
             BranchName::Custom(name) => return name.clone(),

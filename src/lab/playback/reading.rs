@@ -16,6 +16,7 @@ use crate::view::rows::{
     About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, LinkRow, MessageRow, NodeRow, NumberRow, OperationRow,
     RulesText, SystemText, VerdictRow, is_action,
 };
+use crate::view::sentences;
 use crate::words;
 use std::ops::Range;
 
@@ -50,8 +51,8 @@ impl Playback {
         let event = self.session.event(n)?;
         let action = self.action_of(&event);
         let before = self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node);
-        let context = words::Context { action: action.as_ref(), before };
-        Some(words::headline(self.row_context.lang, &event, context, &self.session.notes(n), &self.row_context.names).text)
+        let context = sentences::Context { action: action.as_ref(), before };
+        Some(sentences::headline(self.row_context.lang, &event, context, &self.session.notes(n), &self.row_context.names).text)
     }
 
     /// Every sentence of the event with this index, where its row has only the most important one.

@@ -5,6 +5,7 @@ use crate::base::{Level, NodeId};
 use crate::contract::inspect::{NodeStatus, OperationView};
 use crate::sim::plan::{Action, Cut, Operation};
 use crate::view::rows::EventRow;
+use crate::view::sentences;
 use crate::view::sides::sides_of;
 use crate::words;
 use serde::Serialize;
@@ -46,7 +47,7 @@ impl Playback {
         let [from, to] = [client, server].map(|node| words::node_name(lang, node, names.nodes));
         let warning = obstacle.map(|key| {
             let why = words::format_sentence(lang, key, &[("client", &from), ("server", &to)]);
-            format!("{why} {}", words::system_text(lang, names.system, "unanswered"))
+            format!("{why} {}", sentences::system_text(lang, names.system, "unanswered"))
         });
         if !is_cut_off(client) {
             return Some(RouteRow { warning, ..RouteRow::default() });
@@ -94,7 +95,7 @@ impl Playback {
         let recent = self.session.recent(Level::Protocol, CHANGE_SEARCH_MAX);
         recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| {
             let event = self.session.event(n).filter(|event| !event.by_hand())?;
-            let text = words::for_user(self.row_context.lang, &self.session.notes(n), event.node(), &self.row_context.names)?;
+            let text = sentences::for_user(self.row_context.lang, &self.session.notes(n), event.node(), &self.row_context.names)?;
             let current = self.session.run().latest_operations(event.node()?).pop()?;
             let is_open = current.returned_us.is_none() && current.invoked_us <= event.at_us;
             self.sent_by_user(&current).filter(|_| is_open)?;

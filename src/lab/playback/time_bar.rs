@@ -6,6 +6,7 @@ use crate::sim::plan::Action;
 use crate::timeline::spans::{Condition, Span};
 use crate::timeline::{Mark, MarkShape};
 use crate::view::rows::RowContext;
+use crate::view::sentences;
 use crate::words;
 use serde::Serialize;
 
@@ -85,7 +86,7 @@ impl Playback {
 
     fn short_mark(&self, mark: &Mark) -> Option<ShortMarkRow> {
         let RowContext { lang, names } = &self.row_context;
-        let title = |action: Action| words::action_title(*lang, &action, names);
+        let title = |action: Action| sentences::action_title(*lang, &action, names);
         let (shape, label) = match mark.shape {
             MarkShape::Epoch | MarkShape::Commit => return None,
             MarkShape::Intervention => ("intervention", title(self.action_of(&mark.event)?)),

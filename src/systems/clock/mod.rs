@@ -8,7 +8,6 @@ pub mod checks;
 pub mod core;
 mod requirements;
 mod show;
-mod words;
 
 use crate::base::NodeId;
 use crate::base::random::Sequence;
@@ -47,7 +46,7 @@ pub static ENTRY: Entry = Entry {
     rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
-    words: words::TEXTS,
+    words: crate::words::index::clock::TEXTS,
     beside_others: &[],
     views: &[],
     controls: Controls::NONE,

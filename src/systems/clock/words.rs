@@ -1,7 +1,7 @@
-//! The English sentences about clocks. `words/common.rs` says how they are written.
+//! The English sentences about clocks. `build.rs` adds them to the catalog; `words/common.rs` says how they are written.
 
 /// Keys and templates.
-pub(super) static TEXTS: &[(&str, &str)] = &[
+pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Help
     ("glossary.clock.before", "Happened before: A chain of local steps and messages leads from one event to the other."),
     ("glossary.clock.concurrent", "Concurrent: Neither of two events happened before the other."),

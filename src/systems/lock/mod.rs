@@ -7,7 +7,6 @@ pub mod leases;
 mod requirements;
 mod show;
 pub mod views;
-mod words;
 
 use super::raft::show::{SERVER_FIELDS, SERVER_ROLES};
 use crate::base::NodeId;
@@ -52,7 +51,7 @@ pub static ENTRY: Entry = Entry {
     rests_on: Some("raft"),
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
-    words: words::TEXTS,
+    words: crate::words::index::lock::TEXTS,
     beside_others: &[],
     views: &[views::leases::VIEW, log_grid::VIEW],
     controls: Controls::NONE,

@@ -1,7 +1,7 @@
-//! The English sentences about locks. `words/common.rs` says how they are written.
+//! The English sentences about locks. `build.rs` adds them to the catalog; `words/common.rs` says how they are written.
 
 /// Keys and templates.
-pub(super) static TEXTS: &[(&str, &str)] = &[
+pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Help
     ("legend.leases.bar", "A client believes it holds the lock, or a node keeps its key. Each client has a color"),
     ("legend.leases.dashed-bar", "Time left on the lease, by that row's own clock"),
@@ -26,6 +26,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
         "Monotonic clock: Measures elapsed time. It can drift, but unlike the wall clock it never jumps.",
     ),
     // Roles and fields
+    ("lock.epoch", "term {n}"),
     ("system.lock", "Lock"),
     ("shelf.lock", "Locks and leases"),
     ("view.leases.name", "Leases"),

@@ -5,7 +5,6 @@ pub mod core;
 mod requirements;
 pub(super) mod show;
 mod stored;
-mod words;
 
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
 use crate::base::random::Sequence;
@@ -47,7 +46,7 @@ pub static ENTRY: Entry = Entry {
     rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
-    words: words::TEXTS,
+    words: crate::words::index::raft::TEXTS,
     beside_others: &[],
     views: &[log_grid::VIEW],
     controls: Controls::NONE,

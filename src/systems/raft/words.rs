@@ -1,7 +1,7 @@
-//! The English sentences about Raft. `words/common.rs` says how they are written.
+//! The English sentences about Raft. `build.rs` adds them to the catalog; `words/common.rs` says how they are written.
 
 /// Keys and templates.
-pub(super) static TEXTS: &[(&str, &str)] = &[
+pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Help
     ("glossary.raft.term", "Term: A numbered period with at most one leader. Every election starts a new term."),
     ("glossary.raft.majority", "Majority (quorum): More than half of the servers. Any two majorities share a server."),

@@ -11,7 +11,6 @@ mod setup;
 mod show;
 pub mod traffic;
 pub mod views;
-mod words;
 
 use crate::base::NodeId;
 use crate::base::random::Sequence;
@@ -48,7 +47,7 @@ pub static ENTRY: Entry = Entry {
     rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
-    words: words::TEXTS,
+    words: crate::words::index::router::TEXTS,
     views: &[views::map::VIEW, views::regions::VIEW],
     controls: controls::CONTROLS,
     shelf: Category { id: "router", broken_rules: true },

@@ -1,7 +1,7 @@
-//! The English sentences about global routing. `words/common.rs` says how they are written.
+//! The English sentences about global routing. `build.rs` adds them to the catalog; `words/common.rs` says how they are written.
 
 /// Keys and templates.
-pub(super) static TEXTS: &[(&str, &str)] = &[
+pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Help
     ("legend.map.gauge", "A region, filled to its share of capacity in use"),
     ("legend.map.dashed-square", "A region that is drained or that DNS finds unhealthy"),

@@ -6,7 +6,6 @@ pub mod requests;
 mod requirements;
 mod show;
 pub mod views;
-mod words;
 
 use crate::base::NodeId;
 use crate::base::random::{Purpose, Sequence, mix};
@@ -48,7 +47,7 @@ pub static ENTRY: Entry = Entry {
     rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
-    words: words::TEXTS,
+    words: crate::words::index::rpc::TEXTS,
     beside_others: &[
         ("late_reply_ignored", "rpc/slow-server"),
         ("no_cancel", "rpc/slow-server"),

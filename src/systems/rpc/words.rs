@@ -1,7 +1,7 @@
-//! The English sentences about calls. `words/common.rs` says how they are written.
+//! The English sentences about calls. `build.rs` adds them to the catalog; `words/common.rs` says how they are written.
 
 /// Keys and templates.
-pub(super) static TEXTS: &[(&str, &str)] = &[
+pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Help
     ("legend.requests.bar", "A call whose caller is waiting, in its client's color. c2 7.3 is client 2, call 7, attempt 3"),
     ("legend.requests.dashed-bar", "A call that is backing off before its next attempt"),

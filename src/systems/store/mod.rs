@@ -9,7 +9,6 @@ mod requirements;
 mod setup;
 mod show;
 pub(crate) mod views;
-mod words;
 
 use self::checks::StoreChecks;
 use self::core::config::{Config, Mode};
@@ -50,7 +49,7 @@ pub static ENTRY: Entry = Entry {
     rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
-    words: words::TEXTS,
+    words: crate::words::index::store::TEXTS,
     views: &[views::replicas::VIEW],
     controls: Controls { featured: setup::featured, ..Controls::NONE },
     shelf: Category { id: "stores", broken_rules: true },

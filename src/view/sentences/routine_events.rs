@@ -3,13 +3,13 @@
 //! Each kind has its own template, such as `raft.hears.Heartbeat`, filled from the event's numbers. Some message kinds have a
 //! second template ending in `.none`, used when the event's detail is 0: a rejection or an empty reply.
 
-use super::render::{Arg, capital, fill, node};
-use super::{Lang, Names, text};
 use crate::contract::keys;
 use crate::sim::trace::{Event, EventKind, Loss};
 use crate::systems::entry;
+use crate::words::render::{Arg, capital, fill, node};
+use crate::words::{self, Lang, Names, text};
 
-/// The sentence of such an event.
+/// The sentence for a routine event.
 pub(super) fn sentence(lang: Lang, event: &Event, names: &Names) -> String {
     let sub = usize::from(event.sub);
     let (happens, kind) = match event.kind {
@@ -59,7 +59,7 @@ fn plain(lang: Lang, event: &Event, names: &Names) -> String {
         ("me", node(lang, names.nodes, event.id.place().node()).into()),
         ("peer", node(lang, names.nodes, event.peer).into()),
         ("message", names.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name).into()),
-        ("timer", super::timer(lang, names, usize::from(event.sub)).into()),
+        ("timer", words::timer(lang, names, usize::from(event.sub)).into()),
     ];
     capital(fill(text(lang, key).unwrap_or(key), &args))
 }

@@ -4,8 +4,7 @@
 //! Predicates refer to events by key (`world.crashed`). Some events have several sentences, under longer keys
 //! (`world.crashed.itself`, `world.crashed.you`).
 
-use super::render::{Arg, capital, duration, fill, listed, node, nodes, per_cent, signed_duration};
-use super::{Context, Lang, Names, routine_events, text};
+use super::{Context, routine_events};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId, RunSide};
 use crate::contract::inspect::{Fill, NodeBefore, NodeView, RequestWay};
@@ -13,6 +12,8 @@ use crate::node::Class;
 use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::entry;
+use crate::words::render::{Arg, capital, duration, fill, listed, node, nodes, per_cent, signed_duration};
+use crate::words::{self, Lang, Names, text};
 
 type Args = Vec<(&'static str, Arg)>;
 
@@ -26,7 +27,7 @@ pub fn event_sentence(lang: Lang, event: &Event, context: Context<'_>, names: &N
         return action_sentence(lang, action, event.by_hand(), context.before, names);
     }
     if let (EventKind::Missed, Event::MISSED_FAULT, Some(action)) = (event.kind, event.detail, context.action) {
-        return super::format_sentence(lang, "world.missed.fault", &[("action", &action_title(lang, action, names))]);
+        return words::format_sentence(lang, "world.missed.fault", &[("action", &action_title(lang, action, names))]);
     }
     let you = event.by_hand();
     let before = context.before.map(|before| &before.node);
@@ -57,12 +58,12 @@ pub fn event_sentence(lang: Lang, event: &Event, context: Context<'_>, names: &N
     capital(fill(text(lang, key).unwrap_or(key), &args))
 }
 
-/// `S1`, or `S1, the leader of term 3`, if it is a leader or candidate.
+/// A node's name, with its role (`S1, the leader of term 3`) if it is a leader or candidate.
 fn who(lang: Lang, id: NodeId, before: Option<&NodeView>, names: &Names) -> Arg {
     described(lang, "who.role", id, before, names)
 }
 
-/// The same as the subject of a sentence: `S1, the leader of term 3,`.
+/// Like [`who`], as the subject of a sentence: `S1, the leader of term 3,`.
 fn subject(lang: Lang, id: NodeId, before: Option<&NodeView>, names: &Names) -> Arg {
     described(lang, "who.subject", id, before, names)
 }
@@ -71,8 +72,8 @@ fn described(lang: Lang, key: &str, id: NodeId, before: Option<&NodeView>, names
     let name = node(lang, names.nodes, id);
     let Some(view) = before.filter(|view| view.id == id && view.role.fill != Fill::Outline) else { return name.into() };
     let Some(epoch) = view.epoch else { return name.into() };
-    let epoch = super::epoch(lang, names.system, epoch);
-    let role = super::word(lang, view.role.key);
+    let epoch = words::epoch(lang, names.system, epoch);
+    let role = words::word(lang, view.role.key);
     fill(text(lang, key).unwrap_or("{name}"), &[("name", name.into()), ("role", role.into()), ("epoch", epoch.into())]).into()
 }
 
@@ -159,7 +160,7 @@ fn cut_words(lang: Lang, cut: &Cut, names: &Names) -> (&'static str, Args) {
                 .collect();
             match all.as_slice() {
                 [here, there] => ("world.cut.halves", vec![("here", here.clone().into()), ("there", there.clone().into())]),
-                _ => ("world.cut.islands", vec![("islands", all.join(super::word(lang, "list.versus")).into())]),
+                _ => ("world.cut.islands", vec![("islands", all.join(words::word(lang, "list.versus")).into())]),
             }
         }
         Cut::Bridge { bridge, left, right } => {
@@ -210,7 +211,7 @@ fn choose_words(lang: Lang, item: EventId, names: &Names) -> (&'static str, Args
     match place.kind() {
         PlaceKind::Timer => {
             let mut args = of();
-            args.push(("timer", super::timer(lang, names, item.n() as usize).into()));
+            args.push(("timer", words::timer(lang, names, item.n() as usize).into()));
             ("world.chosen.timer", args)
         }
         PlaceKind::Disk => ("world.chosen.write", of()),
@@ -308,7 +309,7 @@ pub fn cut_label(lang: Lang, cut: &Cut, names: &Names) -> String {
     ended(lang, key, "", &args)
 }
 
-/// `put x 7`.
+/// An operation as text: `put x 7`.
 pub(super) fn operation_words(operation: &Operation) -> String {
     let mut words = format!("{} {}", operation.verb, operation.key);
     for arg in &operation.args {
@@ -317,7 +318,7 @@ pub(super) fn operation_words(operation: &Operation) -> String {
     words
 }
 
-/// `S1 to S2`, `S1 and S2` in both directions, or `6 links`.
+/// A set of links: `S1 to S2`, `S1 and S2` in both directions, or `6 links`.
 fn links(lang: Lang, links: &[(NodeId, NodeId)], names: &Names) -> Arg {
     let name = |id: NodeId| Arg::from(node(lang, names.nodes, id));
     let pair = |key: &str, a, b| fill(text(lang, key).unwrap_or(key), &[("from", name(a)), ("to", name(b))]);
@@ -325,11 +326,11 @@ fn links(lang: Lang, links: &[(NodeId, NodeId)], names: &Names) -> Arg {
         [] => text(lang, "links.all").unwrap_or_default().into(),
         [(a, b)] => pair("links.one", *a, *b).into(),
         [(a, b), (c, d)] if (a, b) == (d, c) => pair("links.both", *a, *b).into(),
-        many => super::format(lang, "links.many", &[("n", &many.len().to_string())]).into(),
+        many => words::format(lang, "links.many", &[("n", &many.len().to_string())]).into(),
     }
 }
 
-/// Which links a rule is about: `all links`, `links from S1 to S2, requests only`.
+/// The links that a rule selects: `all links`, `links from S1 to S2, requests only`.
 fn selected(lang: Lang, rule: &ChannelRule, names: &Names) -> Arg {
     let select = &rule.select;
     let group = |ids: &[NodeId]| Arg::from(nodes(lang, ids, names.nodes));
@@ -354,13 +355,13 @@ fn selected(lang: Lang, rule: &ChannelRule, names: &Names) -> Arg {
     words.into()
 }
 
-/// What a rule sets: `30 % lost and 1 ms to 5 ms of delay`.
+/// The faults that a rule sets: `30 % lost and 1 ms to 5 ms of delay`.
 fn change(lang: Lang, rule: &ChannelRule) -> Arg {
     let set = &rule.set;
     let words = |key: &str, args: &[(&str, Arg)]| fill(text(lang, key).unwrap_or(key), args);
     let mut parts = Vec::new();
     if let Some((min, max)) = set.delay_us {
-        parts.push(super::delay(lang, min, max));
+        parts.push(words::delay(lang, min, max));
     }
     for (key, ppm) in [("link.loss", set.loss_ppm), ("link.duplicate", set.duplicate_ppm), ("link.reorder", set.reorder_ppm)] {
         if let Some(ppm) = ppm {

@@ -1,0 +1,69 @@
+//! The sentence for an event or an action, in the terms of the run's system.
+
+mod routine_events;
+mod world;
+
+use crate::base::{Level, NodeId, Note, NoteKind};
+use crate::contract::inspect::NodeBefore;
+use crate::sim::plan::Action;
+use crate::sim::trace::{Event, EventClass, EventKind};
+use crate::systems::entry;
+use crate::words::{Lang, Names, fill_note, sentence, text};
+
+pub use world::{action_sentence, action_title, cut_label, event_sentence};
+
+/// Optional facts about an event that make its sentence more specific.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Context<'a> {
+    /// The action that was executed, for planned actions and user actions.
+    pub action: Option<&'a Action>,
+    /// The node of the event as it was just before: "S1, the leader of term 3".
+    pub before: Option<&'a NodeBefore>,
+}
+
+/// An event's sentence, with the facts that filters and panels need.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Headline {
+    /// Key in the catalog, e.g. `raft.becomes-leader`, `world.crashed`.
+    pub key: &'static str,
+    /// The level of detail at which it is shown.
+    pub level: Level,
+    /// The rule that decided, if one did.
+    pub rule: Option<&'static str>,
+    /// A key event, which captions prefer to others of the same level.
+    pub weighty: bool,
+    /// The rendered, translated sentence.
+    pub text: String,
+}
+
+/// The sentence about a client's work on the user's request: that of the last note with a `.you` template.
+pub(crate) fn for_user(lang: Lang, notes: &[Note], node: Option<NodeId>, names: &Names) -> Option<String> {
+    notes.iter().rev().find_map(|note| Some(fill_note(lang, text(lang, &format!("{}.you", note.kind.key))?, note, node, names)))
+}
+
+/// The main sentence for an event: the most important of its notes and the event itself. On a tie, a note beats the event and a
+/// later note beats an earlier one, except that a user action is described as such.
+pub fn headline(lang: Lang, event: &Event, context: Context<'_>, notes: &[Note], names: &Names) -> Headline {
+    let EventClass { key, level } = event.class();
+    let own = || {
+        let mut text = event_sentence(lang, event, context, names);
+        if event.by_hand() && event.kind == EventKind::Invoked {
+            text.extend(for_user(lang, notes, event.node(), names).map(|more| format!(" {more}")));
+        }
+        Headline { key, level, rule: None, weighty: false, text }
+    };
+    // `min_by_key` keeps the first of equals.
+    let Some(note) = notes.iter().rev().min_by_key(|note| note.kind.level) else { return own() };
+    if level < note.kind.level || (level == note.kind.level && event.by_hand()) {
+        return own();
+    }
+    let text = sentence(lang, note, event.node(), names);
+    let NoteKind { key, level, rule, weighty, .. } = *note.kind;
+    Headline { key, level, rule, weighty, text }
+}
+
+/// Looks up a key in the system, then in the system it is built on, then in the common texts: `raft.epoch.name`, `epoch.name`.
+pub fn system_text(lang: Lang, system: &str, key: &str) -> &'static str {
+    let of = |system: &str| text(lang, &format!("{system}.{key}"));
+    of(system).or_else(|| entry(system)?.rests_on.and_then(of)).or_else(|| text(lang, key)).unwrap_or_default()
+}

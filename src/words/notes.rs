@@ -1,0 +1,47 @@
+//! Sentences for the notes of cores and checkers.
+
+use super::render::{self, Arg, capital, fill, fill_counts};
+use super::{Lang, Names, format, property_name, text};
+use crate::base::{ArgType, NodeId, Note};
+use crate::contract::inspect::{Status, Verdict};
+
+/// The sentence for a note made at `node`, from the variant of its template that fits the arguments.
+pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) -> String {
+    template(lang, note, node).map_or_else(|| format!("{note:?}"), |template| fill_note(lang, template, note, node, names))
+}
+
+/// Fills a template with a note's arguments. `{me}` is the node that made the note.
+pub(crate) fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
+    let mut args: Vec<(&str, Arg)> =
+        note.kind.args.iter().zip(note.args).map(|(&(name, ty), value)| (name, render::typed(lang, ty, value, names))).collect();
+    if let Some(node) = node {
+        args.push(("me", render::node(lang, names.nodes, node).into()));
+    }
+    capital(fill_counts(lang, template, &args))
+}
+
+/// A key's template, or that of the first variant that fits and exists, such as `raft.accepts.one`.
+fn template(lang: Lang, note: &Note, me: Option<NodeId>) -> Option<&'static str> {
+    let arg = |wanted: &str| note.kind.args.iter().position(|(name, _)| *name == wanted).map(|i| note.args[i]);
+    let nodes = || note.kind.args.iter().zip(note.args).filter(|((_, ty), _)| *ty == ArgType::Node).map(|(_, node)| node);
+    let variants = [
+        ("one", arg("first").is_some() && arg("first") == arg("last")),
+        ("fixed", arg("least").is_some() && arg("least") == arg("most")),
+        ("unfenced", arg("fence") == Some(0)),
+        ("broken", arg("broken") == Some(1)),
+        ("own", me.is_some_and(|me| nodes().any(|node| node == u64::from(me.0)))),
+        ("same", nodes().enumerate().any(|(n, node)| nodes().take(n).any(|earlier| earlier == node))),
+    ];
+    let mut fitting = variants.into_iter().filter(|(_, fits)| *fits);
+    fitting.find_map(|(variant, _)| text(lang, &format!("{}.{variant}", note.kind.key))).or_else(|| text(lang, note.kind.key))
+}
+
+/// The sentence for a verdict. If the verdict is unknown and its note has no template, reports the number of unchecked events.
+pub fn verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String {
+    if verdict.status == Status::Unknown && text(lang, verdict.note.kind.key).is_none() {
+        let events = verdict.note.args[0].to_string();
+        return format(lang, "verdict.unchecked", &[("property", property_name(lang, verdict.property)), ("events", &events)]);
+    }
+    let node = verdict.witness.as_ref().and_then(|witness| witness.nodes.first().copied());
+    fill(&sentence(lang, &verdict.note, node, names), &[("property", property_name(lang, verdict.property).into())])
+}
