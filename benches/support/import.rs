@@ -47,8 +47,11 @@ pub fn measure(place: &Place, mut say: impl FnMut(String)) {
     tell("events read and checked per second, a million of 8 hosts", EVENTS as f64 / took * 1e3, "1/s", fingerprint);
     tell("log read per second", log.len() as f64 / took / 1e3, "MB/s", fingerprint);
     tell("longest slice", longest, "ms", fingerprint);
-    let held = (place.memory_bytes)().saturating_sub(before);
-    tell("memory per million events", held as f64 / 1e6, "MB", fingerprint);
+    // Wasm memory never shrinks. The import reuses what building the log has freed, so its growth would read as 0.
+    if cfg!(not(target_arch = "wasm32")) {
+        let held = (place.memory_bytes)().saturating_sub(before);
+        tell("memory per million events", held as f64 / 1e6, "MB", fingerprint);
+    }
     let (took, longest, fingerprint) = graph(place, trace);
     tell("events of a diagram's graph built per second, a million of 8 hosts", EVENTS as f64 / took * 1e3, "1/s", fingerprint);
     tell("longest slice of a diagram's graph", longest, "ms", fingerprint);
