@@ -1,32 +1,40 @@
 // Publishes the README and the documents that it links to as HTML pages in the site's docs/ folder.
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { posix } from "node:path";
 import { marked } from "marked";
+
+const { dirname, join, relative } = posix;
 
 /** @param {string} root the repository @param {string} site the folder that is published */
 export function writeManual(root, site) {
-  const folder = join(site, "docs");
-  mkdirSync(folder, { recursive: true });
-  const documents = readdirSync(join(root, "docs")).map((name) => `docs/${name}`);
+  const documents = readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" })
+    .map((name) => `docs/${name}`)
+    .filter((path) => statSync(join(root, path)).isFile());
   for (const path of ["README.md", "ARCHITECTURE.md", "CHANGELOG.md", ...documents]) {
-    const [from, to] = [join(root, path), join(folder, published(path))];
-    if (path.endsWith(".md")) writeFileSync(to, page(readFileSync(from, "utf8")));
+    const [from, to] = [join(root, path), join(site, published(path))];
+    mkdirSync(dirname(to), { recursive: true });
+    if (path.endsWith(".md")) writeFileSync(to, page(path, readFileSync(from, "utf8")));
     else copyFileSync(from, to);
   }
 }
 
-/** @param {string} path of a document, with or without a fragment @returns {string} its name in docs/ */
+/** @param {string} path of a document in the repository, with or without a fragment @returns {string} its path in the site */
 function published(path) {
-  return basename(path).toLowerCase().replace("readme.md", "index.md").replace(".md", ".html");
+  const name = path.replace(/^docs\//, "").toLowerCase();
+  return `docs/${name.replace("readme.md", "index.md").replace(".md", ".html")}`;
 }
 
-/** @param {string} markdown @returns {string} */
-function page(markdown) {
+/** @param {string} path of the document in the repository @param {string} markdown @returns {string} */
+function page(path, markdown) {
+  /** @param {string} target a path in the site @returns {string} the link to it from this page */
+  const linkTo = (target) => relative(dirname(published(path)), target);
   const body = marked
     .parse(markdown, {
       async: false,
       walkTokens(token) {
-        if ((token.type === "link" || token.type === "image") && !URL.canParse(token.href)) token.href = published(token.href);
+        if (token.type !== "link" && token.type !== "image") return;
+        if (URL.canParse(token.href) || token.href.startsWith("#")) return;
+        token.href = linkTo(published(join(dirname(path), token.href)));
       },
     })
     .replaceAll(/<h2>([\w -]+)</g, (_, title) => `<h2 id="${title.toLowerCase().replaceAll(" ", "-")}">${title}<`)
@@ -39,8 +47,8 @@ function page(markdown) {
 <meta name="viewport" content="width=device-width, initial-scale=1" />
 <title>${/<h1>(.*)<\/h1>/.exec(body)?.[1]} · Netsplit manual</title>
 <link rel="icon" href="data:," />
-<link rel="stylesheet" href="../styles/manual.css" />
-<nav><a href="../index.html">Open the lab</a> <a href="index.html#manual">Manual</a></nav>
+<link rel="stylesheet" href="${linkTo("styles/manual.css")}" />
+<nav><a href="${linkTo("index.html")}">Open the lab</a> <a href="${linkTo("docs/index.html#manual")}">Manual</a></nav>
 <main>
 ${body}</main>
 </html>

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { laboratory, sizes } from "./harness.mjs";
 
@@ -45,6 +46,7 @@ test("the manual is accessible and fits a phone", async (t) => {
   for (const [name, theme] of [
     ["index", "light"],
     ["embedding", "dark"],
+    ["systems/rpc", "light"],
   ]) {
     const visit = await lab.visit(t, { path: `docs/${name}.html`, size: sizes.phone, theme, started: false });
     await visit.assertAccessible();
@@ -65,10 +67,35 @@ test("the manual's links within the site lead to existing files and headings", a
       const response = await fetch(file);
       const html = await response.text();
       assert.equal(response.status, 200, `${from}: ${url}`);
-      if (!/\/docs\/[^/]+\.html$/.test(file)) continue;
+      if (!/\/docs\/.+\.html$/.test(file)) continue;
       pages.add(file);
       if (heading) assert.ok(html.includes(`id="${heading}"`), `${from}: ${url}`);
     }
   }
-  assert.ok(pages.size >= 9);
+  assert.ok(pages.size >= 9 && pages.has(`${lab.url}docs/systems/store.html`));
+});
+
+test("every published address of the manual still leads to its page and section", async () => {
+  const list = await readFile(new URL("../released/manual.txt", import.meta.url), "utf8");
+  for (const line of list.trim().split("\n")) {
+    const [file, ...sections] = line.split(" ");
+    const response = await fetch(`${lab.url}docs/${file}`);
+    const html = await response.text();
+    assert.equal(response.status, 200, file);
+    for (const section of sections) assert.ok(html.includes(`id="${section}"`), `${file}#${section}`);
+  }
+});
+
+test("the old address of a section that has moved shows a link to its new place", async (t) => {
+  const { page } = await lab.visit(t, { path: "docs/index.html", started: false });
+  for (const [from, to] of [
+    ["stores.html#the-ap-store", "systems/store.html#the-ap-store"],
+    ["scenario-format.html#system-rpc", "systems/rpc.html#names"],
+  ]) {
+    await page.goto(`${lab.url}docs/${from}`);
+    await page.locator(":target + a").click();
+    await page.waitForURL(`${lab.url}docs/${to}`);
+  }
+  await page.getByRole("link", { name: "Manual", exact: true }).click();
+  await page.waitForURL(`${lab.url}docs/index.html#manual`);
 });

@@ -3,6 +3,7 @@
 #![cfg(feature = "cli")]
 
 mod json_schema;
+mod manual;
 mod mistakes;
 mod reference;
 
@@ -10,7 +11,7 @@ use netsplit::scenario::toml::grammar::{SCENARIO, Shape};
 use netsplit::scenario::{Compiled, file, library, toml, verify, verify_twin};
 use netsplit::systems;
 use serde_json::Value;
-use std::{env, fs, process::Command};
+use std::{fs, process::Command};
 
 const MANUAL: &str = include_str!("../../docs/scenario-format.md");
 
@@ -160,20 +161,6 @@ fn the_grammar_has_every_field_of_the_types() {
     }
     let everything = toml::parse("", include_str!("../released/96ed6b2/scenario.toml")).unwrap();
     library::all().iter().chain([&everything]).for_each(|scenario| walk(&serde_json::to_value(scenario).unwrap(), &SCENARIO));
-}
-
-#[test]
-fn the_reference_and_the_json_schema_are_current() {
-    let (prose, _) = MANUAL.split_once("-->\n").expect("a comment before the generated part");
-    for (path, text) in [
-        ("docs/scenario-format.md", format!("{prose}-->\n{}", reference::reference())),
-        ("docs/scenario.schema.json", format!("{:#}\n", json_schema::schema())),
-    ] {
-        if env::var_os("NETSPLIT_REWRITE").is_some() {
-            fs::write(path, &text).unwrap();
-        }
-        assert!(fs::read_to_string(path).unwrap() == text, "{path} is outdated: run this test with NETSPLIT_REWRITE=1");
-    }
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Generates the reference part of docs/scenario-format.md.
+//! Generates the reference parts of docs/scenario-format.md and of the pages in docs/systems/.
 
 use netsplit::contract::inspect::{FieldKind, NodeStatus, Scope, SystemInfo};
 use netsplit::scenario::toml::grammar::{Key, SCENARIO, Shape};
@@ -7,15 +7,17 @@ use netsplit::systems;
 use netsplit::words::{self, Lang};
 use std::collections::{BTreeSet, VecDeque};
 
+/// The keys of a scenario file, and the names that all systems share.
 pub(super) fn reference() -> String {
-    let all = systems::systems();
+    // The anchors are published addresses.
+    let link = |info: &SystemInfo| format!("- <a id=\"system-{0}\"></a>[`{0}`](systems/{0}.md#names)\n", info.id);
     format!(
-        "\n## Keys\n{}\n## All systems\n\n{}\n\nEvery node has a `role` and a `status`: {}.\n\nEvents: {}.\n{}",
+        "\n## Keys\n{}\n## All systems\n\nEach system's page lists its names, settings, properties, broken rules, fields and events:\n\n{}\n\
+         In every system, a node has a `role` and a `status`: {}.\n\nEvents of every system: {}.\n",
         keys(),
-        all.iter().map(|info| format!("[{0}](#system-{0})", info.id)).collect::<Vec<_>>().join(" · "),
+        systems::systems().into_iter().map(link).collect::<String>(),
         list(NodeStatus::ALL.map(NodeStatus::name)),
         list(Event::KEYS.into_iter().chain(Action::KEYS).collect::<BTreeSet<_>>()),
-        all.iter().map(|info| system(info)).collect::<String>(),
     )
 }
 
@@ -44,7 +46,8 @@ fn keys() -> String {
     text
 }
 
-fn system(info: &SystemInfo) -> String {
+/// The tables at the end of a system's page.
+pub(super) fn system(info: &SystemInfo) -> String {
     let names = [
         ("Roles", list(info.roles.iter().map(|role| role.name()))),
         ("Verbs", list(info.verbs.iter().copied())),
@@ -66,13 +69,18 @@ fn system(info: &SystemInfo) -> String {
         info.mutants.iter().map(|it| [list([it.id]), list([it.falls]), words::mutant_about(Lang::En, info.id, it.id).into()]);
     let fields = info.fields.iter().map(|(key, kind)| [list([last(key)]), values(*kind), english(key)]);
     [
-        format!("\n## System {}\n", info.id),
-        table(["Kind", "Names"], names.into_iter().map(|(kind, names)| [kind.into(), names])),
-        table(["Setting", "Values", "Default", "Meaning"], settings),
-        table(["Property", "Meaning"], properties),
-        table(["Broken rule", "Violates", "Meaning"], mutants),
-        table(["Field", "Values", "Label"], fields),
-        table(["Event", "Sentence"], info.notes.iter().map(|kind| [list([kind.key]), english(kind.key)])),
+        "\n## Names\n\nThe rest of this page lists the names that [scenario files](../scenario-format.md) and their conditions can use.\n",
+        &table(["Kind", "Names"], names.into_iter().map(|(kind, names)| [kind.into(), names])),
+        "\n## Settings\n\nA setting with `_us` in its name is in microseconds.\n",
+        &table(["Setting", "Values", "Default", "Meaning"], settings),
+        "\n## Properties\n",
+        &table(["Property", "Meaning"], properties),
+        "\n## Broken rules\n",
+        &table(["Broken rule", "Violates", "Meaning"], mutants),
+        "\n## Fields\n",
+        &table(["Field", "Values", "Label"], fields),
+        "\n## Events\n",
+        &table(["Event", "Sentence"], info.notes.iter().map(|kind| [list([kind.key]), english(kind.key)])),
     ]
     .concat()
 }

@@ -1,0 +1,53 @@
+//! Keeps the generated parts of the manual current, and the pages of the systems complete.
+
+use super::{json_schema, reference};
+use netsplit::scenario::library;
+use netsplit::systems;
+use std::{env, fs};
+
+/// The line that separates a page's prose from its generated part.
+const MARKER: &str = "<!-- The rest is generated: NETSPLIT_REWRITE=1 cargo test --features cli --test scenario_files -->";
+
+/// The hand-written part of a page. A new page needs no marker: rewriting adds it.
+fn prose(path: &str) -> String {
+    let text = fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}. Every system needs a page"));
+    text.split(MARKER).next().unwrap().trim_end().to_owned()
+}
+
+fn page_path(system: &str) -> String {
+    format!("docs/systems/{system}.md")
+}
+
+#[test]
+fn the_generated_tables_and_the_json_schema_are_current() {
+    let page = |path: String, tables: String| (format!("{}\n\n{MARKER}\n{tables}", prose(&path)), path);
+    let mut files = vec![
+        page("docs/scenario-format.md".to_owned(), reference::reference()),
+        (format!("{:#}\n", json_schema::schema()), "docs/scenario.schema.json".to_owned()),
+    ];
+    files.extend(systems::systems().into_iter().map(|info| page(page_path(info.id), reference::system(info))));
+    for (text, path) in files {
+        if env::var_os("NETSPLIT_REWRITE").is_some() {
+            fs::write(&path, &text).unwrap();
+        }
+        assert!(fs::read_to_string(&path).unwrap() == text, "{path} is outdated: run this test with NETSPLIT_REWRITE=1");
+    }
+}
+
+#[test]
+fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
+    for info in systems::systems() {
+        let path = page_path(info.id);
+        let text = prose(&path);
+        for heading in ["## What is checked", "## What the model leaves out"] {
+            assert!(text.lines().any(|line| line == heading), "{path} lacks the section {heading}");
+        }
+        let prefix = format!("{}/", info.id);
+        let scenarios: Vec<&str> = text.split([' ', '\n', '`']).filter(|word| word.starts_with(&prefix)).collect();
+        assert!(!scenarios.is_empty(), "{path} names no scenario");
+        for id in scenarios {
+            assert!(library::find(id).is_some(), "{path}: there is no scenario {id}");
+        }
+        assert!(include_str!("../../README.md").contains(&format!("({path})")), "README.md does not link to {path}");
+    }
+}
