@@ -17,6 +17,9 @@ mod schema;
 #[allow(dead_code, unreachable_pub)]
 #[path = "src/scenario/toml/mod.rs"]
 mod toml;
+#[allow(dead_code, unreachable_pub)]
+#[path = "src/scenario/units.rs"]
+mod units;
 
 use std::path::{Path, PathBuf};
 use std::{env, fs, process};
@@ -24,9 +27,8 @@ use std::{env, fs, process};
 const SYSTEMS: &str = "src/systems";
 
 fn main() {
-    for file in ["build.rs", SYSTEMS, "src/scenario/diagnostic.rs", "src/scenario/schema.rs", "src/scenario/toml"] {
-        println!("cargo::rerun-if-changed={file}");
-    }
+    // Cargo reruns the script by itself when one of the modules above changes.
+    println!("cargo::rerun-if-changed={SYSTEMS}");
     let mut scenarios = Vec::new();
     let mut broken = 0;
     for file in files(Path::new(SYSTEMS), "toml") {

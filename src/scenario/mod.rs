@@ -22,6 +22,7 @@ pub mod predicate;
 mod recorded;
 pub mod schema;
 pub mod toml;
+mod units;
 pub mod verify;
 pub mod write;
 

@@ -1,0 +1,184 @@
+//! Compiles actions, and the references to messages, timers and writes in them.
+
+use super::Compiler;
+use crate::base::ids::PlaceKind;
+use crate::base::{EventId, NodeId, Place};
+use crate::scenario::diagnostic::did_you_mean;
+use crate::scenario::schema as text;
+use crate::sim::plan::{Action, ClockAct, Cut, DiskAct, MessageAct};
+
+impl Compiler<'_> {
+    pub(super) fn action(&mut self, path: &str, action: &text::Action) -> Option<Action> {
+        use text::Action as Text;
+        let at = |name: &str| format!("{path}.{name}");
+        Some(match action {
+            Text::Crash(node) => Action::Crash(self.node(&at("crash"), node)?),
+            Text::Restart(node) => Action::Restart { node: self.node(&at("restart"), node)?, empty: false },
+            Text::RestartEmpty(node) => Action::Restart { node: self.node(&at("restart-empty"), node)?, empty: true },
+            Text::Pause(node) => Action::Pause(self.node(&at("pause"), node)?),
+            Text::Resume(node) => Action::Resume(self.node(&at("resume"), node)?),
+            Text::Slow { node, service, queue } => {
+                Action::Slow { node: self.node(&at("slow.node"), node)?, service_us: service.us, queue: *queue }
+            }
+            Text::Cut(cut) => Action::Cut(self.cut(&at("cut"), cut)?),
+            Text::Heal(links) if links.is_empty() => Action::Heal(Vec::new()),
+            Text::Heal(links) => Action::Heal(self.links(&at("heal"), links)?),
+            Text::Channel(rule) => Action::Channel(self.rule(&at("channel"), rule)),
+            Text::ResetChannels => Action::ResetChannels,
+            Text::Clog { links, lasts } => Action::Clog { links: self.links(&at("clog.links"), links)?, for_us: lasts.us },
+            Text::SwizzleClog { nodes, step, free } => self.swizzle(&at("swizzle-clog"), nodes, *step, free)?,
+            Text::Hold(links) => Action::Hold(self.links(&at("hold"), links)?),
+            Text::Release(links) => Action::Release(self.links(&at("release"), links)?),
+            Text::Deliver(message) => {
+                Action::Message { message: self.message(&at("deliver"), message)?, act: MessageAct::Deliver }
+            }
+            Text::Drop(message) => Action::Message { message: self.message(&at("drop"), message)?, act: MessageAct::Drop },
+            Text::Duplicate(message) => {
+                Action::Message { message: self.message(&at("duplicate"), message)?, act: MessageAct::Duplicate }
+            }
+            Text::Delay { message, by } => {
+                Action::Message { message: self.message(&at("delay.message"), message)?, act: MessageAct::Delay(by.us) }
+            }
+            Text::Swap(one, other) => Action::Message {
+                message: self.message(&at("swap[0]"), one)?,
+                act: MessageAct::Swap(self.message(&at("swap[1]"), other)?),
+            },
+            Text::ClockJump { node, by } => {
+                Action::Clock { node: self.node(&at("clock-jump.node"), node)?, act: ClockAct::Jump(by.us) }
+            }
+            Text::ClockRate { node, ppm } => {
+                self.rate(&at("clock-rate.ppm"), *ppm);
+                Action::Clock { node: self.node(&at("clock-rate.node"), node)?, act: ClockAct::Rate(*ppm) }
+            }
+            Text::Disk { node, act } => Action::Disk { node: self.node(&at("disk.node"), node)?, act: disk_act(*act) },
+            Text::Request { client, ask, of } => Action::Request {
+                client: self.client(&at("request.client"), client)?,
+                operation: self.operation(&at("request"), ask, of.as_deref())?,
+            },
+            Text::Choose(item) => Action::Choose(self.item(&at("choose"), item)?),
+        })
+    }
+
+    fn cut(&mut self, path: &str, cut: &text::Cut) -> Option<Cut> {
+        let at = |name: &str| format!("{path}.{name}");
+        Some(match cut {
+            text::Cut::Islands(islands) => {
+                let path = at("islands");
+                if islands.is_empty() {
+                    self.wrong(
+                        &path,
+                        "a partition needs at least one group of nodes",
+                        "for example `islands = [[\"S1\", \"S2\"]]`",
+                    );
+                }
+                let islands: Vec<Vec<NodeId>> =
+                    islands.iter().enumerate().map(|(i, island)| self.nodes(&format!("{path}[{i}]"), island)).collect();
+                self.once(&path, &islands.concat());
+                Cut::Islands(islands)
+            }
+            text::Cut::Bridge { bridge, left, right } => {
+                let bridge = self.node(&at("bridge.bridge"), bridge)?;
+                let (left, right) = (self.some_nodes(&at("bridge.left"), left), self.some_nodes(&at("bridge.right"), right));
+                self.once(&at("bridge"), &[&[bridge], &left[..], &right[..]].concat());
+                Cut::Bridge { bridge, left, right }
+            }
+            text::Cut::Ring(nodes) => {
+                let nodes = self.some_nodes(&at("ring"), nodes);
+                self.once(&at("ring"), &nodes);
+                Cut::Ring(nodes)
+            }
+            text::Cut::OneWay { from, to } => {
+                Cut::OneWay { from: self.some_nodes(&at("one-way.from"), from), to: self.some_nodes(&at("one-way.to"), to) }
+            }
+            text::Cut::Isolate(node) => Cut::Isolate(self.node(&at("isolate"), node)?),
+            text::Cut::Links(links) => Cut::Links(self.links(&at("links"), links)?),
+        })
+    }
+
+    fn swizzle(&mut self, path: &str, nodes: &[String], step: text::Time, free: &[String]) -> Option<Action> {
+        let before = self.wrong.len();
+        let nodes = self.some_nodes(&format!("{path}.nodes"), nodes);
+        let free = self.nodes(&format!("{path}.free"), free);
+        self.once(&format!("{path}.nodes"), &nodes);
+        self.once(&format!("{path}.free"), &free);
+        let order: Option<Vec<u16>> =
+            free.iter().map(|node| nodes.iter().position(|other| other == node).map(|at| at as u16)).collect();
+        let order = order.filter(|order| order.len() == nodes.len());
+        if order.is_none() && self.wrong.len() == before && self.knows_names {
+            self.wrong(format!("{path}.free"), "`free` and `nodes` list different nodes", "name every node of `nodes` once");
+        }
+        Some(Action::SwizzleClog { nodes, step_us: step.us, free_order: order? })
+    }
+
+    /// `timer election of S2`, `message 3 from S1 to S2`, `write 2 of S1`
+    fn item(&mut self, path: &str, item: &str) -> Option<EventId> {
+        let words: Vec<&str> = item.split_whitespace().collect();
+        match words[..] {
+            ["timer", ..] if item.contains(" of ") => {
+                let (timer, node) = item.trim().strip_prefix("timer")?.rsplit_once(" of ")?;
+                let node = self.node(path, node)?;
+                let same = |a: &str, b: &str| a.replace(['-', ' '], "").eq_ignore_ascii_case(&b.replace(['-', ' '], ""));
+                match self.info.timers.iter().position(|known| same(known, timer.trim())) {
+                    Some(number) => Some(EventId::new(Place::of_node(PlaceKind::Timer, node), number as u32)),
+                    None => {
+                        let hint = did_you_mean(timer.trim(), self.info.timers.iter().copied());
+                        self.wrong(path, format!("{} has no timer `{}`", self.info.id, timer.trim()), hint);
+                        None
+                    }
+                }
+            }
+            ["write", number, "of", ..] => {
+                let node = self.node(path, item.rsplit_once(" of ")?.1)?;
+                Some(EventId::new(Place::of_node(PlaceKind::Disk, node), self.ordinal(path, number)?))
+            }
+            [id] if id.contains('#') => self.message(path, id),
+            ["message", ..] => self.message(path, item),
+            _ => {
+                let hint = "write `timer election of S2`, `message 3 from S1 to S2` or `write 2 of S1`";
+                self.wrong(path, format!("`{item}` is not a timer, message or write"), hint);
+                None
+            }
+        }
+    }
+
+    /// `message 3 from S1 to S2`, counted from 1, or an event id
+    fn message(&mut self, path: &str, message: &str) -> Option<EventId> {
+        if let Some(id) = message.parse().ok().and_then(EventId::some) {
+            return Some(id);
+        }
+        let parts = message.trim().strip_prefix("message ").and_then(|rest| {
+            let (number, rest) = rest.split_once(" from ")?;
+            let (from, to) = rest.split_once(" to ")?;
+            Some((number.trim(), from, to))
+        });
+        let Some((number, from, to)) = parts else {
+            self.wrong(
+                path,
+                format!("`{message}` does not identify a message"),
+                "write `message 3 from S1 to S2`, counted from 1 on that link",
+            );
+            return None;
+        };
+        let (from, to) = (self.node(path, from)?, self.node(path, to)?);
+        Some(EventId::new(Place::of_link(PlaceKind::Link, from, to), self.ordinal(path, number)?))
+    }
+
+    fn ordinal(&mut self, path: &str, number: &str) -> Option<u32> {
+        let found = number.parse::<u32>().ok().and_then(|number| number.checked_sub(1));
+        if found.is_none() {
+            self.wrong(path, format!("`{number}` is not a valid position"), "positions start at 1");
+        }
+        found
+    }
+}
+
+fn disk_act(act: text::DiskAct) -> DiskAct {
+    match act {
+        text::DiskAct::Fsync(span) => DiskAct::Fsync(span.min.us, span.max.us),
+        text::DiskAct::LoseUnsynced(chance) => DiskAct::LoseUnsynced(chance.ppm),
+        text::DiskAct::TornTail(chance) => DiskAct::TornTail(chance.ppm),
+        text::DiskAct::Corrupt(record) => DiskAct::Corrupt(record),
+        text::DiskAct::Misdirect(record) => DiskAct::Misdirect(record),
+        text::DiskAct::Full(full) => DiskAct::Full(full),
+    }
+}

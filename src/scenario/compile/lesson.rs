@@ -1,0 +1,140 @@
+//! Compiles a scenario's lesson: steps, goal, prediction and expectations.
+
+use super::Compiler;
+use crate::base::NodeId;
+use crate::scenario::diagnostic::{Diagnostic, did_you_mean};
+use crate::scenario::lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
+use crate::scenario::{predicate, schema as text};
+use crate::sim::plan::Plan;
+use crate::timeline::predicate::Predicate;
+
+impl Compiler<'_> {
+    pub(super) fn lesson(&mut self, scenario: &text::Scenario, plan: &Plan) -> Lesson {
+        let end = scenario.plan.end;
+        let view = self.info.views.iter().find(|view| scenario.view.is_empty() || view.eq_ignore_ascii_case(&scenario.view));
+        if view.is_none() {
+            let hint = did_you_mean(&scenario.view, self.info.views.iter().copied());
+            self.wrong("view", format!("{} has no view `{}`", self.info.id, scenario.view), hint);
+        }
+        self.within("start_at", scenario.start_at, scenario.plan.end);
+        let steps = scenario.steps.iter().enumerate().filter_map(|(i, step)| self.step(i, step)).collect();
+        let goal = if scenario.goal.is_empty() { None } else { self.predicate("goal", &scenario.goal) };
+        for (i, property) in scenario.plays_on.iter().enumerate() {
+            if !self.info.properties.contains(&property.as_str()) {
+                let hint = did_you_mean(property, self.info.properties.iter().copied());
+                self.wrong(format!("plays_on[{i}]"), format!("{} has no property `{property}`", self.info.id), hint);
+            }
+        }
+        let prediction = scenario.prediction.as_ref().map(|prediction| self.prediction(prediction));
+        let expect = self.expectations("expect", &scenario.expect, end);
+        let twin = scenario.twin.as_ref().map(|twin| self.twin(twin, plan, end));
+        Lesson {
+            id: scenario.id.clone(),
+            system: scenario.system.clone(),
+            title: scenario.title.clone(),
+            question: scenario.question.clone(),
+            about: scenario.about.clone(),
+            looks_for: scenario.looks_for.clone(),
+            level: scenario.level,
+            minutes: scenario.minutes,
+            view: view.copied().unwrap_or_default().to_owned(),
+            pace_us_per_ms: scenario.pace.us_per_ms(),
+            start_us: scenario.start_at.us,
+            end_us: scenario.plan.end.us,
+            steps,
+            goal: goal.unwrap_or(Predicate::Time { at_us: end.us }),
+            plays_on: scenario.plays_on.clone(),
+            prediction,
+            happened: scenario.happened.clone(),
+            next: scenario.next.clone(),
+            sources: scenario.sources.clone(),
+            expect,
+            twin,
+            other_rules: false,
+        }
+    }
+
+    fn step(&mut self, i: usize, step: &text::Step) -> Option<LessonStep> {
+        let path = format!("steps[{i}]");
+        if step.text.trim().is_empty() {
+            self.wrong(format!("{path}.text"), "the step has no text", "write what to do, for example `Crash the leader`");
+        }
+        if let Some(action) = &step.action {
+            // Roles are filled when the button is pressed; here any node may stand for them.
+            let roles: Vec<(&str, NodeId)> = self.info.roles.iter().map(|role| (role.name(), NodeId(0))).collect();
+            let mut inner = Compiler { roles: &roles, knows_names: self.knows_names, ..Compiler::new(self.cluster, self.info) };
+            inner.action(&format!("{path}.do"), action);
+            self.wrong.append(&mut inner.wrong);
+        }
+        let until = self.predicate(&format!("{path}.until"), &step.until)?;
+        Some(LessonStep { text: step.text.clone(), action: step.action.clone(), until })
+    }
+
+    fn prediction(&mut self, prediction: &text::Prediction) -> Prediction {
+        let answers = prediction.answers.len();
+        if answers < 2 {
+            self.wrong("prediction.answers", format!("the prediction has {answers} answers"), "give at least two");
+        }
+        if !(1..=answers).contains(&(prediction.right as usize)) {
+            self.wrong("prediction.right", format!("there is no answer {}", prediction.right), format!("1 to {answers}"));
+        }
+        let right = prediction.right.saturating_sub(1);
+        Prediction { question: prediction.question.clone(), answers: prediction.answers.clone(), right }
+    }
+
+    fn expectations(&mut self, path: &str, texts: &[text::Expect], end: text::Time) -> Vec<Expectation> {
+        let expectation = |(i, expect): (usize, &text::Expect)| {
+            let path = format!("{path}[{i}]");
+            let when = self.when(&format!("{path}.when"), &expect.when, end);
+            let that = self.predicate(&format!("{path}.that"), &expect.that);
+            let why = if expect.why.is_empty() { format!("expectation {}", i + 1) } else { expect.why.clone() };
+            Some(Expectation { when: when?, that: that?, why })
+        };
+        texts.iter().enumerate().filter_map(expectation).collect()
+    }
+
+    fn when(&mut self, path: &str, when: &str, end: text::Time) -> Option<When> {
+        if when.is_empty() || when.trim().eq_ignore_ascii_case("end") {
+            return Some(When::End);
+        }
+        if let Ok(time) = when.parse::<text::Time>() {
+            self.within(path, time, end);
+            return Some(When::At(time.us));
+        }
+        if when.chars().all(|c| c.is_ascii_digit() || c == '.') {
+            self.wrong(path, format!("the time `{when}` has no unit"), format!("for example `{when} s` or `{when} ms`"));
+            return None;
+        }
+        self.predicate(path, when).map(When::First)
+    }
+
+    fn twin(&mut self, twin: &text::Twin, plan: &Plan, end: text::Time) -> Twin {
+        let mutants = plan.all_mutants();
+        // A misspelled rule in the plan has its own error.
+        let all_exist = mutants.iter().all(|id| self.info.mutants.iter().any(|known| known.id == id));
+        for (i, id) in twin.without.iter().enumerate().filter(|(_, id)| all_exist && !mutants.contains(id)) {
+            let hint = did_you_mean(id, mutants.iter().map(String::as_str));
+            self.wrong(format!("twin.without[{i}]"), format!("`{id}` is not listed in plan.mutants"), hint);
+        }
+        if mutants.is_empty() {
+            self.wrong("twin", "a twin needs a broken rule to switch off", "name one in plan.mutants");
+        }
+        let without = if twin.without.is_empty() { mutants } else { twin.without.clone() };
+        Twin { without, expect: self.expectations("twin.expect", &twin.expect, end) }
+    }
+
+    fn predicate(&mut self, path: &str, text: &str) -> Option<Predicate> {
+        if !self.knows_names {
+            return None;
+        }
+        let parsed = predicate::parse_with(text, self.cluster, Some(self.info));
+        if !self.has_second && parsed.as_ref().is_ok_and(Predicate::needs_second) {
+            self.wrong(path, "this scenario has no second run", "add `[plan.second]`, or remove `second`");
+        }
+        let in_place = |mut wrong: Diagnostic| {
+            wrong.place.path = path.to_owned();
+            self.wrong.push(wrong);
+        };
+        parsed.map_err(|wrong| wrong.into_iter().for_each(in_place)).ok()
+    }
+}

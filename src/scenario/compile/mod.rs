@@ -1,0 +1,121 @@
+//! Compiles a parsed scenario into a [`Plan`] and a [`Lesson`], and reports all semantic errors.
+
+mod actions;
+mod lesson;
+mod names;
+mod plan;
+
+use super::diagnostic::{Diagnostic, did_you_mean};
+use super::lesson::Lesson;
+use super::schema as text;
+use crate::base::NodeId;
+use crate::contract::inspect::SystemInfo;
+use crate::contract::validate::MAX_NODES;
+use crate::sim::naming::NodeNames;
+use crate::sim::plan::{Action, Cluster, Operation, Plan};
+
+/// Maximum number of servers in a scenario.
+pub const SERVERS_MAX: u16 = MAX_NODES as u16;
+/// Maximum number of clients in a scenario.
+pub const CLIENTS_MAX: u16 = MAX_NODES as u16;
+/// Longest title of a built-in scenario, in characters.
+pub const TITLE_MAX: usize = 40;
+/// Maximum length of a built-in explanation (`happened`), in words.
+pub const HAPPENED_WORDS_MAX: usize = 60;
+
+/// A scenario that can run.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct Compiled {
+    /// The input of the run.
+    pub plan: Plan,
+    /// The scenario's texts, steps and expectations.
+    pub lesson: Lesson,
+}
+
+/// Resolves all names. Reports every error it finds, each with the path of its value.
+pub fn compile(scenario: &text::Scenario, info: &SystemInfo) -> Result<Compiled, Vec<Diagnostic>> {
+    compile_draft(scenario, info, false)
+}
+
+/// Like [`compile`]. With `has_errors` the scenario comes from a file that could be read only in part, so a setting may be missing.
+/// The result can then be an empty list of errors.
+pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_errors: bool) -> Result<Compiled, Vec<Diagnostic>> {
+    let text::Cluster { servers, clients } = scenario.plan.cluster;
+    let cluster = Cluster { servers: servers.min(SERVERS_MAX), clients: clients.min(CLIENTS_MAX) };
+    let mut compiler = Compiler { is_draft: has_errors, ..Compiler::new(cluster.into(), info) };
+    compiler.system(&scenario.system);
+    let plan = compiler.plan(&scenario.system, &scenario.plan);
+    let lesson = compiler.lesson(scenario, &plan);
+    if compiler.wrong.is_empty() && compiler.knows_names { Ok(Compiled { plan, lesson }) } else { Err(compiler.wrong) }
+}
+
+/// Compiles an action. `roles` lists the nodes' current roles, so that `leader` can refer to a node; the first match wins.
+pub fn action(
+    action: &text::Action,
+    nodes: impl Into<NodeNames>,
+    info: &SystemInfo,
+    roles: &[(&str, NodeId)],
+) -> Result<Action, Diagnostic> {
+    let mut compiler = Compiler::new(nodes.into(), info);
+    compiler.roles = roles;
+    let action = compiler.action("do", action);
+    match compiler.wrong.into_iter().next() {
+        Some(wrong) => Err(wrong),
+        None => action.ok_or_else(|| Diagnostic::at("do", "this action is not valid here", "")),
+    }
+}
+
+/// An operation in the words of a scenario: `put x 7`, `get x`, `cas x 7 8`.
+pub fn operation(ask: &str, target: Option<NodeId>, info: &SystemInfo) -> Result<Operation, Diagnostic> {
+    let mut words = ask.split_whitespace();
+    let wrong = |message: String, hint: String| Err(Diagnostic::at("", message, hint));
+    let (Some(verb), Some(key)) = (words.next(), words.next()) else {
+        return wrong(format!("`{ask}` is not an operation"), "write a verb, a key and any values, for example `put x 7`".into());
+    };
+    if !info.verbs.contains(&verb) {
+        return wrong(format!("clients of {} do not support `{verb}`", info.id), did_you_mean(verb, info.verbs.iter().copied()));
+    }
+    let args: Result<Vec<u64>, _> = words.map(str::parse).collect();
+    let Ok(args) = args else {
+        return wrong(
+            format!("`{ask}` has a value that is not a number"),
+            "values are whole numbers, for example `put x 7`".into(),
+        );
+    };
+    Ok(Operation { verb: verb.to_owned(), key: key.to_owned(), args, target })
+}
+
+struct Compiler<'a> {
+    cluster: NodeNames,
+    info: &'a SystemInfo,
+    roles: &'a [(&'a str, NodeId)],
+    has_second: bool,
+    /// The file had errors before it was compiled.
+    is_draft: bool,
+    /// False if another error leaves the nodes' names open. Unknown names are then not reported.
+    knows_names: bool,
+    wrong: Vec<Diagnostic>,
+}
+
+impl<'a> Compiler<'a> {
+    fn new(cluster: NodeNames, info: &'a SystemInfo) -> Compiler<'a> {
+        Compiler { cluster, info, roles: &[], has_second: false, is_draft: false, knows_names: true, wrong: Vec::new() }
+    }
+
+    fn wrong(&mut self, path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) {
+        self.wrong.push(Diagnostic::at(path, message, hint));
+    }
+
+    fn system(&mut self, name: &str) {
+        if name != self.info.id {
+            self.wrong("system", format!("expected a different system than `{name}`"), format!("write `{}`", self.info.id));
+        }
+    }
+
+    fn within(&mut self, path: &str, at: text::Time, end: text::Time) {
+        // An end of 0 has its own error.
+        if at > end && end.us > 0 {
+            self.wrong(path, format!("{at} is beyond the end of the run"), format!("at most {end}, or set a later `plan.end`"));
+        }
+    }
+}

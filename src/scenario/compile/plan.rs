@@ -1,0 +1,314 @@
+//! Compiles a scenario's plan: cluster, settings, network, clocks, disks, workload and faults.
+
+use super::{CLIENTS_MAX, Compiler, SERVERS_MAX, operation};
+use crate::base::NodeId;
+use crate::contract::inspect::Scope;
+use crate::contract::validate::MAX_NODES;
+use crate::node::Class;
+use crate::scenario::diagnostic::{Diagnostic, did_you_mean};
+use crate::scenario::predicate::names_of;
+use crate::scenario::schema as text;
+use crate::sim::pair::SecondRun;
+use crate::sim::plan::{
+    Channel, ChannelPatch, ChannelRule, ClockPlan, DiskSettings, Generator, KEPT_BEHAVIOUR, Network, NodePlan, Operation,
+    PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
+};
+use std::collections::BTreeMap;
+
+impl Compiler<'_> {
+    pub(super) fn plan(&mut self, system: &str, plan: &text::Plan) -> Plan {
+        if !(1..=SERVERS_MAX).contains(&plan.cluster.servers) {
+            self.wrong(
+                "plan.cluster.servers",
+                format!("a cluster cannot have {} servers", plan.cluster.servers),
+                format!("1 to {SERVERS_MAX}"),
+            );
+        }
+        if plan.cluster.clients > CLIENTS_MAX {
+            self.wrong(
+                "plan.cluster.clients",
+                format!("a cluster cannot have {} clients", plan.cluster.clients),
+                format!("at most {CLIENTS_MAX}"),
+            );
+        }
+        if plan.cluster.servers <= SERVERS_MAX
+            && plan.cluster.clients <= CLIENTS_MAX
+            && usize::from(plan.cluster.servers) + usize::from(plan.cluster.clients) > MAX_NODES
+        {
+            self.wrong(
+                "plan.cluster",
+                format!("{} servers and {} clients are too many in total", plan.cluster.servers, plan.cluster.clients),
+                format!("at most {MAX_NODES} nodes"),
+            );
+        }
+        if plan.end.us == 0 {
+            self.wrong("plan.end", "the run must be longer than 0 s", "for example `10 s`");
+        }
+        let named = self.particulars(system, plan);
+        for (i, id) in plan.mutants.iter().enumerate() {
+            self.mutant(&format!("plan.mutants[{i}]"), id);
+        }
+        let network = self.network(&plan.network);
+        let clocks = plan.clocks.iter().enumerate().filter_map(|(i, clock)| self.clock(i, clock)).collect();
+        let workload = self.workload(plan);
+        let faults = plan.faults.iter().enumerate().filter_map(|(i, fault)| self.fault(i, fault, plan.end)).collect();
+        Plan {
+            seed: plan.seed,
+            mutants: plan.mutants.clone(),
+            network,
+            clocks,
+            disk: disk(&plan.disk),
+            workload,
+            faults,
+            second: plan.second.as_ref().map(|second| self.second(second, &named.settings)),
+            ..named
+        }
+    }
+
+    fn second(&mut self, second: &text::Second, first: &[Setting]) -> SecondRun {
+        self.has_second = true;
+        let own = self.settings("plan.second", Scope::All, &second.settings, &second.choices);
+        for (i, id) in second.mutants.iter().enumerate() {
+            self.mutant(&format!("plan.second.mutants[{i}]"), id);
+        }
+        let inherited = first.iter().filter(|setting| own.iter().all(|own| own.name != setting.name));
+        SecondRun { settings: inherited.chain(&own).cloned().collect(), mutants: second.mutants.clone() }
+    }
+
+    /// A plan with the settings, and with the names that its nodes have from here on.
+    fn particulars(&mut self, system: &str, plan: &text::Plan) -> Plan {
+        let settings = self.settings("plan", Scope::All, &plan.settings, &plan.choices);
+        let mut named = Plan { cluster: *self.cluster, settings, ..Plan::new(system, self.cluster.servers, plan.seed) };
+        for (i, own) in plan.nodes.iter().enumerate() {
+            let path = format!("plan.nodes[{i}]");
+            let settings = self.settings(&path, Scope::Node, &own.settings, &own.choices);
+            let Some(node) = self.node(&format!("{path}.node"), &own.node) else { continue };
+            named.nodes.push(NodePlan { node, name: own.name.clone(), settings });
+        }
+        self.name_nodes(&named);
+        for (i, own) in plan.pairs.iter().enumerate() {
+            let path = format!("plan.pairs[{i}]");
+            let settings = self.settings(&path, Scope::Pair, &own.settings, &own.choices);
+            let ends = (self.node(&format!("{path}.from"), &own.from), self.node(&format!("{path}.to"), &own.to));
+            let (Some(from), Some(to)) = ends else { continue };
+            named.pairs.push(PairPlan { from, to, settings: settings.clone() });
+            if own.both {
+                named.pairs.push(PairPlan { from: to, to: from, settings });
+            }
+        }
+        named
+    }
+
+    fn settings(
+        &mut self,
+        path: &str,
+        of: Scope,
+        numbers: &BTreeMap<String, i64>,
+        choices: &BTreeMap<String, String>,
+    ) -> Vec<Setting> {
+        let mut settings: Vec<Setting> =
+            numbers.iter().map(|(name, value)| self.setting(&format!("{path}.settings.{name}"), of, name, *value)).collect();
+        // A numeric setting of the same name is an override and takes precedence.
+        for (name, word) in choices.iter().filter(|(name, _)| !numbers.contains_key(*name)) {
+            let path = format!("{path}.choices.{name}");
+            let words = self.info.choices(name);
+            match words.iter().position(|known| known.eq_ignore_ascii_case(word)) {
+                Some(value) => settings.push(self.setting(&path, of, name, value as i64)),
+                None if self.info.settings.iter().all(|setting| setting.name != name) => _ = self.setting(&path, of, name, 0),
+                None if words.is_empty() => {
+                    self.wrong(path, format!("{name} takes a number, not a name"), "put it in `settings`")
+                }
+                None => self.wrong(path, format!("{name} cannot be `{word}`"), did_you_mean(word, words.iter().copied())),
+            }
+        }
+        settings
+    }
+
+    fn setting(&mut self, path: &str, of: Scope, name: &str, value: i64) -> Setting {
+        match self.info.settings.iter().find(|setting| setting.name == name) {
+            // Its value is checked when the plan opens.
+            None if of == Scope::All && name == KEPT_BEHAVIOUR => {}
+            None => {
+                let hint = did_you_mean(name, self.info.settings.iter().map(|setting| setting.name));
+                self.wrong(path, format!("{} has no setting `{name}`", self.info.id), hint);
+            }
+            Some(_) if of != Scope::All && self.info.scope(name) != of => {
+                self.wrong(path, format!("{name} cannot be set here"), self.info.scope(name).place());
+            }
+            Some(setting) if !(setting.min..=setting.max).contains(&value) => {
+                let hint = format!("{} to {}; the default is {}", setting.min, setting.max, setting.default);
+                self.wrong(path, format!("{name} cannot be {value}"), hint);
+            }
+            Some(_) => {}
+        }
+        Setting { name: name.to_owned(), value }
+    }
+
+    fn mutant(&mut self, path: &str, id: &str) {
+        if !self.info.mutants.iter().any(|mutant| mutant.id == id) {
+            let hint = did_you_mean(id, self.info.mutants.iter().map(|mutant| mutant.id));
+            self.wrong(path, format!("{} has no broken rule `{id}`", self.info.id), hint);
+        }
+    }
+
+    fn network(&mut self, network: &text::Network) -> Network {
+        let mut default = Channel::default();
+        if let Some(delay) = network.delay {
+            (default.delay_us_min, default.delay_us_max) = (delay.min.us, delay.max.us);
+        }
+        default.loss_ppm = network.loss.unwrap_or_default().ppm;
+        default.duplicate_ppm = network.duplicate.unwrap_or_default().ppm;
+        default.reorder_ppm = network.reorder.unwrap_or_default().ppm;
+        default.reorder_us_max = network.reorder_by.unwrap_or_default().us;
+        if default.reorder_ppm > 0 && default.reorder_us_max == 0 {
+            self.wrong("plan.network.reorder", "reordering needs an extra delay", "set `reorder_by`, for example `20 ms`");
+        }
+        let rules = network.rules.iter().enumerate().map(|(i, rule)| self.rule(&format!("plan.network.rules[{i}]"), rule));
+        Network { default, rules: rules.collect() }
+    }
+
+    pub(super) fn rule(&mut self, path: &str, rule: &text::Rule) -> ChannelRule {
+        let kind = rule.kind.as_deref().and_then(|name| self.message_kind(&format!("{path}.kind"), name));
+        let select = Selector {
+            from: self.nodes(&format!("{path}.from"), &rule.from),
+            to: self.nodes(&format!("{path}.to"), &rule.to),
+            class: rule.class.map(|class| match class {
+                text::Class::Request => Class::Request,
+                text::Class::Reply => Class::Reply,
+                text::Class::OneWay => Class::OneWay,
+            }),
+            kind,
+        };
+        let set = ChannelPatch {
+            delay_us: rule.delay.map(|delay| (delay.min.us, delay.max.us)),
+            loss_ppm: rule.loss.map(|chance| chance.ppm),
+            duplicate_ppm: rule.duplicate.map(|chance| chance.ppm),
+            reorder_ppm: rule.reorder.map(|chance| chance.ppm),
+            reorder_us_max: rule.reorder_by.map(|time| time.us),
+        };
+        if set == ChannelPatch::default() {
+            self.wrong(path, "this rule changes nothing", "set `delay`, `loss`, `duplicate`, `reorder` or `reorder_by`");
+        }
+        ChannelRule { select, set }
+    }
+
+    fn message_kind(&mut self, path: &str, name: &str) -> Option<u8> {
+        let found = self.info.messages.iter().position(|kind| kind.name.eq_ignore_ascii_case(name));
+        if found.is_none() {
+            let hint = did_you_mean(name, self.info.messages.iter().map(|kind| kind.name));
+            self.wrong(path, format!("{} has no message `{name}`", self.info.id), hint);
+        }
+        found.map(|n| n as u8)
+    }
+
+    fn clock(&mut self, i: usize, clock: &text::Clock) -> Option<ClockPlan> {
+        self.rate(&format!("plan.clocks[{i}].rate_ppm"), clock.rate_ppm);
+        let node = self.node(&format!("plan.clocks[{i}].node"), &clock.node)?;
+        Some(ClockPlan { node, wall_offset_us: clock.ahead.us, rate_ppm: clock.rate_ppm })
+    }
+
+    pub(super) fn rate(&mut self, path: &str, ppm: i64) {
+        if ppm <= -1_000_000 {
+            self.wrong(path, "a clock cannot stop or run backward", "more than -1000000");
+        }
+        if ppm > 1_000_000_000 {
+            self.wrong(path, "this clock rate is too high", "at most 1000000000");
+        }
+    }
+
+    fn workload(&mut self, plan: &text::Plan) -> Workload {
+        if self.cluster.clients == 0 && (plan.generator.is_some() || !plan.operations.is_empty()) {
+            let path = if plan.generator.is_some() { "plan.generator" } else { "plan.operations" };
+            self.wrong(path, "there is no client to send the request", "set plan.cluster.clients");
+            return Workload::default();
+        }
+        let operations =
+            plan.operations.iter().enumerate().flat_map(|(i, op)| self.planned_operations(i, op, plan.end)).collect();
+        let generator = plan.generator.as_ref().map(|generator| self.generator(generator));
+        Workload { operations, generator }
+    }
+
+    /// An operation of one client, or one of each.
+    fn planned_operations(&mut self, i: usize, op: &text::PlannedOperation, end: text::Time) -> Vec<PlannedOperation> {
+        let path = format!("plan.operations[{i}]");
+        self.within(&format!("{path}.at"), op.at, end);
+        let clients: Vec<NodeId> = if op.client.eq_ignore_ascii_case(text::EACH_CLIENT) {
+            (0..self.cluster.clients).map(|n| self.cluster.client(n)).collect()
+        } else {
+            self.client(&format!("{path}.client"), &op.client).into_iter().collect()
+        };
+        let operation = self.operation(&path, &op.ask, op.of.as_deref());
+        let planned = |client| Some(PlannedOperation { at_us: op.at.us, client, operation: operation.clone()? });
+        clients.into_iter().filter_map(planned).collect()
+    }
+
+    pub(super) fn operation(&mut self, path: &str, ask: &str, of: Option<&str>) -> Option<Operation> {
+        let target = match of {
+            Some(name) => Some(self.node(&format!("{path}.of"), name)?),
+            None => None,
+        };
+        if target.is_some_and(|target| self.cluster.is_client(target)) {
+            self.wrong(format!("{path}.of"), "a request must go to a server, not a client", names_of(&self.cluster));
+        }
+        match operation(ask, target, self.info) {
+            Ok(operation) => Some(operation),
+            Err(wrong) => {
+                self.wrong(format!("{path}.ask"), wrong.message, wrong.hint);
+                None
+            }
+        }
+    }
+
+    fn generator(&mut self, generator: &text::Generator) -> Generator {
+        if generator.from >= generator.until {
+            self.wrong("plan.generator.until", "the generator ends before it starts", format!("later than {}", generator.from));
+        }
+        if generator.every.min.us == 0 {
+            self.wrong(
+                "plan.generator.every",
+                "the interval between operations must be above zero",
+                "for example `20 ms to 60 ms`",
+            );
+        }
+        if generator.keys == 0 {
+            self.wrong("plan.generator.keys", "operations need a key", "at least 1");
+        }
+        if generator.mix.values().all(|weight| *weight == 0) {
+            self.wrong("plan.generator.mix", "the mix contains no operations", "for example `mix = { put = 1 }`");
+        }
+        for verb in generator.mix.keys().filter(|verb| !self.info.verbs.contains(&verb.as_str())) {
+            let hint = did_you_mean(verb, self.info.verbs.iter().copied());
+            self.wrong.push(Diagnostic::at(
+                format!("plan.generator.mix.{verb}"),
+                format!("clients of {} do not support `{verb}`", self.info.id),
+                hint,
+            ));
+        }
+        Generator {
+            start_us: generator.from.us,
+            end_us: generator.until.us,
+            every_us_min: generator.every.min.us,
+            every_us_max: generator.every.max.us,
+            keys: generator.keys,
+            mix: generator.mix.iter().map(|(verb, weight)| (verb.clone(), *weight)).collect(),
+        }
+    }
+
+    fn fault(&mut self, i: usize, fault: &text::Fault, end: text::Time) -> Option<PlannedAction> {
+        self.within(&format!("plan.faults[{i}].at"), fault.at, end);
+        let action = self.action(&format!("plan.faults[{i}].do"), &fault.action)?;
+        Some(PlannedAction { at_us: fault.at.us, action })
+    }
+}
+
+fn disk(disk: &text::Disk) -> DiskSettings {
+    let default = DiskSettings::default();
+    let (fsync_us_min, fsync_us_max) =
+        disk.fsync.map_or((default.fsync_us_min, default.fsync_us_max), |fsync| (fsync.min.us, fsync.max.us));
+    DiskSettings {
+        fsync_us_min,
+        fsync_us_max,
+        lose_unsynced_ppm: disk.lose_unsynced.map_or(default.lose_unsynced_ppm, |chance| chance.ppm),
+        torn_tail_ppm: disk.torn_tail.map_or(default.torn_tail_ppm, |chance| chance.ppm),
+    }
+}

@@ -1,0 +1,251 @@
+//! Actions: the faults and other interventions that can be applied to a world, and the reasons for refusing one.
+
+use super::plan::{ChannelRule, Operation};
+use crate::base::{EventId, NodeId};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// Everything that the plan, the nemesis or the user can do to a world.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Action {
+    /// The process stops; volatile state is lost.
+    Crash(NodeId),
+    /// The process starts again.
+    Restart {
+        /// The node to restart.
+        node: NodeId,
+        /// With an empty disk.
+        empty: bool,
+    },
+    /// Pause the process. Time passes, and its messages and timers queue up.
+    Pause(NodeId),
+    /// Resume the process, which then handles everything that queued up.
+    Resume(NodeId),
+    /// Each message takes a service time, and messages beyond the queue limit are dropped. A service time of zero ends the
+    /// slowdown.
+    Slow {
+        /// The node to slow down.
+        node: NodeId,
+        /// Time per message, microseconds.
+        service_us: u64,
+        /// How many messages may wait.
+        queue: u32,
+    },
+    /// Cut links. Cuts add up.
+    Cut(Cut),
+    /// Heal these links. An empty list heals all links and ends every stall and hold.
+    Heal(Vec<(NodeId, NodeId)>),
+    /// Change what links do.
+    Channel(ChannelRule),
+    /// Take back every channel change made after the start.
+    ResetChannels,
+    /// Stall links for a while. Messages due in the meantime arrive at the end.
+    Clog {
+        /// Directed links.
+        links: Vec<(NodeId, NodeId)>,
+        /// Duration of the stall, microseconds.
+        for_us: u64,
+    },
+    /// Clog all links of several nodes, one node after the other, and free them in another order.
+    SwizzleClog {
+        /// The nodes, in the order of clogging.
+        nodes: Vec<NodeId>,
+        /// Time between two steps, microseconds.
+        step_us: u64,
+        /// The order of freeing, as positions in `nodes`.
+        free_order: Vec<u16>,
+    },
+    /// Hold new and in-flight messages on these links until they are released.
+    Hold(Vec<(NodeId, NodeId)>),
+    /// Let held messages go, in order.
+    Release(Vec<(NodeId, NodeId)>),
+    /// Act on one message in flight.
+    Message {
+        /// The message's id: its link and sequence number.
+        message: EventId,
+        /// What to do with it.
+        act: MessageAct,
+    },
+    /// Change a node's clocks.
+    Clock {
+        /// The node that owns the clocks.
+        node: NodeId,
+        /// The jump or drift to apply.
+        act: ClockAct,
+    },
+    /// Do something to a node's disk.
+    Disk {
+        /// The node that owns the disk.
+        node: NodeId,
+        /// The disk fault to apply.
+        act: DiskAct,
+    },
+    /// A client invokes an operation now.
+    Request {
+        /// The client that sends the request.
+        client: NodeId,
+        /// The operation to perform.
+        operation: Operation,
+    },
+    /// Execute this enabled item next, whatever is due before it: a delivery, a timer, a write's completion.
+    Choose(EventId),
+    /// Reseed all future draws: delays, timeouts and losses. Past draws are unchanged, and the same number gives the same draws.
+    Redraw(u32),
+}
+
+impl Action {
+    /// Catalog keys of the actions' events, indexed by [`Action::number`].
+    pub const KEYS: [&'static str; 19] = [
+        "world.crashed",
+        "world.restarted",
+        "world.paused",
+        "world.resumed",
+        "world.slowed",
+        "world.cut",
+        "world.healed",
+        "world.link-changed",
+        "world.links-reset",
+        "world.clogged",
+        "world.swizzled",
+        "world.held",
+        "world.released",
+        "world.message",
+        "world.clock",
+        "world.disk",
+        "world.invoked",
+        "world.chosen",
+        "world.redrawn",
+    ];
+
+    /// The action's index in [`Action::KEYS`].
+    pub fn number(&self) -> u32 {
+        match self {
+            Action::Crash(_) => 0,
+            Action::Restart { .. } => 1,
+            Action::Pause(_) => 2,
+            Action::Resume(_) => 3,
+            Action::Slow { .. } => 4,
+            Action::Cut(_) => 5,
+            Action::Heal(_) => 6,
+            Action::Channel(_) => 7,
+            Action::ResetChannels => 8,
+            Action::Clog { .. } => 9,
+            Action::SwizzleClog { .. } => 10,
+            Action::Hold(_) => 11,
+            Action::Release(_) => 12,
+            Action::Message { .. } => 13,
+            Action::Clock { .. } => 14,
+            Action::Disk { .. } => 15,
+            Action::Request { .. } => 16,
+            Action::Choose(_) => 17,
+            Action::Redraw(_) => 18,
+        }
+    }
+}
+
+/// The shape of a partition: which directed links are cut.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Cut {
+    /// Sides with no links between them. Unlisted nodes form one more side.
+    Islands(Vec<Vec<NodeId>>),
+    /// Two sides, and one node that can reach both.
+    Bridge {
+        /// The node in the middle.
+        bridge: NodeId,
+        /// The nodes on side A.
+        left: Vec<NodeId>,
+        /// The nodes on side B.
+        right: Vec<NodeId>,
+    },
+    /// Each node sees only its two neighbours in this order, which closes to a ring.
+    Ring(Vec<NodeId>),
+    /// No messages in one direction.
+    OneWay {
+        /// Senders that are not heard.
+        from: Vec<NodeId>,
+        /// The nodes that no longer receive their messages.
+        to: Vec<NodeId>,
+    },
+    /// A node on its own.
+    Isolate(NodeId),
+    /// Exactly these directed links.
+    Links(Vec<(NodeId, NodeId)>),
+}
+
+/// An action on one message in flight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum MessageAct {
+    /// Deliver it now.
+    Deliver,
+    /// Drop it now.
+    Drop,
+    /// Duplicate it.
+    Duplicate,
+    /// Delay it by this many microseconds.
+    Delay(u64),
+    /// Swap its arrival time with that of another message in flight.
+    Swap(EventId),
+}
+
+/// An action on a node's clocks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ClockAct {
+    /// The wall clock jumps by this many microseconds.
+    Jump(i64),
+    /// Both clocks run faster than true by this many parts per million from now on; above -1,000,000.
+    Rate(i64),
+}
+
+/// An action on a node's disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum DiskAct {
+    /// Sets the minimum and maximum write latency, microseconds.
+    Fsync(u64, u64),
+    /// Chance in a million that a crash loses unsynced writes, from now on.
+    LoseUnsynced(u32),
+    /// Chance in a million that the first lost write leaves a torn record, from now on.
+    TornTail(u32),
+    /// The record at this place, counted from the newest, is damaged.
+    Corrupt(u32),
+    /// The next write goes to the place of the record counted from the newest: both are damaged afterwards.
+    Misdirect(u32),
+    /// Writes fail from now on (true), or succeed again (false).
+    Full(bool),
+}
+
+/// Why an action was refused. Nothing changed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// No such node in this cluster.
+    NoSuchNode(NodeId),
+    /// No such message in flight: delivered, lost, or never sent in this branch.
+    NoSuchMessage(EventId),
+    /// No such item is enabled.
+    NotEnabled(EventId),
+    /// The action has no effect in the node's current state; the key says why (`already-crashed`, `not-crashed`, …).
+    NothingToDo(&'static str),
+    /// A number is out of its range: which field, and the range in words.
+    BadValue(&'static str, &'static str),
+    /// The system does not understand the operation.
+    BadOperation(String),
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Refusal::NoSuchNode(node) => write!(f, "no node has the number {}", node.0),
+            Refusal::NoSuchMessage(id) => write!(f, "message {id:?} is not in flight"),
+            Refusal::NotEnabled(id) => write!(f, "{id:?} is not enabled"),
+            Refusal::NothingToDo(why) => write!(f, "nothing to do: {why}"),
+            Refusal::BadValue(field, range) => write!(f, "{field} must be {range}"),
+            Refusal::BadOperation(why) => f.write_str(why),
+        }
+    }
+}
+
+impl std::error::Error for Refusal {}

@@ -1,0 +1,222 @@
+//! The world: a system's nodes around the kernel.
+//!
+//! The next event is either *timed* (the earliest due item) or *chosen* (any enabled item); the same code executes both. Every
+//! effect of a core passes through the world, and every event is reported to a [`Sink`](super::trace::Sink).
+
+mod actions;
+mod state;
+mod step;
+
+use super::choices::Budgets;
+use super::disk::Disk;
+use super::fault_counts::FaultCounts;
+use super::history::History;
+use super::kernel::{Kernel, Process};
+use super::links::Distances;
+use super::naming::NodeNames;
+use super::plan::{Generator, Operation, Plan};
+use crate::base::random::Sequence;
+use crate::base::{Encoder, EventId, Fingerprint, LocalTime, NodeId, Note, WriteId};
+use crate::node::{Core, Effects, TimerName};
+use std::sync::Arc;
+
+/// Connects a system's cores to a world: creates nodes and parses client operations.
+pub trait Deployment: Clone {
+    /// The node type: an enum of the system's roles.
+    type Node: Core;
+
+    /// A node as it is before its first or next start.
+    fn boot(&self, node: NodeId) -> Self::Node;
+
+    /// A record that is on a node's disk before its first start. By its absence the node can tell that it has lost its disk.
+    fn installed(&self, _node: NodeId) -> Option<RecordOf<Self>> {
+        None
+    }
+
+    /// A node's name in place of S1 or client 1, unless the plan gives one.
+    fn node_name(&self, _node: NodeId) -> Option<String> {
+        None
+    }
+
+    /// The `n`-th generated operation of a client. Written values are unique.
+    fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> <Self::Node as Core>::Request;
+
+    /// The delays between node locations, if there are any; otherwise all links have the plan's default delay.
+    fn distances(&self) -> Option<Distances> {
+        None
+    }
+
+    /// Parses an operation. The error says what was expected.
+    fn parse(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String>;
+
+    /// Parses the operation of an [`Action::Request`], which a client may put before the plan's workload.
+    fn parse_action(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String> {
+        self.parse(operation)
+    }
+}
+
+/// A deployment's message type.
+pub type MessageOf<D> = <<D as Deployment>::Node as Core>::Message;
+/// A deployment's record type.
+pub type RecordOf<D> = <<D as Deployment>::Node as Core>::Record;
+/// A deployment's history.
+pub type HistoryOf<D> = History<<<D as Deployment>::Node as Core>::Request, <<D as Deployment>::Node as Core>::Response>;
+
+/// One node: its core, its disk, and the messages that wait for its disk.
+#[derive(Clone, Debug)]
+pub struct Host<C: Core> {
+    /// The protocol state; for a crashed node, its last state.
+    pub core: C,
+    /// What survives a crash.
+    pub disk: Disk<C::Record>,
+    outbox: Vec<(WriteId, NodeId, C::Message)>,
+    synced: Option<WriteId>,
+}
+
+/// A world in which one system runs.
+#[derive(Clone, Debug)]
+pub struct World<D: Deployment> {
+    plan: Arc<Plan>,
+    deployment: Arc<D>,
+    naming: NodeNames,
+    kernel: Kernel,
+    hosts: Vec<Host<D::Node>>,
+    payloads: Vec<Option<MessageOf<D>>>,
+    history: HistoryOf<D>,
+    violations: Vec<(EventId, Note)>,
+    /// The remaining fault budgets; `None` outside a search.
+    budgets: Option<Budgets>,
+    scratch: Scratch<D::Node>,
+}
+
+/// Buffers reused for every event. A clone gets its own.
+#[derive(Debug)]
+struct Scratch<C: Core> {
+    effects: Effects<C>,
+    bytes: Encoder,
+}
+
+impl<C: Core> Clone for Scratch<C> {
+    fn clone(&self) -> Self {
+        Scratch { effects: Effects::default(), bytes: Encoder::new() }
+    }
+}
+
+impl<D: Deployment> World<D> {
+    /// The world of a plan before its first event. Every node is started at time zero, when it is first stepped.
+    pub fn new(plan: Arc<Plan>, deployment: D) -> World<D> {
+        let timers = <<D::Node as Core>::Timer as TimerName>::NAMES.len();
+        let nodes = plan.cluster.nodes() as u16;
+        let ids = || (0..nodes).map(NodeId);
+        let host = |node| {
+            let mut disk = Disk::new(node, plan.disk);
+            if let Some(record) = deployment.installed(node) {
+                disk.append(record);
+            }
+            Host { core: deployment.boot(node), disk, outbox: Vec::new(), synced: None }
+        };
+        let mut world = World {
+            kernel: Kernel::new(&plan, timers),
+            hosts: ids().map(host).collect(),
+            payloads: Vec::new(),
+            history: History::new(plan.cluster.servers, plan.cluster.clients),
+            violations: Vec::new(),
+            budgets: None,
+            scratch: Scratch { effects: Effects::default(), bytes: Encoder::new() },
+            naming: NodeNames::of(&plan, |node| deployment.node_name(node)),
+            deployment: Arc::new(deployment),
+            plan,
+        };
+        world.deployment.distances().into_iter().for_each(|distances| world.kernel.links.set_distances(distances));
+        ids().for_each(|node| world.kernel.schedule_start(node));
+        world.kernel.settle();
+        world
+    }
+
+    /// The plan it runs.
+    pub fn plan(&self) -> &Plan {
+        &self.plan
+    }
+
+    /// The names of the nodes.
+    pub fn naming(&self) -> NodeNames {
+        self.naming
+    }
+
+    /// The deployment it runs.
+    pub fn deployment(&self) -> &D {
+        &self.deployment
+    }
+
+    /// Queue, links, clocks, messages in flight.
+    pub fn kernel(&self) -> &Kernel {
+        &self.kernel
+    }
+
+    /// All nodes.
+    pub fn hosts(&self) -> &[Host<D::Node>] {
+        &self.hosts
+    }
+
+    /// The core of a node.
+    #[inline]
+    pub fn core(&self, node: NodeId) -> &D::Node {
+        &self.hosts[node.index()].core
+    }
+
+    /// A node's clock readings now.
+    pub fn local_time(&self, node: NodeId) -> LocalTime {
+        self.kernel.node(node).map_or(LocalTime::default(), |state| state.clock.read(self.kernel.now_us()))
+    }
+
+    /// Whether a node runs.
+    pub fn process(&self, node: NodeId) -> Process {
+        self.kernel.node(node).map_or(Process::Crashed, |state| state.process)
+    }
+
+    /// The payload of a message in flight.
+    pub fn payload(&self, slot: u32) -> Option<&MessageOf<D>> {
+        self.payloads.get(slot as usize)?.as_ref()
+    }
+
+    /// Client requests and their outcomes.
+    pub fn history(&self) -> &HistoryOf<D> {
+        &self.history
+    }
+
+    /// Invariant violations reported by cores.
+    pub fn violations(&self) -> &[(EventId, Note)] {
+        &self.violations
+    }
+
+    /// Fingerprint of all events executed so far.
+    pub fn run_fingerprint(&self) -> Fingerprint {
+        self.kernel.hash.fingerprint()
+    }
+
+    /// Which faults took effect so far, and how often.
+    pub fn fired(&self) -> &FaultCounts {
+        &self.kernel.fired
+    }
+
+    /// Draws nothing from now on: delays are the least ones, and loss, duplication and crashes are choices.
+    pub fn stop_drawing(&mut self) {
+        self.kernel.stop_drawing();
+    }
+
+    /// The remaining fault budgets; `None` outside a search.
+    pub fn budgets(&self) -> Option<Budgets> {
+        self.budgets
+    }
+
+    pub(super) fn set_budgets(&mut self, budgets: Option<Budgets>) {
+        self.budgets = budgets;
+    }
+
+    /// Whether a node has had its first start.
+    pub fn has_started(&self, node: NodeId) -> bool {
+        self.kernel.node(node).is_some_and(super::kernel::NodeState::has_started)
+    }
+}
+
+released_names!(world);

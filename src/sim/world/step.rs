@@ -1,0 +1,293 @@
+//! One step of the world: executes a due item, passes the input to a core and carries out its effects.
+
+use super::{Deployment, MessageOf, RecordOf, World};
+use crate::base::random::{Purpose, Sequence};
+use crate::base::{Encode, EventId, NodeId, OpId, Place};
+use crate::node::{Core, Effect, Input, Message, Outcome, TimerName};
+use crate::sim::disk::{Disk, Pending};
+use crate::sim::kernel::{self, Envelope, EventPlace, Item, Process};
+use crate::sim::plan::Refusal;
+use crate::sim::trace::{Event, EventKind, Loss, Sink};
+
+impl<D: Deployment> World<D> {
+    /// Lets time pass, at most until the next item is due.
+    pub fn advance_to(&mut self, at_us: u64) {
+        self.kernel.advance_to(at_us);
+    }
+
+    /// Executes the earliest due item. `None` if nothing will ever happen again.
+    pub fn step(&mut self, sink: &mut (impl Sink + ?Sized)) -> Option<Event> {
+        let item = self.kernel.pop()?;
+        let event = self.execute(item, sink);
+        self.kernel.settle();
+        Some(event)
+    }
+
+    /// Executes this enabled item now, whatever is due before it.
+    pub fn choose(&mut self, id: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
+        let item = self.kernel.choose(id)?;
+        let event = self.execute(item, sink);
+        self.kernel.settle();
+        Ok(event)
+    }
+
+    /// Executes this enabled item at its time: `now = max(now, due)`.
+    pub(in crate::sim) fn choose_in_time(&mut self, id: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
+        let due_us = self.kernel.due_us(id).filter(|_| self.kernel.is_enabled(id)).ok_or(Refusal::NotEnabled(id))?;
+        self.kernel.reach(due_us);
+        self.choose(id, sink)
+    }
+
+    fn execute(&mut self, item: Item, sink: &mut (impl Sink + ?Sized)) -> Event {
+        match item {
+            Item::Deliver(slot) => self.deliver(slot, sink),
+            Item::Lose(slot, reason) => self.lose(slot, reason, sink),
+            Item::Timer(node, timer, cause) => self.fire(node, timer, cause, sink),
+            Item::Write(node) => self.complete_write(node, sink),
+            Item::Start(node) => self.start(node, 0, EventId::NONE, sink),
+            Item::Generated(client, n) => self.generated(client, n, sink),
+            Item::Scripted(client, n) => self.scripted(client, n, sink),
+            Item::Planned(n) => self.planned(n, sink),
+        }
+    }
+
+    fn deliver(&mut self, slot: u32, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let flight = self.kernel.land(slot, None);
+        let Some(message) = self.payloads[slot as usize].take() else { unreachable!("every flight has a payload") };
+        let Envelope { from, to, kind, .. } = flight.envelope;
+        let mut event = self.kernel.event(EventKind::Delivered, EventPlace::Node(to), flight.id, flight.cause);
+        (event.sub, event.peer, event.detail) = (kind, from, message.figure());
+        self.report(&event, &message, sink);
+        self.handle(to, Input::Message { from, message }, event.id, sink);
+        event
+    }
+
+    fn fire(&mut self, node: NodeId, timer: u8, cause: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let item = kernel::timer_item(node, timer);
+        let mut event = self.kernel.event(EventKind::TimerFired, EventPlace::Node(node), item, cause);
+        event.sub = timer;
+        self.report(&event, &timer, sink);
+        if let Some(timer) = TimerName::from_index(timer) {
+            self.handle(node, Input::Timer(timer), event.id, sink);
+        }
+        event
+    }
+
+    fn complete_write(&mut self, node: NodeId, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let host = &mut self.hosts[node.index()];
+        let Some(Pending { write, record, cause, fails, .. }) = host.disk.complete(&mut self.kernel.fired) else {
+            unreachable!("the kernel schedules a completion for each pending write")
+        };
+        let kind = if fails { EventKind::WriteFailed } else { EventKind::Persisted };
+        let mut event = self.kernel.event(kind, EventPlace::Node(node), Disk::<RecordOf<D>>::item(node, write), cause);
+        let told = <D::Node as Core>::told(&record);
+        (event.sub, event.peer, event.detail) = (told.kind, told.node, told.figure);
+        self.report(&event, &record, sink);
+        if fails {
+            self.handle(node, Input::WriteFailed(write), event.id, sink);
+            return event;
+        }
+        let host = &mut self.hosts[node.index()];
+        host.synced = Some(write);
+        // Outputs that waited for this write go out first, in their original order.
+        let ready = host.outbox.partition_point(|(after, ..)| *after <= write);
+        let released: Vec<_> = host.outbox.drain(..ready).collect();
+        for (_, to, message) in released {
+            self.send(node, to, message, event.id);
+        }
+        self.handle(node, Input::Persisted(write), event.id, sink);
+        event
+    }
+
+    /// Starts a node; `how`: 0 for the first time, 1 with its disk, 2 with an empty one.
+    pub(super) fn start(&mut self, node: NodeId, how: u32, cause: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+        self.kernel.run(node);
+        let host = &mut self.hosts[node.index()];
+        host.core = self.deployment.boot(node);
+        let disk = host.disk.read();
+        let item = EventId::new(Place::of_node(crate::base::ids::PlaceKind::Node, node), 0);
+        let mut event = self.kernel.event(EventKind::Started, EventPlace::Node(node), item, cause);
+        event.detail = how;
+        self.report(&event, &how, sink);
+        if how == 0 {
+            self.schedule_first_operation(node);
+        }
+        self.handle(node, Input::Started { disk }, event.id, sink);
+        event
+    }
+
+    pub(super) fn invoke(
+        &mut self,
+        client: NodeId,
+        request: <D::Node as Core>::Request,
+        item: EventId,
+        cause: EventId,
+        sink: &mut (impl Sink + ?Sized),
+    ) -> Event {
+        let event = self.kernel.event(EventKind::Invoked, EventPlace::Node(client), item, cause);
+        self.report(&event, &request, sink);
+        if let Some(op) = self.history.invoke(client, request.clone(), event.at_us, event.id) {
+            self.handle(client, Input::Request { op, request }, event.id, sink);
+        }
+        event
+    }
+
+    fn generated(&mut self, client: NodeId, n: u32, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let item = kernel::generated_item(client, n);
+        let plan = self.plan.clone();
+        let Some(generator) = &plan.workload.generator else { return self.missed(item, sink) };
+        let mut draws = Sequence::new(plan.seed, Purpose::Workload, item.0);
+        let due_us = self.kernel.now_us().saturating_add(draws.range(generator.every_us_min, generator.every_us_max));
+        if due_us < generator.end_us {
+            self.kernel.schedule_generated(client, n + 1, due_us);
+        }
+        if self.process(client) != Process::Running {
+            return self.missed(item, sink);
+        }
+        let request = self.deployment.generate(generator, client, n, &mut draws);
+        self.invoke(client, request, item, EventId::NONE, sink)
+    }
+
+    fn schedule_first_operation(&mut self, client: NodeId) {
+        let Some(generator) = &self.plan.workload.generator else { return };
+        if self.plan.cluster.is_client(client) {
+            let mut draws = Sequence::new(self.plan.seed, Purpose::Workload, client.0 as u64);
+            let due_us = generator.start_us.saturating_add(draws.range(0, generator.every_us_max));
+            if due_us < generator.end_us {
+                self.kernel.schedule_generated(client, 0, due_us);
+            }
+        }
+    }
+
+    fn scripted(&mut self, client: NodeId, n: u32, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let item = kernel::scripted_item(client, n);
+        let plan = self.plan.clone();
+        let parsed = plan.workload.operations.get(n as usize).map(|planned| self.deployment.parse(&planned.operation));
+        match parsed {
+            Some(Ok(request)) if self.process(client) == Process::Running => {
+                self.invoke(client, request, item, EventId::NONE, sink)
+            }
+            _ => self.missed(item, sink),
+        }
+    }
+
+    /// A message in flight is lost now, as one event.
+    pub(in crate::sim) fn lose_now(&mut self, message: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
+        let slot = self.kernel.find(message).ok_or(Refusal::NoSuchMessage(message))?;
+        let event = self.lose(slot, Loss::Hand, sink);
+        self.kernel.settle();
+        Ok(event)
+    }
+
+    fn lose(&mut self, slot: u32, reason: Loss, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let flight = self.kernel.land(slot, Some(reason));
+        self.payloads[slot as usize] = None;
+        let Envelope { from, to, kind, .. } = flight.envelope;
+        let mut event = self.kernel.event(EventKind::Lost, EventPlace::Loss((from, to)), flight.id, flight.cause);
+        (event.sub, event.peer, event.detail) = (kind, to, reason as u32);
+        self.report(&event, &(reason as u8), sink);
+        event
+    }
+
+    pub(super) fn missed(&mut self, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+        self.missed_as(0, item, sink)
+    }
+
+    pub(super) fn missed_as(&mut self, detail: u32, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+        let event = Event { detail, ..self.kernel.event(EventKind::Missed, EventPlace::Item, item, EventId::NONE) };
+        self.report(&event, &0u8, sink);
+        event
+    }
+
+    /// Feeds the run's hash and the sink.
+    #[inline]
+    pub(super) fn report(&mut self, event: &Event, payload: &impl Encode, sink: &mut (impl Sink + ?Sized)) {
+        let bytes = &mut self.scratch.bytes;
+        bytes.clear();
+        bytes.u64(event.id.0);
+        bytes.u64(event.at_us);
+        bytes.u8(event.kind as u8);
+        bytes.u64(event.cause.0);
+        let head = bytes.bytes().len();
+        bytes.put(payload);
+        self.kernel.hash.update(bytes.bytes());
+        sink.carried(&bytes.bytes()[head..]);
+        sink.event(event);
+    }
+
+    /// Passes an input to a core and executes its outputs.
+    #[inline]
+    fn handle(&mut self, node: NodeId, input: Input<D::Node>, event: EventId, sink: &mut (impl Sink + ?Sized)) {
+        let now_us = self.kernel.now_us();
+        let Some(state) = self.kernel.node(node) else { return };
+        let local = state.clock.read(now_us);
+        let mut effects = std::mem::take(&mut self.scratch.effects);
+        let host = &mut self.hosts[node.index()];
+        effects.begin(host.disk.next_write());
+        host.core.handle(local, input, &mut effects);
+        for effect in effects.drain() {
+            match effect {
+                Effect::Send { to, message, after } => match after {
+                    Some(write) if self.hosts[node.index()].synced.is_none_or(|synced| synced < write) => {
+                        let outbox = &mut self.hosts[node.index()].outbox;
+                        let place = outbox.partition_point(|(other, ..)| *other <= write);
+                        outbox.insert(place, (write, to, message));
+                    }
+                    _ => self.send(node, to, message, event),
+                },
+                Effect::SetTimer { timer, delay_us_min, delay_us_max } => {
+                    self.kernel.set_timer(node, timer.index(), delay_us_min, delay_us_max, event);
+                }
+                Effect::CancelTimer(timer) => self.kernel.cancel_timer(node, timer.index()),
+                Effect::Persist { write, record } => {
+                    let seed = self.kernel.seed();
+                    let due_us = self.hosts[node.index()].disk.write(seed, now_us, write, record, event);
+                    self.kernel.schedule_write(Disk::<RecordOf<D>>::item(node, write), due_us);
+                }
+                Effect::Reply { op, outcome } => self.reply(op, outcome, event),
+                Effect::Note(note) => sink.note(&note),
+                Effect::Violation(note) => {
+                    sink.note(&note);
+                    self.violations.push((event, note));
+                    self.stop(node, Process::Halted);
+                    break;
+                }
+                Effect::Exit(note) => {
+                    sink.note(&note);
+                    self.stop(node, Process::Crashed);
+                    break;
+                }
+            }
+        }
+        self.scratch.effects = effects;
+    }
+
+    fn reply(&mut self, op: OpId, outcome: Outcome<<D::Node as Core>::Response>, event: EventId) {
+        self.history.complete(op, outcome, self.kernel.now_us(), event);
+    }
+
+    #[inline]
+    fn send(&mut self, from: NodeId, to: NodeId, message: MessageOf<D>, cause: EventId) {
+        if self.node(to).is_err() || from == to {
+            // There is no such node, so the message disappears, as on a real network.
+            return;
+        }
+        let kind = message.kind();
+        let class = <MessageOf<D> as Message>::KINDS.get(kind as usize).map_or(crate::node::Class::OneWay, |kind| kind.class);
+        let envelope = Envelope { from, to, kind, class, size_bytes: message.size_bytes(), count: message.count() };
+        let (slot, copy) = self.kernel.send(envelope, cause);
+        if let Some(copy) = copy {
+            self.store(copy, Some(message.clone()));
+        }
+        self.store(slot, Some(message));
+    }
+
+    #[inline]
+    pub(super) fn store(&mut self, slot: u32, payload: Option<MessageOf<D>>) {
+        let slot = slot as usize;
+        if slot >= self.payloads.len() {
+            self.payloads.resize(slot + 1, None);
+        }
+        self.payloads[slot] = payload;
+    }
+}

@@ -1,0 +1,252 @@
+//! Rows for what happens in a run: executed and pending events, client operations and verdicts.
+
+use super::RowContext;
+use crate::base::ids::PlaceKind;
+use crate::base::{EventId, Level, NodeId, Note};
+use crate::contract::inspect::{Enabled, MessageView, NodeBefore, OperationView, Verdict};
+use crate::sim::plan::Action;
+use crate::sim::trace::{Event, EventKind};
+use crate::view::sentences::{self, Context};
+use crate::words;
+use serde::Serialize;
+
+/// What happened: one executed event.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct EventRow {
+    /// Its index on the branch, from 0.
+    pub n: u64,
+    /// Serialized as text.
+    pub id: EventId,
+    /// Virtual time, microseconds.
+    pub at_us: u64,
+    /// What was executed: the message, the timer, the write, the operation, the action; `None` where there is none.
+    pub item: Option<EventId>,
+    /// Where, if it happened at a node.
+    pub node: Option<NodeId>,
+    /// The kind of event, e.g. `delivered`.
+    pub kind: &'static str,
+    /// Key of the headline in the catalog, e.g. `raft.becomes-leader`.
+    pub key: &'static str,
+    /// The level of detail at which it is shown.
+    pub level: Level,
+    /// The headline.
+    pub text: String,
+    /// The rule that decided, if one did.
+    pub rule: Option<&'static str>,
+    /// A key event, which captions prefer to others of the same level.
+    pub weighty: bool,
+    /// Whether the event is part of a leader election.
+    pub elects: bool,
+    /// What was noted in the event.
+    pub notes: Vec<NoteRow>,
+    /// Index of the event that caused it, where that is known.
+    pub cause_n: Option<u64>,
+}
+
+/// The outcome of a message that is no longer in flight.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct FateRow {
+    /// Delivered or lost, where and when.
+    pub text: String,
+    /// The event in which that happened.
+    pub event: EventRow,
+}
+
+/// A remark made in an event.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct NoteRow {
+    /// Key in the catalog.
+    pub key: &'static str,
+    /// The level of detail at which it is shown.
+    pub level: Level,
+    /// The rendered, translated sentence.
+    pub text: String,
+    /// The rule that decided, if one did.
+    pub rule: Option<&'static str>,
+}
+
+/// An operation of the history.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct OperationRow {
+    /// The client.
+    pub client: NodeId,
+    /// The client's display name.
+    pub name: String,
+    /// Its number among the client's operations.
+    pub n: u32,
+    /// The process under which it was invoked.
+    pub process: u32,
+    /// The request as text.
+    pub request: String,
+    /// Invocation time, microseconds.
+    pub invoked_us: u64,
+    /// The operation's return time in microseconds.
+    pub returned_us: Option<u64>,
+    /// `ok`, `fail`, `unknown`, `pending`.
+    pub outcome: &'static str,
+    /// The response as text, if there is one.
+    pub response: Option<String>,
+}
+
+/// A property and its verdict at the cursor.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct VerdictRow {
+    /// Id of the property.
+    pub property: &'static str,
+    /// Its published name.
+    pub name: String,
+    /// `holds`, `violated`, `unknown`.
+    pub status: &'static str,
+    /// The rendered, translated sentence.
+    pub text: String,
+    /// The evidence, if the property is violated.
+    pub witness: Option<WitnessRow>,
+}
+
+/// The evidence for a violation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct WitnessRow {
+    /// Time of the violation, microseconds.
+    pub at_us: u64,
+    /// Index of the violating event.
+    pub event_n: Option<u64>,
+    /// Indexes of the events that it points at.
+    pub events: Vec<u64>,
+    /// The nodes involved.
+    pub nodes: Vec<NodeId>,
+    /// Log positions.
+    pub indexes: Vec<u64>,
+}
+
+/// Something that can happen next.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct EnabledRow {
+    /// What `{choose: item}` takes.
+    pub item: EventId,
+    /// When it is due.
+    pub due_us: u64,
+    /// The kind of event it will be.
+    pub kind: &'static str,
+    /// The node at which it happens.
+    pub node: NodeId,
+    /// Describes the pending event.
+    pub text: String,
+}
+
+/// The name of a kind of event.
+pub fn kind_name(kind: EventKind) -> &'static str {
+    match kind {
+        EventKind::Started => "started",
+        EventKind::Delivered => "delivered",
+        EventKind::TimerFired => "timer-fired",
+        EventKind::Persisted => "persisted",
+        EventKind::WriteFailed => "write-failed",
+        EventKind::Invoked => "invoked",
+        EventKind::Crashed => "crashed",
+        EventKind::Paused => "paused",
+        EventKind::Resumed => "resumed",
+        EventKind::Lost => "lost",
+        EventKind::Acted => "acted",
+        EventKind::Missed => "missed",
+    }
+}
+
+/// True if the event executes a planned action or a user action; its `item` identifies the action.
+pub fn is_action(event: &Event) -> bool {
+    matches!(event.item.place().kind(), PlaceKind::Plan | PlaceKind::Hand) && event.item != EventId::NONE
+}
+
+/// What is known of an event besides itself.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct About<'a> {
+    /// The notes made in it.
+    pub notes: &'a [Note],
+    /// The action that it carries out, if any.
+    pub action: Option<&'a Action>,
+    /// Its node as it was just before.
+    pub before: Option<&'a NodeBefore>,
+    /// Index of the event that caused it.
+    pub cause_n: Option<u64>,
+}
+
+impl RowContext {
+    /// The row of the event with index `n`.
+    pub fn event(&self, n: u64, event: &Event, about: About<'_>) -> EventRow {
+        let context = Context { action: about.action, before: about.before };
+        let headline = sentences::headline(self.lang, event, context, about.notes, &self.names);
+        let note = |note: &Note| NoteRow {
+            key: note.kind.key,
+            level: note.kind.level,
+            text: words::sentence(self.lang, note, event.node(), &self.names),
+            rule: note.kind.rule,
+        };
+        EventRow {
+            n,
+            id: event.id,
+            at_us: event.at_us,
+            item: event.item.some(),
+            node: event.node(),
+            kind: kind_name(event.kind),
+            key: headline.key,
+            level: headline.level,
+            text: headline.text,
+            rule: headline.rule,
+            weighty: headline.weighty,
+            elects: about.notes.iter().any(|note| note.kind.elects),
+            notes: about.notes.iter().map(note).collect(),
+            cause_n: about.cause_n,
+        }
+    }
+
+    /// Every sentence of an event with its key: the event's own, then those of its notes.
+    pub fn sentences(&self, event: &Event, about: About<'_>) -> Vec<(&'static str, String)> {
+        let own =
+            sentences::event_sentence(self.lang, event, Context { action: about.action, before: about.before }, &self.names);
+        let notes = about.notes.iter().map(|note| (note.kind.key, words::sentence(self.lang, note, event.node(), &self.names)));
+        [(event.class().key, own)].into_iter().chain(notes).collect()
+    }
+
+    /// The row of an operation.
+    pub fn operation(&self, operation: &OperationView) -> OperationRow {
+        OperationRow {
+            client: operation.client,
+            name: words::node_name(self.lang, operation.client, self.names.nodes),
+            n: operation.n,
+            process: operation.process,
+            request: operation.request.clone(),
+            invoked_us: operation.invoked_us,
+            returned_us: operation.returned_us,
+            outcome: operation.outcome,
+            response: operation.response.clone(),
+        }
+    }
+
+    /// The row of a verdict; `index` finds an event's index by its id.
+    pub fn verdict(&self, verdict: &Verdict, index: &dyn Fn(EventId) -> Option<u64>) -> VerdictRow {
+        let witness = verdict.witness.as_ref().map(|witness| WitnessRow {
+            at_us: witness.at_us,
+            event_n: witness.event.and_then(index),
+            events: witness.events.iter().copied().filter_map(index).collect(),
+            nodes: witness.nodes.clone(),
+            indexes: witness.indexes.clone(),
+        });
+        VerdictRow {
+            property: verdict.property,
+            name: words::property_name(self.lang, verdict.property).to_owned(),
+            status: verdict.status.name(),
+            text: words::verdict_sentence(self.lang, verdict, &self.names),
+            witness,
+        }
+    }
+
+    /// The row of something that can happen next; `messages` are those in flight.
+    pub fn enabled(&self, enabled: &Enabled, messages: &[MessageView]) -> EnabledRow {
+        let kind = kind_name(enabled.kind);
+        let text = messages
+            .iter()
+            .find(|message| message.id == enabled.item)
+            .map(|message| words::message_label(self.lang, message, &self.names))
+            .unwrap_or_else(|| sentences::action_title(self.lang, &Action::Choose(enabled.item), &self.names));
+        EnabledRow { item: enabled.item, due_us: enabled.due_us, kind, node: enabled.node, text }
+    }
+}

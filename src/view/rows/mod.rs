@@ -1,0 +1,26 @@
+//! A run as plain rows: names resolved, text translated, ready to be serialized.
+//!
+//! The Lab handle gives these rows to the page and the command line prints them as JSON, so both describe a moment in the same
+//! words. Times are virtual microseconds. Nodes are numbers; a row about one node also has its name. Ids of events and messages
+//! are serialized as text (see [`EventId`](crate::base::EventId)).
+
+mod catalog;
+mod events;
+mod nodes;
+mod system;
+
+pub use catalog::*;
+pub use events::*;
+pub use nodes::*;
+pub use system::*;
+
+use crate::words::{Lang, Names};
+
+/// The language and names used to render rows.
+#[derive(Clone, Copy, Debug)]
+pub struct RowContext {
+    /// The language of all rendered text.
+    pub lang: Lang,
+    /// The names of this run.
+    pub names: Names,
+}

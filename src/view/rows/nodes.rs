@@ -1,0 +1,324 @@
+//! Rows for the cluster at the cursor: nodes, their logs, messages in flight, links and partitions.
+
+use super::RowContext;
+use crate::base::{EventId, NodeId};
+use crate::contract::inspect::{EntryState, EntryView, Field, LinkView, LogSummary, MessageView, NodeView, PeerView, TimerView};
+use crate::sim::plan::Cut;
+use crate::view::sentences;
+use crate::words;
+use serde::Serialize;
+
+/// A node at the cursor.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct NodeRow {
+    /// Node number, from 0.
+    pub id: NodeId,
+    /// Display name, such as `S1`.
+    pub name: String,
+    /// True for clients.
+    pub client: bool,
+    /// A node's role in the protocol.
+    pub role: RoleRow,
+    /// Term, ballot, view, if the system has one.
+    pub epoch: Option<u64>,
+    /// `running`, `crashed`, `paused`, `halted` or `not-started`.
+    pub status: &'static str,
+    /// A slow node's queue length and capacity; `None` if the node is not slow.
+    pub queue: Option<(u32, u32)>,
+    /// Clock skew: wall clock minus true time, microseconds.
+    pub wall_skew_us: i64,
+    /// Clock drift, parts per million; positive is fast.
+    pub rate_ppm: i64,
+    /// Protocol state, as panels show it.
+    pub fields: Vec<FieldRow>,
+    /// Its armed timers.
+    pub timers: Vec<TimerRow>,
+    /// Its log, if it keeps one.
+    pub log: Option<LogRow>,
+    /// Its view of the others' logs, if it leads.
+    pub peers: Vec<PeerRow>,
+    /// Nodes that voted for it, while it stands for election.
+    pub votes: Vec<NodeId>,
+    /// Records on its disk.
+    pub disk: DiskRow,
+    /// The accessible label.
+    pub spoken: String,
+}
+
+/// A node's role in the protocol.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct RoleRow {
+    /// Key in the catalog.
+    pub key: &'static str,
+    /// The translated role name.
+    pub name: String,
+    /// Stands for the role on small nodes.
+    pub letter: char,
+}
+
+/// A line of a description.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct FieldRow {
+    /// Key in the catalog.
+    pub key: &'static str,
+    /// The label.
+    pub label: String,
+    /// The value as shown.
+    pub value: String,
+}
+
+/// An armed timer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct TimerRow {
+    /// The display name.
+    pub name: &'static str,
+    /// What `{choose: item}` takes, to let it run out now.
+    pub item: EventId,
+    /// When it runs out.
+    pub due_us: u64,
+    /// When it was set.
+    pub set_us: u64,
+    /// True for the one that the ring shows.
+    pub main: bool,
+}
+
+/// Summary of a log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct LogRow {
+    /// First position.
+    pub first: u64,
+    /// Last position; `first - 1` if it is empty.
+    pub last: u64,
+    /// Known to be committed up to here.
+    pub committed: u64,
+    /// Applied up to here.
+    pub applied: u64,
+    /// The first position at which another running node holds a different entry.
+    pub conflict: Option<u64>,
+}
+
+/// A leader's view of another's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct PeerRow {
+    /// The follower.
+    pub node: NodeId,
+    /// The next position to send.
+    pub next: u64,
+    /// The highest position known to match.
+    pub matched: u64,
+    /// Unacknowledged messages in flight to the follower.
+    pub inflight: u32,
+}
+
+/// Summary of a disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct DiskRow {
+    /// Records that are whole.
+    pub intact: u32,
+    /// Records that are torn or corrupt.
+    pub damaged: u32,
+    /// Records that a crash may still lose.
+    pub unsynced: u32,
+}
+
+/// A message in flight.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct MessageRow {
+    /// Its id: actions name it.
+    pub id: EventId,
+    /// Sender.
+    pub from: NodeId,
+    /// Receiver.
+    pub to: NodeId,
+    /// Number of its kind in the system's table.
+    pub kind: u8,
+    /// The protocol's name for this kind of message.
+    pub kind_name: &'static str,
+    /// When it was sent.
+    pub sent_us: u64,
+    /// When it arrives (or vanishes); `None` while it is held or queued.
+    pub due_us: Option<u64>,
+    /// The link loses it on the way.
+    pub lost: bool,
+    /// A second copy.
+    pub copy: bool,
+    /// Held, stalled, or in a node's queue.
+    pub waiting: bool,
+    /// Delayed beyond what its link does by itself.
+    pub delayed: bool,
+    /// How many identical requests it stands for.
+    pub count: u32,
+    /// Size on the wire.
+    pub size_bytes: u32,
+    /// Term, ballot, view that it speaks for.
+    pub epoch: Option<u64>,
+    /// Routine traffic.
+    pub faint: bool,
+    /// For replies: what they say.
+    pub answer: Option<bool>,
+    /// The payload fields.
+    pub fields: Vec<FieldRow>,
+    /// The accessible label.
+    pub spoken: String,
+}
+
+/// A directed link with something wrong.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct LinkRow {
+    /// Sender.
+    pub from: NodeId,
+    /// Receiver.
+    pub to: NodeId,
+    /// Nothing passes.
+    pub cut: bool,
+    /// The link is stalled until this time.
+    pub clogged_until_us: Option<u64>,
+    /// Keeps everything until released.
+    pub held: bool,
+    /// Chance of loss: requests, replies, one-way messages.
+    pub loss_ppm: [u32; 3],
+    /// Probability of duplication, parts per million.
+    pub duplicate_ppm: u32,
+    /// Probability of reordering, parts per million.
+    pub reorder_ppm: u32,
+    /// Delay range, if it is not the plan's.
+    pub delay_us: Option<(u64, u64)>,
+    /// The accessible label.
+    pub spoken: String,
+}
+
+/// An active partition.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct CutRow {
+    /// The partition as actions write it.
+    pub cut: Cut,
+    /// The accessible label.
+    pub spoken: String,
+}
+
+/// An entry of a log.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct EntryRow {
+    /// Position from 1.
+    pub index: u64,
+    /// Term, ballot, view.
+    pub epoch: u64,
+    /// The command in short.
+    pub label: String,
+    /// `appended`, `committed`, `applied`.
+    pub state: &'static str,
+    /// Another running node holds a different entry here.
+    pub conflict: bool,
+    /// The accessible label.
+    pub spoken: String,
+}
+
+impl RowContext {
+    /// The row of a node.
+    pub fn node(&self, node: &NodeView) -> NodeRow {
+        let log = |LogSummary { first, last, committed, applied, conflict }| LogRow { first, last, committed, applied, conflict };
+        let peer = |peer: &PeerView| PeerRow { node: peer.node, next: peer.next, matched: peer.matched, inflight: peer.inflight };
+        let timer = |timer: &TimerView| TimerRow {
+            name: words::timer_name(self.lang, timer.name),
+            item: timer.item,
+            due_us: timer.due_us,
+            set_us: timer.set_us,
+            main: timer.main,
+        };
+        let (intact, damaged, unsynced) = node.disk;
+        NodeRow {
+            id: node.id,
+            name: words::node_name(self.lang, node.id, self.names.nodes),
+            client: node.client,
+            role: RoleRow {
+                key: node.role.key,
+                name: words::word(self.lang, node.role.key).to_owned(),
+                letter: node.role.letter,
+            },
+            epoch: node.epoch,
+            status: node.status.name(),
+            queue: node.queue,
+            wall_skew_us: node.wall_skew_us,
+            rate_ppm: node.rate_ppm,
+            fields: self.fields(&node.fields),
+            timers: node.timers.iter().map(timer).collect(),
+            log: node.log.map(log),
+            peers: node.peers.iter().map(peer).collect(),
+            votes: node.votes.clone(),
+            disk: DiskRow { intact, damaged, unsynced },
+            spoken: words::node_label(self.lang, node, &self.names),
+        }
+    }
+
+    /// The row of a message.
+    pub fn message(&self, message: &MessageView) -> MessageRow {
+        MessageRow {
+            id: message.id,
+            from: message.from,
+            to: message.to,
+            kind: message.kind,
+            kind_name: self.names.messages.get(usize::from(message.kind)).map_or("", |kind| kind.name),
+            sent_us: message.sent_us,
+            due_us: message.due_us,
+            lost: message.lost,
+            copy: message.copy,
+            waiting: message.waiting,
+            delayed: message.delayed,
+            count: message.count,
+            size_bytes: message.size_bytes,
+            epoch: message.epoch,
+            faint: message.faint,
+            answer: message.answer,
+            fields: self.fields(&message.fields),
+            spoken: words::message_label(self.lang, message, &self.names),
+        }
+    }
+
+    /// The row of a link.
+    pub fn link(&self, link: &LinkView) -> LinkRow {
+        LinkRow {
+            from: link.from,
+            to: link.to,
+            cut: link.cut,
+            clogged_until_us: link.clogged_until_us,
+            held: link.held,
+            loss_ppm: link.loss_ppm,
+            duplicate_ppm: link.duplicate_ppm,
+            reorder_ppm: link.reorder_ppm,
+            delay_us: link.delay_us,
+            spoken: words::link_label(self.lang, link, &self.names),
+        }
+    }
+
+    /// The row of an active partition.
+    pub fn cut(&self, cut: &Cut) -> CutRow {
+        CutRow { cut: cut.clone(), spoken: sentences::cut_label(self.lang, cut, &self.names) }
+    }
+
+    /// The row of an entry in a node's log.
+    pub fn entry(&self, node: NodeId, entry: &EntryView) -> EntryRow {
+        EntryRow {
+            index: entry.index,
+            epoch: entry.epoch,
+            label: entry.label.clone(),
+            state: match entry.state {
+                EntryState::Appended => "appended",
+                EntryState::Committed => "committed",
+                EntryState::Applied => "applied",
+            },
+            conflict: entry.conflict,
+            spoken: words::entry_label(self.lang, node, entry, &self.names),
+        }
+    }
+
+    fn fields(&self, fields: &[Field]) -> Vec<FieldRow> {
+        fields
+            .iter()
+            .map(|field| FieldRow {
+                key: field.key,
+                label: words::word(self.lang, field.key).to_owned(),
+                value: words::field_value(self.lang, &field.value, &self.names),
+            })
+            .collect()
+    }
+}

@@ -1,0 +1,283 @@
+//! Rows that describe a system: its messages, views, properties, broken rules, settings and requests.
+
+use super::RowContext;
+use crate::base::NodeId;
+use crate::contract::inspect::{SettingInfo, SystemInfo};
+use crate::node::{Class, Shape};
+use crate::scenario::library;
+use crate::systems::{Axis, DefaultValue, entry};
+use crate::view::sentences;
+use crate::words;
+use crate::words::Lang;
+use serde::Serialize;
+
+/// The system's description.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct SystemText {
+    /// Its name in plans.
+    pub id: &'static str,
+    /// The display name.
+    pub name: &'static str,
+    /// What it calls its epochs: `term`.
+    pub epoch_name: &'static str,
+    /// The recipient of a request for which no server is named.
+    pub asked: &'static str,
+    /// Version of its behavior.
+    pub behaviour: u32,
+    /// Message kinds by number.
+    pub messages: Vec<MessageKindRow>,
+    /// Timer names by number.
+    pub timers: &'static [&'static str],
+    /// The broken rules that are on in this run.
+    pub broken: Vec<MutantRow>,
+    /// Verbs that its clients understand.
+    pub verbs: &'static [&'static str],
+    /// Views of the stage, by id.
+    pub views: &'static [&'static str],
+    /// Descriptions of those views, in the same order.
+    pub view_texts: Vec<ViewText>,
+    /// The nodes of this run.
+    pub nodes: Vec<NameRow>,
+}
+
+/// A view of the stage.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ViewText {
+    /// Such as `cluster` or `log`.
+    pub id: &'static str,
+    /// The display name.
+    pub name: &'static str,
+    /// What it shows a part of: the `stage`, `positions` of logs, `time`, or time `ahead` of the cursor unless a span is asked for.
+    pub axis: Option<&'static str>,
+    /// The least span of time that it shows.
+    pub least_us: u64,
+}
+
+/// The system's broken rules, settings and properties.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct RulesText {
+    /// The properties checked for this system.
+    pub properties: Vec<PropertyRow>,
+    /// Its broken rules.
+    pub mutants: Vec<MutantRow>,
+    /// The settings that the system accepts.
+    pub settings: Vec<SettingRow>,
+}
+
+/// A kind of message.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct MessageKindRow {
+    /// The protocol's name for this kind of message.
+    pub name: &'static str,
+    /// `request`, `reply`, `oneway`.
+    pub class: Class,
+    /// `data`, `control`, `election`.
+    pub shape: &'static str,
+}
+
+/// A property of a system.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct PropertyRow {
+    /// The id that predicates and verdicts use.
+    pub id: &'static str,
+    /// Its published name.
+    pub name: String,
+    /// A one-sentence definition.
+    pub about: &'static str,
+}
+
+/// A broken rule (mutant).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct MutantRow {
+    /// The id that plans use to enable it.
+    pub id: &'static str,
+    /// The rule that it replaces.
+    pub rule: &'static str,
+    /// Id of the property that it violates.
+    pub falls: &'static str,
+    /// Whether a check reports that while the system runs.
+    pub checked: bool,
+    /// What is broken, in a few words.
+    pub name: &'static str,
+    /// What it does instead, in a sentence.
+    pub about: &'static str,
+    /// The scenario that shows the violation; empty if there is none.
+    pub scenario: &'static str,
+    /// Whether it is on in this run.
+    pub on: bool,
+}
+
+/// A setting of a system.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct SettingRow {
+    /// Its name, unit last.
+    pub name: &'static str,
+    /// Value if the plan does not name it.
+    pub default: i64,
+    /// Least value.
+    pub min: i64,
+    /// Greatest value.
+    pub max: i64,
+    /// The display name.
+    pub label: &'static str,
+    /// What it means; empty if its name says it.
+    pub about: &'static str,
+    /// The scope: `all`, or overridable per `node` or per `pair` of nodes.
+    pub scope: &'static str,
+    /// What its values are called, from 0; empty if they are numbers.
+    pub choices: Vec<&'static str>,
+}
+
+/// A kind of request that clients accept.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct AskRow {
+    /// The operation, such as `put`.
+    pub verb: &'static str,
+    /// Minimum number of numeric arguments.
+    pub least: usize,
+    /// Maximum number of numeric arguments.
+    pub most: usize,
+    /// Whether its key names a server.
+    pub names_server: bool,
+    /// Whether the user can choose the target server.
+    pub target: bool,
+    /// Whether the request form preselects it.
+    pub usual: bool,
+    /// The numbers that such a form asks for.
+    pub numbers: Vec<NumberRow>,
+}
+
+/// A numeric argument of a request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct NumberRow {
+    /// The label in the request form.
+    pub name: String,
+    /// The default value.
+    pub usual: DefaultValue,
+}
+
+/// A node's name.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct NameRow {
+    /// Node number, from 0.
+    pub id: NodeId,
+    /// Display name, such as `S1`.
+    pub name: String,
+    /// The name that requests and predicates use, in every language.
+    pub key: String,
+    /// True for clients.
+    pub client: bool,
+}
+
+impl RowContext {
+    /// The system's description in a run with these mutants.
+    pub fn system(&self, info: &SystemInfo, mutants_on: &[String]) -> SystemText {
+        let broken = if mutants_on.is_empty() { Vec::new() } else { self.mutants(info, mutants_on) };
+        SystemText {
+            id: info.id,
+            name: system_name(self.lang, info.id),
+            epoch_name: sentences::system_text(self.lang, info.id, "epoch.name"),
+            asked: sentences::system_text(self.lang, info.id, "asked"),
+            behaviour: info.behaviour,
+            messages: info
+                .messages
+                .iter()
+                .map(|kind| MessageKindRow { name: kind.name, class: kind.class, shape: shape_name(kind.shape) })
+                .collect(),
+            timers: info.timers,
+            broken: broken.into_iter().filter(|mutant| mutant.on).collect(),
+            verbs: info.verbs,
+            views: info.views,
+            view_texts: info.views.iter().map(|id| self.view(info.id, id)).collect(),
+            nodes: (0..self.names.cluster.nodes() as u16)
+                .map(|id| NameRow {
+                    id: NodeId(id),
+                    name: words::node_name(self.lang, NodeId(id), self.names.nodes),
+                    key: self.names.nodes.name(NodeId(id)),
+                    client: self.names.cluster.is_client(NodeId(id)),
+                })
+                .collect(),
+        }
+    }
+
+    fn view(&self, system: &str, id: &'static str) -> ViewText {
+        let own = entry(system).and_then(|entry| entry.views.iter().find(|view| view.id == id));
+        let (axis, least_us) = match own.map_or(Axis::None, |view| view.axis) {
+            Axis::None if id == "space-time" => (Some("time"), 0),
+            Axis::None if id == "cluster" => (Some("stage"), 0),
+            Axis::None => (None, 0),
+            Axis::Stage => (Some("stage"), 0),
+            Axis::Positions => (Some("positions"), 0),
+            Axis::Time(least_us) => (Some("time"), least_us),
+            Axis::Ahead => (Some("ahead"), 0),
+        };
+        ViewText { id, name: words::name(self.lang, &format!("view.{id}.name"), id), axis, least_us }
+    }
+
+    /// The system's broken rules, settings and properties.
+    pub fn rules(&self, info: &SystemInfo, mutants_on: &[String]) -> RulesText {
+        let property = |id: &&'static str| PropertyRow {
+            id,
+            name: words::property_name(self.lang, id).to_owned(),
+            about: words::property_about(self.lang, id),
+        };
+        RulesText {
+            properties: info.properties.iter().map(property).collect(),
+            mutants: self.mutants(info, mutants_on),
+            settings: info.settings.iter().map(|setting| self.setting(info, setting)).collect(),
+        }
+    }
+
+    pub(crate) fn setting(&self, info: &SystemInfo, setting: &SettingInfo) -> SettingRow {
+        let SettingInfo { name, default, min, max } = *setting;
+        let text = |part: &str| words::text(self.lang, &format!("{}.setting.{name}{part}", info.id));
+        SettingRow {
+            name,
+            default,
+            min,
+            max,
+            label: text("").unwrap_or(name),
+            about: text(".about").unwrap_or_default(),
+            scope: info.scope(name).name(),
+            choices: info.choices(name).iter().map(|choice| text(&format!(".{choice}")).unwrap_or(choice)).collect(),
+        }
+    }
+
+    /// A value of a setting in words, with its unit.
+    pub(crate) fn setting_value(&self, row: &SettingRow, value: i64) -> String {
+        match row.choices.get(value as usize) {
+            Some(choice) => (*choice).to_owned(),
+            None if row.name.split('_').any(|part| part == "us") && value >= 0 => words::duration(self.lang, value as u64),
+            None if (row.min, row.max) == (0, 1) => words::word(self.lang, if value == 1 { "yes" } else { "no" }).to_owned(),
+            None => value.to_string(),
+        }
+    }
+
+    fn mutants(&self, info: &SystemInfo, mutants_on: &[String]) -> Vec<MutantRow> {
+        info.mutants
+            .iter()
+            .map(|mutant| MutantRow {
+                id: mutant.id,
+                rule: mutant.rule,
+                falls: mutant.falls,
+                checked: info.checks(mutant),
+                name: words::mutant_name(self.lang, info.id, mutant.id),
+                about: words::mutant_about(self.lang, info.id, mutant.id),
+                scenario: library::of_mutant(info.id, mutant.id).map_or("", |scenario| &scenario.id),
+                on: mutants_on.iter().any(|id| id == mutant.id),
+            })
+            .collect()
+    }
+}
+
+pub(super) fn system_name(lang: Lang, id: &str) -> &str {
+    words::name(lang, &format!("system.{id}"), id)
+}
+
+fn shape_name(shape: Shape) -> &'static str {
+    match shape {
+        Shape::Data => "data",
+        Shape::Control => "control",
+        Shape::Election => "election",
+    }
+}
