@@ -15,10 +15,10 @@ pub enum RunSide {
 }
 
 impl RunSide {
-    /// In the order of their indexes.
+    /// Both runs, in the order of their indexes.
     pub const BOTH: [RunSide; 2] = [RunSide::First, RunSide::Second];
 
-    /// 0 or 1.
+    /// The run's index: 0 or 1.
     pub fn index(self) -> usize {
         self as usize
     }
@@ -28,7 +28,7 @@ impl RunSide {
         RunSide::BOTH[1 - self.index()]
     }
 
-    /// The start of this run's event ids, and of the names in predicates about it.
+    /// The prefix of this run's event ids, and of the names in predicates about it.
     pub(crate) fn prefix(self) -> &'static str {
         ["", "second:"][self.index()]
     }
@@ -39,7 +39,7 @@ impl RunSide {
     }
 }
 
-/// The highest bit of a place's receiver. No plan has enough nodes to use it.
+/// The bit that marks an id of the second run. It is the top bit of a place's receiver, which no plan has enough nodes to use.
 const SECOND: u64 = 1 << 45;
 
 impl EventId {

@@ -4,27 +4,27 @@
 //! mixer is three rounds of the SplitMix64 finalizer (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number Generators",
 //! OOPSLA 2014), keyed between rounds; golden vectors below pin it forever.
 
-/// What a draw decides. Part of its key: two purposes never share randomness.
+/// The purpose of a draw. It is part of the draw's key, so two purposes never share randomness.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u64)]
 pub enum Purpose {
     /// A message's delay, loss, duplication, reordering.
     Send = 1,
-    /// A timer's moment within its range.
+    /// A timer's delay within its range.
     Timer = 2,
     /// A write's fsync delay, and what a crash does to unsynced writes.
     Disk = 3,
     /// Operations of the generated workload.
     Workload = 4,
-    /// The nemesis: which faults, when, how hard.
+    /// The nemesis's choice of faults, their times and their severity.
     Nemesis = 5,
     /// The service time of a slow node.
     Service = 6,
-    /// The delay before a caller asks again.
+    /// The delay before a caller retries.
     Backoff = 7,
     /// The seed for all draws after a redraw.
     Redraw = 8,
-    /// Which timeline a search tries next.
+    /// The trials of a random search.
     Search = 9,
     /// Which record a name service returns, and other random choices in routing users.
     Answer = 10,
@@ -33,18 +33,18 @@ pub enum Purpose {
 const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
 
 #[inline]
-fn finalise(mut z: u64) -> u64 {
+fn finalize(mut z: u64) -> u64 {
     z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
     z = (z ^ (z >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
     z ^ (z >> 31)
 }
 
-/// A 64-bit draw for `purpose`, about the thing `id`, for its `field`.
+/// A 64-bit draw. `id` identifies its subject, such as a message, and `field` separates several draws for one subject.
 #[inline]
 pub fn mix(seed: u64, purpose: Purpose, id: u64, field: u64) -> u64 {
-    let a = finalise(seed.wrapping_add(GOLDEN));
-    let b = finalise(a ^ id.wrapping_add((purpose as u64).wrapping_mul(GOLDEN)));
-    finalise(b.wrapping_add(field.wrapping_mul(GOLDEN)) ^ a.rotate_left(32))
+    let a = finalize(seed.wrapping_add(GOLDEN));
+    let b = finalize(a ^ id.wrapping_add((purpose as u64).wrapping_mul(GOLDEN)));
+    finalize(b.wrapping_add(field.wrapping_mul(GOLDEN)) ^ a.rotate_left(32))
 }
 
 /// Maps a draw onto `min..=max` without bias that a run could notice (multiply-shift, Lemire 2019). `min` if the range is
@@ -81,7 +81,7 @@ pub struct Sequence {
 }
 
 impl Sequence {
-    /// The sequence about `id`, from its beginning.
+    /// The start of the sequence for the subject `id`.
     pub fn new(seed: u64, purpose: Purpose, id: u64) -> Sequence {
         Sequence { seed, purpose, id, field: 0 }
     }
@@ -103,7 +103,7 @@ impl Sequence {
         chance(self.next_u64(), ppm)
     }
 
-    /// One of the items; `None` of an empty list.
+    /// A random item; `None` if the list is empty.
     pub fn pick<'a, T>(&mut self, items: &'a [T]) -> Option<&'a T> {
         let last = items.len().checked_sub(1)?;
         items.get(self.range(0, last as u64) as usize)

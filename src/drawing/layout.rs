@@ -83,12 +83,12 @@ impl Default for Camera {
     }
 }
 
-/// Which part of the log grid is in view.
+/// The visible part of the log grid.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LogPart {
-    /// The first position; `None` for the newest ones.
+    /// The first visible log index; `None` follows the newest entries.
     pub first: Option<u64>,
-    /// How many rows lie above.
+    /// The number of rows scrolled out at the top.
     pub row: usize,
 }
 

@@ -6,11 +6,11 @@ use crate::words;
 /// A node, a message in flight or a directed link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Selectable {
-    /// `node:0`.
+    /// A node, with an id such as `node:0`.
     Node(NodeId),
-    /// `message:n0>n1#3`.
+    /// A message, with an id such as `message:n0>n1#3`.
     Message(EventId),
-    /// `link:0:1`.
+    /// A directed link, with an id such as `link:0:1`.
     Link(NodeId, NodeId),
 }
 
@@ -46,10 +46,10 @@ mod tests {
     use crate::base::ids::PlaceKind;
 
     #[test]
-    fn an_id_names_what_it_was_made_of() {
+    fn ids_round_trip() {
         let message = EventId::new(Place::of_link(PlaceKind::Link, NodeId(3), NodeId(999)), 12);
-        for thing in [Selectable::Node(NodeId(7)), Selectable::Message(message), Selectable::Link(NodeId(0), NodeId(70))] {
-            assert_eq!(Selectable::parse(&thing.id()), Some(thing));
+        for object in [Selectable::Node(NodeId(7)), Selectable::Message(message), Selectable::Link(NodeId(0), NodeId(70))] {
+            assert_eq!(Selectable::parse(&object.id()), Some(object));
         }
         for id in ["", "node", "node:x", "link:1", "entry:0:5", "message:"] {
             assert_eq!(Selectable::parse(id), None, "{id}");

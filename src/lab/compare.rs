@@ -1,6 +1,6 @@
 //! Uses of the second cursor: comparing two branches and peeking at one.
 
-use super::playback::{Playback, Spent, TickRow};
+use super::playback::{Playback, SLICE, Spent, TickRow};
 use crate::base::Level;
 use crate::sim::plan::{Action, Intervention};
 use crate::timeline::{Acted, BranchId, BranchName, Error, Graft, Progress, Stop};
@@ -8,23 +8,22 @@ use crate::view::rows::{About, EventRow};
 use crate::words;
 use serde::Serialize;
 
-/// Number of events between checks of the time budget.
-const SLICE: u64 = 64;
-/// Maximum number of slices played to catch up before a user action: 4,096 events, about 10 ms on a phone.
+/// Maximum number of slices that the compared branch plays to catch up before a user action. They hold 4,096 events, about 10 ms
+/// on a phone.
 const NEAR_SLICES: u32 = 64;
-/// Characters of the longest sentence.
+/// The maximum length of the sentence about a divergence, in characters.
 const SENTENCE_MAX: usize = 110;
 
-/// The compared branch, where its cursor stands.
+/// The compared branch at its own cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ComparedRow {
     /// The branch's id.
     pub branch: u32,
     /// The display name.
     pub name: String,
-    /// It is at the time of the cursor.
+    /// True if the branch has caught up with the main cursor's time.
     pub there: bool,
-    /// How far it has come.
+    /// The time that the branch has reached, microseconds.
     pub at_us: u64,
     /// Number of executed events before that time.
     pub event: u64,
@@ -32,22 +31,22 @@ pub struct ComparedRow {
     pub latest: Option<EventRow>,
 }
 
-/// Where two branches first differ.
+/// The point at which two branches first differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DivergenceRow {
     /// Number of events that they share.
     pub position: u64,
-    /// The event there on the first branch, if it has been played so far.
+    /// The first branch's event at that position, if it has been played.
     pub event_a: Option<EventRow>,
-    /// The event there on the second branch, if it has been played so far.
+    /// The second branch's event at that position, if it has been played.
     pub event_b: Option<EventRow>,
-    /// When: the earlier of the two.
+    /// The time of the earlier of the two events, microseconds.
     pub at_us: u64,
-    /// All of it as a sentence, in which branches are called by their letters.
+    /// A sentence about the difference, which names the branches by their letters.
     pub text: String,
 }
 
-/// What acting did on both branches that are compared.
+/// The results of acting on both compared branches.
 #[derive(Clone, Debug)]
 pub struct ActedInBoth {
     /// The result on the current branch.
@@ -56,7 +55,7 @@ pub struct ActedInBoth {
     pub there: Result<Vec<Acted>, Error>,
 }
 
-/// The letter of a branch, as the page has it beside its name: `A` to `Z`, then `AA`.
+/// The letter that the page shows beside a branch's name: `A` to `Z`, then `AA`.
 fn letter(BranchId(id): BranchId) -> String {
     let before = if id < 26 { String::new() } else { letter(BranchId(id / 26 - 1)) };
     format!("{before}{}", char::from(b'A' + (id % 26) as u8))
@@ -69,18 +68,18 @@ fn without_reason(sentence: &str) -> String {
 }
 
 impl Playback {
-    /// Compares with another branch from now on, or ends the comparison: it gets a cursor that follows this one.
+    /// Starts a comparison with another branch, or ends it. That branch gets a second cursor, which follows the main one.
     pub fn compare(&mut self, branch: Option<u32>) -> Result<(), Error> {
         self.session.compare(branch.map(BranchId))?;
-        self.interventions_there.clear();
-        if self.change_places() {
+        self.compared_interventions.clear();
+        if self.swap_cursors() {
             self.branch_changed();
-            self.change_places();
+            self.swap_cursors();
         }
         Ok(())
     }
 
-    /// The compared branch, where its cursor stands.
+    /// The compared branch at its own cursor.
     pub fn compared(&mut self) -> Option<ComparedRow> {
         let branch = self.session.compared()?;
         let there = self.session.follows();
@@ -92,26 +91,26 @@ impl Playback {
         Some(ComparedRow { branch: branch.0, name: self.name_of(branch), there, at_us, event, latest })
     }
 
-    /// Reads something of the compared branch, as if its cursor were the only one. `None` if there is none.
+    /// Calls `read` with the compared branch as the current one. `None` without a comparison.
     pub fn on_other<T>(&mut self, read: impl FnOnce(&mut Playback) -> T) -> Option<T> {
-        if !self.change_places() {
+        if !self.swap_cursors() {
             return None;
         }
         let read = read(self);
-        self.change_places();
+        self.swap_cursors();
         Some(read)
     }
 
-    fn change_places(&mut self) -> bool {
+    fn swap_cursors(&mut self) -> bool {
         let changed = self.session.change_places();
         if changed {
-            std::mem::swap(&mut self.interventions, &mut self.interventions_there);
+            std::mem::swap(&mut self.interventions, &mut self.compared_interventions);
         }
         changed
     }
 
-    /// Brings the other cursor to the time of this one, until the time for that is spent.
-    pub(super) fn bring_along(&mut self, row: &mut TickRow, spent: Spent<'_>) {
+    /// Advances the compared branch to the main cursor's time, until the time budget is spent.
+    pub(super) fn advance_compared(&mut self, row: &mut TickRow, spent: Spent<'_>) {
         row.moved |= !self.session.follows();
         while self.session.compared().is_some() {
             let Progress { events, stop } = self.session.follow(SLICE);
@@ -137,15 +136,15 @@ impl Playback {
     /// Fails if it is too far behind for one call; later ticks will catch it up.
     pub(super) fn catch_up(&mut self) -> Result<(), Error> {
         let mut slices = 0;
-        self.bring_along(&mut TickRow::default(), &mut |_| {
+        self.advance_compared(&mut TickRow::default(), &mut |_| {
             slices += 1;
             slices == NEAR_SLICES
         });
         if self.session.follows() { Ok(()) } else { Err(Error::Behind) }
     }
 
-    /// Does something to the world at the cursor, and the same on the compared branch. What is refused on one of them is done on
-    /// the other all the same. An error, and nothing is done, while the other one is far behind.
+    /// Applies actions at the cursor on both compared branches. An action refused on one branch still applies to the other. Fails
+    /// and changes nothing while the compared branch is far behind.
     pub fn act_in_both(&mut self, actions: Vec<Action>) -> Result<ActedInBoth, Error> {
         self.settle();
         self.catch_up()?;
@@ -156,23 +155,24 @@ impl Playback {
         Ok(ActedInBoth { here, there })
     }
 
-    /// Undoes on the compared branch what was undone here.
-    pub(super) fn undo_there(&mut self, undone: &[Intervention]) {
+    /// Undoes on the compared branch the actions that were undone on the current one.
+    pub(super) fn undo_on_compared(&mut self, undone: &[Intervention]) {
         let Some(parent) = self.session.compared() else { return };
-        if self.session.undo_there(undone) && self.change_places() {
+        if self.session.undo_there(undone) && self.swap_cursors() {
             self.branch_changed();
             self.groups.inherit(parent, self.session.cursor().branch, &self.interventions);
-            self.change_places();
+            self.swap_cursors();
         }
     }
 
-    /// Begins a new branch with this script of interventions, as far as it is another one: what a link to a comparison carries.
+    /// Starts replaying a script of interventions onto a new branch, which forks where the script differs from the current one. A
+    /// link to a comparison carries such a script.
     pub fn graft_begin(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<Graft, Error> {
         self.halt();
         self.session.graft_begin(script, name.map(BranchName::Custom))
     }
 
-    /// The same in one call: the branch's number.
+    /// Replays a script like [`graft_begin`](Playback::graft_begin), but in one call. Returns the branch's id.
     pub fn graft(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<u32, Error> {
         let mut graft = self.graft_begin(script, name)?;
         loop {
@@ -182,7 +182,7 @@ impl Playback {
         }
     }
 
-    /// Continues with a graft until the time for that is spent: the branch's number, once it is there.
+    /// Continues a graft until the time budget is spent. Returns the branch's id once it exists.
     pub fn graft_work(&mut self, graft: &mut Graft, spent: Spent<'_>) -> Result<Option<u32>, Error> {
         loop {
             if let Some(branch) = self.session.graft_slice(graft, SLICE)? {
@@ -194,7 +194,7 @@ impl Playback {
         }
     }
 
-    /// Where two branches first differ; `None` as far as they are played equal.
+    /// The point at which two branches first differ; `None` if they are equal as far as they have been played.
     pub fn divergence(&mut self, a: u32, b: u32) -> Result<Option<DivergenceRow>, Error> {
         let (a, b) = (BranchId(a), BranchId(b));
         let Some(found) = self.session.divergence(a, b)? else { return Ok(None) };
@@ -203,15 +203,15 @@ impl Playback {
         Ok(Some(DivergenceRow { position: found.position, event_a, event_b, at_us: found.at_us, text }))
     }
 
-    /// A user action on only one branch is the difference; otherwise describe both events. If the sentence gets too long, drop
-    /// the reasons first, then the descriptions.
+    /// Describes a divergence by the user action that only one branch has, or else by both events. A sentence that is too long
+    /// loses its reasons first, then its descriptions.
     fn difference_text(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
         let short = |text: &String| text.chars().count() <= SENTENCE_MAX;
-        let told = [str::to_owned, without_reason].map(|shorten| self.difference_told(at_us, position, both, shorten));
-        told.into_iter().find(short).unwrap_or_else(|| self.difference_place(at_us, both))
+        let sentences = [str::to_owned, without_reason].map(|shorten| self.difference_sentence(at_us, position, both, shorten));
+        sentences.into_iter().find(short).unwrap_or_else(|| self.difference_place(at_us, both))
     }
 
-    fn difference_told(
+    fn difference_sentence(
         &self,
         at_us: u64,
         position: u64,
@@ -220,8 +220,8 @@ impl Playback {
     ) -> String {
         let lang = self.row_context.lang;
         let at = words::time(lang, at_us);
-        let by_hand = |branch| self.session.event_on(branch, position).is_some_and(|event| event.by_hand());
-        let acted = both.iter().filter(|(branch, _)| by_hand(*branch)).collect::<Vec<_>>();
+        let is_user_action = |branch| self.session.event_on(branch, position).is_some_and(|event| event.by_hand());
+        let acted = both.iter().filter(|(branch, _)| is_user_action(*branch)).collect::<Vec<_>>();
         if let [(branch, Some(event))] = acted[..] {
             let args = [("at", &*at), ("branch", &*letter(*branch)), ("what", &*shorten(&event.text))];
             return words::format(lang, "compare.acted", &args);
@@ -233,7 +233,7 @@ impl Playback {
         words::format(lang, "compare.differ", &[("at", &at), ("a", &a), ("b", &b)])
     }
 
-    /// When they first differ, and whom that concerns.
+    /// The short form of a divergence: its time and the nodes involved.
     fn difference_place(&self, at_us: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
         let lang = self.row_context.lang;
         let [in_a, in_b] = both.map(|(branch, _)| letter(branch));
@@ -263,14 +263,14 @@ impl Playback {
         branches.iter().zip(names).find(|(info, _)| info.id == branch).map(|(_, name)| name).unwrap_or_default()
     }
 
-    /// Takes a short look at the end of a branch: there, `look` reads and draws. The cursor is where it was afterwards.
-    pub fn glance<T>(&mut self, branch: u32, look: impl FnOnce(&mut Playback) -> T) -> Result<T, Error> {
-        let elsewhere = self.session.look_at_end(BranchId(branch))?;
+    /// Calls `read` with the cursor at the end of a branch, then restores the cursor.
+    pub fn glance<T>(&mut self, branch: u32, read: impl FnOnce(&mut Playback) -> T) -> Result<T, Error> {
+        let saved = self.session.look_at_end(BranchId(branch))?;
         let playing = std::mem::take(&mut self.playing);
         let interventions = std::mem::take(&mut self.interventions);
         self.branch_changed();
-        let seen = look(self);
-        self.session.look_back(elsewhere);
+        let seen = read(self);
+        self.session.look_back(saved);
         self.interventions = interventions;
         self.playing = playing;
         Ok(seen)

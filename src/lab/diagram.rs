@@ -1,4 +1,4 @@
-//! The diagram of a run that is being watched.
+//! The space-time diagram of a playback, kept up to date as the run advances.
 
 use crate::base::{EventId, NodeId};
 use crate::drawing::layout::ViewOptions;
@@ -14,29 +14,29 @@ use crate::view::rows::RowContext;
 use crate::view::space_time::{Compared, Diagram, DiagramOptions, Now, Texts, role_of};
 use crate::words;
 
-/// Graph and diagram of a session.
+/// A session's causal graph and its diagram.
 #[derive(Clone, Debug)]
 pub struct LiveDiagram {
     run: RunGraph,
-    /// Pictures, cones, searches.
+    /// The diagram's state: cached pictures, causal cones and searches.
     pub diagram: Diagram,
-    /// This branch and the one that it is compared with, executed once more; [`Diagram::compared`] has what is found.
+    /// Replays of the current and the compared branch. Their differences go to [`Diagram::compared`].
     replays: Option<[Replay; 2]>,
 }
 
-/// How far a run has been read.
+/// The progress of reading a run into its diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Read {
-    /// Events that were read.
+    /// The number of events read.
     pub read: u64,
-    /// Events that there are.
+    /// The number of events on the branch.
     pub all: u64,
-    /// How far it is compared with another branch, in thousandths; 1000 if there is none.
+    /// The progress of the comparison with another branch, in thousandths; 1000 without a comparison.
     pub compared: u32,
 }
 
 impl Read {
-    /// True if nothing is left to do until the run goes on.
+    /// True if the diagram is up to date with the run.
     pub fn is_whole(&self) -> bool {
         self.read >= self.all && self.compared == WHOLE
     }
@@ -45,7 +45,7 @@ impl Read {
 const WHOLE: u32 = 1_000;
 
 impl LiveDiagram {
-    /// Nothing is read yet.
+    /// An empty diagram with a lane for each node.
     pub fn new(context: &RowContext) -> LiveDiagram {
         let Cluster { servers, .. } = context.names.cluster;
         let lane = |node: u16| {
@@ -56,17 +56,17 @@ impl LiveDiagram {
         LiveDiagram { run: RunGraph::new(lanes, role_of), diagram: Diagram::default(), replays: None }
     }
 
-    /// The graph as far as it was read.
+    /// The graph of the events read so far.
     pub fn graph(&self) -> &CausalGraph {
         self.run.graph()
     }
 
-    /// Graph and diagram.
+    /// The graph and the diagram, borrowed together.
     pub fn parts(&mut self) -> (&CausalGraph, &mut Diagram) {
         (self.run.graph(), &mut self.diagram)
     }
 
-    /// Reads on, at most `budget` events of the run, and as many of both branches that are compared.
+    /// Reads at most `budget` more events of the run, and as many of each compared branch.
     pub fn follow(&mut self, session: &mut Session, budget: u32) -> Read {
         let branch = session.cursor().branch;
         if branch != self.run.branch() {
@@ -87,7 +87,7 @@ impl LiveDiagram {
         Read { read: u64::from(self.run.graph().len()), all: session.event_count(), compared }
     }
 
-    /// Compares with another branch of this name from now on, or ends the comparison; `follow` does the work.
+    /// Starts a comparison with a branch, given by id and name, or ends it. `follow` does the work.
     pub fn compare(&mut self, session: &Session, other: Option<(BranchId, String)>) {
         (self.replays, self.diagram.compared) = (None, None);
         let Some((other, name)) = other else { return };
@@ -98,7 +98,7 @@ impl LiveDiagram {
         self.diagram.compared = Some(Compared { differences, name });
     }
 
-    /// Reads on in both branches that are compared, and holds what was read against each other. How far that is, in thousandths.
+    /// Reads and compares more events of both branches. Returns the progress in thousandths.
     fn follow_other(&mut self, session: &Session, budget: u32) -> u32 {
         let Some((replays, Compared { differences, .. })) = self.replays.as_mut().zip(self.diagram.compared.as_mut()) else {
             return WHOLE;
@@ -122,7 +122,7 @@ impl LiveDiagram {
     }
 }
 
-/// The sentences of a run.
+/// Supplies a playback's event sentences, message names and chips to the diagram.
 pub struct RunTexts<'a>(pub &'a Playback);
 
 impl Texts for RunTexts<'_> {
@@ -140,7 +140,7 @@ impl Texts for RunTexts<'_> {
 }
 
 impl Playback {
-    /// Reads on what is new in the run for its diagram, at most `budget` events, and compares as many.
+    /// Reads at most `budget` new events into the diagram, and compares as many.
     pub fn space_time_follow(&mut self, budget: u32) -> Read {
         let mut live = self.take_space_time();
         let read = live.follow(&mut self.session, budget);
@@ -152,7 +152,7 @@ impl Playback {
         self.space_time.take().unwrap_or_else(|| Box::new(LiveDiagram::new(self.row_context())))
     }
 
-    /// Does something with the diagram, the cursor and the run's sentences.
+    /// Calls `work` with the graph, the diagram, the cursor and the run's texts.
     pub fn with_space_time<T>(&mut self, work: impl FnOnce(&CausalGraph, &mut Diagram, Now, &dyn Texts) -> T) -> T {
         let mut live = self.take_space_time();
         let (now, texts) = (self.now(), RunTexts(self));
@@ -172,17 +172,15 @@ impl Playback {
     }
 
     fn now(&self) -> Now {
-        let cursor = self.session.cursor();
-        let at_us = cursor.moment.at_us as f64 + f64::from(cursor.fraction_ppm) / 1e6;
-        Now { event: cursor.position.min(u64::from(u32::MAX)) as u32, at_us }
+        Now { event: self.session.cursor().position.min(u64::from(u32::MAX)) as u32, at_us: self.now_us() }
     }
 
-    /// The picture of all that was played and is still in memory, for painters that keep nothing.
-    pub(in crate::lab) fn space_time_scene(&self, look: &DiagramOptions) -> Scene {
+    /// A diagram, built from scratch, of all played events that are still in memory.
+    pub(in crate::lab) fn space_time_scene(&self, options: &DiagramOptions) -> Scene {
         let mut live = LiveDiagram::new(self.row_context());
         live.run.read(&self.session, self.session.cursor().branch, u32::MAX);
         let texts = RunTexts(self);
         live.diagram.strip = !texts.chips().is_empty();
-        live.diagram.scene(live.run.graph(), look, Some(self.now()), &texts)
+        live.diagram.scene(live.run.graph(), options, Some(self.now()), &texts)
     }
 }

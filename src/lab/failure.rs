@@ -9,23 +9,23 @@ use crate::view::sentences;
 use crate::words;
 use serde::Serialize;
 
-/// How far a search has got.
+/// The progress of a random search.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct SearchRow {
-    /// Futures that were tried to their end.
+    /// The number of finished trials.
     pub runs: u64,
-    /// Events that were executed.
+    /// The number of events executed in all trials.
     pub events: u64,
     /// The faults that were injected.
     pub tried: Tried,
-    /// A failure, once one was found.
+    /// The violation, once one is found.
     pub found: Option<FailureRow>,
 }
 
-/// A failure, and where it is.
+/// A property violation and its place in the session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FailureRow {
-    /// The branch on which it is.
+    /// The id of the branch with the violation.
     pub branch: u32,
     /// Number of events up to and including the violating event. Seek here to show it.
     pub event: u64,
@@ -37,30 +37,30 @@ pub struct FailureRow {
     pub name: String,
 }
 
-/// A failure that was made shorter.
+/// The result of shrinking a failure.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ShortestRow {
-    /// The failure.
+    /// The violation in the shrunk run.
     pub failure: FailureRow,
-    /// The interventions that remain.
+    /// The titles of the actions that remain.
     pub kept: Vec<String>,
-    /// What was left out.
+    /// The titles of the actions that were removed.
     pub left_out: Vec<String>,
-    /// Runs that were tried.
+    /// The number of finished trials.
     pub runs: u64,
-    /// Events that were executed.
+    /// The number of events executed in all trials.
     pub events: u64,
 }
 
-/// A failure on its way to a branch.
+/// A failure that is being replayed onto a new branch.
 pub struct Arriving {
     failure: Failure,
-    /// `None` if it is on the current branch.
+    /// The replay; `None` if the current branch already has the failure.
     graft: Option<Graft>,
 }
 
 impl Playback {
-    /// Begins to search the futures of the cursor.
+    /// Starts a random search from the cursor.
     pub fn futures(&self) -> RandomSearch {
         self.session.futures()
     }
@@ -71,19 +71,19 @@ impl Playback {
         self.session.shortest(property)
     }
 
-    /// Begins to make a branch of a failure that a search has found.
+    /// Starts a branch for a failure that a search found.
     pub fn found(&mut self, failure: Failure) -> Result<Arriving, Error> {
         let (property, at_us) = (failure.property, failure.at_us);
-        self.arriving(failure, BranchName::Found { property, at_us })
+        self.begin_branch(failure, BranchName::Found { property, at_us })
     }
 
-    /// Begins to make a branch of a failure that was made shorter.
+    /// Starts a branch for a shrunk failure.
     pub fn shortened(&mut self, failure: Failure) -> Result<Arriving, Error> {
         let (property, at_us) = (failure.property, failure.at_us);
-        self.arriving(failure, BranchName::Shrinker { property, at_us })
+        self.begin_branch(failure, BranchName::Shortest { property, at_us })
     }
 
-    fn arriving(&mut self, failure: Failure, name: BranchName) -> Result<Arriving, Error> {
+    fn begin_branch(&mut self, failure: Failure, name: BranchName) -> Result<Arriving, Error> {
         let ours = self.session.plan().interventions;
         let later = ours.get(failure.script.len()).is_none_or(|next| next.at.at_us > failure.at_us);
         let graft = if ours.starts_with(&failure.script) && later {
@@ -95,7 +95,7 @@ impl Playback {
         Ok(Arriving { failure, graft })
     }
 
-    /// Continues with that until the time is spent: the row, once the branch is there.
+    /// Continues the replay until the time budget is spent. Returns the failure's row once its branch exists.
     pub fn arrive(&mut self, arriving: &mut Arriving, spent: Spent<'_>) -> Result<Option<FailureRow>, Error> {
         let branch = match &mut arriving.graft {
             None => Some(self.session.cursor().branch.0),
@@ -106,15 +106,15 @@ impl Playback {
         Ok(branch.map(|branch| FailureRow { branch, event: position, at_us, property, name }))
     }
 
-    /// The row of a failure that was made shorter.
-    pub fn shortest_row(&self, shortest: &Shrinker, failure: FailureRow) -> ShortestRow {
+    /// The row of a shrunk failure.
+    pub fn shortest_row(&self, shrinker: &Shrinker, failure: FailureRow) -> ShortestRow {
         let title = |done: &Intervention| sentences::action_title(self.row_context.lang, &done.action, &self.row_context.names);
         ShortestRow {
             failure,
-            kept: shortest.best().script.iter().map(title).collect(),
-            left_out: shortest.left_out().iter().map(title).collect(),
-            runs: shortest.runs(),
-            events: shortest.events(),
+            kept: shrinker.best().script.iter().map(title).collect(),
+            left_out: shrinker.left_out().iter().map(title).collect(),
+            runs: shrinker.runs(),
+            events: shrinker.events(),
         }
     }
 }

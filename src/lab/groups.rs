@@ -4,7 +4,7 @@ use crate::sim::plan::Intervention;
 use crate::timeline::BranchId;
 use std::collections::BTreeMap;
 
-/// Numbers of interventions that belong together, branch by branch: the same number means something else on another branch.
+/// The groups of intervention numbers on each branch. A number identifies an intervention only within its branch.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Groups {
     of: BTreeMap<BranchId, Vec<Vec<u32>>>,
@@ -23,7 +23,7 @@ impl Groups {
         }
     }
 
-    /// A branch was made that begins with some of its parent's interventions: what is left of a group of them still belongs together.
+    /// Copies the parent's groups to a new branch, reduced to the interventions that it inherits.
     pub(super) fn inherit(&mut self, parent: BranchId, child: BranchId, inherited: &[Intervention]) {
         let is_there = |n: &u32| inherited.iter().any(|done| done.n == *n);
         let left = |group: &Vec<u32>| group.iter().copied().filter(is_there).collect::<Vec<u32>>();

@@ -1,6 +1,6 @@
 //! Exports the lab's own run as a trace, so that the tools for imported traces can read it.
 
-use super::playback::Playback;
+use super::playback::{Playback, SLICE};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, NodeId};
 use crate::import::traces::Trace;
@@ -21,9 +21,6 @@ enum Stage {
     Building(Box<Build>),
     Done(Box<Trace>),
 }
-
-/// The number of events read between two checks of the time.
-const SLICE: u64 = 64;
 
 impl Recorder {
     /// A recorder for all events before the cursor.
@@ -83,7 +80,7 @@ impl Recorder {
     }
 }
 
-/// The node and the count, from 1, of an event at a node.
+/// The node of an event and its number there, from 1; `None` if the event is not at a node.
 fn at_node(id: EventId) -> Option<(NodeId, u32)> {
     let there = id != EventId::NONE && id.place().kind() == PlaceKind::Node;
     there.then(|| (id.place().node(), id.n() + 1))

@@ -22,13 +22,13 @@ pub struct Scenario {
     /// The heading.
     #[serde(default)]
     pub title: String,
-    /// The one question that it asks.
+    /// The question that the scenario answers.
     #[serde(default)]
     pub question: String,
-    /// Two sentences that say what one sees.
+    /// Two sentences that describe what the reader sees.
     #[serde(default)]
     pub about: String,
-    /// What to look for: one line for lists.
+    /// A one-line summary for lists.
     #[serde(default)]
     pub looks_for: String,
     /// Phrases that people type to find it: `split brain`.
@@ -37,7 +37,7 @@ pub struct Scenario {
     /// The difficulty: beginner, intermediate or advanced.
     #[serde(default)]
     pub level: Level,
-    /// How long it takes a newcomer.
+    /// The minutes that a newcomer needs.
     #[serde(default)]
     pub minutes: u32,
     /// Its position among the scenarios recommended to newcomers, from 1.
@@ -46,13 +46,13 @@ pub struct Scenario {
     /// The view that the stage opens with: `cluster`, `log`, ...
     #[serde(default)]
     pub view: String,
-    /// How fast it plays.
+    /// The playback speed.
     #[serde(default)]
     pub pace: Pace,
-    /// Where the page opens.
+    /// The cursor's time when the page opens.
     #[serde(default)]
     pub start_at: Time,
-    /// Things to do, in order.
+    /// The steps for the reader, in order.
     #[serde(default)]
     pub steps: Vec<Step>,
     /// The predicate that says when the question is answered.
@@ -96,7 +96,7 @@ pub enum Level {
     Deep,
 }
 
-/// One thing to do. It is done when its predicate holds, however that came about.
+/// A step for the reader. It is done when its predicate holds, whether or not the reader used its button.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Step {
@@ -117,7 +117,7 @@ pub struct Prediction {
     pub question: String,
     /// At least two answers.
     pub answers: Vec<String>,
-    /// The number of the right one, from 1.
+    /// The number of the correct answer, from 1.
     pub right: u32,
 }
 
@@ -139,7 +139,7 @@ pub struct Expect {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Twin {
-    /// Which mutants are switched off; all of them if it is left out.
+    /// The broken rules to fix; all of them by default.
     #[serde(default)]
     pub without: Vec<String>,
     /// The expectations that the run must meet.
@@ -156,7 +156,7 @@ pub struct Plan {
     pub seed: u64,
     /// The numbers of servers and clients.
     pub cluster: Cluster,
-    /// How long it runs without a viewer.
+    /// The length of the run without a viewer.
     pub end: Time,
     /// The system's settings by name; switches are 0 and 1.
     #[serde(default)]
@@ -188,7 +188,7 @@ pub struct Plan {
     /// Random operations.
     #[serde(default)]
     pub generator: Option<Generator>,
-    /// What goes wrong, and when.
+    /// The scheduled faults.
     #[serde(default)]
     pub faults: Vec<Fault>,
     /// A second run beside this one.
@@ -229,7 +229,7 @@ impl Default for Plan {
 pub struct Second {
     /// Settings that replace those of the first run.
     pub settings: BTreeMap<String, i64>,
-    /// The same for settings whose values have names.
+    /// Like `settings`, for settings whose values have names.
     pub choices: BTreeMap<String, String>,
     /// Its broken rules. Those of the first run do not carry over.
     pub mutants: Vec<String>,
@@ -252,7 +252,7 @@ pub struct Cluster {
 pub struct Node {
     /// The node's default name: `S1`, `client 2`.
     pub node: String,
-    /// What it is called everywhere: `Ireland`.
+    /// The name to use instead, such as `Ireland`.
     #[serde(default)]
     pub name: Option<String>,
     /// Settings by name.
@@ -271,7 +271,7 @@ pub struct Pair {
     pub from: String,
     /// The destination node.
     pub to: String,
-    /// In both directions.
+    /// Whether the settings also apply in the opposite direction.
     #[serde(default)]
     pub both: bool,
     /// Settings by name.
@@ -298,7 +298,7 @@ pub struct Network {
     /// Probability of reordering.
     #[serde(default)]
     pub reorder: Option<Chance>,
-    /// How much later a reordered message may come.
+    /// Maximum extra delay of a reordered message.
     #[serde(default)]
     pub reorder_by: Option<Time>,
     /// Exceptions, in order.
@@ -334,7 +334,7 @@ pub struct Rule {
     /// Probability of reordering.
     #[serde(default)]
     pub reorder: Option<Chance>,
-    /// How much later a reordered message may come.
+    /// Maximum extra delay of a reordered message.
     #[serde(default)]
     pub reorder_by: Option<Time>,
 }
@@ -380,7 +380,7 @@ pub struct Disk {
     pub torn_tail: Option<Chance>,
 }
 
-/// In place of a client's name: one operation of each client.
+/// The client name that gives an operation to every client.
 pub const EACH_CLIENT: &str = "each client";
 
 /// An operation at a fixed time.
@@ -389,7 +389,7 @@ pub const EACH_CLIENT: &str = "each client";
 pub struct PlannedOperation {
     /// The time at which the client invokes it.
     pub at: Time,
-    /// Which client invokes it; [`EACH_CLIENT`] for all of them.
+    /// The client that invokes it, or [`EACH_CLIENT`].
     pub client: String,
     /// Verb, key and numbers: `put x 7`, `get x`, `cas x 7 8`.
     pub ask: String,
@@ -402,9 +402,9 @@ pub struct PlannedOperation {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Generator {
-    /// First invocation.
+    /// The earliest time of an invocation.
     pub from: Time,
-    /// No invocation from here on.
+    /// The time at which invocations stop (exclusive).
     pub until: Time,
     /// Time between two invocations of one client.
     pub every: Span,
@@ -473,15 +473,15 @@ pub enum Action {
         /// The same nodes, in the order of freeing.
         free: Vec<String>,
     },
-    /// Keep what is sent on links, and what is in flight there.
+    /// Hold new and in-flight messages on these links.
     Hold(Vec<String>),
-    /// Let held messages go.
+    /// Release the messages held on these links.
     Release(Vec<String>),
     /// This message arrives now: `message 3 from S1 to S2`, counted from 1.
     Deliver(String),
     /// This message is lost now.
     Drop(String),
-    /// A second copy goes with this message.
+    /// This message is duplicated.
     Duplicate(String),
     /// This message arrives later.
     Delay {
@@ -496,7 +496,7 @@ pub enum Action {
     ClockJump {
         /// The node whose clock is affected.
         node: String,
-        /// How far forward: `400 ms`, `-2 s`.
+        /// The size of the jump; positive is forward: `400 ms`, `-2 s`.
         by: Shift,
     },
     /// A node's clocks run at another rate.
@@ -506,24 +506,24 @@ pub enum Action {
         /// Clock drift in parts per million; positive is faster than true time.
         ppm: i64,
     },
-    /// Do something to a node's disk.
+    /// Apply a fault or a setting to a node's disk.
     Disk {
         /// The node whose disk is affected.
         node: String,
         /// The fault or setting to apply.
         act: DiskAct,
     },
-    /// A client asks for an operation.
+    /// A client sends a request.
     Request {
         /// The client that sends the request, e.g. `client 1`.
         client: String,
         /// Verb, key and numbers: `put x 7`.
         ask: String,
-        /// The server that is asked first.
+        /// The server to contact first.
         #[serde(default)]
         of: Option<String>,
     },
-    /// Let this happen next: `timer election of S2`, `message 3 from S1 to S2`, `write 2 of S1`.
+    /// Trigger a pending event now: `timer election of S2`, `message 3 from S1 to S2`, `write 2 of S1`.
     Choose(String),
 }
 
@@ -546,12 +546,12 @@ pub enum Cut {
     Ring(Vec<String>),
     /// No messages in one direction.
     OneWay {
-        /// Senders that are not heard.
+        /// The nodes whose messages are dropped.
         from: Vec<String>,
-        /// Receivers that do not hear them.
+        /// The nodes that no longer receive those messages.
         to: Vec<String>,
     },
-    /// A node on its own.
+    /// One node is cut off from all others.
     Isolate(String),
     /// Exactly these links.
     Links(Vec<String>),

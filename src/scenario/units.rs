@@ -6,21 +6,21 @@ use serde::{Deserialize, Serialize, de};
 use std::fmt;
 use std::str::FromStr;
 
-/// A moment or a length of virtual time, written `150 ms`, `1.2 s`, `800 us`.
+/// A point or a duration in virtual time, written `150 ms`, `1.2 s`, `800 us`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Time {
     /// Microseconds.
     pub us: u64,
 }
 
-/// A signed length of virtual time, written `400 ms`, `-2 s`.
+/// A signed duration, written `400 ms`, `-2 s`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Shift {
     /// Microseconds.
     pub us: i64,
 }
 
-/// A range of lengths of time, written `1 ms to 5 ms`, or `3 ms` if it has one.
+/// A range of durations, written `1 ms to 5 ms`, or `3 ms` if both bounds are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
     /// The lower bound.
@@ -29,7 +29,7 @@ pub struct Span {
     pub max: Time,
 }
 
-/// A chance, written `30 %`, `0.01 %`, `250 ppm`.
+/// A probability, written `30 %`, `0.01 %`, `250 ppm`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Chance {
     /// Parts per million.
@@ -206,7 +206,7 @@ macro_rules! written_as_text {
 }
 written_as_text!(Time, Shift, Span, Chance, Pace);
 
-/// `1.25` times `unit`, exactly; `None` if it is no such number, or has parts smaller than 1.
+/// A decimal such as `1.25` times `unit`, computed exactly. `None` if it is malformed, or the result is not whole or too large.
 fn scaled(number: &str, unit: u64) -> Option<u64> {
     let (whole, part) = number.split_once('.').unwrap_or((number, "0"));
     let digits = |text: &str| !text.is_empty() && text.len() <= 15 && text.bytes().all(|b| b.is_ascii_digit());
@@ -223,7 +223,7 @@ fn scaled(number: &str, unit: u64) -> Option<u64> {
     u64::try_from(all).ok().filter(|all| *all < 1 << 53)
 }
 
-/// `value` in `unit`s, without zeros at the end.
+/// Writes `value / unit` as a decimal without trailing zeros, followed by the unit's name.
 fn fmt_scaled(f: &mut fmt::Formatter<'_>, value: u64, unit: u64, name: &str) -> fmt::Result {
     let (whole, part) = (value / unit, value % unit);
     if part == 0 {

@@ -1,12 +1,12 @@
 //! Searches the possible continuations of a run for a property violation.
 //!
-//! A continuation, or *future*, is a list of interventions that a [`Plan`] can express, so it can be shared, replayed and shrunk.
-//! Futures are tried in a fixed order, and each depends only on its number and the run so far. The same moment therefore gives
+//! A continuation, or *trial*, is a list of interventions that a [`Plan`] can express, so it can be shared, replayed and shrunk.
+//! Trials run in a fixed order, and each depends only on its number and the run so far. The same moment therefore gives
 //! the same search on any machine and with any slice size.
 //!
-//! - Future 0 is the branch's own continuation.
-//! - Odd futures only [redraw](Action::Redraw) the random delays, timeouts and losses.
-//! - Even futures also add faults from the [nemesis], alternating between a whole schedule and just its first few faults, which
+//! - Trial 0 is the branch's own continuation.
+//! - Odd trials only [redraw](Action::Redraw) the random delays, timeouts and losses.
+//! - Even trials also add faults from the [nemesis], alternating between a whole schedule and just its first few faults, which
 //!   are easier to understand.
 //!
 //! The faults are those that any networked system must tolerate: nodes that crash and restart with their disk, pause or slow
@@ -23,23 +23,23 @@ use crate::sim::trace::NoTrace;
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::session::Session;
 
-/// Maximum number of events of one future.
+/// Maximum number of events of one trial.
 const EVENTS_MAX: u64 = 3_000;
-/// How far one future goes, microseconds.
-const FAR_US: u64 = 20 * SECOND;
-/// Maximum number of faults of a future that has only a few.
-const FEW: u64 = 4;
+/// Maximum length of one trial in virtual time, microseconds.
+const LENGTH_US_MAX: u64 = 20 * SECOND;
+/// Maximum number of faults in a trial that uses only the start of a schedule.
+const FEW_FAULTS_MAX: u64 = 4;
 
-/// How much a search may do in all.
+/// The total limits of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Futures tried to their end.
+    /// Maximum number of trials.
     pub runs: u64,
-    /// Events executed; a future that was begun is tried to its end.
+    /// Maximum number of events. A trial that has begun still runs to its end.
     pub events: u64,
 }
 
-/// A future in which a property is violated.
+/// A trial that violates a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     /// All interventions from the start of the run to the violation.
@@ -61,7 +61,7 @@ pub enum Outcome {
     Exhausted,
 }
 
-/// The faults that a search has injected, summed over its futures, and how far it has looked.
+/// The faults that a search has injected, summed over its trials, and how far ahead it has looked.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
 pub struct Tried {
     /// Nodes crashed.
@@ -72,9 +72,9 @@ pub struct Tried {
     pub partitions: u64,
     /// Changes that make links lose, delay, duplicate, reorder or hold messages.
     pub link_faults: u64,
-    /// Zero unless the run has disk faults of its own.
+    /// Disk faults; zero unless the run has some of its own.
     pub disk_faults: u64,
-    /// The length of the longest future.
+    /// The length of the longest trial in virtual time, microseconds.
     pub ahead_us: u64,
 }
 
@@ -91,7 +91,7 @@ impl Tried {
     }
 }
 
-/// A search of the futures of a moment.
+/// A random search for a violation, starting from one moment of a run.
 pub struct RandomSearch {
     start: Player,
     plan: Plan,
@@ -100,19 +100,19 @@ pub struct RandomSearch {
     /// The key for random draws.
     seed: u64,
     /// Properties whose violations the search ignores.
-    known: Vec<String>,
+    ignored: Vec<String>,
     /// The only property that the search looks for, if one was named.
     wanted: Option<&'static str>,
     tried: Tried,
     runs: u64,
     events: u64,
-    under_way: Option<Trial>,
+    current: Option<Trial>,
 }
 
 struct Trial {
     player: Player,
     script: Vec<Intervention>,
-    fallen: u32,
+    violations: u32,
     last_event: u64,
     last_us: u64,
 }
@@ -123,8 +123,7 @@ impl Session {
     pub fn futures(&self) -> RandomSearch {
         let start = self.player().clone();
         let plan = self.plan();
-        let fallen = start.run().verdicts().into_iter().filter(|verdict| verdict.status == Status::Violated);
-        let known = fallen.map(|verdict| verdict.property.to_owned()).chain(self.played_on().iter().cloned()).collect();
+        let ignored = violated(&start).map(str::to_owned).chain(self.played_on().iter().cloned()).collect();
         let past = plan.interventions.iter().take(start.next_intervention()).cloned().collect();
         let seed = mix(plan.seed, Purpose::Search, start.fingerprint().0 as u64, start.moment().at_us);
         RandomSearch {
@@ -132,30 +131,30 @@ impl Session {
             plan,
             past,
             seed,
-            known,
+            ignored,
             wanted: None,
             tried: Tried::default(),
             runs: 0,
             events: 0,
-            under_way: None,
+            current: None,
         }
     }
 
     /// Whether a search started from the current cursor.
-    pub fn is_at(&self, futures: &RandomSearch) -> bool {
-        let (here, there) = (self.player(), &futures.start);
+    pub fn is_at(&self, search: &RandomSearch) -> bool {
+        let (here, there) = (self.player(), &search.start);
         (here.position(), here.moment(), here.fingerprint()) == (there.position(), there.moment(), there.fingerprint())
-            && self.plan() == futures.plan
+            && self.plan() == search.plan
     }
 }
 
 impl RandomSearch {
-    /// Restricts a new search to one property, so that futures continue past other violations. It finds nothing if that
+    /// Restricts a new search to one property, so that trials continue past other violations. It finds nothing if that
     /// property is already violated.
     pub fn only(self, property: &'static str) -> RandomSearch {
         let verdicts = self.start.run().verdicts();
         let ignored = verdicts.iter().filter(|verdict| verdict.property != property || verdict.status == Status::Violated);
-        RandomSearch { known: ignored.map(|verdict| verdict.property.to_owned()).collect(), wanted: Some(property), ..self }
+        RandomSearch { ignored: ignored.map(|verdict| verdict.property.to_owned()).collect(), wanted: Some(property), ..self }
     }
 
     /// The property given to [`only`](RandomSearch::only).
@@ -168,75 +167,75 @@ impl RandomSearch {
         self.tried
     }
 
-    /// Futures that were tried to their end.
+    /// The number of finished trials.
     pub fn runs(&self) -> u64 {
         self.runs
     }
 
-    /// Events that were executed.
+    /// The number of events executed in all trials.
     pub fn events(&self) -> u64 {
         self.events
     }
 
-    /// All interventions of the future being tried, from the start of the run.
+    /// All interventions of the current trial, from the start of the run.
     pub fn script(&self) -> &[Intervention] {
-        self.under_way.as_ref().map_or(&[], |future| &future.script)
+        self.current.as_ref().map_or(&[], |trial| &trial.script)
     }
 
     /// Continues for at most `budget` executed events; `None` while there is more to do.
     pub fn slice(&mut self, limits: Limits, budget: u64) -> Option<Outcome> {
         let mut left = budget.max(1);
         loop {
-            let Some(future) = &mut self.under_way else {
+            let Some(trial) = &mut self.current else {
                 if self.runs >= limits.runs || self.events >= limits.events {
                     return Some(Outcome::Exhausted);
                 }
                 if left == 0 {
                     return None;
                 }
-                self.under_way = Some(self.future(self.runs));
-                // Even a future that ends immediately uses up some budget.
+                self.current = Some(self.trial(self.runs));
+                // Even a trial that ends immediately uses up some budget.
                 left -= 1;
                 continue;
             };
-            if future.is_over() {
+            if trial.is_over() {
                 self.runs += 1;
-                self.under_way = None;
+                self.current = None;
                 continue;
             }
             if left == 0 {
                 return None;
             }
-            let next = future.script.get(future.player.next_intervention());
-            let stepped = future.player.step(&future.script, &mut NoTrace);
+            let next = trial.script.get(trial.player.next_intervention());
+            let stepped = trial.player.step(&trial.script, &mut NoTrace);
             if let (Stepped::Acted(_), Some(done)) = (&stepped, next) {
                 self.tried.count(&done.action);
             }
             if let Stepped::Event(event) | Stepped::Acted(event) = stepped {
                 self.tried.ahead_us = self.tried.ahead_us.max(event.at_us.saturating_sub(self.start.moment().at_us));
                 (self.events, left) = (self.events + 1, left - 1);
-                if let Some(failure) = future.fell(&self.known) {
+                if let Some(failure) = trial.new_failure(&self.ignored) {
                     self.runs += 1;
-                    self.under_way = None;
+                    self.current = None;
                     return Some(Outcome::Failure(failure));
                 }
             }
         }
     }
 
-    fn future(&self, n: u64) -> Trial {
+    fn trial(&self, n: u64) -> Trial {
         let moment = self.start.moment();
         Trial {
-            script: if n == 0 { self.plan.interventions.clone() } else { self.changed(n) },
-            fallen: self.start.run().fallen(),
+            script: if n == 0 { self.plan.interventions.clone() } else { self.random_script(n) },
+            violations: self.start.run().fallen(),
             last_event: self.start.position().saturating_add(EVENTS_MAX),
-            last_us: moment.at_us.saturating_add(FAR_US),
+            last_us: moment.at_us.saturating_add(LENGTH_US_MAX),
             player: self.start.clone(),
         }
     }
 
-    /// The interventions of a future.
-    fn changed(&self, n: u64) -> Vec<Intervention> {
+    /// The interventions of trial `n`, for `n` above 0.
+    fn random_script(&self, n: u64) -> Vec<Intervention> {
         let now = self.start.moment();
         let seed = mix(self.seed, Purpose::Search, n, 0);
         let faults = if n.is_multiple_of(2) { self.faults(n, seed) } else { Vec::new() };
@@ -261,7 +260,7 @@ impl RandomSearch {
         let end_us = start_us.saturating_add(draws.range(500 * MS, 6 * SECOND));
         let spec = nemesis::Spec { start_us, end_us, damaged_disks_max: 0, amnesia: false };
         let plan = Plan { seed, ..self.plan.clone() };
-        let few = if n.is_multiple_of(4) { usize::MAX } else { draws.range(1, FEW) as usize };
+        let few = if n.is_multiple_of(4) { usize::MAX } else { draws.range(1, FEW_FAULTS_MAX) as usize };
         let faults = nemesis::generate(&plan, &spec).into_iter().filter(|fault| self.allows(&fault.action));
         faults.take(few).map(|fault| (fault.at_us, fault.action)).collect()
     }
@@ -284,25 +283,23 @@ impl Trial {
     }
 
     /// The failure, if the last step violated a property that is not ignored.
-    fn fell(&mut self, known: &[String]) -> Option<Failure> {
-        let fallen = self.player.run().fallen();
-        if fallen == self.fallen {
+    fn new_failure(&mut self, ignored: &[String]) -> Option<Failure> {
+        let violations = self.player.run().fallen();
+        if violations == self.violations {
             return None;
         }
-        self.fallen = fallen;
-        let property = news(&self.player, known)?;
+        self.violations = violations;
+        let property = violated(&self.player).find(|property| ignored.iter().all(|id| id != property))?;
         Some(failure(&self.player, &self.script, property))
     }
 }
 
-/// A property that is violated and is not among these.
-pub(super) fn news(player: &Player, known: &[String]) -> Option<&'static str> {
-    let verdicts = player.run().verdicts();
-    let mut fallen = verdicts.iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property);
-    fallen.find(|property| known.iter().all(|known| known != property))
+/// The ids of the properties that are violated at a player's position.
+pub(super) fn violated(player: &Player) -> impl Iterator<Item = &'static str> {
+    player.run().verdicts().into_iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property)
 }
 
-/// The failure that a player has just come to.
+/// The failure at a player's current position.
 pub(super) fn failure(player: &Player, script: &[Intervention], property: &'static str) -> Failure {
     let script = script.iter().take(player.next_intervention()).cloned().collect();
     Failure { script, property, position: player.position(), at_us: player.moment().at_us }

@@ -5,8 +5,7 @@
 //! Input", IEEE TSE 28(2), 2002). Each attempt is a separate run. The result is 1-minimal: no *single* intervention can be
 //! removed, but a shorter sequence may exist.
 
-use super::random::{Failure, failure};
-use crate::contract::inspect::Status;
+use super::random::{Failure, failure, violated};
 use crate::sim::plan::Intervention;
 use crate::sim::trace::NoTrace;
 use crate::timeline::player::{Player, Stepped};
@@ -15,18 +14,18 @@ use crate::timeline::session::Session;
 /// Maximum number of events across all attempts.
 const EVENTS_MAX: u64 = 20_000_000;
 
-/// A failure that is being made shorter.
+/// Shrinks one failure, in slices.
 pub struct Shrinker {
-    /// Before the first intervention.
+    /// The state before the first intervention.
     start: Player,
     best: Failure,
     left_out: Vec<Intervention>,
     /// The range of interventions that the current attempt removes.
     from: usize,
-    many: usize,
+    count: usize,
     /// Whether the current pass over single interventions has removed any.
     shrunk: bool,
-    under_way: Option<(Player, Vec<Intervention>)>,
+    current: Option<(Player, Vec<Intervention>)>,
     runs: u64,
     events: u64,
 }
@@ -39,30 +38,30 @@ impl Session {
         let script = self.plan().interventions;
         let start = self.checkpoint_before_actions()?;
         let best = failure(&end, &script, property);
-        let many = best.script.len();
-        Some(Shrinker { start, best, left_out: Vec::new(), from: 0, many, shrunk: false, under_way: None, runs: 0, events: 0 })
+        let count = best.script.len();
+        Some(Shrinker { start, best, left_out: Vec::new(), from: 0, count, shrunk: false, current: None, runs: 0, events: 0 })
     }
 }
 
 impl Shrinker {
-    /// The shortest so far.
+    /// The shortest failure found so far.
     pub fn best(&self) -> &Failure {
         &self.best
     }
 
-    /// What was left out so far, in the order of its moments.
+    /// The interventions removed so far, in the order of their moments.
     pub fn left_out(&self) -> Vec<Intervention> {
         let mut left_out = self.left_out.clone();
         left_out.sort_by_key(|done| (done.at, done.n));
         left_out
     }
 
-    /// Runs that were tried.
+    /// The number of finished attempts.
     pub fn runs(&self) -> u64 {
         self.runs
     }
 
-    /// Events that were executed.
+    /// The number of events executed in all attempts.
     pub fn events(&self) -> u64 {
         self.events
     }
@@ -71,7 +70,7 @@ impl Shrinker {
     pub fn slice(&mut self, budget: u64) -> bool {
         let mut left = budget.max(1);
         while left > 0 {
-            let Some((mut player, script)) = self.under_way.take() else {
+            let Some((mut player, script)) = self.current.take() else {
                 if !self.begin() || self.events >= EVENTS_MAX {
                     return true;
                 }
@@ -79,42 +78,42 @@ impl Shrinker {
                 continue;
             };
             if player.next_us(&script).is_none_or(|next_us| next_us > self.best.at_us) {
-                self.tried(None);
+                self.end_attempt(None);
                 continue;
             }
-            let fallen = player.run().fallen();
+            let violations = player.run().fallen();
             if let Stepped::Event(_) | Stepped::Acted(_) = player.step(&script, &mut NoTrace) {
                 (self.events, left) = (self.events + 1, left - 1);
             }
-            if player.run().fallen() > fallen && self.fell(&player) {
-                self.tried(Some(failure(&player, &script, self.best.property)));
+            if player.run().fallen() > violations && violated(&player).any(|property| property == self.best.property) {
+                self.end_attempt(Some(failure(&player, &script, self.best.property)));
             } else {
-                self.under_way = Some((player, script));
+                self.current = Some((player, script));
             }
         }
         false
     }
 
-    /// Begins the next try; false if there is none.
+    /// Begins the next attempt; false if there is none.
     fn begin(&mut self) -> bool {
         loop {
             let all = self.best.script.len();
             if self.from < all {
                 let mut script = self.best.script.clone();
-                script.drain(self.from..(self.from + self.many).min(all));
-                self.under_way = Some((self.start.clone(), script));
+                script.drain(self.from..(self.from + self.count).min(all));
+                self.current = Some((self.start.clone(), script));
                 return true;
             }
-            if all == 0 || self.many <= 1 && !self.shrunk {
+            if all == 0 || self.count <= 1 && !self.shrunk {
                 return false;
             }
-            self.many = self.many.div_ceil(2).clamp(1, all);
+            self.count = self.count.div_ceil(2).clamp(1, all);
             (self.from, self.shrunk) = (0, false);
         }
     }
 
-    /// A try has ended: with a shorter failure, or with none.
-    fn tried(&mut self, shorter: Option<Failure>) {
+    /// Ends an attempt, with the shorter failure if it found one.
+    fn end_attempt(&mut self, shorter: Option<Failure>) {
         self.runs += 1;
         match shorter {
             Some(shorter) => {
@@ -123,12 +122,7 @@ impl Shrinker {
                 self.best = shorter;
                 self.shrunk = true;
             }
-            None => self.from += self.many,
+            None => self.from += self.count,
         }
-    }
-
-    fn fell(&self, player: &Player) -> bool {
-        let verdicts = player.run().verdicts();
-        verdicts.iter().any(|verdict| verdict.property == self.best.property && verdict.status == Status::Violated)
     }
 }

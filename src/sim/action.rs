@@ -15,7 +15,7 @@ pub enum Action {
     Restart {
         /// The node to restart.
         node: NodeId,
-        /// With an empty disk.
+        /// Whether the node loses its disk.
         empty: bool,
     },
     /// Pause the process. Time passes, and its messages and timers queue up.
@@ -32,24 +32,24 @@ pub enum Action {
         /// How many messages may wait.
         queue: u32,
     },
-    /// Cut links. Cuts add up.
+    /// Cut links, in addition to those that are already cut.
     Cut(Cut),
     /// Heal these links. An empty list heals all links and ends every stall and hold.
     Heal(Vec<(NodeId, NodeId)>),
-    /// Change what links do.
+    /// Change the delay, loss, duplication or reordering of links.
     Channel(ChannelRule),
-    /// Take back every channel change made after the start.
+    /// Undo every channel change made since the start.
     ResetChannels,
     /// Stall links for a while. Messages due in the meantime arrive at the end.
     Clog {
-        /// Directed links.
+        /// The directed links to stall.
         links: Vec<(NodeId, NodeId)>,
         /// Duration of the stall, microseconds.
         for_us: u64,
     },
-    /// Clog all links of several nodes, one node after the other, and free them in another order.
+    /// Stall all links of several nodes, one node at a time, then free them in another order.
     SwizzleClog {
-        /// The nodes, in the order of clogging.
+        /// The nodes, in the order in which they stall.
         nodes: Vec<NodeId>,
         /// Time between two steps, microseconds.
         step_us: u64,
@@ -58,7 +58,7 @@ pub enum Action {
     },
     /// Hold new and in-flight messages on these links until they are released.
     Hold(Vec<(NodeId, NodeId)>),
-    /// Let held messages go, in order.
+    /// Release the messages held on these links, in order.
     Release(Vec<(NodeId, NodeId)>),
     /// Act on one message in flight.
     Message {
@@ -74,7 +74,7 @@ pub enum Action {
         /// The jump or drift to apply.
         act: ClockAct,
     },
-    /// Do something to a node's disk.
+    /// Apply a fault or a setting to a node's disk.
     Disk {
         /// The node that owns the disk.
         node: NodeId,
@@ -159,16 +159,16 @@ pub enum Cut {
         /// The nodes on side B.
         right: Vec<NodeId>,
     },
-    /// Each node sees only its two neighbours in this order, which closes to a ring.
+    /// Each node reaches only its two neighbors in this list; the last and the first are neighbors too.
     Ring(Vec<NodeId>),
     /// No messages in one direction.
     OneWay {
-        /// Senders that are not heard.
+        /// The nodes whose messages are dropped.
         from: Vec<NodeId>,
         /// The nodes that no longer receive their messages.
         to: Vec<NodeId>,
     },
-    /// A node on its own.
+    /// One node is cut off from all others.
     Isolate(NodeId),
     /// Exactly these directed links.
     Links(Vec<(NodeId, NodeId)>),
@@ -196,7 +196,7 @@ pub enum MessageAct {
 pub enum ClockAct {
     /// The wall clock jumps by this many microseconds.
     Jump(i64),
-    /// Both clocks run faster than true by this many parts per million from now on; above -1,000,000.
+    /// Sets the drift of both clocks, parts per million; positive is fast. Must be above -1,000,000.
     Rate(i64),
 }
 
@@ -206,13 +206,13 @@ pub enum ClockAct {
 pub enum DiskAct {
     /// Sets the minimum and maximum write latency, microseconds.
     Fsync(u64, u64),
-    /// Chance in a million that a crash loses unsynced writes, from now on.
+    /// Sets the probability that a crash loses unsynced writes, parts per million.
     LoseUnsynced(u32),
-    /// Chance in a million that the first lost write leaves a torn record, from now on.
+    /// Sets the probability that the first lost write leaves a torn record, parts per million.
     TornTail(u32),
-    /// The record at this place, counted from the newest, is damaged.
+    /// Damages the record at this position, counted from the newest as 0.
     Corrupt(u32),
-    /// The next write goes to the place of the record counted from the newest: both are damaged afterwards.
+    /// The next write lands on the record at this position, counted from the newest as 0. Both records are damaged.
     Misdirect(u32),
     /// Writes fail from now on (true), or succeed again (false).
     Full(bool),
@@ -229,7 +229,7 @@ pub enum Refusal {
     NotEnabled(EventId),
     /// The action has no effect in the node's current state; the key says why (`already-crashed`, `not-crashed`, …).
     NothingToDo(&'static str),
-    /// A number is out of its range: which field, and the range in words.
+    /// A value is out of range. Holds the field's name and a description of the range.
     BadValue(&'static str, &'static str),
     /// The system does not understand the operation.
     BadOperation(String),

@@ -1,4 +1,4 @@
-//! What a systematic search chooses from: every enabled item, and faults within budgets.
+//! The choices of a systematic search: every enabled item, and faults within budgets.
 //!
 //! A search draws nothing at random. Delays are minimal and do not matter, because any message in flight may arrive next and any
 //! armed timer may fire. Loss, duplication, crashes and torn tails are separate choices, each with a budget per run. Executing
@@ -20,7 +20,7 @@ pub struct Budgets {
     pub losses: u32,
     /// How many messages may be duplicated.
     pub duplicates: u32,
-    /// Crashes; every one loses what was not synced.
+    /// How many crashes may happen. Each loses all unsynced writes.
     pub crashes: u32,
     /// How many of the crashes may leave a torn record.
     pub torn_tails: u32,
@@ -32,7 +32,7 @@ impl Encode for Budgets {
     }
 }
 
-/// One thing that can happen next.
+/// One possible next step of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Choice {
     /// An enabled item: a delivery, a timer, a write's completion, an operation, a planned action.
@@ -45,7 +45,7 @@ pub enum Choice {
     Crash {
         /// The node to crash.
         node: NodeId,
-        /// The first unsynced write leaves a torn record.
+        /// Whether the first unsynced write leaves a torn record.
         torn: bool,
     },
     /// A node that is down starts again, with its disk.
@@ -53,13 +53,13 @@ pub enum Choice {
 }
 
 impl<D: Deployment> World<D> {
-    /// Turns the world into a state of a search: nothing is drawn from now on, faults are choices within `budgets`.
+    /// Prepares the world for a search: random draws stop, and faults become choices within `budgets`.
     pub fn begin_search(&mut self, budgets: Budgets) {
         self.stop_drawing();
         self.set_budgets(Some(budgets));
     }
 
-    /// Everything that can happen next, in a fixed order; no faults outside of a search.
+    /// All possible next steps, in a fixed order. Outside a search they include no faults.
     pub fn choices(&self) -> Vec<Choice> {
         let items: Vec<EventId> = self.kernel().enabled().into_iter().map(|(_, id)| id).collect();
         let mut choices: Vec<Choice> = items.iter().copied().map(Choice::Item).collect();
@@ -87,7 +87,7 @@ impl<D: Deployment> World<D> {
         choices
     }
 
-    /// Executes a choice. Refuses what is not enabled or beyond its budget, and changes nothing then.
+    /// Executes a choice. A choice that is not enabled or exceeds its budget is refused and changes nothing.
     pub fn take(&mut self, choice: Choice, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let mut left = self.budgets().unwrap_or_default();
         let spend = |budget: &mut u32| match budget.checked_sub(1) {

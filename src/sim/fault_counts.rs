@@ -1,4 +1,4 @@
-//! Which faults really fired: counted where they take effect, not where they are asked for.
+//! Counts the faults that took effect, as opposed to those that were requested.
 //!
 //! A partition that blocked no message, a loss rate that lost nothing, or a full disk that was never written to does not count.
 
@@ -126,7 +126,7 @@ impl FaultKind {
     }
 }
 
-/// How often each kind fired.
+/// How many times each kind of fault took effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FaultCounts([u32; FaultKind::ALL.len()]);
 
@@ -148,12 +148,12 @@ impl FaultCounts {
         self.0[kind as usize]
     }
 
-    /// Adds another run's figures.
+    /// Adds another run's counts.
     pub fn add(&mut self, other: &FaultCounts) {
         self.0.iter_mut().zip(other.0).for_each(|(mine, theirs)| *mine = mine.saturating_add(theirs));
     }
 
-    /// Kinds and figures, by kind.
+    /// Each kind with its count, in the order of [`FaultKind::ALL`].
     pub fn iter(&self) -> impl Iterator<Item = (FaultKind, u32)> + '_ {
         FaultKind::ALL.into_iter().map(|kind| (kind, self.of(kind)))
     }
@@ -164,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn kinds_stand_at_their_numbers() {
+    fn all_lists_the_kinds_in_order() {
         assert!(FaultKind::ALL.iter().enumerate().all(|(n, kind)| *kind as usize == n));
     }
 }

@@ -4,11 +4,11 @@ use super::plan::{Action, MessageAct, Plan, Setting};
 use crate::base::RunSide;
 use serde::{Deserialize, Serialize};
 
-/// Replaces two fields of the plan for its second run.
+/// The settings and broken rules that replace the plan's in its second run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct SecondRun {
-    /// A setting that is not named has its default, whatever the first run uses.
+    /// The second run's settings. An unlisted setting has its default, whatever the first run uses.
     pub settings: Vec<Setting>,
     /// Ids of the enabled broken rules.
     pub mutants: Vec<String>,
@@ -56,7 +56,8 @@ impl Plan {
 }
 
 impl Action {
-    /// A user's action on a single message, timer or write reaches only the run that has it. All others reach both.
+    /// Whether the action applies to a run. An action on a single message, timer or write applies only to the run that has it;
+    /// all others apply to both.
     pub fn reaches(&self, which: RunSide) -> bool {
         match self {
             Action::Message { message: item, .. } | Action::Choose(item) => item.which() == which,
@@ -64,7 +65,7 @@ impl Action {
         }
     }
 
-    /// The same action on the messages, timers or writes of this run.
+    /// The same action, with its message, timer or write ids converted to those of a run.
     pub fn in_run(&self, which: RunSide) -> Action {
         match *self {
             Action::Choose(item) => Action::Choose(item.in_run(which)),

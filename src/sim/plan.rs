@@ -1,4 +1,4 @@
-//! The Plan: the whole input of a run, as data.
+//! The plan: the whole input of a run, as data.
 //!
 //! Cluster, settings, network, clocks, disks, workload, scheduled faults, seed, and the user's interventions. A scenario is its
 //! text form, a link its packed form, a shrunk counterexample a smaller one. Same plan, same run, bit for bit.
@@ -20,18 +20,18 @@ pub(crate) const KEPT_BEHAVIOUR: &str = "behaviour";
 pub struct Plan {
     /// The system's name in the catalog, e.g. `raft`.
     pub system: String,
-    /// Seed of every draw. Formats for people write it as text where a JavaScript number could not hold it.
+    /// The seed of every random draw. Human-readable formats write it as text if a JavaScript number cannot hold it.
     #[serde(with = "seed_text")]
     pub seed: u64,
     /// The numbers of servers and clients.
     pub cluster: Cluster,
-    /// The system's own settings by name; what is not named keeps its default.
+    /// The system's settings by name. An unlisted setting keeps its default.
     pub settings: Vec<Setting>,
     /// Ids of the enabled broken rules.
     pub mutants: Vec<String>,
     /// Link behavior in the absence of faults.
     pub network: Network,
-    /// Clocks that are not true; nodes not named have perfect ones.
+    /// The clocks with skew or drift. Unlisted nodes have perfect clocks.
     pub clocks: Vec<ClockPlan>,
     /// Disk latency and behavior in a crash.
     pub disk: DiskSettings,
@@ -128,13 +128,13 @@ impl Plan {
         self.setting(KEPT_BEHAVIOUR).is_some_and(|kept| kept < i64::from(version))
     }
 
-    /// The value of a setting at one node: its own, or what the plan says for all.
+    /// The value of a setting at one node: its override, or else the plan's value.
     pub fn setting_at(&self, node: NodeId, name: &str) -> Option<i64> {
         let own = self.nodes.iter().rev().filter(|own| own.node == node).find_map(|own| value_in(&own.settings, name));
         own.or_else(|| self.setting(name))
     }
 
-    /// The value of a setting from one node to another: their own, or what the plan says for all.
+    /// The value of a setting from one node to another: the pair's override, or else the plan's value.
     pub fn setting_between(&self, from: NodeId, to: NodeId, name: &str) -> Option<i64> {
         let pairs = self.pairs.iter().rev().filter(|pair| (pair.from, pair.to) == (from, to));
         pairs.flat_map(|pair| value_in(&pair.settings, name)).next().or_else(|| self.setting(name))
@@ -146,7 +146,7 @@ fn value_in(settings: &[Setting], name: &str) -> Option<i64> {
     settings.iter().rev().find(|setting| setting.name == name).map(|setting| setting.value)
 }
 
-/// A seed in formats for people: a number up to 2^53 - 1, text above; both are read.
+/// Serializes a seed. Human-readable formats get a number up to 2^53 - 1 and text above that, and accept both.
 mod seed_text {
     use serde::de::{Error, Visitor};
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -199,7 +199,7 @@ impl Cluster {
         self.servers as usize + self.clients as usize
     }
 
-    /// True of nodes that are clients.
+    /// Whether a node is a client.
     pub fn is_client(&self, node: NodeId) -> bool {
         node.0 >= self.servers
     }
@@ -209,7 +209,7 @@ impl Cluster {
         NodeId(self.servers + n)
     }
 
-    /// The name that a node goes by in every language-free place: `S1`, `client 1`.
+    /// A node's default, untranslated name: `S1`, `client 1`.
     pub fn name(&self, node: NodeId) -> String {
         if self.is_client(node) { format!("client {}", node.0 - self.servers + 1) } else { format!("S{}", node.0 + 1) }
     }
@@ -245,7 +245,7 @@ pub struct NodePlan {
     pub node: NodeId,
     /// A name to use instead of `S1` or `client 1`.
     pub name: Option<String>,
-    /// Settings of its own.
+    /// The settings that this node overrides.
     pub settings: Vec<Setting>,
 }
 
@@ -257,52 +257,52 @@ pub struct PairPlan {
     pub from: NodeId,
     /// The receiving node.
     pub to: NodeId,
-    /// Settings of their own.
+    /// The settings that this pair overrides.
     pub settings: Vec<Setting>,
 }
 
-/// What a directed link does with messages of one class. Chances are parts per million, each drawn per message.
+/// The behavior of a directed link for one class of messages. Probabilities are in parts per million and apply to each message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Channel {
-    /// Least delay in microseconds.
+    /// Minimum delay, microseconds.
     pub delay_us_min: u64,
-    /// Greatest delay in microseconds.
+    /// Maximum delay, microseconds.
     pub delay_us_max: u64,
-    /// Chance that the message is lost.
+    /// Probability that a message is lost.
     pub loss_ppm: u32,
-    /// Chance that it arrives twice.
+    /// Probability that a message arrives twice.
     pub duplicate_ppm: u32,
-    /// Chance that it leaves the order of its link: such a message is delayed by up to `reorder_us_max` more, and later ones
-    /// may overtake it. All others arrive in the order in which they were sent on that link.
+    /// Probability that a message is reordered: it gets an extra delay of up to `reorder_us_max`, and later messages may overtake
+    /// it. All other messages on a link arrive in the order in which they were sent.
     pub reorder_ppm: u32,
-    /// Greatest additional delay of a reordered message.
+    /// Maximum extra delay of a reordered message, microseconds.
     pub reorder_us_max: u64,
 }
 
 impl Default for Channel {
-    /// A quiet data centre: 1 to 5 ms, nothing lost.
+    /// A quiet data center: 1 to 5 ms, nothing lost.
     fn default() -> Self {
         Channel { delay_us_min: 1_000, delay_us_max: 5_000, loss_ppm: 0, duplicate_ppm: 0, reorder_ppm: 0, reorder_us_max: 0 }
     }
 }
 
-/// Some fields of a [`Channel`]; the others stay as they are.
+/// Overrides for a [`Channel`]. A field that is `None` stays unchanged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ChannelPatch {
-    /// Least and greatest delay in microseconds.
+    /// Minimum and maximum delay, microseconds.
     pub delay_us: Option<(u64, u64)>,
     /// Loss probability, parts per million.
     pub loss_ppm: Option<u32>,
     /// Duplication probability, parts per million.
     pub duplicate_ppm: Option<u32>,
-    /// Chance of leaving the link's order.
+    /// Reordering probability, parts per million.
     pub reorder_ppm: Option<u32>,
-    /// Greatest additional delay of a reordered message.
+    /// Maximum extra delay of a reordered message, microseconds.
     pub reorder_us_max: Option<u64>,
 }
 
-/// Which messages a channel rule is about. Empty lists and `None` mean *all*.
+/// The messages that a channel rule applies to. Empty lists and `None` mean *all*.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Selector {
@@ -325,7 +325,7 @@ pub struct ChannelRule {
     pub set: ChannelPatch,
 }
 
-/// The network before anything happens to it.
+/// The network's behavior before any fault.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Network {
     /// Applies to every link unless a rule overrides it.
@@ -341,18 +341,18 @@ pub struct ClockPlan {
     pub node: NodeId,
     /// Wall clock minus true time at time zero, microseconds.
     pub wall_offset_us: i64,
-    /// How much faster than true both clocks run, parts per million; above -1,000,000.
+    /// The drift of both clocks, parts per million; positive is fast. Must be above -1,000,000.
     pub rate_ppm: i64,
 }
 
 /// Disk latency and behavior in a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DiskSettings {
-    /// Least time until a write is on disk, microseconds.
+    /// Minimum time until a write is on disk, microseconds.
     pub fsync_us_min: u64,
-    /// Greatest time until a write is on disk, microseconds.
+    /// Maximum time until a write is on disk, microseconds.
     pub fsync_us_max: u64,
-    /// Chance that a write not yet on disk is lost at a crash; the first lost one takes all later ones with it.
+    /// Probability that a crash loses an unsynced write. All writes after the first lost one are lost too.
     pub lose_unsynced_ppm: u32,
     /// Chance that the first lost write leaves a torn record behind.
     pub torn_tail_ppm: u32,
@@ -379,18 +379,18 @@ pub struct Workload {
 pub struct PlannedOperation {
     /// Virtual time since the start of the run, microseconds.
     pub at_us: u64,
-    /// Which client invokes it.
+    /// The client that invokes the operation.
     pub client: NodeId,
     /// The operation to perform.
     pub operation: Operation,
 }
 
-/// An operation in words that every system understands in its own way.
+/// A client operation in a generic form, which each system parses into its own request type.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Operation {
-    /// What to do: `get`, `put`, `delete`, `cas`, `append`, ...
+    /// The kind of operation: `get`, `put`, `delete`, `cas`, `append`, ...
     pub verb: String,
-    /// On which key; key `x` is number 0, `y` 1, `z` 2, `k3` 3, ...
+    /// The key's name. `x` is key number 0, `y` is 1, `z` is 2, `k3` is 3, and so on.
     pub key: String,
     /// Numeric arguments, such as the value to put, or the expected and new values.
     pub args: Vec<u64>,
@@ -399,16 +399,16 @@ pub struct Operation {
     pub target: Option<NodeId>,
 }
 
-/// Random operations, open loop: each client invokes one after the other, whether or not the last has returned.
+/// Generates random operations in an open loop: a client invokes the next one whether or not the last has returned.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Generator {
-    /// First invocation, microseconds.
+    /// The earliest time of an invocation, microseconds.
     pub start_us: u64,
-    /// No invocation from here on, microseconds.
+    /// The time at which invocations stop (exclusive), microseconds.
     pub end_us: u64,
-    /// Least time between two invocations of one client, microseconds.
+    /// Minimum time between two invocations of one client, microseconds.
     pub every_us_min: u64,
-    /// Greatest time between two invocations of one client, microseconds.
+    /// Maximum time between two invocations of one client, microseconds.
     pub every_us_max: u64,
     /// Number of keys.
     pub keys: u32,
@@ -417,7 +417,7 @@ pub struct Generator {
 }
 
 impl Generator {
-    /// A verb of the mix by its weight; `None` of an empty mix.
+    /// Draws a verb from the mix by weight; `None` if the mix is empty.
     pub fn verb(&self, draws: &mut Sequence) -> Option<&str> {
         let total: u64 = self.mix.iter().map(|(_, weight)| u64::from(*weight)).sum();
         let mut left = draws.range(0, total.saturating_sub(1));
@@ -430,7 +430,7 @@ impl Generator {
     }
 }
 
-/// A moment of a run: a time, and how many events had been executed at that very time.
+/// A point in a run: a time, and the number of events already executed at exactly that time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Moment {
     /// Virtual time, microseconds.

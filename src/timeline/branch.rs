@@ -48,7 +48,7 @@ pub enum BranchName {
         at_us: u64,
     },
     /// Made by shrinking: only the actions that the violation needs remain.
-    Shrinker {
+    Shortest {
         /// The property that is violated on it.
         property: &'static str,
         /// Time of the violation, microseconds.

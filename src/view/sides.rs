@@ -13,11 +13,11 @@ pub(crate) fn sides_of_links(nodes: usize, links: &[LinkView], cuts: &[Cut]) -> 
     sides_of(nodes, &cut, cuts)
 }
 
-/// The same from the directed links that are cut.
+/// Like [`sides_of_links`], from a list of the directed links that are cut.
 pub(crate) fn sides_of(nodes: usize, cut: &[(NodeId, NodeId)], cuts: &[Cut]) -> Vec<Vec<NodeId>> {
-    let islands = if cut.is_empty() { Vec::new() } else { components(nodes, cut) };
-    if islands.len() > 1 {
-        return islands;
+    let sides = if cut.is_empty() { Vec::new() } else { components(nodes, cut) };
+    if sides.len() > 1 {
+        return sides;
     }
     let bridged = cuts.iter().find_map(|cut| match cut {
         Cut::Bridge { left, right, .. } => Some(vec![left.clone(), right.clone()]),
@@ -26,41 +26,41 @@ pub(crate) fn sides_of(nodes: usize, cut: &[(NodeId, NodeId)], cuts: &[Cut]) -> 
     bridged.unwrap_or_default()
 }
 
-/// The parts of the cluster that are joined by links of which at least one direction is open. Sets of nodes are bits, so that a
-/// thousand nodes are a matter of thousands of words.
+/// The connected components, where a link counts if at least one direction is open. Node sets are bitsets, to stay fast for a
+/// thousand nodes.
 fn components(nodes: usize, cut: &[(NodeId, NodeId)]) -> Vec<Vec<NodeId>> {
     const WORD: usize = u64::BITS as usize;
     let words = nodes.div_ceil(WORD);
-    // For each node: whom it does not reach, and who does not reach it.
+    // For each node: the nodes that it cannot reach, and the nodes that cannot reach it.
     let (mut to, mut from) = (vec![0u64; nodes * words], vec![0u64; nodes * words]);
     for (a, b) in cut.iter().map(|(a, b)| (a.index(), b.index())).filter(|(a, b)| *a < nodes && *b < nodes) {
         to[a * words + b / WORD] |= 1 << (b % WORD);
         from[b * words + a / WORD] |= 1 << (a % WORD);
     }
     let mut unseen: Vec<u64> = (0..words).map(|word| !0 >> (WORD - (nodes - word * WORD).min(WORD))).collect();
-    let mut islands = Vec::new();
+    let mut sides = Vec::new();
     for first in 0..nodes {
         if unseen[first / WORD] >> (first % WORD) & 1 == 0 {
             continue;
         }
         unseen[first / WORD] &= !(1 << (first % WORD));
-        let mut island = vec![NodeId(first as u16)];
+        let mut side = vec![NodeId(first as u16)];
         let mut at = 0;
-        while let Some(a) = island.get(at).map(|node| node.index()) {
+        while let Some(a) = side.get(at).map(|node| node.index()) {
             for word in 0..words {
                 let mut reached = unseen[word] & !(to[a * words + word] & from[a * words + word]);
                 unseen[word] &= !reached;
                 while reached != 0 {
-                    island.push(NodeId((word * WORD) as u16 + reached.trailing_zeros() as u16));
+                    side.push(NodeId((word * WORD) as u16 + reached.trailing_zeros() as u16));
                     reached &= reached - 1;
                 }
             }
             at += 1;
         }
-        sorted::sort_few(&mut island, |a, b| a < b);
-        islands.push(island);
+        sorted::sort_few(&mut side, |a, b| a < b);
+        sides.push(side);
     }
-    islands
+    sides
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! What surrounds the stage of each run in a pair: its name, settings and results.
+//! The summary shown around the stage of each run in a pair: its name, settings and results.
 
 mod draw;
 
@@ -14,9 +14,9 @@ use serde::Serialize;
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct RunSummary {
-    /// Its place in the pair.
+    /// Whether this is the first or the second run.
     pub run: RunSide,
-    /// Its name and figures.
+    /// The run's name and request counts.
     #[serde(flatten)]
     pub row: RunRow,
     /// The broken rules that are on.
@@ -31,11 +31,11 @@ pub struct RunSummary {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct FeaturedSetting {
-    /// Its name in plans.
+    /// The setting's name in plans.
     pub name: &'static str,
     /// The display name.
     pub label: &'static str,
-    /// A position in `choices`.
+    /// The current value, as an index into `choices`.
     pub value: i64,
     /// The names of its values, from 0.
     pub choices: Vec<&'static str>,

@@ -1,4 +1,4 @@
-//! The open system's own controls at the cursor.
+//! The system-specific controls and the active faults at the cursor.
 
 use super::Playback;
 use crate::base::NodeId;
@@ -10,7 +10,7 @@ use crate::view::notices::NoticeRow;
 use crate::words;
 use serde::Serialize;
 
-/// A list of switches, as a toolbar offers it.
+/// A panel of switches that a toolbar button opens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct BoardRow {
     /// The argument for [`Playback::switches`].
@@ -19,16 +19,16 @@ pub struct BoardRow {
     pub view: &'static str,
     /// The label of its button.
     pub title: &'static str,
-    /// What its switches do.
+    /// A description of what its switches do.
     pub about: String,
 }
 
 /// An active fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FaultRow {
-    /// The sentence about it.
+    /// A sentence that describes the fault.
     pub spoken: String,
-    /// Healing all links ends it.
+    /// True if healing all links ends the fault.
     pub cut: bool,
 }
 
@@ -59,7 +59,7 @@ impl Playback {
             .collect()
     }
 
-    /// The system's lists of switches.
+    /// The system's panels of switches.
     pub fn boards(&self) -> Vec<BoardRow> {
         let lang = self.row_context.lang;
         let row = |&Board { id, view, .. }: &Board| {
@@ -69,7 +69,7 @@ impl Playback {
         self.controls().boards.iter().map(row).collect()
     }
 
-    /// The switches of a board; none for an unknown id.
+    /// The switches of a panel; empty for an unknown id.
     pub fn switches(&self, board: &str) -> Vec<SwitchGroup> {
         let Some(board) = self.controls().boards.iter().find(|known| known.id == board) else { return Vec::new() };
         (board.groups)(self.session.run(), &self.session.plan(), self.row_context.lang)

@@ -17,7 +17,7 @@ use crate::words;
 
 /// How long a new role pulses, milliseconds of real time.
 const PULSE_MS: f64 = 240.0;
-/// In clusters of up to this many nodes every link is looked at in every picture.
+/// The largest cluster, in nodes, for which each picture lists every cut link.
 const LISTED_LINKS: usize = 60;
 
 impl Playback {
@@ -31,7 +31,7 @@ impl Playback {
             "space-time" => Some(self.space_time_scene(&space_time::DiagramOptions::plain(options))),
             _ => {
                 let own = entry(self.row_context.names.system)?.views.iter().find(|own| own.id == view)?;
-                Some(self.beneath_chips(options, |options| (own.draw)(&self.look(options))))
+                Some(self.beneath_chips(options, |options| (own.draw)(&self.view_input(options))))
             }
         }
     }
@@ -46,13 +46,11 @@ impl Playback {
         self.beneath_chips(options, |options| self.history(model).scene(position, options))
     }
 
-    pub(super) fn look<'a>(&'a self, options: &'a ViewOptions) -> ViewInput<'a> {
-        let cursor = self.session.cursor();
-        let now_us = cursor.moment.at_us as f64 + f64::from(cursor.fraction_ppm) / 1e6;
-        ViewInput { run: self.session.run(), names: self.row_context.names, now_us, options }
+    pub(super) fn view_input<'a>(&'a self, options: &'a ViewOptions) -> ViewInput<'a> {
+        ViewInput { run: self.session.run(), names: self.row_context.names, now_us: self.now_us(), options }
     }
 
-    /// A view that knows of no chips, below a strip with those that there are.
+    /// Draws a view below the strip of chips.
     fn beneath_chips(&self, options: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
         let chips = self.stage_chips(options);
         let lower = self.strip_above(options);
@@ -62,7 +60,7 @@ impl Playback {
         scene
     }
 
-    /// How much of the height of such a view the chips take.
+    /// The height of the strip of chips; zero if there are none.
     pub(super) fn strip_above(&self, options: &ViewOptions) -> f64 {
         if self.stage_chips(options).is_empty() { 0.0 } else { STRIP }
     }
@@ -84,8 +82,8 @@ impl Playback {
         }
         if !options.verdicts_elsewhere && self.session.run().fallen() > 0 {
             let verdicts = self.session.run().verdicts();
-            let fallen = verdicts.iter().filter(|verdict| verdict.status == Status::Violated);
-            let properties: Vec<&str> = fallen.map(|verdict| verdict.property).collect();
+            let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated);
+            let properties: Vec<&str> = violated.map(|verdict| verdict.property).collect();
             chips.push(Chip { text: words::violated_properties(lang, &properties), violated: true });
         }
         match self.mutants() {
@@ -103,33 +101,32 @@ impl Playback {
         let run = self.session.run();
         let layout = if run.is_chain() && options.layout == LayoutKind::Ring { LayoutKind::Row } else { options.layout };
         let options = &ViewOptions { layout, ..options.clone() };
-        let cursor = self.session.cursor();
         let verdicts = if run.fallen() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
         let chips = self.stage_chips(options);
         // Show the most recent violation, as the caption does.
-        let witness = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).max_by_key(|witness| witness.at_us);
+        let evidence = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).max_by_key(|evidence| evidence.at_us);
         // In a large cluster, a partition has too many links to process in one frame.
         let cuts = run.cuts();
         let large = run.cluster().nodes() > LISTED_LINKS;
-        let islands = large.then(|| sides_of(run.cluster().nodes(), &run.cut_links(), &cuts));
+        let sides = large.then(|| sides_of(run.cluster().nodes(), &run.cut_links(), &cuts));
         let input = ClusterInput {
             nodes: &run.node_sketches(),
             messages: &run.message_sketches(),
             links: &if large { run.links_beside_cuts() } else { run.links() },
             cuts: &cuts,
-            islands: islands.as_deref(),
+            islands: sides.as_deref(),
             names: self.row_context.names,
-            now_us: cursor.moment.at_us as f64 + f64::from(cursor.fraction_ppm) / 1e6,
+            now_us: self.now_us(),
             chips: &chips,
             pulses: &self.pulses(options),
-            witness,
+            witness: evidence,
             options,
         };
         run_scene(&input, Some(run))
     }
 
-    /// Nodes whose role is new, and how much of their pulse has passed. It takes so much virtual time as goes by in
-    /// [`PULSE_MS`] at this pace: the picture is a function of run, cursor and pace alone.
+    /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time
+    /// that passes in [`PULSE_MS`] at the current speed, so the picture depends only on run, cursor and speed.
     fn pulses(&self, options: &ViewOptions) -> Vec<(NodeId, f64)> {
         const MOST: usize = 8;
         if !self.playing || options.reduced_motion {

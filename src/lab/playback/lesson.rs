@@ -12,7 +12,7 @@ use crate::timeline::{Predicate, Session};
 use crate::words;
 use serde::Serialize;
 
-/// Most nodes whose fields are reported as measured.
+/// Maximum number of nodes whose fields are reported as measured.
 const MEASURED_NODES_MAX: usize = 3;
 
 /// The end of a step, or of the goal.
@@ -37,7 +37,7 @@ pub struct ChangeRow {
     pub text: String,
 }
 
-/// What a lesson's conditions name, the goal's first.
+/// The properties and fields that a lesson's conditions mention, starting with the goal's.
 #[derive(Default)]
 struct Named<'a> {
     properties: Vec<(RunSide, &'a str)>,
@@ -61,7 +61,7 @@ impl Playback {
         self.session.step_ends().into_iter().map(|end| end.map(row)).collect()
     }
 
-    /// For each step of the scenario: it has ended, at or before the cursor. A step is judged only from the end of the previous one.
+    /// Whether each step has ended at or before the cursor. A step is judged only from the end of the previous one.
     pub fn steps_done(&self) -> Vec<bool> {
         self.session.step_ends().iter().take(self.session.step_count()).map(Option::is_some).collect()
     }
@@ -71,18 +71,18 @@ impl Playback {
         self.session.due_action()
     }
 
-    /// All steps are done and the goal was reached, at or before the cursor.
+    /// Whether all steps and the goal were reached at or before the cursor.
     pub fn goal_reached(&self) -> bool {
-        self.answered_at().is_some()
+        self.completed_at().is_some()
     }
 
-    /// The last of the steps and the goal was reached just now.
+    /// Whether the last of the steps and the goal was reached exactly at the cursor.
     pub(super) fn goal_is_new(&self) -> bool {
         let cursor = self.session.cursor();
-        self.answered_at() == Some(Point { position: cursor.position, at_us: cursor.moment.at_us })
+        self.completed_at() == Some(Point { position: cursor.position, at_us: cursor.moment.at_us })
     }
 
-    fn answered_at(&self) -> Option<Point> {
+    fn completed_at(&self) -> Option<Point> {
         let ends = self.session.step_ends();
         ends.get(self.session.step_count())?;
         ends.into_iter().collect::<Option<Vec<End>>>()?.into_iter().map(|end| end.point).max()
@@ -144,8 +144,8 @@ impl Playback {
         }
         let mut sentences = Vec::new();
         for &run in if self.is_pair() { &RunSide::BOTH[..] } else { &[RunSide::First] } {
-            let told = self.verdicts_measured(run, &named).into_iter().chain(self.fields_measured(run, &named));
-            sentences.extend(told.map(|text| if self.is_pair() { format!("{}: {text}", self.run_name(run)) } else { text }));
+            let results = self.verdicts_measured(run, &named).into_iter().chain(self.fields_measured(run, &named));
+            sentences.extend(results.map(|text| if self.is_pair() { format!("{}: {text}", self.run_name(run)) } else { text }));
         }
         sentences
     }
@@ -153,10 +153,13 @@ impl Playback {
     fn verdicts_measured(&self, run: RunSide, named: &Named<'_>) -> Vec<String> {
         let verdicts = self.session.part(run).verdicts();
         let rank = |verdict: &Verdict| named.properties.iter().position(|property| *property == (run, verdict.property));
-        let mut told: Vec<&Verdict> =
-            verdicts.iter().filter(|told| rank(told).is_some() || told.status == Status::Violated).collect();
-        sort_few(&mut told, |a, b| rank(a).unwrap_or(usize::MAX) < rank(b).unwrap_or(usize::MAX));
-        told.into_iter().map(|verdict| words::verdict_sentence(self.row_context.lang, verdict, &self.row_context.names)).collect()
+        let mut shown: Vec<&Verdict> =
+            verdicts.iter().filter(|verdict| rank(verdict).is_some() || verdict.status == Status::Violated).collect();
+        sort_few(&mut shown, |a, b| rank(a).unwrap_or(usize::MAX) < rank(b).unwrap_or(usize::MAX));
+        shown
+            .into_iter()
+            .map(|verdict| words::verdict_sentence(self.row_context.lang, verdict, &self.row_context.names))
+            .collect()
     }
 
     fn fields_measured(&self, run: RunSide, named: &Named<'_>) -> Vec<String> {

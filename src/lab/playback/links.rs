@@ -11,24 +11,24 @@ use crate::words;
 use std::collections::BTreeMap;
 
 /// The run that the opened link describes.
-pub(super) struct Promised {
+pub(super) struct OpenedLink {
     behaviour: u32,
     expected: Fingerprint,
     marks: Marks,
-    /// The seek to its cursor.
+    /// The seek to the link's cursor.
     seek: JobId,
     actual: Option<Fingerprint>,
-    /// After how many events it was still the same, and after how many not any more.
-    parted: Option<(u64, u64)>,
+    /// On a mismatch: the last event count at which the runs are known to be equal, and the first at which they differ.
+    diverged: Option<(u64, u64)>,
 }
 
 /// Cached fingerprint marks, keyed by the branch that owns the position. The past never changes, and forks share it.
-pub(super) type Taken = BTreeMap<(BranchId, u64), u32>;
+pub(super) type MarkCache = BTreeMap<(BranchId, u64), u32>;
 /// Maximum number of cached marks.
-const TAKEN_MAX: usize = 4_096;
+const CACHED_MARKS_MAX: usize = 4_096;
 
 impl Playback {
-    /// What a link to this branch at this moment carries. `scenario` is the one that tells the story.
+    /// A link to this branch at the cursor. `scenario` is the id of the scenario whose lesson it shows.
     pub fn link(&mut self, scenario: Option<&str>) -> Link {
         let marks = self.link_marks();
         let branches = self.session.branches();
@@ -52,18 +52,19 @@ impl Playback {
 
     fn link_mark(&mut self, place: u64) -> Option<u32> {
         let key = (self.session.owner_of(place), place);
-        if let Some(print) = self.taken.get(&key) {
+        if let Some(print) = self.mark_cache.get(&key) {
             return Some(*print);
         }
         let print = Marks::print(self.session.fingerprint_at(place)?);
-        if self.taken.len() >= TAKEN_MAX {
-            self.taken.clear();
+        if self.mark_cache.len() >= CACHED_MARKS_MAX {
+            self.mark_cache.clear();
         }
-        self.taken.insert(key, print);
+        self.mark_cache.insert(key, print);
         Some(print)
     }
 
-    /// Begins to go where a link points whose plan was opened: its branch's name, its cursor, and the fingerprint there.
+    /// Starts the seek to a link's cursor, in a session opened from its plan. Also names the branch, and checks the fingerprint
+    /// on arrival.
     pub fn follow(&mut self, link: &Link) -> JobId {
         if let Some(name) = &link.branch {
             // A session that was just opened has its first branch.
@@ -71,26 +72,26 @@ impl Playback {
         }
         let seek = self.seek_moment(link.cursor);
         let (behaviour, expected, marks) = (link.behaviour, link.fingerprint, link.marks.clone());
-        self.promise = Some(Promised { behaviour, expected, marks, seek, actual: None, parted: None });
+        self.opened_link = Some(OpenedLink { behaviour, expected, marks, seek, actual: None, diverged: None });
         seek
     }
 
     /// The seek to the cursor of the link that this run was opened from.
     pub fn following(&self) -> Option<JobId> {
-        self.promise.as_ref().map(|promise| promise.seek)
+        self.opened_link.as_ref().map(|opened| opened.seek)
     }
 
-    pub(super) fn keep_promise(&mut self, job: JobId) {
+    pub(super) fn check_link(&mut self, job: JobId) {
         let actual = self.session.fingerprint();
-        let Some(promise) = self.promise.as_ref().filter(|promise| promise.seek == job) else { return };
-        let parted = if actual == promise.expected { None } else { self.parted(promise.marks.clone()) };
-        if let Some(promise) = &mut self.promise {
-            (promise.actual, promise.parted) = (Some(actual), parted);
+        let Some(opened) = self.opened_link.as_ref().filter(|opened| opened.seek == job) else { return };
+        let diverged = if actual == opened.expected { None } else { self.find_divergence(opened.marks.clone()) };
+        if let Some(opened) = &mut self.opened_link {
+            (opened.actual, opened.diverged) = (Some(actual), diverged);
         }
     }
 
-    /// Between which events the run parts from the marks of its link; `None` if it has none.
-    fn parted(&mut self, marks: Marks) -> Option<(u64, u64)> {
+    /// The event counts between which the run diverges from its link's marks; `None` if the link has no marks.
+    fn find_divergence(&mut self, marks: Marks) -> Option<(u64, u64)> {
         if marks.events == 0 {
             return None;
         }
@@ -106,21 +107,21 @@ impl Playback {
         Some((until, placed.get(same).map_or(marks.events, |(place, _)| *place)))
     }
 
-    /// Whether this is the run that its link promised; `None` if it was not opened from one.
+    /// Compares the run with the link that it was opened from; `None` if there was no link.
     pub fn provenance(&self) -> Option<ProvenanceRow> {
-        let promise = self.promise.as_ref()?;
-        let matches = promise.actual.map(|actual| actual == promise.expected);
+        let opened = self.opened_link.as_ref()?;
+        let matches = opened.actual.map(|actual| actual == opened.expected);
         let here = self.session.run().info().behaviour;
         Some(ProvenanceRow {
-            behaviour: promise.behaviour,
+            behaviour: opened.behaviour,
             behaviour_here: here,
-            expected: promise.expected.to_string(),
-            actual: promise.actual.map(|actual| actual.to_string()),
+            expected: opened.expected.to_string(),
+            actual: opened.actual.map(|actual| actual.to_string()),
             matches,
-            same_until: promise.parted.map(|(same, _)| same),
-            differs_before: promise.parted.map(|(_, differs)| differs),
-            text: (matches == Some(false)).then(|| self.not_sent(promise, here)),
-            keeps: self.kept(promise.behaviour),
+            same_until: opened.diverged.map(|(same, _)| same),
+            differs_before: opened.diverged.map(|(_, differs)| differs),
+            text: (matches == Some(false)).then(|| self.mismatch_text(opened, here)),
+            keeps: self.kept(opened.behaviour),
         })
     }
 
@@ -143,9 +144,9 @@ impl Playback {
     }
 
     /// Says where this run diverges from the shared run, and the likely reason.
-    fn not_sent(&self, promise: &Promised, here: u32) -> String {
+    fn mismatch_text(&self, opened: &OpenedLink, here: u32) -> String {
         let lang = self.row_context().lang;
-        let what = match promise.parted {
+        let what = match opened.diverged {
             None => words::format(lang, "link.not-sent", &[]),
             Some((0, differs)) => words::format(lang, "link.differs", &[("differs", &differs.to_string())]),
             Some((same, differs)) => {
@@ -153,8 +154,8 @@ impl Playback {
                 words::format(lang, "link.parts", &args.map(|(name, value)| (name, value.as_str())))
             }
         };
-        let versions = [("behaviour", promise.behaviour.to_string()), ("here", here.to_string())];
-        let why = match promise.behaviour == here {
+        let versions = [("behaviour", opened.behaviour.to_string()), ("here", here.to_string())];
+        let why = match opened.behaviour == here {
             true => words::format(lang, "link.changed", &[]),
             false => words::format(lang, "link.behaviour", &versions.each_ref().map(|(name, value)| (*name, value.as_str()))),
         };

@@ -1,7 +1,7 @@
 //! Interactive playback of a session: speed, one job at a time, and rows and pictures at the cursor.
 //!
-//! This is the Lab handle without its JavaScript. It has no clock: the caller says when a time slice is used up. Every call is
-//! total, whatever its arguments and whatever came before.
+//! This is the Lab handle without its JavaScript. It has no clock: the caller says when a time slice is used up. No call panics,
+//! whatever its arguments and whatever came before.
 
 mod controls;
 mod drawing;
@@ -38,16 +38,16 @@ use std::collections::BTreeMap;
 /// Takes the number of executed events before the cursor and returns whether the time budget is spent.
 pub type Spent<'a> = &'a mut dyn FnMut(u64) -> bool;
 
-/// Number of a long piece of work: a seek, a *run until*. Never reused.
+/// The id of a job: a seek or a *run until*, done in slices. Never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct JobId(u64);
 
 /// The state of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum JobState {
-    /// There is more to do.
+    /// The job has more to do.
     Working,
-    /// It has ended.
+    /// The job has ended, for this reason.
     Ended(Stop),
 }
 
@@ -92,13 +92,13 @@ pub struct Playback {
     scenario: Option<Box<Compiled>>,
     pub(super) playing: bool,
     speed: f64,
-    /// Events come one by one, however far apart they are.
+    /// True while playing one event at a time, however far apart the events are.
     by_event: bool,
-    /// Real milliseconds since the last of them.
+    /// Real milliseconds since the last event was played.
     waited_ms: f64,
     pause_on: PauseOn,
     job: Option<JobId>,
-    /// The job of a call that did not wait for it: what is called next finishes it first.
+    /// A job that its caller left unfinished. The next call finishes it first.
     begun: Option<JobId>,
     ended: Option<(JobId, Stop)>,
     jobs: u64,
@@ -106,23 +106,23 @@ pub struct Playback {
     plans: Vec<Plan>,
     /// The user's actions on the current branch, needed for their sentences.
     pub(super) interventions: Vec<Intervention>,
-    /// The same for the compared branch.
-    pub(super) interventions_there: Vec<Intervention>,
+    /// The user's actions on the compared branch.
+    pub(super) compared_interventions: Vec<Intervention>,
     /// Snapshots of nodes just before a user action affected them.
     before: Vec<(EventId, NodeBefore)>,
     /// Actions that are undone together.
     pub(super) groups: Groups,
-    told: Option<(BranchId, u64)>,
-    promise: Option<links::Promised>,
-    /// Marks of links that were taken.
-    taken: links::Taken,
+    last_reported: Option<(BranchId, u64)>,
+    opened_link: Option<links::OpenedLink>,
+    /// The cached fingerprint marks for links.
+    mark_cache: links::MarkCache,
 }
 
 /// The predicates that a scenario watches: its steps, and last its goal. [`Playback::of_lesson`] also knows the lesson's start
 /// and actions.
 #[derive(Clone, Debug, Default)]
 pub struct Goals {
-    /// One for each step.
+    /// The condition that completes each step.
     pub steps: Vec<Predicate>,
     /// The goal.
     pub goal: Option<Predicate>,
@@ -140,25 +140,25 @@ impl From<&Lesson> for Goals {
     }
 }
 
-/// Slowest pace, virtual microseconds for each real millisecond: a microsecond in ten seconds.
+/// The slowest speed, in virtual microseconds per real millisecond: one microsecond in ten seconds.
 pub const SPEED_MIN: f64 = 0.0001;
-/// Fastest pace: a thousand seconds in a second.
+/// The fastest speed: a thousand virtual seconds per real second.
 pub const SPEED_MAX: f64 = 1e6;
-/// Longest real time that one tick makes up for, milliseconds: a tab that was hidden does not jump.
+/// The most real time that one tick catches up on, milliseconds, so that a hidden tab does not jump when it returns.
 const TICK_MS_MAX: f64 = 100.0;
 /// Number of events between checks of the time budget.
-const SLICE: u64 = 64;
+pub(super) const SLICE: u64 = 64;
 /// Maximum number of events that a synchronous call plays: about 50 ms in the page.
 const CALL_EVENTS: u64 = 50_000;
-/// Event by event: how long each can be looked at, milliseconds of real time.
+/// The real time between events when playing one event at a time, milliseconds.
 pub const EVENT_MS: f64 = 800.0;
 /// Maximum number of nodes remembered as they were before an intervention.
 const BEFORE_MAX: usize = 256;
-/// Pending operations are counted among this many of the most recent.
+/// The number of recent operations searched for pending ones.
 const PENDING_MAX: usize = 10_000;
 
 impl Playback {
-    /// Watches a session; `speed` is virtual microseconds for each real millisecond.
+    /// A paused playback of a session; `speed` is in virtual microseconds per real millisecond.
     pub fn new(mut session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
         let names = Names::of(session.run());
         session.set_steps(Steps { untils: goals.steps, goal: goals.goal, ..Steps::default() });
@@ -175,7 +175,7 @@ impl Playback {
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),
             by_event: false,
             waited_ms: 0.0,
-            interventions_there: Vec::new(),
+            compared_interventions: Vec::new(),
             pause_on: PauseOn::default(),
             job: None,
             begun: None,
@@ -183,9 +183,9 @@ impl Playback {
             jobs: 0,
             before: Vec::new(),
             groups: Groups::default(),
-            told: None,
-            promise: None,
-            taken: links::Taken::new(),
+            last_reported: None,
+            opened_link: None,
+            mark_cache: links::MarkCache::new(),
         };
         playback.set_pause_on(PauseOn::default());
         playback
@@ -201,7 +201,7 @@ impl Playback {
         &self.row_context
     }
 
-    /// Makes rows in another language from now on.
+    /// Sets the language of all later rows.
     pub fn set_lang(&mut self, lang: words::Lang) {
         self.row_context.lang = lang;
     }
@@ -226,12 +226,18 @@ impl Playback {
         }
     }
 
-    /// Whether ticks move the cursor.
+    /// The cursor's time in microseconds, with the fraction that drawing needs.
+    pub(super) fn now_us(&self) -> f64 {
+        let cursor = self.session.cursor();
+        cursor.moment.at_us as f64 + f64::from(cursor.fraction_ppm) / 1e6
+    }
+
+    /// Starts or pauses playback.
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing;
     }
 
-    /// Sets the pace; false (and nothing changes) if it is out of range.
+    /// Sets the speed. Returns false and changes nothing if it is out of range.
     pub fn set_speed(&mut self, us_per_ms: f64) -> bool {
         let fine = (SPEED_MIN..=SPEED_MAX).contains(&us_per_ms);
         if fine {
@@ -241,7 +247,7 @@ impl Playback {
         fine
     }
 
-    /// Plays event by event, each [`EVENT_MS`] of real time, however far apart they are, until a speed is set.
+    /// Plays one event every [`EVENT_MS`] of real time, until a speed is set.
     pub fn set_by_event(&mut self) {
         self.by_event = true;
         self.waited_ms = EVENT_MS;
@@ -252,13 +258,13 @@ impl Playback {
         self.pause_on
     }
 
-    /// Sets what pauses playing.
+    /// Sets the conditions that pause playback.
     pub fn set_pause_on(&mut self, on: PauseOn) {
         self.pause_on = on;
         self.session.pause_on_violation(on.violation);
     }
 
-    /// Continues for one frame: with the job if there is one, otherwise by `elapsed_ms` of real time if playing.
+    /// Does one frame's work: continues the job if there is one, otherwise plays `elapsed_ms` of real time unless paused.
     pub fn tick(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
         let (position, from_us) = (self.session.cursor().position, self.session.cursor().moment.at_us);
         let mut row = if self.job.is_some() {
@@ -269,11 +275,12 @@ impl Playback {
         } else {
             TickRow::default()
         };
-        self.bring_along(&mut row, spent);
-        row.story =
-            self.news().map(|newest| if row.events > 0 { self.outcome_since(position).unwrap_or(newest) } else { newest });
+        self.advance_compared(&mut row, spent);
+        row.story = self
+            .unreported_story()
+            .map(|newest| if row.events > 0 { self.outcome_since(position).unwrap_or(newest) } else { newest });
         if row.events > 0 {
-            row.story = self.request_news(position, from_us).or(row.story.take());
+            row.story = self.request_update(position, from_us).or(row.story.take());
         }
         row
     }
@@ -327,17 +334,17 @@ impl Playback {
     }
 
     /// The newest story event, if it has not been reported yet.
-    fn news(&mut self) -> Option<EventRow> {
+    fn unreported_story(&mut self) -> Option<EventRow> {
         let n = *self.session.recent(Level::Story, 1).last()?;
         let now = Some((self.session.cursor().branch, n));
-        if self.told == now {
+        if self.last_reported == now {
             return None;
         }
-        self.told = now;
+        self.last_reported = now;
         self.event(n)
     }
 
-    /// One event forward: the event, or `None` if no more events are pending.
+    /// Executes one event and returns its row; `None` if no more events are pending.
     pub fn step(&mut self) -> Option<EventRow> {
         self.halt();
         if self.session.step() != Stop::Reached {
@@ -346,7 +353,7 @@ impl Playback {
         self.latest()
     }
 
-    /// Begins to go on to just after the next story event, or to the last event at or before `limit_us` if there is none.
+    /// Starts a job that runs to just after the next story event, or to the last event at or before `limit_us` if there is none.
     pub fn step_story(&mut self, limit_us: u64) -> JobId {
         self.settle();
         self.session.step_story_begin(limit_us);
@@ -359,7 +366,7 @@ impl Playback {
         self.event(last)
     }
 
-    /// One step back. False at the beginning.
+    /// Goes one step back. Returns false at the start of the run.
     pub fn step_back(&mut self, kind: StepKind) -> bool {
         self.halt();
         self.session.step_back(kind)
@@ -383,7 +390,7 @@ impl Playback {
         self.begin()
     }
 
-    /// Begins to run until the predicate holds, or `limit_us` has come.
+    /// Starts a job that runs until the predicate holds or the time reaches `limit_us`.
     pub fn run_until(&mut self, predicate: Predicate, limit_us: u64) -> JobId {
         self.settle();
         self.session.run_until_begin(predicate, limit_us);
@@ -397,7 +404,7 @@ impl Playback {
             if let Some(stop) = self.session.slice(SLICE).stop {
                 self.job = None;
                 self.ended = Some((job, stop));
-                self.keep_promise(job);
+                self.check_link(job);
                 return;
             }
             if spent(self.session.cursor().position) {
@@ -417,14 +424,14 @@ impl Playback {
         self.begun = self.job;
     }
 
-    /// Finishes what an earlier call [set out](Playback::set_out) for. A seek does not need it: it ends at the same place anyhow.
+    /// Finishes the job that [`set_out`](Playback::set_out) left unfinished. A seek need not call this: its target is absolute.
     pub fn settle(&mut self) {
         if self.begun.take().is_some_and(|begun| self.job == Some(begun)) {
             self.work(&mut |_| false);
         }
     }
 
-    /// How a job stands. One that another call replaced has ended as dropped.
+    /// The state of a job. A job that another call replaced has ended with [`Stop::Dropped`].
     pub fn job(&self, id: JobId) -> JobState {
         match (self.job, self.ended) {
             (Some(job), _) if job == id => JobState::Working,
@@ -433,7 +440,7 @@ impl Playback {
         }
     }
 
-    /// Drops the job if it is this one.
+    /// Drops the current job if it has this id.
     pub fn cancel(&mut self, id: JobId) {
         if self.job == Some(id) {
             self.drop_job();
@@ -482,7 +489,7 @@ impl Playback {
             self.groups.inherit(parent, acted.branch, &inherited);
         }
         if let (Some(before), Some(client), Some(known)) = (&mut before, client, sent_before) {
-            before.request = self.way_of_request(client, &known, acted.position);
+            before.request = self.request_route(client, &known, acted.position);
         }
         if let Some(before) = before.filter(|_| acted.event.id.which() == RunSide::First) {
             self.before.retain(|(id, _)| *id != acted.event.id);
@@ -495,14 +502,14 @@ impl Playback {
         Ok(acted)
     }
 
-    /// The messages of a node that are under way, with their receivers.
+    /// The messages in flight from a node, with their receivers.
     fn sent_by(&self, node: NodeId) -> Vec<(EventId, NodeId)> {
         let messages = self.session.part(RunSide::First).message_sketches().into_iter().filter(|message| message.from == node);
         messages.map(|message| (message.id, message.to)).collect()
     }
 
-    /// Where a request went that a client was given just now, in the event at `position`; `known`: what the client had sent before.
-    fn way_of_request(&self, client: NodeId, known: &[(EventId, NodeId)], position: u64) -> Option<RequestWay> {
+    /// What a client did with the request that it got in the event at `position`. `known` lists its earlier messages in flight.
+    fn request_route(&self, client: NodeId, known: &[(EventId, NodeId)], position: u64) -> Option<RequestWay> {
         let run = self.session.part(RunSide::First);
         let mut to: Vec<NodeId> =
             self.sent_by(client).into_iter().filter(|sent| !known.contains(sent)).map(|(_, to)| to).collect();
@@ -529,8 +536,8 @@ impl Playback {
         branch.0
     }
 
-    /// Does several things to the world at the cursor, as one: undoing takes them back together. What is refused is left out; if
-    /// all are, the first refusal is the error, and nothing has changed.
+    /// Applies several actions at the cursor as a group that is undone together. Refused actions are skipped. If all are refused,
+    /// the first refusal is the error and nothing changes.
     pub fn act_all(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, crate::timeline::Error> {
         let (mut done, mut refused) = (Vec::new(), None);
         for action in actions {
@@ -548,8 +555,8 @@ impl Playback {
         }
     }
 
-    /// Undoes the last intervention, and what was done with it as one, on a new branch; begins a seek to the cursor's time there.
-    /// While branches are compared, on both.
+    /// Undoes the last user action or group on a new branch, and starts a seek to the cursor's time there. During a comparison it
+    /// undoes on both branches.
     pub fn undo(&mut self) -> Result<JobId, crate::timeline::Error> {
         self.settle();
         self.catch_up()?;
@@ -560,7 +567,7 @@ impl Playback {
         self.groups.inherit(parent, undone.branch, &self.interventions);
         let left: Vec<u32> = self.interventions.iter().map(|done| done.n).collect();
         let gone: Vec<Intervention> = before.into_iter().filter(|done| !left.contains(&done.n)).collect();
-        self.undo_there(&gone);
+        self.undo_on_compared(&gone);
         Ok(self.begin())
     }
 
@@ -570,7 +577,7 @@ impl Playback {
         let there = self.session.cursor().branch;
         self.session.switch_branch(BranchId(branch))?;
         if self.session.compared() == Some(there) {
-            std::mem::swap(&mut self.interventions, &mut self.interventions_there);
+            std::mem::swap(&mut self.interventions, &mut self.compared_interventions);
         }
         self.branch_changed();
         Ok(())
@@ -591,7 +598,7 @@ impl Playback {
     pub(super) fn branch_names(&self, branches: &[BranchInfo]) -> Vec<String> {
         let mut names: Vec<String> = branches.iter().map(|branch| self.branch_name(&branch.name)).collect();
         if names.len() > 1 {
-            tell_apart(&mut names);
+            number_duplicates(&mut names);
         }
         names
     }
@@ -628,7 +635,7 @@ impl Playback {
         let (key, action, at_us) = match name {
             BranchName::Custom(name) => return name.clone(),
             BranchName::Found { property: id, at_us } => ("branch.found", property(id), *at_us),
-            BranchName::Shrinker { property: id, at_us } => ("branch.shortest", property(id), *at_us),
+            BranchName::Shortest { property: id, at_us } => ("branch.shortest", property(id), *at_us),
             BranchName::Original => ("branch.original", String::new(), 0),
             BranchName::Acted { action, at_us } => ("branch.acted", title(action), *at_us),
             BranchName::Forked { at_us } => ("branch.forked", String::new(), *at_us),
@@ -638,8 +645,8 @@ impl Playback {
     }
 }
 
-/// Puts a number behind every name that an earlier one has already.
-fn tell_apart(names: &mut [String]) {
+/// Appends a number to every name that repeats an earlier one.
+fn number_duplicates(names: &mut [String]) {
     let mut taken = BTreeMap::new();
     for name in names {
         let own = name.clone();
@@ -653,7 +660,7 @@ fn tell_apart(names: &mut [String]) {
     }
 }
 
-/// The node that an action is done to, if it is one.
+/// The node that an action targets, if there is exactly one.
 fn target(action: &Action) -> Option<NodeId> {
     match action {
         Action::Crash(node) | Action::Pause(node) | Action::Resume(node) => Some(*node),

@@ -20,7 +20,7 @@ pub struct PairRow {
     pub focus: RunSide,
     /// The first run and the second.
     pub runs: [RunRow; 2],
-    /// `None` until a client has noticed one.
+    /// The first difference; `None` until a client has seen one.
     pub difference: Option<DifferenceRow>,
 }
 
@@ -53,7 +53,7 @@ pub struct FigureRow {
 /// The first request with different results in the two runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct DifferenceRow {
-    /// When the later result came, microseconds.
+    /// The time of the later of the two results, microseconds.
     pub at_us: u64,
     /// Index of that event.
     pub event: u64,

@@ -1,9 +1,9 @@
 //! Queries at the cursor: rows for events, marks, nodes, messages, operations and verdicts.
 
-use super::{Census, LogPartRow, MarkRow, Playback};
+use super::{Census, LogPartRow, MarkRow, Playback, SLICE};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId};
-use crate::contract::inspect::NodeStatus;
+use crate::contract::inspect::{NodeBefore, NodeStatus};
 use crate::drawing::layout::ViewOptions;
 use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
@@ -20,10 +20,8 @@ use crate::view::sentences;
 use crate::words;
 use std::ops::Range;
 
-/// Maximum number of rows that one call answers with.
+/// Maximum number of rows that one call returns.
 const ROWS_MAX: u64 = 10_000;
-/// Number of events between checks of the time budget.
-const BEFORE_SLICE: u64 = 64;
 
 impl Playback {
     /// The row of the event with this index.
@@ -31,8 +29,8 @@ impl Playback {
         let event = self.session.event(n)?;
         let notes = self.session.notes(n);
         let action = self.action_of(&event);
-        let before = self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node);
-        let about = About { notes: &notes, action: action.as_ref(), before, cause_n: self.session.cause(n) };
+        let about =
+            About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: self.session.cause(n) };
         let row = self.row_context.event(n, &event, about);
         Some(match self.session.difference().filter(|difference| difference.position == n) {
             Some(difference) => EventRow {
@@ -50,17 +48,18 @@ impl Playback {
     pub fn sentence(&self, n: u64) -> Option<String> {
         let event = self.session.event(n)?;
         let action = self.action_of(&event);
-        let before = self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node);
-        let context = sentences::Context { action: action.as_ref(), before };
+        let context = sentences::Context { action: action.as_ref(), before: self.before_action(&event) };
         Some(sentences::headline(self.row_context.lang, &event, context, &self.session.notes(n), &self.row_context.names).text)
     }
 
-    /// Every sentence of the event with this index, where its row has only the most important one.
+    /// Every sentence of the event with this index. Its row has only the most important one.
     pub fn sentences(&self, n: u64) -> Vec<String> {
         let Some(event) = self.session.event(n) else { return Vec::new() };
         let (notes, action) = (self.session.notes(n), self.action_of(&event));
-        let before = self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node);
-        let all = self.row_context.sentences(&event, About { notes: &notes, action: action.as_ref(), before, cause_n: None });
+        let all = self.row_context.sentences(
+            &event,
+            About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: None },
+        );
         let difference = self.session.difference().filter(|difference| difference.position == n);
         let attributed = all.into_iter().map(|(key, text)| self.attributed(&event, key, text));
         attributed.chain(difference.map(|difference| self.difference_row(difference).text)).collect()
@@ -88,11 +87,15 @@ impl Playback {
         Some(FateRow { text, event: self.event(n)? })
     }
 
+    fn before_action(&self, event: &Event) -> Option<&NodeBefore> {
+        self.before.iter().find(|(id, _)| *id == event.id).map(|(_, node)| node)
+    }
+
     pub(super) fn action_of(&self, event: &Event) -> Option<Action> {
         self.action_among(&self.interventions, event)
     }
 
-    /// What was done in an event of a branch with this script.
+    /// The action that an event executed, on a branch with this script.
     pub(in crate::lab) fn action_among(&self, script: &[Intervention], event: &Event) -> Option<Action> {
         if !is_action(event) {
             return None;
@@ -134,10 +137,11 @@ impl Playback {
         self.session.run().nodes().iter().map(|node| self.row_context.node(node)).collect()
     }
 
-    /// Goes on to just before an event until the time is spent: the node as it was there, or `None` of no such node, once it is found.
+    /// Replays to just before an event, until the time budget is spent. Once there, returns the node's row, or `Some(None)` if
+    /// there is no such node.
     pub fn node_before(&self, id: NodeId, before: &mut Before, spent: &mut dyn FnMut() -> bool) -> Option<Option<NodeRow>> {
         loop {
-            if let Some(run) = before.slice(BEFORE_SLICE) {
+            if let Some(run) = before.slice(SLICE) {
                 return Some(run.node(id).map(|node| self.row_context.node(&node)));
             }
             if spent() {
@@ -151,7 +155,7 @@ impl Playback {
         self.session.run().node(id).map(|node| self.row_context.node(&node))
     }
 
-    /// How many nodes are in which state.
+    /// The number of nodes in each state.
     pub fn census(&self) -> Census {
         let run = self.session.run();
         let mut census = Census { cut: !run.cuts().is_empty(), ..Census::default() };
@@ -166,11 +170,11 @@ impl Playback {
         census
     }
 
-    /// Which part of the logs the log view shows. For a store, the visible rows of the Replicas view.
+    /// The visible part of the log view. For a store, the visible rows of the Replicas view.
     pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
         let nodes = self.session.run().node_sketches();
         let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
-        if let Some((rows, of)) = replicas::rows(&self.look(options)) {
+        if let Some((rows, of)) = replicas::rows(&self.view_input(options)) {
             return LogPartRow { first: 1, last: 1, newest: 1, row: rows.start, rows: rows.len(), of };
         }
         let window = log_window(&nodes, options.log.first, options);
@@ -191,7 +195,7 @@ impl Playback {
         self.session.run().messages().iter().map(|message| self.row_context.message(message)).collect()
     }
 
-    /// Links with something wrong.
+    /// The links with an active fault.
     pub fn links(&self) -> Vec<LinkRow> {
         self.session.run().links().iter().map(|link| self.row_context.link(link)).collect()
     }
@@ -219,7 +223,7 @@ impl Playback {
         self.session.run().verdicts().iter().map(|verdict| self.row_context.verdict(verdict, &index)).collect()
     }
 
-    /// What can happen next, by (due, id).
+    /// The pending events that can be triggered now, ordered by due time and id.
     pub fn enabled(&self) -> Vec<EnabledRow> {
         let messages = self.session.run().messages();
         self.session.run().enabled().iter().map(|item| self.row_context.enabled(item, &messages)).collect()

@@ -1,4 +1,4 @@
-//! A request of the user: whether it can reach the chosen server, and what happens to it during playback.
+//! A user's request: whether it can reach the chosen server, and what happens to it during playback.
 
 use super::Playback;
 use crate::base::{Level, NodeId};
@@ -58,14 +58,14 @@ impl Playback {
     }
 
     /// The newest event from index `from` on in which a request of the user ended or went to another server. The tick began at
-    /// `from_us`. Pairs and stores tell results in their own way.
-    pub(super) fn request_news(&self, from: u64, from_us: u64) -> Option<EventRow> {
+    /// `from_us`. `outcome_since` handles pairs and stores.
+    pub(super) fn request_update(&self, from: u64, from_us: u64) -> Option<EventRow> {
         let has_requests = self.interventions.iter().any(|done| matches!(done.action, Action::Request { .. }));
         if !has_requests || self.is_pair() || self.session.run().label().is_some() {
             return None;
         }
-        let news = [self.result_since(from, from_us), self.change_since(from)];
-        news.into_iter().flatten().max_by_key(|row| row.n).map(|row| EventRow { weighty: true, ..row })
+        let updates = [self.result_since(from, from_us), self.change_since(from)];
+        updates.into_iter().flatten().max_by_key(|row| row.n).map(|row| EventRow { weighty: true, ..row })
     }
 
     /// The end of a request that named its server, or that another server answered.
@@ -90,7 +90,7 @@ impl Playback {
         })
     }
 
-    /// A step of a client that works on a request of the user, if its note has a sentence for the user.
+    /// The newest event from index `from` on in which a client works on a user's request and has a sentence for the user.
     fn change_since(&self, from: u64) -> Option<EventRow> {
         let recent = self.session.recent(Level::Protocol, CHANGE_SEARCH_MAX);
         recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| {

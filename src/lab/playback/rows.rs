@@ -21,45 +21,45 @@ pub struct Census {
     pub cut: bool,
 }
 
-/// Which part of the logs is in view.
+/// The visible part of the log grid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct LogPartRow {
-    /// First position.
+    /// The first visible log index.
     pub first: u64,
-    /// Last position.
+    /// The last visible log index.
     pub last: u64,
-    /// The first position if one looks at the newest.
+    /// The value of `first` when the view shows the newest entries.
     pub newest: u64,
-    /// Rows above.
+    /// The number of rows scrolled out at the top.
     pub row: usize,
-    /// Rows in view.
+    /// The number of visible rows.
     pub rows: usize,
-    /// Rows in all.
+    /// The total number of rows.
     pub of: usize,
 }
 
-/// What a tick did.
+/// The result of one tick.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct TickRow {
-    /// The picture may have changed.
+    /// True if the picture may have changed.
     pub moved: bool,
     /// Number of events executed.
     pub events: u64,
-    /// Set if playing was paused by itself.
+    /// The reason, if playback paused by itself.
     pub paused_by: Option<PausedBy>,
-    /// It was on the compared branch.
+    /// True if the reason for the pause is on the compared branch.
     pub paused_there: bool,
-    /// The time for this tick was spent before the cursor got where it should be.
+    /// True if the time budget ran out before the cursor reached its target.
     pub behind: bool,
-    /// The newest story event before the cursor, if it is another one than after the last tick. The end of a request of the
-    /// user takes priority, and so does a change of its server.
+    /// The newest story event before the cursor, if it changed since the last tick. The end of a user's request takes priority,
+    /// and so does a change of its server.
     pub story: Option<EventRow>,
 }
 
 /// How a step to the next story event ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct StoryStepRow {
-    /// `reached` a story event; `quiet`: no more events are pending; `limit`: things happen, but none of the story.
+    /// `reached`: at a story event; `quiet`: no more events are pending; `limit`: the time limit came first.
     pub ended: &'static str,
     /// The event that was reached.
     pub event: Option<EventRow>,
@@ -94,13 +94,13 @@ pub struct CursorRow {
     pub playing: bool,
     /// Virtual microseconds for each real millisecond.
     pub speed: f64,
-    /// Playing goes event by event, at no speed.
+    /// True while playing one event at a time; `speed` is then ignored.
     pub by_event: bool,
-    /// Acting here continues the branch.
+    /// True if the cursor is at the end of the branch, so that an action does not fork it.
     pub at_end: bool,
-    /// How far into the microsecond after `at_us`, 0 to 1: for drawing only.
+    /// The fraction of a microsecond past `at_us`, 0 to 1; for drawing only.
     pub fraction: f64,
-    /// A seek or a *run until* is under way.
+    /// True while a seek or a *run until* is in progress, or the compared branch is catching up.
     pub busy: bool,
 }
 
@@ -111,17 +111,17 @@ pub struct BranchRow {
     pub id: u32,
     /// The display name.
     pub name: String,
-    /// The branch it left.
+    /// The id of the branch that it forked from.
     pub parent: Option<u32>,
     /// Index of its first own event.
     pub from_event: u64,
-    /// When it left its parent.
+    /// The time of the fork, microseconds.
     pub from_us: u64,
     /// Number of events executed on it, the parent's included.
     pub events: u64,
     /// The furthest time played on it.
     pub end_us: u64,
-    /// It has the cursor.
+    /// True for the branch with the cursor.
     pub current: bool,
     /// The user's actions on the branch, in order.
     pub interventions: Vec<InterventionRow>,
@@ -138,7 +138,7 @@ pub struct InterventionRow {
     pub action: Action,
     /// The action's display text.
     pub text: String,
-    /// Its target was missing: nothing was done.
+    /// True if the action had no effect because its target was missing.
     pub missed: bool,
 }
 
@@ -149,31 +149,32 @@ pub struct MarkRow {
     pub at_us: u64,
     /// Index of its event.
     pub event: u64,
-    /// `epoch`, `commit`, `fault`, `violation`, `intervention`.
+    /// `epoch`, `commit`, `fault`, `violation`, `intervention`, `difference`.
     pub shape: &'static str,
     /// A description of what happened.
     pub label: String,
 }
 
-/// Whether a run is the one that its link promised.
+/// The comparison of a run with the link that it was opened from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ProvenanceRow {
     /// Version of the system's behavior with which the link was made.
     pub behaviour: u32,
-    /// Version of the system's behavior here.
+    /// Version of the system's behavior in this build.
     pub behaviour_here: u32,
-    /// The fingerprint that the link promised at its cursor.
+    /// The fingerprint that the link records for its cursor.
     pub expected: String,
-    /// The fingerprint here; `None` until the run has got there.
+    /// The run's fingerprint at that cursor; `None` until the run reaches it.
     pub actual: Option<String>,
-    /// Whether they are the same.
+    /// Whether the two fingerprints are equal.
     pub matches: Option<bool>,
-    /// If they are not: the number of events up to which the runs are known to be the same; `None` if the link does not tell.
+    /// On a mismatch: the number of events for which the runs are known to be equal; `None` if the link has no marks.
     pub same_until: Option<u64>,
-    /// And the number of events before which they differ.
+    /// On a mismatch: the number of events within which the runs are known to differ.
     pub differs_before: Option<u64>,
     /// Describes the mismatch, if there is one.
     pub text: Option<String>,
-    /// In words, the corrected rules that this run keeps as they were when its link was made; `None` if there are none.
+    /// A sentence that lists the rules corrected since the link was made, which this run keeps in their old form; `None` if there
+    /// are none.
     pub keeps: Option<String>,
 }

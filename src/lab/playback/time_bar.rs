@@ -10,7 +10,7 @@ use crate::view::sentences;
 use crate::words;
 use serde::Serialize;
 
-/// The current branch, as far as it has been played.
+/// The time bar of the current branch, as far as it has been played.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct TimeBarRow {
     /// Leaders and lock holders, in the order of their starts.
@@ -28,7 +28,7 @@ pub struct TimeBarRow {
 pub struct RoleSpanRow {
     /// Virtual time of the start.
     pub from_us: u64,
-    /// `None` if it has not ended.
+    /// Virtual time of the end; `None` if the period has not ended.
     pub to_us: Option<u64>,
     /// One of the four epoch hues, from 1. Lock holders have the hue of their leases.
     pub hue: u8,

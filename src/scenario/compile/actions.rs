@@ -62,19 +62,19 @@ impl Compiler<'_> {
     fn cut(&mut self, path: &str, cut: &text::Cut) -> Option<Cut> {
         let at = |name: &str| format!("{path}.{name}");
         Some(match cut {
-            text::Cut::Islands(islands) => {
+            text::Cut::Islands(sides) => {
                 let path = at("islands");
-                if islands.is_empty() {
-                    self.wrong(
+                if sides.is_empty() {
+                    self.error(
                         &path,
                         "a partition needs at least one group of nodes",
                         "for example `islands = [[\"S1\", \"S2\"]]`",
                     );
                 }
-                let islands: Vec<Vec<NodeId>> =
-                    islands.iter().enumerate().map(|(i, island)| self.nodes(&format!("{path}[{i}]"), island)).collect();
-                self.once(&path, &islands.concat());
-                Cut::Islands(islands)
+                let sides: Vec<Vec<NodeId>> =
+                    sides.iter().enumerate().map(|(i, side)| self.nodes(&format!("{path}[{i}]"), side)).collect();
+                self.once(&path, &sides.concat());
+                Cut::Islands(sides)
             }
             text::Cut::Bridge { bridge, left, right } => {
                 let bridge = self.node(&at("bridge.bridge"), bridge)?;
@@ -96,7 +96,7 @@ impl Compiler<'_> {
     }
 
     fn swizzle(&mut self, path: &str, nodes: &[String], step: text::Time, free: &[String]) -> Option<Action> {
-        let before = self.wrong.len();
+        let before = self.errors.len();
         let nodes = self.some_nodes(&format!("{path}.nodes"), nodes);
         let free = self.nodes(&format!("{path}.free"), free);
         self.once(&format!("{path}.nodes"), &nodes);
@@ -104,13 +104,13 @@ impl Compiler<'_> {
         let order: Option<Vec<u16>> =
             free.iter().map(|node| nodes.iter().position(|other| other == node).map(|at| at as u16)).collect();
         let order = order.filter(|order| order.len() == nodes.len());
-        if order.is_none() && self.wrong.len() == before && self.knows_names {
-            self.wrong(format!("{path}.free"), "`free` and `nodes` list different nodes", "name every node of `nodes` once");
+        if order.is_none() && self.errors.len() == before && self.knows_names {
+            self.error(format!("{path}.free"), "`free` and `nodes` list different nodes", "name every node of `nodes` once");
         }
         Some(Action::SwizzleClog { nodes, step_us: step.us, free_order: order? })
     }
 
-    /// `timer election of S2`, `message 3 from S1 to S2`, `write 2 of S1`
+    /// Parses `timer election of S2`, `message 3 from S1 to S2` or `write 2 of S1`.
     fn item(&mut self, path: &str, item: &str) -> Option<EventId> {
         let words: Vec<&str> = item.split_whitespace().collect();
         match words[..] {
@@ -122,7 +122,7 @@ impl Compiler<'_> {
                     Some(number) => Some(EventId::new(Place::of_node(PlaceKind::Timer, node), number as u32)),
                     None => {
                         let hint = did_you_mean(timer.trim(), self.info.timers.iter().copied());
-                        self.wrong(path, format!("{} has no timer `{}`", self.info.id, timer.trim()), hint);
+                        self.error(path, format!("{} has no timer `{}`", self.info.id, timer.trim()), hint);
                         None
                     }
                 }
@@ -135,13 +135,13 @@ impl Compiler<'_> {
             ["message", ..] => self.message(path, item),
             _ => {
                 let hint = "write `timer election of S2`, `message 3 from S1 to S2` or `write 2 of S1`";
-                self.wrong(path, format!("`{item}` is not a timer, message or write"), hint);
+                self.error(path, format!("`{item}` is not a timer, message or write"), hint);
                 None
             }
         }
     }
 
-    /// `message 3 from S1 to S2`, counted from 1, or an event id
+    /// Parses `message 3 from S1 to S2`, counted from 1, or an event id.
     fn message(&mut self, path: &str, message: &str) -> Option<EventId> {
         if let Some(id) = message.parse().ok().and_then(EventId::some) {
             return Some(id);
@@ -152,7 +152,7 @@ impl Compiler<'_> {
             Some((number.trim(), from, to))
         });
         let Some((number, from, to)) = parts else {
-            self.wrong(
+            self.error(
                 path,
                 format!("`{message}` does not identify a message"),
                 "write `message 3 from S1 to S2`, counted from 1 on that link",
@@ -166,7 +166,7 @@ impl Compiler<'_> {
     fn ordinal(&mut self, path: &str, number: &str) -> Option<u32> {
         let found = number.parse::<u32>().ok().and_then(|number| number.checked_sub(1));
         if found.is_none() {
-            self.wrong(path, format!("`{number}` is not a valid position"), "positions start at 1");
+            self.error(path, format!("`{number}` is not a valid position"), "positions start at 1");
         }
         found
     }

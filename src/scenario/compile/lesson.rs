@@ -14,7 +14,7 @@ impl Compiler<'_> {
         let view = self.info.views.iter().find(|view| scenario.view.is_empty() || view.eq_ignore_ascii_case(&scenario.view));
         if view.is_none() {
             let hint = did_you_mean(&scenario.view, self.info.views.iter().copied());
-            self.wrong("view", format!("{} has no view `{}`", self.info.id, scenario.view), hint);
+            self.error("view", format!("{} has no view `{}`", self.info.id, scenario.view), hint);
         }
         self.within("start_at", scenario.start_at, scenario.plan.end);
         let steps = scenario.steps.iter().enumerate().filter_map(|(i, step)| self.step(i, step)).collect();
@@ -22,7 +22,7 @@ impl Compiler<'_> {
         for (i, property) in scenario.plays_on.iter().enumerate() {
             if !self.info.properties.contains(&property.as_str()) {
                 let hint = did_you_mean(property, self.info.properties.iter().copied());
-                self.wrong(format!("plays_on[{i}]"), format!("{} has no property `{property}`", self.info.id), hint);
+                self.error(format!("plays_on[{i}]"), format!("{} has no property `{property}`", self.info.id), hint);
             }
         }
         let prediction = scenario.prediction.as_ref().map(|prediction| self.prediction(prediction));
@@ -57,14 +57,14 @@ impl Compiler<'_> {
     fn step(&mut self, i: usize, step: &text::Step) -> Option<LessonStep> {
         let path = format!("steps[{i}]");
         if step.text.trim().is_empty() {
-            self.wrong(format!("{path}.text"), "the step has no text", "write what to do, for example `Crash the leader`");
+            self.error(format!("{path}.text"), "the step has no text", "write what to do, for example `Crash the leader`");
         }
         if let Some(action) = &step.action {
             // Roles are filled when the button is pressed; here any node may stand for them.
             let roles: Vec<(&str, NodeId)> = self.info.roles.iter().map(|role| (role.name(), NodeId(0))).collect();
             let mut inner = Compiler { roles: &roles, knows_names: self.knows_names, ..Compiler::new(self.cluster, self.info) };
             inner.action(&format!("{path}.do"), action);
-            self.wrong.append(&mut inner.wrong);
+            self.errors.append(&mut inner.errors);
         }
         let until = self.predicate(&format!("{path}.until"), &step.until)?;
         Some(LessonStep { text: step.text.clone(), action: step.action.clone(), until })
@@ -73,10 +73,10 @@ impl Compiler<'_> {
     fn prediction(&mut self, prediction: &text::Prediction) -> Prediction {
         let answers = prediction.answers.len();
         if answers < 2 {
-            self.wrong("prediction.answers", format!("the prediction has {answers} answers"), "give at least two");
+            self.error("prediction.answers", format!("the prediction has {answers} answers"), "give at least two");
         }
         if !(1..=answers).contains(&(prediction.right as usize)) {
-            self.wrong("prediction.right", format!("there is no answer {}", prediction.right), format!("1 to {answers}"));
+            self.error("prediction.right", format!("there is no answer {}", prediction.right), format!("1 to {answers}"));
         }
         let right = prediction.right.saturating_sub(1);
         Prediction { question: prediction.question.clone(), answers: prediction.answers.clone(), right }
@@ -102,7 +102,7 @@ impl Compiler<'_> {
             return Some(When::At(time.us));
         }
         if when.chars().all(|c| c.is_ascii_digit() || c == '.') {
-            self.wrong(path, format!("the time `{when}` has no unit"), format!("for example `{when} s` or `{when} ms`"));
+            self.error(path, format!("the time `{when}` has no unit"), format!("for example `{when} s` or `{when} ms`"));
             return None;
         }
         self.predicate(path, when).map(When::First)
@@ -114,10 +114,10 @@ impl Compiler<'_> {
         let all_exist = mutants.iter().all(|id| self.info.mutants.iter().any(|known| known.id == id));
         for (i, id) in twin.without.iter().enumerate().filter(|(_, id)| all_exist && !mutants.contains(id)) {
             let hint = did_you_mean(id, mutants.iter().map(String::as_str));
-            self.wrong(format!("twin.without[{i}]"), format!("`{id}` is not listed in plan.mutants"), hint);
+            self.error(format!("twin.without[{i}]"), format!("`{id}` is not listed in plan.mutants"), hint);
         }
         if mutants.is_empty() {
-            self.wrong("twin", "a twin needs a broken rule to switch off", "name one in plan.mutants");
+            self.error("twin", "a twin needs a broken rule to switch off", "name one in plan.mutants");
         }
         let without = if twin.without.is_empty() { mutants } else { twin.without.clone() };
         Twin { without, expect: self.expectations("twin.expect", &twin.expect, end) }
@@ -129,12 +129,12 @@ impl Compiler<'_> {
         }
         let parsed = predicate::parse_with(text, self.cluster, Some(self.info));
         if !self.has_second && parsed.as_ref().is_ok_and(Predicate::needs_second) {
-            self.wrong(path, "this scenario has no second run", "add `[plan.second]`, or remove `second`");
+            self.error(path, "this scenario has no second run", "add `[plan.second]`, or remove `second`");
         }
-        let in_place = |mut wrong: Diagnostic| {
-            wrong.place.path = path.to_owned();
-            self.wrong.push(wrong);
+        let in_place = |mut error: Diagnostic| {
+            error.place.path = path.to_owned();
+            self.errors.push(error);
         };
-        parsed.map_err(|wrong| wrong.into_iter().for_each(in_place)).ok()
+        parsed.map_err(|error| error.into_iter().for_each(in_place)).ok()
     }
 }

@@ -46,7 +46,7 @@ pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_er
     compiler.system(&scenario.system);
     let plan = compiler.plan(&scenario.system, &scenario.plan);
     let lesson = compiler.lesson(scenario, &plan);
-    if compiler.wrong.is_empty() && compiler.knows_names { Ok(Compiled { plan, lesson }) } else { Err(compiler.wrong) }
+    if compiler.errors.is_empty() && compiler.knows_names { Ok(Compiled { plan, lesson }) } else { Err(compiler.errors) }
 }
 
 /// Compiles an action. `roles` lists the nodes' current roles, so that `leader` can refer to a node; the first match wins.
@@ -59,25 +59,25 @@ pub fn action(
     let mut compiler = Compiler::new(nodes.into(), info);
     compiler.roles = roles;
     let action = compiler.action("do", action);
-    match compiler.wrong.into_iter().next() {
-        Some(wrong) => Err(wrong),
+    match compiler.errors.into_iter().next() {
+        Some(error) => Err(error),
         None => action.ok_or_else(|| Diagnostic::at("do", "this action is not valid here", "")),
     }
 }
 
-/// An operation in the words of a scenario: `put x 7`, `get x`, `cas x 7 8`.
+/// Parses an operation as scenarios write it: `put x 7`, `get x`, `cas x 7 8`.
 pub fn operation(ask: &str, target: Option<NodeId>, info: &SystemInfo) -> Result<Operation, Diagnostic> {
     let mut words = ask.split_whitespace();
-    let wrong = |message: String, hint: String| Err(Diagnostic::at("", message, hint));
+    let error = |message: String, hint: String| Err(Diagnostic::at("", message, hint));
     let (Some(verb), Some(key)) = (words.next(), words.next()) else {
-        return wrong(format!("`{ask}` is not an operation"), "write a verb, a key and any values, for example `put x 7`".into());
+        return error(format!("`{ask}` is not an operation"), "write a verb, a key and any values, for example `put x 7`".into());
     };
     if !info.verbs.contains(&verb) {
-        return wrong(format!("clients of {} do not support `{verb}`", info.id), did_you_mean(verb, info.verbs.iter().copied()));
+        return error(format!("clients of {} do not support `{verb}`", info.id), did_you_mean(verb, info.verbs.iter().copied()));
     }
     let args: Result<Vec<u64>, _> = words.map(str::parse).collect();
     let Ok(args) = args else {
-        return wrong(
+        return error(
             format!("`{ask}` has a value that is not a number"),
             "values are whole numbers, for example `put x 7`".into(),
         );
@@ -90,32 +90,32 @@ struct Compiler<'a> {
     info: &'a SystemInfo,
     roles: &'a [(&'a str, NodeId)],
     has_second: bool,
-    /// The file had errors before it was compiled.
+    /// True if the file had errors before it was compiled.
     is_draft: bool,
-    /// False if another error leaves the nodes' names open. Unknown names are then not reported.
+    /// False if another error makes the nodes' names uncertain. Unknown names are then not reported.
     knows_names: bool,
-    wrong: Vec<Diagnostic>,
+    errors: Vec<Diagnostic>,
 }
 
 impl<'a> Compiler<'a> {
     fn new(cluster: NodeNames, info: &'a SystemInfo) -> Compiler<'a> {
-        Compiler { cluster, info, roles: &[], has_second: false, is_draft: false, knows_names: true, wrong: Vec::new() }
+        Compiler { cluster, info, roles: &[], has_second: false, is_draft: false, knows_names: true, errors: Vec::new() }
     }
 
-    fn wrong(&mut self, path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) {
-        self.wrong.push(Diagnostic::at(path, message, hint));
+    fn error(&mut self, path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) {
+        self.errors.push(Diagnostic::at(path, message, hint));
     }
 
     fn system(&mut self, name: &str) {
         if name != self.info.id {
-            self.wrong("system", format!("expected a different system than `{name}`"), format!("write `{}`", self.info.id));
+            self.error("system", format!("expected a different system than `{name}`"), format!("write `{}`", self.info.id));
         }
     }
 
     fn within(&mut self, path: &str, at: text::Time, end: text::Time) {
         // An end of 0 has its own error.
         if at > end && end.us > 0 {
-            self.wrong(path, format!("{at} is beyond the end of the run"), format!("at most {end}, or set a later `plan.end`"));
+            self.error(path, format!("{at} is beyond the end of the run"), format!("at most {end}, or set a later `plan.end`"));
         }
     }
 }

@@ -9,12 +9,12 @@ use crate::sim::plan::{Plan, Setting};
 use crate::systems;
 
 impl Compiler<'_> {
-    /// Takes the nodes' names from the plan and its system. A wrong setting must not make right names look wrong.
+    /// Takes the nodes' names from the plan and its system. An invalid setting must not cause errors about valid names.
     pub(super) fn name_nodes(&mut self, named: &Plan) {
         // A program may compile against a description of its own, whose plans the lab cannot open.
         let is_built_in = systems::info(&named.system).is_some_and(|known| std::ptr::eq(known, self.info));
         let refusal = systems::open(named).err().filter(|_| is_built_in);
-        let is_sound = !is_built_in || refusal.is_none() && self.wrong.is_empty() && !self.is_draft;
+        let is_sound = !is_built_in || refusal.is_none() && self.errors.is_empty() && !self.is_draft;
         let with = |settings| Plan { settings, ..named.clone() };
         let usable = if refusal.is_some() { with(Vec::new()) } else { named.clone() };
         let (names, problem) = systems::naming(&usable);
@@ -22,15 +22,15 @@ impl Compiler<'_> {
         if let Some(problem) = problem {
             self.knows_names = false;
             let hint = format!("use a unique name of up to {NAME_MAX} letters, digits, spaces and hyphens");
-            return self.wrong("plan.nodes", problem, hint);
+            return self.error("plan.nodes", problem, hint);
         }
         let renames = |known: &SettingInfo| {
             let other = with(vec![Setting { name: known.name.to_owned(), value: known.min }]);
             systems::open(&other).is_ok_and(|run| run.naming() != names)
         };
         self.knows_names &= is_sound || systems::open(&usable).is_ok() && !self.info.settings.iter().any(renames);
-        if let Some(error) = refusal.filter(|_| !self.knows_names && self.wrong.is_empty() && !self.is_draft) {
-            self.wrong(format!("plan.{}", error.place), error.message, error.hint);
+        if let Some(error) = refusal.filter(|_| !self.knows_names && self.errors.is_empty() && !self.is_draft) {
+            self.error(format!("plan.{}", error.place), error.message, error.hint);
         }
     }
 
@@ -43,7 +43,7 @@ impl Compiler<'_> {
             let is_role = self.info.roles.iter().any(|role| role.name().eq_ignore_ascii_case(name.trim()));
             if path.starts_with("plan.nodes") {
                 let hint = format!("this list gives nodes their names and settings; {}", names_of(&self.cluster));
-                self.wrong(path, format!("`{name}` is not the number of a node"), hint);
+                self.error(path, format!("`{name}` is not the number of a node"), hint);
                 self.knows_names = false;
                 return None;
             }
@@ -54,7 +54,7 @@ impl Compiler<'_> {
             } else {
                 format!("{}; a node's current role also works", names_of(&self.cluster))
             };
-            self.wrong(path, format!("no node is named `{name}`"), hint);
+            self.error(path, format!("no node is named `{name}`"), hint);
         }
         found
     }
@@ -64,7 +64,7 @@ impl Compiler<'_> {
         if self.cluster.is_client(node) {
             return Some(node);
         }
-        self.wrong(path, format!("{name} is not a client"), names_of(&self.cluster));
+        self.error(path, format!("{name} is not a client"), names_of(&self.cluster));
         None
     }
 
@@ -74,7 +74,7 @@ impl Compiler<'_> {
 
     pub(super) fn some_nodes(&mut self, path: &str, names: &[String]) -> Vec<NodeId> {
         if names.is_empty() {
-            self.wrong(path, "the list of nodes is empty", names_of(&self.cluster));
+            self.error(path, "the list of nodes is empty", names_of(&self.cluster));
         }
         self.nodes(path, names)
     }
@@ -82,14 +82,14 @@ impl Compiler<'_> {
     pub(super) fn once(&mut self, path: &str, nodes: &[NodeId]) {
         let again = (1..nodes.len()).find(|at| nodes[..*at].contains(&nodes[*at]));
         if let Some(at) = again {
-            self.wrong(path, format!("{} is listed twice", self.cluster.name(nodes[at])), "name each node once");
+            self.error(path, format!("{} is listed twice", self.cluster.name(nodes[at])), "name each node once");
         }
     }
 
-    /// `S1 -> S2`, `S1 <-> S2, S3`, `all -> S1`
+    /// Parses links such as `S1 -> S2`, `S1 <-> S2, S3` or `all -> S1`.
     pub(super) fn links(&mut self, path: &str, texts: &[String]) -> Option<Vec<(NodeId, NodeId)>> {
         if texts.is_empty() {
-            self.wrong(path, "the list of links is empty", "for example `S1 -> S2`, `S1 <-> S2, S3` or `all -> S1`");
+            self.error(path, "the list of links is empty", "for example `S1 -> S2`, `S1 <-> S2, S3` or `all -> S1`");
             return None;
         }
         let mut links = Vec::new();
@@ -100,7 +100,7 @@ impl Compiler<'_> {
                 None => (false, text.split_once("->")),
             };
             let Some((from, to)) = sides else {
-                self.wrong(path, format!("`{text}` is not a link"), "for example `S1 -> S2`, `S1 <-> S2, S3` or `all -> S1`");
+                self.error(path, format!("`{text}` is not a link"), "for example `S1 -> S2`, `S1 <-> S2, S3` or `all -> S1`");
                 continue;
             };
             let (from, to) = (self.side(&path, from), self.side(&path, to));
@@ -114,8 +114,8 @@ impl Compiler<'_> {
         }
         links.sort();
         links.dedup();
-        if links.is_empty() && self.wrong.is_empty() && self.knows_names {
-            self.wrong(path, "this selects no links", "a node has no link to itself");
+        if links.is_empty() && self.errors.is_empty() && self.knows_names {
+            self.error(path, "this selects no links", "a node has no link to itself");
         }
         (!links.is_empty()).then_some(links)
     }

@@ -18,14 +18,14 @@ use std::collections::BTreeMap;
 impl Compiler<'_> {
     pub(super) fn plan(&mut self, system: &str, plan: &text::Plan) -> Plan {
         if !(1..=SERVERS_MAX).contains(&plan.cluster.servers) {
-            self.wrong(
+            self.error(
                 "plan.cluster.servers",
                 format!("a cluster cannot have {} servers", plan.cluster.servers),
                 format!("1 to {SERVERS_MAX}"),
             );
         }
         if plan.cluster.clients > CLIENTS_MAX {
-            self.wrong(
+            self.error(
                 "plan.cluster.clients",
                 format!("a cluster cannot have {} clients", plan.cluster.clients),
                 format!("at most {CLIENTS_MAX}"),
@@ -35,16 +35,16 @@ impl Compiler<'_> {
             && plan.cluster.clients <= CLIENTS_MAX
             && usize::from(plan.cluster.servers) + usize::from(plan.cluster.clients) > MAX_NODES
         {
-            self.wrong(
+            self.error(
                 "plan.cluster",
                 format!("{} servers and {} clients are too many in total", plan.cluster.servers, plan.cluster.clients),
                 format!("at most {MAX_NODES} nodes"),
             );
         }
         if plan.end.us == 0 {
-            self.wrong("plan.end", "the run must be longer than 0 s", "for example `10 s`");
+            self.error("plan.end", "the run must be longer than 0 s", "for example `10 s`");
         }
-        let named = self.particulars(system, plan);
+        let named = self.named_plan(system, plan);
         for (i, id) in plan.mutants.iter().enumerate() {
             self.mutant(&format!("plan.mutants[{i}]"), id);
         }
@@ -75,8 +75,8 @@ impl Compiler<'_> {
         SecondRun { settings: inherited.chain(&own).cloned().collect(), mutants: second.mutants.clone() }
     }
 
-    /// A plan with the settings, and with the names that its nodes have from here on.
-    fn particulars(&mut self, system: &str, plan: &text::Plan) -> Plan {
+    /// A plan with only the cluster, settings and overrides. Also names the nodes for the rest of the compilation.
+    fn named_plan(&mut self, system: &str, plan: &text::Plan) -> Plan {
         let settings = self.settings("plan", Scope::All, &plan.settings, &plan.choices);
         let mut named = Plan { cluster: *self.cluster, settings, ..Plan::new(system, self.cluster.servers, plan.seed) };
         for (i, own) in plan.nodes.iter().enumerate() {
@@ -116,9 +116,9 @@ impl Compiler<'_> {
                 Some(value) => settings.push(self.setting(&path, of, name, value as i64)),
                 None if self.info.settings.iter().all(|setting| setting.name != name) => _ = self.setting(&path, of, name, 0),
                 None if words.is_empty() => {
-                    self.wrong(path, format!("{name} takes a number, not a name"), "put it in `settings`")
+                    self.error(path, format!("{name} takes a number, not a name"), "put it in `settings`")
                 }
-                None => self.wrong(path, format!("{name} cannot be `{word}`"), did_you_mean(word, words.iter().copied())),
+                None => self.error(path, format!("{name} cannot be `{word}`"), did_you_mean(word, words.iter().copied())),
             }
         }
         settings
@@ -130,14 +130,14 @@ impl Compiler<'_> {
             None if of == Scope::All && name == KEPT_BEHAVIOUR => {}
             None => {
                 let hint = did_you_mean(name, self.info.settings.iter().map(|setting| setting.name));
-                self.wrong(path, format!("{} has no setting `{name}`", self.info.id), hint);
+                self.error(path, format!("{} has no setting `{name}`", self.info.id), hint);
             }
             Some(_) if of != Scope::All && self.info.scope(name) != of => {
-                self.wrong(path, format!("{name} cannot be set here"), self.info.scope(name).place());
+                self.error(path, format!("{name} cannot be set here"), self.info.scope(name).place());
             }
             Some(setting) if !(setting.min..=setting.max).contains(&value) => {
                 let hint = format!("{} to {}; the default is {}", setting.min, setting.max, setting.default);
-                self.wrong(path, format!("{name} cannot be {value}"), hint);
+                self.error(path, format!("{name} cannot be {value}"), hint);
             }
             Some(_) => {}
         }
@@ -147,7 +147,7 @@ impl Compiler<'_> {
     fn mutant(&mut self, path: &str, id: &str) {
         if !self.info.mutants.iter().any(|mutant| mutant.id == id) {
             let hint = did_you_mean(id, self.info.mutants.iter().map(|mutant| mutant.id));
-            self.wrong(path, format!("{} has no broken rule `{id}`", self.info.id), hint);
+            self.error(path, format!("{} has no broken rule `{id}`", self.info.id), hint);
         }
     }
 
@@ -161,7 +161,7 @@ impl Compiler<'_> {
         default.reorder_ppm = network.reorder.unwrap_or_default().ppm;
         default.reorder_us_max = network.reorder_by.unwrap_or_default().us;
         if default.reorder_ppm > 0 && default.reorder_us_max == 0 {
-            self.wrong("plan.network.reorder", "reordering needs an extra delay", "set `reorder_by`, for example `20 ms`");
+            self.error("plan.network.reorder", "reordering needs an extra delay", "set `reorder_by`, for example `20 ms`");
         }
         let rules = network.rules.iter().enumerate().map(|(i, rule)| self.rule(&format!("plan.network.rules[{i}]"), rule));
         Network { default, rules: rules.collect() }
@@ -187,7 +187,7 @@ impl Compiler<'_> {
             reorder_us_max: rule.reorder_by.map(|time| time.us),
         };
         if set == ChannelPatch::default() {
-            self.wrong(path, "this rule changes nothing", "set `delay`, `loss`, `duplicate`, `reorder` or `reorder_by`");
+            self.error(path, "this rule changes nothing", "set `delay`, `loss`, `duplicate`, `reorder` or `reorder_by`");
         }
         ChannelRule { select, set }
     }
@@ -196,7 +196,7 @@ impl Compiler<'_> {
         let found = self.info.messages.iter().position(|kind| kind.name.eq_ignore_ascii_case(name));
         if found.is_none() {
             let hint = did_you_mean(name, self.info.messages.iter().map(|kind| kind.name));
-            self.wrong(path, format!("{} has no message `{name}`", self.info.id), hint);
+            self.error(path, format!("{} has no message `{name}`", self.info.id), hint);
         }
         found.map(|n| n as u8)
     }
@@ -209,17 +209,17 @@ impl Compiler<'_> {
 
     pub(super) fn rate(&mut self, path: &str, ppm: i64) {
         if ppm <= -1_000_000 {
-            self.wrong(path, "a clock cannot stop or run backward", "more than -1000000");
+            self.error(path, "a clock cannot stop or run backward", "more than -1000000");
         }
         if ppm > 1_000_000_000 {
-            self.wrong(path, "this clock rate is too high", "at most 1000000000");
+            self.error(path, "this clock rate is too high", "at most 1000000000");
         }
     }
 
     fn workload(&mut self, plan: &text::Plan) -> Workload {
         if self.cluster.clients == 0 && (plan.generator.is_some() || !plan.operations.is_empty()) {
             let path = if plan.generator.is_some() { "plan.generator" } else { "plan.operations" };
-            self.wrong(path, "there is no client to send the request", "set plan.cluster.clients");
+            self.error(path, "there is no client to send the request", "set plan.cluster.clients");
             return Workload::default();
         }
         let operations =
@@ -228,7 +228,7 @@ impl Compiler<'_> {
         Workload { operations, generator }
     }
 
-    /// An operation of one client, or one of each.
+    /// Compiles a scripted operation for one client, or for each client.
     fn planned_operations(&mut self, i: usize, op: &text::PlannedOperation, end: text::Time) -> Vec<PlannedOperation> {
         let path = format!("plan.operations[{i}]");
         self.within(&format!("{path}.at"), op.at, end);
@@ -248,12 +248,12 @@ impl Compiler<'_> {
             None => None,
         };
         if target.is_some_and(|target| self.cluster.is_client(target)) {
-            self.wrong(format!("{path}.of"), "a request must go to a server, not a client", names_of(&self.cluster));
+            self.error(format!("{path}.of"), "a request must go to a server, not a client", names_of(&self.cluster));
         }
         match operation(ask, target, self.info) {
             Ok(operation) => Some(operation),
-            Err(wrong) => {
-                self.wrong(format!("{path}.ask"), wrong.message, wrong.hint);
+            Err(error) => {
+                self.error(format!("{path}.ask"), error.message, error.hint);
                 None
             }
         }
@@ -261,24 +261,24 @@ impl Compiler<'_> {
 
     fn generator(&mut self, generator: &text::Generator) -> Generator {
         if generator.from >= generator.until {
-            self.wrong("plan.generator.until", "the generator ends before it starts", format!("later than {}", generator.from));
+            self.error("plan.generator.until", "the generator ends before it starts", format!("later than {}", generator.from));
         }
         if generator.every.min.us == 0 {
-            self.wrong(
+            self.error(
                 "plan.generator.every",
                 "the interval between operations must be above zero",
                 "for example `20 ms to 60 ms`",
             );
         }
         if generator.keys == 0 {
-            self.wrong("plan.generator.keys", "operations need a key", "at least 1");
+            self.error("plan.generator.keys", "operations need a key", "at least 1");
         }
         if generator.mix.values().all(|weight| *weight == 0) {
-            self.wrong("plan.generator.mix", "the mix contains no operations", "for example `mix = { put = 1 }`");
+            self.error("plan.generator.mix", "the mix contains no operations", "for example `mix = { put = 1 }`");
         }
         for verb in generator.mix.keys().filter(|verb| !self.info.verbs.contains(&verb.as_str())) {
             let hint = did_you_mean(verb, self.info.verbs.iter().copied());
-            self.wrong.push(Diagnostic::at(
+            self.errors.push(Diagnostic::at(
                 format!("plan.generator.mix.{verb}"),
                 format!("clients of {} do not support `{verb}`", self.info.id),
                 hint,

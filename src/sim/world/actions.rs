@@ -36,7 +36,7 @@ impl<D: Deployment> World<D> {
         }
     }
 
-    /// Performs an action; `item` is its identity. Checks first, changes after.
+    /// Applies an action with the id `item` and counts its fault. All checks come first, so a refused action changes nothing.
     fn perform(&mut self, item: EventId, action: &Action, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let event = self.carry_out(item, action, sink)?;
         if let Some(kind) = fault_kind(action) {

@@ -25,10 +25,10 @@ pub trait Deployment: Clone {
     /// The node type: an enum of the system's roles.
     type Node: Core;
 
-    /// A node as it is before its first or next start.
+    /// A node in its initial state, for its first start or a restart.
     fn boot(&self, node: NodeId) -> Self::Node;
 
-    /// A record that is on a node's disk before its first start. By its absence the node can tell that it has lost its disk.
+    /// A record that is on a node's disk before its first start. A node that does not find it knows that it lost its disk.
     fn installed(&self, _node: NodeId) -> Option<RecordOf<Self>> {
         None
     }
@@ -67,7 +67,7 @@ pub type HistoryOf<D> = History<<<D as Deployment>::Node as Core>::Request, <<D 
 pub struct Host<C: Core> {
     /// The protocol state; for a crashed node, its last state.
     pub core: C,
-    /// What survives a crash.
+    /// The node's disk, which survives a crash.
     pub disk: Disk<C::Record>,
     outbox: Vec<(WriteId, NodeId, C::Message)>,
     synced: Option<WriteId>,
@@ -103,7 +103,7 @@ impl<C: Core> Clone for Scratch<C> {
 }
 
 impl<D: Deployment> World<D> {
-    /// The world of a plan before its first event. Every node is started at time zero, when it is first stepped.
+    /// The world of a plan before its first event. Every node's start is scheduled for time zero.
     pub fn new(plan: Arc<Plan>, deployment: D) -> World<D> {
         let timers = <<D::Node as Core>::Timer as TimerName>::NAMES.len();
         let nodes = plan.cluster.nodes() as u16;
@@ -148,7 +148,7 @@ impl<D: Deployment> World<D> {
         &self.deployment
     }
 
-    /// Queue, links, clocks, messages in flight.
+    /// The kernel: event queue, links, clocks and messages in flight.
     pub fn kernel(&self) -> &Kernel {
         &self.kernel
     }
@@ -169,7 +169,7 @@ impl<D: Deployment> World<D> {
         self.kernel.node(node).map_or(LocalTime::default(), |state| state.clock.read(self.kernel.now_us()))
     }
 
-    /// Whether a node runs.
+    /// The state of a node's process. An unknown node counts as crashed.
     pub fn process(&self, node: NodeId) -> Process {
         self.kernel.node(node).map_or(Process::Crashed, |state| state.process)
     }
@@ -194,12 +194,12 @@ impl<D: Deployment> World<D> {
         self.kernel.hash.fingerprint()
     }
 
-    /// Which faults took effect so far, and how often.
+    /// How many times each kind of fault has taken effect.
     pub fn fired(&self) -> &FaultCounts {
         &self.kernel.fired
     }
 
-    /// Draws nothing from now on: delays are the least ones, and loss, duplication and crashes are choices.
+    /// Turns off random draws: delays become minimal, and loss, duplication and crashes become choices.
     pub fn stop_drawing(&mut self) {
         self.kernel.stop_drawing();
     }

@@ -44,7 +44,7 @@ impl<D: Deployment> World<D> {
                 let armed = self.kernel.timer(id, timer);
                 to.bool(armed.is_some());
                 if let Some(armed) = armed.filter(|_| timed) {
-                    // With the whole span it tells when the timer was set, too.
+                    // The full span also determines when the timer was set.
                     to.u64(armed.due_us.saturating_sub(armed.set_us));
                     to.u64(armed.due_us.saturating_sub(now_us));
                 }
@@ -66,7 +66,7 @@ impl<D: Deployment> World<D> {
         to.option(self.budgets.as_ref());
     }
 
-    /// Rough number of bytes that a clone does not share: queue, messages, timers, pointers to shared chunks.
+    /// An estimate of the bytes that a clone does not share: queue, messages, timers, and pointers to shared chunks.
     pub fn memory_bytes(&self) -> usize {
         use std::mem::size_of;
         let hosts = self.hosts.len() * (size_of::<Host<D::Node>>() + 1024);

@@ -31,7 +31,7 @@ impl<D: Deployment> World<D> {
         Ok(event)
     }
 
-    /// Executes this enabled item at its time: `now = max(now, due)`.
+    /// Executes this enabled item at its due time, or now if it is overdue.
     pub(in crate::sim) fn choose_in_time(&mut self, id: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let due_us = self.kernel.due_us(id).filter(|_| self.kernel.is_enabled(id)).ok_or(Refusal::NotEnabled(id))?;
         self.kernel.reach(due_us);
@@ -80,8 +80,8 @@ impl<D: Deployment> World<D> {
         };
         let kind = if fails { EventKind::WriteFailed } else { EventKind::Persisted };
         let mut event = self.kernel.event(kind, EventPlace::Node(node), Disk::<RecordOf<D>>::item(node, write), cause);
-        let told = <D::Node as Core>::told(&record);
-        (event.sub, event.peer, event.detail) = (told.kind, told.node, told.figure);
+        let summary = <D::Node as Core>::told(&record);
+        (event.sub, event.peer, event.detail) = (summary.kind, summary.node, summary.figure);
         self.report(&event, &record, sink);
         if fails {
             self.handle(node, Input::WriteFailed(write), event.id, sink);
@@ -171,7 +171,7 @@ impl<D: Deployment> World<D> {
         }
     }
 
-    /// A message in flight is lost now, as one event.
+    /// Loses a message in flight now, as one event.
     pub(in crate::sim) fn lose_now(&mut self, message: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let slot = self.kernel.find(message).ok_or(Refusal::NoSuchMessage(message))?;
         let event = self.lose(slot, Loss::Hand, sink);
@@ -199,7 +199,7 @@ impl<D: Deployment> World<D> {
         event
     }
 
-    /// Feeds the run's hash and the sink.
+    /// Adds an event to the run's fingerprint and passes it to the sink.
     #[inline]
     pub(super) fn report(&mut self, event: &Event, payload: &impl Encode, sink: &mut (impl Sink + ?Sized)) {
         let bytes = &mut self.scratch.bytes;

@@ -6,7 +6,7 @@ use crate::drawing::scene::Scene;
 use crate::judge::{History, Judgment, Labels, Model, Operation, Value};
 use crate::words::{self, Lang};
 
-/// The greatest height of a picture that chooses its own.
+/// The maximum height of a picture that is sized to fit its content, in logical pixels.
 const HEIGHT_MAX: f64 = 1_600.0;
 
 /// A complete history and what the judge says about it.

@@ -12,31 +12,31 @@ use serde::Serialize;
 pub struct ScenarioText {
     /// The scenario's id, as used in URLs.
     pub id: String,
-    /// The system it runs.
+    /// The id of the scenario's system.
     pub system: String,
     /// The system's name.
     pub system_name: String,
-    /// At most 40 characters.
+    /// The title; at most 40 characters in a built-in scenario.
     pub title: String,
-    /// The one question that it asks.
+    /// The question that the scenario answers.
     pub question: String,
-    /// Two sentences that say what one sees.
+    /// Two sentences that describe what the reader sees.
     pub sentences: String,
-    /// What to look for: one line for lists.
+    /// A one-line summary for lists.
     pub looks_for: String,
-    /// One to three things to do, as commands.
+    /// The instructions for the reader, in order.
     pub steps: Vec<String>,
     /// A prediction question; `right` is the index of the correct answer, from 0.
     pub prediction: Option<Prediction>,
     /// The explanation of what happened.
     pub happened: String,
-    /// Ids of scenarios to go on with.
+    /// Ids of scenarios to try next.
     pub next: Vec<String>,
     /// The cited sources.
     pub sources: Vec<String>,
-    /// How much the reader should know before.
+    /// The difficulty: beginner, intermediate or advanced.
     pub level: schema::Level,
-    /// How long it takes a newcomer.
+    /// The minutes that a newcomer needs.
     pub minutes: u32,
     /// The view that the stage opens with.
     pub view: String,
@@ -44,13 +44,13 @@ pub struct ScenarioText {
     pub pace: u64,
     /// Initial cursor time, microseconds.
     pub start_us: u64,
-    /// How long it runs without a viewer.
+    /// The length of the run without a viewer, microseconds.
     pub end_us: u64,
-    /// The run has other broken rules than the scenario: `happened` is not what happens in it.
+    /// True if the run's broken rules differ from the scenario's, so that `happened` does not describe it.
     pub other_rules: bool,
 }
 
-/// A card for each built-in scenario, in the order to be offered.
+/// A card for each built-in scenario, in catalog order.
 pub fn cards(lang: Lang) -> Vec<Card> {
     let translated = |card: Card| {
         let text = |part, own| words::scenario_text(lang, card.id, part).unwrap_or(own);
@@ -66,44 +66,44 @@ pub fn cards(lang: Lang) -> Vec<Card> {
     library::cards().into_iter().map(translated).collect()
 }
 
-/// A shelf of the catalog.
+/// A category of the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ShelfRow {
-    /// Its id, as addresses name it.
+    /// The category's id, as used in URLs.
     pub id: &'static str,
     /// The display name.
     pub name: &'static str,
-    /// Ids of the scenarios that stand on it, in their order.
+    /// Ids of the category's scenarios, in display order.
     pub scenarios: Vec<&'static str>,
 }
 
-/// The shelves of all systems, in the order of the catalog.
+/// The categories of all systems, in catalog order.
 pub fn shelves(lang: Lang) -> Vec<ShelfRow> {
-    let mut shelves: Vec<ShelfRow> = Vec::new();
+    let mut rows: Vec<ShelfRow> = Vec::new();
     for Category { id, .. } in SYSTEMS.iter().map(|entry| entry.shelf) {
-        if shelves.iter().any(|shelf| shelf.id == id) {
+        if rows.iter().any(|row| row.id == id) {
             continue;
         }
-        let stands_here = |scenario: &&schema::Scenario| {
-            let shelf = entry(&scenario.system).map(|entry| entry.shelf);
-            shelf.is_some_and(|shelf| shelf.id == id && (shelf.broken_rules || scenario.plan.mutants.is_empty()))
+        let belongs_here = |scenario: &&schema::Scenario| {
+            let category = entry(&scenario.system).map(|entry| entry.shelf);
+            category.is_some_and(|category| category.id == id && (category.broken_rules || scenario.plan.mutants.is_empty()))
         };
-        let mut scenarios: Vec<_> = library::all().iter().filter(stands_here).collect();
+        let mut scenarios: Vec<_> = library::all().iter().filter(belongs_here).collect();
         scenarios.sort_by_key(|scenario| scenario.plan.mutants.len());
         let name = words::name(lang, &format!("shelf.{id}"), id);
-        shelves.push(ShelfRow { id, name, scenarios: scenarios.into_iter().map(|scenario| &*scenario.id).collect() });
+        rows.push(ShelfRow { id, name, scenarios: scenarios.into_iter().map(|scenario| &*scenario.id).collect() });
     }
-    shelves
+    rows
 }
 
-/// What the n-th step of a scenario, from 0, says.
+/// The translated instruction of step `n`, counted from 0.
 pub fn step_text(lang: Lang, lesson: &Lesson, n: usize) -> String {
     let own = lesson.steps.get(n).map_or("", |step| &step.text);
     words::scenario_text(lang, &lesson.id, &format!("steps.{}", n + 1)).unwrap_or(own).to_owned()
 }
 
 impl ScenarioText {
-    /// What a scenario tells, in a language.
+    /// A scenario's texts in a language.
     pub fn new(lang: Lang, lesson: &Lesson) -> ScenarioText {
         let text = |part: &str, own: &str| words::scenario_text(lang, &lesson.id, part).unwrap_or(own).to_owned();
         let answer = |(n, own): (usize, &String)| text(&format!("prediction.{}", n + 1), own);

@@ -10,34 +10,34 @@ use crate::view::sentences::{self, Context};
 use crate::words;
 use serde::Serialize;
 
-/// What happened: one executed event.
+/// An executed event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct EventRow {
-    /// Its index on the branch, from 0.
+    /// The event's index on the branch, from 0.
     pub n: u64,
-    /// Serialized as text.
+    /// The event's id, serialized as text.
     pub id: EventId,
     /// Virtual time, microseconds.
     pub at_us: u64,
-    /// What was executed: the message, the timer, the write, the operation, the action; `None` where there is none.
+    /// The id of the message, timer, write, operation or action that was executed, if there is one.
     pub item: Option<EventId>,
-    /// Where, if it happened at a node.
+    /// The node at which the event happened, if any.
     pub node: Option<NodeId>,
     /// The kind of event, e.g. `delivered`.
     pub kind: &'static str,
     /// Key of the headline in the catalog, e.g. `raft.becomes-leader`.
     pub key: &'static str,
-    /// The level of detail at which it is shown.
+    /// The level of detail at which the text is shown.
     pub level: Level,
     /// The headline.
     pub text: String,
-    /// The rule that decided, if one did.
+    /// The protocol rule that made the decision, if any.
     pub rule: Option<&'static str>,
     /// A key event, which captions prefer to others of the same level.
     pub weighty: bool,
     /// Whether the event is part of a leader election.
     pub elects: bool,
-    /// What was noted in the event.
+    /// The notes made during the event.
     pub notes: Vec<NoteRow>,
     /// Index of the event that caused it, where that is known.
     pub cause_n: Option<u64>,
@@ -46,22 +46,22 @@ pub struct EventRow {
 /// The outcome of a message that is no longer in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FateRow {
-    /// Delivered or lost, where and when.
+    /// A sentence that says where and when the message was delivered or lost.
     pub text: String,
-    /// The event in which that happened.
+    /// The event that delivered or lost the message.
     pub event: EventRow,
 }
 
-/// A remark made in an event.
+/// A note that a core or checker made during an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct NoteRow {
     /// Key in the catalog.
     pub key: &'static str,
-    /// The level of detail at which it is shown.
+    /// The level of detail at which the text is shown.
     pub level: Level,
     /// The rendered, translated sentence.
     pub text: String,
-    /// The rule that decided, if one did.
+    /// The protocol rule that made the decision, if any.
     pub rule: Option<&'static str>,
 }
 
@@ -72,9 +72,9 @@ pub struct OperationRow {
     pub client: NodeId,
     /// The client's display name.
     pub name: String,
-    /// Its number among the client's operations.
+    /// The operation's number among those of its client.
     pub n: u32,
-    /// The process under which it was invoked.
+    /// The process number in the history. A client gets a new one after an unknown outcome.
     pub process: u32,
     /// The request as text.
     pub request: String,
@@ -93,7 +93,7 @@ pub struct OperationRow {
 pub struct VerdictRow {
     /// Id of the property.
     pub property: &'static str,
-    /// Its published name.
+    /// The property's display name.
     pub name: String,
     /// `holds`, `violated`, `unknown`.
     pub status: &'static str,
@@ -110,20 +110,20 @@ pub struct WitnessRow {
     pub at_us: u64,
     /// Index of the violating event.
     pub event_n: Option<u64>,
-    /// Indexes of the events that it points at.
+    /// Indexes of the events that show the violation.
     pub events: Vec<u64>,
     /// The nodes involved.
     pub nodes: Vec<NodeId>,
-    /// Log positions.
+    /// The log indexes involved.
     pub indexes: Vec<u64>,
 }
 
-/// Something that can happen next.
+/// A pending event that can be triggered now.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct EnabledRow {
-    /// What `{choose: item}` takes.
+    /// The id to pass in the action `{choose: item}`.
     pub item: EventId,
-    /// When it is due.
+    /// The time at which it is due, microseconds.
     pub due_us: u64,
     /// The kind of event it will be.
     pub kind: &'static str,
@@ -156,14 +156,14 @@ pub fn is_action(event: &Event) -> bool {
     matches!(event.item.place().kind(), PlaceKind::Plan | PlaceKind::Hand) && event.item != EventId::NONE
 }
 
-/// What is known of an event besides itself.
+/// The context needed to describe an event.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct About<'a> {
-    /// The notes made in it.
+    /// The notes made during the event.
     pub notes: &'a [Note],
-    /// The action that it carries out, if any.
+    /// The action that the event executes, if any.
     pub action: Option<&'a Action>,
-    /// Its node as it was just before.
+    /// The state of the event's node just before it.
     pub before: Option<&'a NodeBefore>,
     /// Index of the event that caused it.
     pub cause_n: Option<u64>,
@@ -223,12 +223,12 @@ impl RowContext {
 
     /// The row of a verdict; `index` finds an event's index by its id.
     pub fn verdict(&self, verdict: &Verdict, index: &dyn Fn(EventId) -> Option<u64>) -> VerdictRow {
-        let witness = verdict.witness.as_ref().map(|witness| WitnessRow {
-            at_us: witness.at_us,
-            event_n: witness.event.and_then(index),
-            events: witness.events.iter().copied().filter_map(index).collect(),
-            nodes: witness.nodes.clone(),
-            indexes: witness.indexes.clone(),
+        let witness = verdict.witness.as_ref().map(|evidence| WitnessRow {
+            at_us: evidence.at_us,
+            event_n: evidence.event.and_then(index),
+            events: evidence.events.iter().copied().filter_map(index).collect(),
+            nodes: evidence.nodes.clone(),
+            indexes: evidence.indexes.clone(),
         });
         VerdictRow {
             property: verdict.property,
@@ -239,7 +239,7 @@ impl RowContext {
         }
     }
 
-    /// The row of something that can happen next; `messages` are those in flight.
+    /// The row of a pending event; `messages` are the messages in flight.
     pub fn enabled(&self, enabled: &Enabled, messages: &[MessageView]) -> EnabledRow {
         let kind = kind_name(enabled.kind);
         let text = messages

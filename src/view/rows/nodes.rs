@@ -19,7 +19,7 @@ pub struct NodeRow {
     pub client: bool,
     /// A node's role in the protocol.
     pub role: RoleRow,
-    /// Term, ballot, view, if the system has one.
+    /// The node's term, ballot or view number, if the system has one.
     pub epoch: Option<u64>,
     /// `running`, `crashed`, `paused`, `halted` or `not-started`.
     pub status: &'static str,
@@ -31,15 +31,15 @@ pub struct NodeRow {
     pub rate_ppm: i64,
     /// Protocol state, as panels show it.
     pub fields: Vec<FieldRow>,
-    /// Its armed timers.
+    /// The node's armed timers.
     pub timers: Vec<TimerRow>,
-    /// Its log, if it keeps one.
+    /// A summary of the node's log, if it keeps one.
     pub log: Option<LogRow>,
-    /// Its view of the others' logs, if it leads.
+    /// A leader's replication progress for each follower; empty for other nodes.
     pub peers: Vec<PeerRow>,
-    /// Nodes that voted for it, while it stands for election.
+    /// The nodes that voted for it while it is a candidate.
     pub votes: Vec<NodeId>,
-    /// Records on its disk.
+    /// Counts of the records on its disk.
     pub disk: DiskRow,
     /// The accessible label.
     pub spoken: String,
@@ -52,11 +52,11 @@ pub struct RoleRow {
     pub key: &'static str,
     /// The translated role name.
     pub name: String,
-    /// Stands for the role on small nodes.
+    /// The letter that replaces the name on small nodes.
     pub letter: char,
 }
 
-/// A line of a description.
+/// A labeled value of a node or a message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FieldRow {
     /// Key in the catalog.
@@ -72,39 +72,39 @@ pub struct FieldRow {
 pub struct TimerRow {
     /// The display name.
     pub name: &'static str,
-    /// What `{choose: item}` takes, to let it run out now.
+    /// The id to pass in the action `{choose: item}`, which fires the timer now.
     pub item: EventId,
-    /// When it runs out.
+    /// The expiry time, microseconds.
     pub due_us: u64,
-    /// When it was set.
+    /// The time at which the timer was set, microseconds.
     pub set_us: u64,
-    /// True for the one that the ring shows.
+    /// True for the timer that is drawn as a ring around the node.
     pub main: bool,
 }
 
 /// Summary of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct LogRow {
-    /// First position.
+    /// The index of the first entry.
     pub first: u64,
-    /// Last position; `first - 1` if it is empty.
+    /// The index of the last entry; `first - 1` if the log is empty.
     pub last: u64,
-    /// Known to be committed up to here.
+    /// The highest index that the node knows to be committed.
     pub committed: u64,
-    /// Applied up to here.
+    /// The highest index applied to the state machine.
     pub applied: u64,
-    /// The first position at which another running node holds a different entry.
+    /// The first index at which another running node holds a different entry.
     pub conflict: Option<u64>,
 }
 
-/// A leader's view of another's log.
+/// A leader's replication progress for one follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct PeerRow {
     /// The follower.
     pub node: NodeId,
-    /// The next position to send.
+    /// The next log index to send.
     pub next: u64,
-    /// The highest position known to match.
+    /// The highest log index known to match the leader's.
     pub matched: u64,
     /// Unacknowledged messages in flight to the follower.
     pub inflight: u32,
@@ -113,18 +113,18 @@ pub struct PeerRow {
 /// Summary of a disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct DiskRow {
-    /// Records that are whole.
+    /// The number of undamaged records.
     pub intact: u32,
-    /// Records that are torn or corrupt.
+    /// The number of torn or corrupt records.
     pub damaged: u32,
-    /// Records that a crash may still lose.
+    /// The number of records that a crash may still lose.
     pub unsynced: u32,
 }
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MessageRow {
-    /// Its id: actions name it.
+    /// The id by which actions refer to the message.
     pub id: EventId,
     /// Sender.
     pub from: NodeId,
@@ -134,27 +134,27 @@ pub struct MessageRow {
     pub kind: u8,
     /// The protocol's name for this kind of message.
     pub kind_name: &'static str,
-    /// When it was sent.
+    /// The send time, microseconds.
     pub sent_us: u64,
-    /// When it arrives (or vanishes); `None` while it is held or queued.
+    /// The time at which it arrives or is lost, microseconds; `None` while it is held or queued.
     pub due_us: Option<u64>,
-    /// The link loses it on the way.
+    /// True if the link will lose the message.
     pub lost: bool,
-    /// A second copy.
+    /// True for a duplicate of another message.
     pub copy: bool,
-    /// Held, stalled, or in a node's queue.
+    /// True if the message is held, stalled, or in a slow node's queue.
     pub waiting: bool,
-    /// Delayed beyond what its link does by itself.
+    /// True if the message is delayed beyond its link's normal delay.
     pub delayed: bool,
-    /// How many identical requests it stands for.
+    /// The number of identical requests that the message represents.
     pub count: u32,
     /// Size on the wire.
     pub size_bytes: u32,
-    /// Term, ballot, view that it speaks for.
+    /// The term, ballot or view number that the message carries.
     pub epoch: Option<u64>,
-    /// Routine traffic.
+    /// True for routine traffic, which is drawn faint.
     pub faint: bool,
-    /// For replies: what they say.
+    /// For a reply: whether it says yes or no.
     pub answer: Option<bool>,
     /// The payload fields.
     pub fields: Vec<FieldRow>,
@@ -162,26 +162,26 @@ pub struct MessageRow {
     pub spoken: String,
 }
 
-/// A directed link with something wrong.
+/// A directed link with an active fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct LinkRow {
     /// Sender.
     pub from: NodeId,
     /// Receiver.
     pub to: NodeId,
-    /// Nothing passes.
+    /// True if the link drops all messages.
     pub cut: bool,
     /// The link is stalled until this time.
     pub clogged_until_us: Option<u64>,
-    /// Keeps everything until released.
+    /// True if the link holds all messages until it is released.
     pub held: bool,
-    /// Chance of loss: requests, replies, one-way messages.
+    /// Probability of loss for requests, replies and one-way messages, parts per million.
     pub loss_ppm: [u32; 3],
     /// Probability of duplication, parts per million.
     pub duplicate_ppm: u32,
     /// Probability of reordering, parts per million.
     pub reorder_ppm: u32,
-    /// Delay range, if it is not the plan's.
+    /// The minimum and maximum delay in microseconds, if they differ from the plan's.
     pub delay_us: Option<(u64, u64)>,
     /// The accessible label.
     pub spoken: String,
@@ -190,7 +190,7 @@ pub struct LinkRow {
 /// An active partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct CutRow {
-    /// The partition as actions write it.
+    /// The partition in the form that actions take.
     pub cut: Cut,
     /// The accessible label.
     pub spoken: String,
@@ -199,15 +199,15 @@ pub struct CutRow {
 /// An entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct EntryRow {
-    /// Position from 1.
+    /// The log index, from 1.
     pub index: u64,
-    /// Term, ballot, view.
+    /// The term, ballot or view in which the entry was created.
     pub epoch: u64,
-    /// The command in short.
+    /// A short form of the command.
     pub label: String,
     /// `appended`, `committed`, `applied`.
     pub state: &'static str,
-    /// Another running node holds a different entry here.
+    /// True if another running node holds a different entry at this index.
     pub conflict: bool,
     /// The accessible label.
     pub spoken: String,

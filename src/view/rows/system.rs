@@ -14,15 +14,15 @@ use serde::Serialize;
 /// The system's description.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SystemText {
-    /// Its name in plans.
+    /// The system's id in plans.
     pub id: &'static str,
     /// The display name.
     pub name: &'static str,
-    /// What it calls its epochs: `term`.
+    /// The system's word for an epoch, such as `term`.
     pub epoch_name: &'static str,
     /// The recipient of a request for which no server is named.
     pub asked: &'static str,
-    /// Version of its behavior.
+    /// The version of the system's behavior.
     pub behaviour: u32,
     /// Message kinds by number.
     pub messages: Vec<MessageKindRow>,
@@ -30,7 +30,7 @@ pub struct SystemText {
     pub timers: &'static [&'static str],
     /// The broken rules that are on in this run.
     pub broken: Vec<MutantRow>,
-    /// Verbs that its clients understand.
+    /// The operations that its clients accept, such as `put`.
     pub verbs: &'static [&'static str],
     /// Views of the stage, by id.
     pub views: &'static [&'static str],
@@ -47,9 +47,10 @@ pub struct ViewText {
     pub id: &'static str,
     /// The display name.
     pub name: &'static str,
-    /// What it shows a part of: the `stage`, `positions` of logs, `time`, or time `ahead` of the cursor unless a span is asked for.
+    /// The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the
+    /// span after the cursor). `None` if the whole view is always visible.
     pub axis: Option<&'static str>,
-    /// The least span of time that it shows.
+    /// The minimum time span that the view shows, microseconds.
     pub least_us: u64,
 }
 
@@ -58,7 +59,7 @@ pub struct ViewText {
 pub struct RulesText {
     /// The properties checked for this system.
     pub properties: Vec<PropertyRow>,
-    /// Its broken rules.
+    /// The rules that can be broken.
     pub mutants: Vec<MutantRow>,
     /// The settings that the system accepts.
     pub settings: Vec<SettingRow>,
@@ -80,7 +81,7 @@ pub struct MessageKindRow {
 pub struct PropertyRow {
     /// The id that predicates and verdicts use.
     pub id: &'static str,
-    /// Its published name.
+    /// The property's display name.
     pub name: String,
     /// A one-sentence definition.
     pub about: &'static str,
@@ -95,11 +96,11 @@ pub struct MutantRow {
     pub rule: &'static str,
     /// Id of the property that it violates.
     pub falls: &'static str,
-    /// Whether a check reports that while the system runs.
+    /// Whether a checker reports that violation during the run.
     pub checked: bool,
     /// What is broken, in a few words.
     pub name: &'static str,
-    /// What it does instead, in a sentence.
+    /// One sentence on what the node does instead.
     pub about: &'static str,
     /// The scenario that shows the violation; empty if there is none.
     pub scenario: &'static str,
@@ -110,21 +111,21 @@ pub struct MutantRow {
 /// A setting of a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SettingRow {
-    /// Its name, unit last.
+    /// The setting's name, ending in its unit.
     pub name: &'static str,
-    /// Value if the plan does not name it.
+    /// The value that applies if the plan does not set one.
     pub default: i64,
-    /// Least value.
+    /// The minimum value.
     pub min: i64,
-    /// Greatest value.
+    /// The maximum value.
     pub max: i64,
     /// The display name.
     pub label: &'static str,
-    /// What it means; empty if its name says it.
+    /// An explanation; empty if the label is enough.
     pub about: &'static str,
     /// The scope: `all`, or overridable per `node` or per `pair` of nodes.
     pub scope: &'static str,
-    /// What its values are called, from 0; empty if they are numbers.
+    /// The names of the values 0, 1, …; empty for a numeric setting.
     pub choices: Vec<&'static str>,
 }
 
@@ -143,7 +144,7 @@ pub struct AskRow {
     pub target: bool,
     /// Whether the request form preselects it.
     pub usual: bool,
-    /// The numbers that such a form asks for.
+    /// The numeric arguments that the request form asks for.
     pub numbers: Vec<NumberRow>,
 }
 
@@ -243,7 +244,7 @@ impl RowContext {
         }
     }
 
-    /// A value of a setting in words, with its unit.
+    /// A setting's value as text, with its unit.
     pub(crate) fn setting_value(&self, row: &SettingRow, value: i64) -> String {
         match row.choices.get(value as usize) {
             Some(choice) => (*choice).to_owned(),
