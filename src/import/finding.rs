@@ -1,16 +1,16 @@
-//! Errors and notices about a trace file.
+//! Errors and notices about an imported file.
 
 /// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
-    /// Something is lost or cannot be true: the trace is partial.
+    /// Data is missing or inconsistent, so the trace is partial.
     Error,
-    /// Worth knowing; nothing is lost.
+    /// A remark; no data is lost.
     Notice,
 }
 
 impl Weight {
-    /// Its word in rows: `error` or `notice`.
+    /// The name in rows: `error` or `notice`.
     pub fn name(self) -> &'static str {
         match self {
             Weight::Error => "error",
@@ -37,13 +37,13 @@ pub struct Finding {
 }
 
 impl Finding {
-    /// Something that makes a trace partial.
+    /// A finding that makes a trace partial.
     pub fn error(code: &'static str, args: &[(&'static str, &str)]) -> Finding {
         let args = args.iter().map(|(name, value)| (*name, shown(value))).collect();
         Finding { code, weight: Weight::Error, line: 0, column: 0, excerpt: String::new(), args }
     }
 
-    /// Something worth knowing.
+    /// A finding that loses no data.
     pub fn notice(code: &'static str, args: &[(&'static str, &str)]) -> Finding {
         Finding { weight: Weight::Notice, ..Finding::error(code, args) }
     }
@@ -67,7 +67,7 @@ impl Finding {
 /// Longest argument that is shown, characters.
 const ARGUMENT_MAX: usize = 40;
 
-/// An argument as a sentence can hold it.
+/// An argument without control characters, shortened to fit into a sentence.
 fn shown(value: &str) -> String {
     let plain = |letter: char| if letter.is_control() { ' ' } else { letter };
     let mut text: String = value.chars().take(ARGUMENT_MAX).map(plain).collect();
@@ -77,10 +77,10 @@ fn shown(value: &str) -> String {
     text
 }
 
-/// The first findings, and how many there are in all.
+/// The first findings, and the total counts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Findings {
-    /// The first ones of each weight, in the order of the file.
+    /// The first findings of each severity, in the order in which they were added.
     pub listed: Vec<Finding>,
     /// Number of errors.
     pub errors: u64,
@@ -104,7 +104,7 @@ impl Findings {
         }
     }
 
-    /// How many are not listed.
+    /// The number of findings that were counted but not listed.
     pub fn unlisted(&self) -> u64 {
         self.errors + self.notices - self.listed.len() as u64
     }

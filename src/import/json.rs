@@ -6,13 +6,13 @@ use std::borrow::Cow;
 /// A syntax error: its position and what was expected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unexpected {
-    /// Byte, from the beginning of the text.
+    /// The byte offset from the start of the text.
     pub at: usize,
     /// The expected syntax: `"`, `:`, `0-9`.
     pub expected: &'static str,
 }
 
-/// Reads a text from left to right.
+/// A pull parser for JSON.
 #[derive(Debug)]
 pub struct Json<'a> {
     text: &'a str,
@@ -23,7 +23,7 @@ pub struct Json<'a> {
 type Read<T> = Result<T, Unexpected>;
 
 impl<'a> Json<'a> {
-    /// From the beginning of a text.
+    /// A parser at the start of a text.
     pub fn new(text: &'a str) -> Json<'a> {
         Json { text, at: 0, replaced: None }
     }
@@ -33,7 +33,7 @@ impl<'a> Json<'a> {
         self.replaced
     }
 
-    /// The byte that is next.
+    /// The offset of the next byte.
     pub fn position(&self) -> usize {
         self.at
     }
@@ -62,7 +62,7 @@ impl<'a> Json<'a> {
         Unexpected { at: self.at, expected }
     }
 
-    /// An object: `each` reads the value of a key, and receives the key's offset.
+    /// Reads an object. `each` gets every key and its offset, and must read the value.
     pub fn object(&mut self, mut each: impl FnMut(&mut Json<'a>, Cow<'a, str>, usize) -> Read<()>) -> Read<()> {
         self.expect(b'{', "{")?;
         if self.peek() == Some(b'}') {
@@ -88,7 +88,7 @@ impl<'a> Json<'a> {
         }
     }
 
-    /// A text in quotes.
+    /// Reads a string.
     pub fn string(&mut self) -> Read<Cow<'a, str>> {
         self.expect(b'"', "\"")?;
         let begin = self.at;
@@ -107,7 +107,7 @@ impl<'a> Json<'a> {
         Err(self.wrong("\""))
     }
 
-    /// The rest of a text that has escapes in it.
+    /// Reads the rest of a string that contains escapes.
     fn escaped(&mut self, begin: usize) -> Read<String> {
         let mut text = self.text[begin..self.at].to_owned();
         loop {
@@ -173,7 +173,7 @@ impl<'a> Json<'a> {
         Ok(value)
     }
 
-    /// A whole number that is not negative.
+    /// Reads a nonnegative integer.
     pub fn whole(&mut self) -> Read<u64> {
         self.peek();
         let begin = self.at;
@@ -202,7 +202,7 @@ impl<'a> Json<'a> {
         Ok(&self.text[begin..self.at])
     }
 
-    /// The same, or one of the words that Python writes for a float that JSON lacks.
+    /// Like `any`, but also accepts `NaN` and `Infinity`, which Python writes.
     pub(super) fn any_or_nan(&mut self) -> Read<&'a str> {
         self.peek();
         let rest = &self.text[self.at..];
@@ -211,7 +211,7 @@ impl<'a> Json<'a> {
         Ok(&rest[..word.len()])
     }
 
-    /// Passes over a value, however deep it is.
+    /// Skips a value of any depth, without recursion.
     fn skip(&mut self) -> Read<()> {
         // The brackets that are open.
         let mut open: Vec<u8> = Vec::new();
@@ -230,7 +230,7 @@ impl<'a> Json<'a> {
                 Some(b'"') => self.skip_string()?,
                 _ => self.skip_word()?,
             }
-            // A value has ended: what is around it goes on, or ends, too.
+            // A value has ended. Its container either continues or ends too.
             loop {
                 let Some(&bracket) = open.last() else { return Ok(()) };
                 match self.peek() {
@@ -281,7 +281,7 @@ impl<'a> Json<'a> {
         Ok(())
     }
 
-    /// Any value as a tree. Nothing is read that is nested deeper than `depth`.
+    /// Reads any value as a tree. Nesting deeper than `depth` is an error.
     pub fn plain(&mut self, depth: usize) -> Read<Plain> {
         let begin = self.at;
         match self.peek() {
@@ -322,7 +322,7 @@ impl<'a> Json<'a> {
         Ok(list)
     }
 
-    /// Nothing may follow.
+    /// Fails unless only white space is left.
     pub fn end(&mut self) -> Read<()> {
         if self.peek().is_none() { Ok(()) } else { Err(self.wrong("\\n")) }
     }
@@ -332,7 +332,7 @@ fn closing(bracket: u8) -> u8 {
     if bracket == b'{' { b'}' } else { b']' }
 }
 
-/// A text in quotes, as JSON has it.
+/// Appends a text as a JSON string.
 pub fn quote(text: &str, to: &mut String) {
     to.push('"');
     for letter in text.chars() {

@@ -1,22 +1,23 @@
-//! A file's bytes as text.
+//! Decodes a file's bytes into text.
 //!
-//! UTF-8 with or without a byte order mark, and UTF-16 with one, or evidently so (every other byte of the beginning is zero).
-//! A log whose first byte beyond ASCII is not UTF-8 is read as Windows-1252.
-//! Other invalid bytes become U+FFFD, and are reported. `\r\n` becomes `\n`: patterns that name `\n` then match files
-//! from Windows, too. In a text without any `\n`, so does `\r`: it ended the lines of old Macs. Elsewhere a single `\r` stays.
+//! Reads UTF-8 with or without a byte order mark, and UTF-16 if it has a mark or if every other byte at the start is zero. A log
+//! whose first non-ASCII byte is not valid UTF-8 is read as Windows-1252. Other invalid bytes become U+FFFD and are reported.
+//!
+//! `\r\n` becomes `\n`, so that patterns with `\n` also match files from Windows. A lone `\r` becomes `\n` only in a text without
+//! any `\n`, as old Macs wrote them.
 
 use super::finding::Finding;
 
 /// Largest file, bytes.
 pub const BYTES_MAX: usize = 1 << 30;
 
-/// A text and where its lines begin.
+/// A text with an index of its lines.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {
     text: String,
-    /// Byte at which each line begins.
+    /// The byte offset of each line's start.
     lines: Vec<u32>,
-    /// The name and first line of each file, if it is made of several.
+    /// The name and first line of each file, if the text joins several files.
     files: Vec<(String, u32)>,
 }
 
@@ -29,7 +30,7 @@ pub(super) struct File {
     pub(super) to: u32,
 }
 
-/// Lines at the start of a file that decide its form.
+/// The number of lines at the start of a file that decide its format.
 const HEAD_LINES: usize = 500;
 
 impl Text {
@@ -46,7 +47,7 @@ impl Text {
         &self.text
     }
 
-    /// Bytes of a range; empty if there is no such range.
+    /// The text in a byte range; empty if the range is invalid.
     pub fn slice(&self, (start, end): (u32, u32)) -> &str {
         self.text.get(start as usize..end as usize).unwrap_or_default()
     }
@@ -62,20 +63,20 @@ impl Text {
         self.lines.len() as u32
     }
 
-    /// A line by its number from 1, without its end.
+    /// A line without its line break. Lines count from 1.
     pub fn line(&self, number: u32) -> &str {
         let Some(start) = (number as usize).checked_sub(1).and_then(|n| self.lines.get(n)) else { return "" };
         let end = self.lines.get(number as usize).map_or(self.text.len(), |next| *next as usize - 1);
         self.text.get(*start as usize..end).unwrap_or_default()
     }
 
-    /// The byte at which a line begins, by its number from 1.
+    /// The byte offset of a line's start. Lines count from 1.
     pub fn line_start(&self, number: u32) -> u32 {
         let at = (number as usize).checked_sub(1).and_then(|n| self.lines.get(n)).copied();
         at.unwrap_or(self.text.len() as u32)
     }
 
-    /// Line and column, both from 1, of a byte.
+    /// The line and column of a byte offset, both from 1.
     pub fn place(&self, at: u32) -> (u32, u32) {
         let line = self.line_of(at);
         let start = self.lines.get(line as usize - 1).copied().unwrap_or_default();
@@ -83,12 +84,12 @@ impl Text {
         (line, column as u32 + 1)
     }
 
-    /// The line, from 1, of a byte.
+    /// The line of a byte offset, from 1.
     pub fn line_of(&self, at: u32) -> u32 {
         (self.lines.partition_point(|start| *start <= at) as u32).max(1)
     }
 
-    /// A finding with its place, and with the line around it.
+    /// Adds the file, line, column and excerpt at a byte offset to a finding.
     pub fn locate(&self, finding: Finding, at: u32) -> Finding {
         let (line, column) = self.place(at);
         let (file, own_line) = self.source(line);
@@ -140,7 +141,7 @@ impl Text {
     }
 }
 
-/// Characters of a line that are shown on either side of a place.
+/// The number of characters that an excerpt shows on each side of its column.
 const AROUND: usize = 40;
 
 /// The displayed excerpt of a line: all of it, or the part around a column.
@@ -158,23 +159,23 @@ enum Encoding {
     Utf16 { big_endian: bool },
 }
 
-/// Turns bytes into text, piece by piece.
+/// A streaming decoder from bytes to a [`Text`].
 #[derive(Debug, Default)]
 pub struct Decoder {
     encoding: Option<Encoding>,
-    /// Bytes that wait for those that follow.
+    /// Bytes that cannot be decoded until more arrive.
     rest: Vec<u8>,
     text: String,
     lines: Vec<u32>,
-    /// The text ends in a `\r` that waits for its `\n`.
+    /// True if the input ends in a `\r` that may be the start of `\r\n`.
     held_return: bool,
     carriage_returns: bool,
-    /// Bytes, or halves of pairs, that are no text: where, up to [`LOST_MAX`], and how many.
+    /// The offsets of the first [`LOST_MAX`] invalid bytes or unpaired surrogates, and their total number.
     lost: Vec<u32>,
     lost_count: u64,
     /// The input exceeded the size limit.
     cut: bool,
-    /// The file may still turn out to be Windows-1252, and the byte at which it did.
+    /// Whether the file may still turn out to be Windows-1252, and the offset at which it did.
     fallback: bool,
     windows_at: Option<u32>,
 }
@@ -204,7 +205,7 @@ impl Decoder {
         self.decode(bytes);
     }
 
-    /// Hands over the text so far and forgets it, for a reader that streams.
+    /// Removes and returns the text decoded so far, for a streaming reader.
     pub(crate) fn take(&mut self) -> String {
         self.lines.truncate(1);
         self.lost.clear();
@@ -216,7 +217,7 @@ impl Decoder {
         self.text.reserve(bytes.min(BYTES_MAX));
     }
 
-    /// The text, and what was strange about the bytes.
+    /// Ends the input. Returns the text and the findings about its encoding.
     pub fn finish(mut self) -> (Text, Vec<Finding>) {
         if self.encoding.is_none() {
             let begin = std::mem::take(&mut self.rest);
@@ -395,7 +396,7 @@ impl Decoder {
         self.text.push_str(left);
     }
 
-    /// Every byte stays where it is.
+    /// Treats each `\r` as a line break. Byte offsets do not change.
     fn end_lines_at_returns(&mut self) {
         self.text = self.text.replace('\r', "\n");
         let ends = self.text.bytes().enumerate().filter(|(_, byte)| *byte == b'\n');
@@ -419,7 +420,7 @@ mod tests {
     }
 
     #[test]
-    fn any_cut_into_pieces_gives_the_same_text() {
+    fn any_chunk_size_gives_the_same_text() {
         let crlf = "a\r\nb\rc\r\r\nñ🦀\r\n";
         let utf16 = |big: bool, mark: bool| -> Vec<u8> {
             let mark = if mark { "\u{feff}" } else { "" };
@@ -448,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn returns_end_lines_where_nothing_else_does() {
+    fn carriage_returns_end_lines_only_without_line_feeds() {
         let (text, findings) = read(b"a\rb\r\rc \xff\r", 2);
         assert_eq!((text.as_str(), text.lines(), text.line(2), text.line(4)), ("a\nb\n\nc \u{fffd}\n", 5, "b", "c \u{fffd}"));
         let places: Vec<_> = findings.iter().map(|finding| (finding.code, finding.line, finding.column)).collect();
@@ -458,7 +459,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_that_are_no_text_are_kept_as_signs_and_told_with_their_place() {
+    fn invalid_bytes_are_replaced_and_reported_with_their_position() {
         let (text, findings) = read(b"good\nbad \xff\xc3( tail\xe2\x82", 100);
         assert_eq!(text.as_str(), "good\nbad \u{fffd}\u{fffd}( tail\u{fffd}");
         let places: Vec<_> = findings.iter().map(|finding| (finding.code, finding.line, finding.column)).collect();

@@ -1,4 +1,4 @@
-//! Time stamps as programs write them, in microseconds. Dates such as 01/02/2024 are ambiguous and are not read.
+//! Parses the time stamps of logs into microseconds. Dates such as 01/02/2024 are ambiguous and are not read.
 
 const SECOND_US: u64 = 1_000_000;
 const DAY_US: u64 = 86_400 * SECOND_US;
@@ -11,7 +11,7 @@ const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Au
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Unit {
     pub(super) name: &'static str,
-    /// One unit is ten to this power microseconds.
+    /// The unit is 10^`power` microseconds.
     power: i32,
 }
 
@@ -70,7 +70,7 @@ pub(super) fn leading(line: &str) -> Option<(u64, usize)> {
     (bracket || !rest.0.starts_with(char::is_alphanumeric)).then_some((us, line.len() - rest.0.len()))
 }
 
-/// A text that is one stamp and nothing else.
+/// Parses a text that consists of exactly one stamp.
 pub(super) fn whole(text: &str) -> Option<u64> {
     leading(text).filter(|(_, length)| *length == text.trim_end().len()).map(|(us, _)| us)
 }
@@ -174,7 +174,7 @@ impl<'a> Rest<'a> {
         self.day_and_time(NO_YEAR, month).filter(|_| Rest(self.0.trim_start()).number(1970..=2099).is_none())
     }
 
-    /// `month` counts from 0.
+    /// Reads the day, time and zone that follow a month. `month` counts from 0.
     fn day_and_time(&mut self, year: u64, month: usize) -> Option<u64> {
         let leap_years = |until: u64| until / 4 - until / 100 + until / 400;
         let months = [31, 28 + leap_years(year) - leap_years(year - 1), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];

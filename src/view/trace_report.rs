@@ -1,4 +1,4 @@
-//! Traces of other programs as plain rows.
+//! Rows for imported traces.
 
 use super::findings;
 use crate::import::traces::{Finding, Imported, Trace};

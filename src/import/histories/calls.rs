@@ -79,7 +79,7 @@ struct Translator {
 }
 
 impl Translator {
-    /// No queue ever holds more than `capacity` elements.
+    /// Translates one entry. `capacity` is an upper bound on the length of any queue.
     fn add(&mut self, mut entry: Entry, key: u32, capacity: usize) -> Result<(), Finding> {
         let Entry { client, function, invoked, returned, .. } = entry;
         if !function.fetches() && function != Contains {

@@ -43,7 +43,7 @@ impl Function {
         })
     }
 
-    /// Whether its value is in the answer.
+    /// Whether the operation's value comes with its answer instead of its call.
     pub(super) fn fetches(self) -> bool {
         matches!(self, Function::Read | Function::Dequeue | Function::Drain)
     }

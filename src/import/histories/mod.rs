@@ -28,9 +28,9 @@ use scan::Scanner;
 /// The size at which a file is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Lines of any kind.
+    /// Maximum number of lines of any kind.
     pub lines: u32,
-    /// Operations. Each usually takes two lines.
+    /// Maximum number of operations. Each usually takes two lines.
     pub operations: u32,
     /// Memory for texts and collections, in MB.
     pub values_mb: u16,
@@ -56,12 +56,12 @@ impl Default for Limits {
     }
 }
 
-/// How a file is read.
+/// The options for reading a history.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// Inferred from the operations if absent.
+    /// The data type; inferred from the operations if `None`.
     pub data_type: Option<DataType>,
-    /// Written pairs are `[key value]`, even if no read names its key in the call.
+    /// Treats written pairs as `[key value]`, even if no read names its key in the call.
     pub keyed: bool,
     /// The content of every key at the start, as EDN or JSON.
     pub initial: Option<String>,
@@ -74,11 +74,11 @@ pub struct Options {
 /// A file that was read completely.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loaded {
-    /// At least one operation.
+    /// The history, with at least one operation.
     pub history: History,
-    /// Free of control characters.
+    /// The labels for display, without control characters.
     pub labels: Labels,
-    /// As given or inferred.
+    /// The data type, as given or inferred.
     pub data_type: DataType,
     /// What was assumed or skipped: the first case of each kind.
     pub notices: Vec<Finding>,

@@ -8,14 +8,14 @@ const SECOND_NS: u64 = 1_000_000_000;
 #[derive(Debug, Default)]
 pub(super) struct Moments {
     pub(super) lines: Vec<u32>,
-    /// Empty once a moment has no usable time.
+    /// The time of each moment in nanoseconds; empty once any moment lacks a usable time.
     pub(super) times_ns: Vec<u64>,
     /// A time had a fraction, so all times are seconds.
     seconds: bool,
 }
 
 impl Moments {
-    /// Returns the new moment.
+    /// Adds a moment and returns its number.
     pub(super) fn push(&mut self, line: u32, time: Option<&str>) -> u32 {
         match time.filter(|_| self.are_timed()).and_then(|time| self.nanoseconds(time)) {
             Some(time) => self.times_ns.push(time),

@@ -9,7 +9,7 @@ const ZEROS_MAX: i64 = 20;
 #[derive(Debug)]
 pub(super) struct Decimal {
     negative: bool,
-    /// Without zeros at either end, so zero has none.
+    /// The significant digits, without leading or trailing zeros; empty for zero.
     digits: String,
     exponent: i64,
 }
@@ -30,7 +30,7 @@ impl Decimal {
     }
 }
 
-/// One spelling for each value.
+/// Writes the canonical spelling of the value.
 impl fmt::Display for Decimal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Decimal { negative, digits, exponent } = self;

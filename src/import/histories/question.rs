@@ -3,24 +3,24 @@
 use super::lookup;
 use crate::judge::{DataType, Model};
 
-/// What a model's name asks. The name of a data type asks for linearizability.
+/// The check that a model's name selects. The name of a data type selects linearizability.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Question {
     /// The consistency model.
     pub model: Model,
     /// The data type, if the name gives one.
     pub data_type: Option<DataType>,
-    /// The name says that there are keys.
+    /// True if the name implies a history with keys.
     pub keyed: bool,
 }
 
 impl Question {
-    /// The usual spelling of each name.
+    /// The canonical spelling of each name.
     pub fn names() -> impl Iterator<Item = &'static str> + Clone {
         ["register", "cas-register", "kv", "counter", "queue", "set", "lock"].into_iter().chain(Model::ALL.map(Model::name))
     }
 
-    /// Ignores case and punctuation, and knows the names in Knossos and Maelstrom.
+    /// Looks up a name, ignoring case and punctuation. Also accepts the names that Knossos and Maelstrom use.
     pub fn from_name(name: &str) -> Option<Question> {
         let object = |data_type| Question { model: Model::Linearizable, data_type: Some(data_type), keyed: false };
         let model = |model| Question { model, data_type: None, keyed: false };

@@ -264,7 +264,7 @@ impl<'a> Record<'a> {
         self.given(field).ok_or_else(|| (self.start, Finding::error("history-missing", &[("what", name)])))
     }
 
-    /// Whether it has no sign of an operation.
+    /// Whether the record has no process, function or value, and so is not an operation.
     pub(super) fn is_metadata(&self) -> bool {
         [Field::Process, Field::Function, Field::Value].iter().all(|field| self.get(*field).is_none())
             && self.get(Field::Type).and_then(|form| Phase::from_name(form.name())).is_none()

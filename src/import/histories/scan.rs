@@ -174,12 +174,12 @@ impl Scanner {
     }
 }
 
-/// Includes the marks that Windows leaves in joined files.
+/// Whether a character is white space, a comma, or a mark that Windows leaves in joined files.
 fn is_blank(letter: char) -> bool {
     letter.is_whitespace() || matches!(letter, ',' | '\u{feff}' | '\u{1a}')
 }
 
-/// A tag with a namespace, such as `#jepsen.history.Op`, is no comment.
+/// Whether a line is a comment. A tag with a namespace, such as `#jepsen.history.Op`, is not one.
 fn is_comment(line: &str) -> bool {
     let is_tag = |text: &str| text.starts_with('_') || text.split(' ').next().is_some_and(|word| word.contains(['.', '/']));
     [";", "//", "```"].iter().any(|mark| line.starts_with(mark)) || line.strip_prefix('#').is_some_and(|text| !is_tag(text))
@@ -201,7 +201,7 @@ fn starts_records(text: &str) -> bool {
     text.trim_start_matches([' ', '\t']).starts_with(['{', '#', ';', '\n', ']', ')'])
 }
 
-/// Decides by the first log line of Jepsen, or by the names in the first maps.
+/// Whether a text starts like a history, judged by Jepsen's first log line or by the keys of the first maps.
 pub(super) fn looks_like_history(start: &str) -> bool {
     let (mut process, mut function) = (false, false);
     for line in start.split(['\n', '\r']).filter(|line| !is_comment(line)) {

@@ -1,4 +1,4 @@
-//! What only the whole file shows: where the keys are, the data type, and how an absent value is written.
+//! Infers what only the whole file shows: where the keys are, the data type, and how an absent value is written.
 
 use super::function::Function::{self, *};
 use super::pairing::{Draft, Entry};
@@ -61,7 +61,7 @@ fn has_tuples(draft: &mut Draft, options: &Options) -> bool {
     named
 }
 
-/// Returns false if call and answer name different keys.
+/// Moves an entry's key out of its tuples. Returns false if the call and the answer name different keys.
 fn split(entry: &mut Entry, terms: &Terms) -> bool {
     if let Some(tuple) = terms.pair(entry.argument) {
         (entry.key, entry.argument) = tuple;

@@ -36,7 +36,7 @@ enum Sort {
 #[derive(Debug, Default)]
 pub(super) struct Terms {
     texts: Vec<(Sort, Arc<str>)>,
-    /// By sort.
+    /// The index of each interned text, in one table per sort.
     indices: [FxHashMap<Arc<str>, u32>; 2],
     /// Each collection is a header (length times four, plus its index in `COLLECTIONS`), then its elements.
     cells: Vec<Term>,

@@ -1,6 +1,6 @@
 //! Sets of characters.
 
-/// A set of characters: ranges in order, none of which touch.
+/// A set of characters, as sorted ranges that neither overlap nor touch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Class {
     ranges: Vec<(char, char)>,
@@ -90,7 +90,7 @@ pub(super) fn word() -> Class {
     Class::of([('0', '9'), ('A', 'Z'), ('_', '_'), ('a', 'z')])
 }
 
-/// White space and line ends as JavaScript has them.
+/// JavaScript's white space and line terminators.
 pub(super) fn space() -> Class {
     let single = ['\u{20}', '\u{a0}', '\u{1680}', '\u{202f}', '\u{205f}', '\u{3000}', '\u{feff}'];
     let ranges = [('\t', '\r'), ('\u{2000}', '\u{200a}'), ('\u{2028}', '\u{2029}')];
@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_set_and_its_opposite_share_nothing_and_miss_nothing() {
+    fn a_class_and_its_negation_partition_the_characters() {
         for class in [digits(), word(), space(), line_ends(), Class::default(), Class::of([('\0', char::MAX)])] {
             let other = class.negated();
             assert_eq!(other.negated(), class);

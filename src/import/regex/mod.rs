@@ -1,8 +1,8 @@
-//! Patterns: the regular expressions that logs bring with them, in the dialect of JavaScript, in linear time.
+//! A linear-time engine for the JavaScript regular expressions in the headers of logs.
 //!
-//! ShiViz's parser and delimiter are JavaScript regular expressions with the flags `g` and `m`, so that is what people have.
-//! Here they are read by `parse`, turned into a [`Program`], and run by a [`Search`] that visits each pair of (place in
-//! the pattern, place in the text) once. Finding *all* matches of a text takes time linear in the text, and a search can stop at
+//! ShiViz's parser and delimiter are JavaScript regular expressions with the flags `g` and `m`, so users already have such patterns.
+//! A pattern is parsed, compiled to a [`Program`], and run by a [`Search`] that visits each pair of (instruction, position in
+//! the text) once. Finding *all* matches of a text takes time linear in the text, and a search can stop at
 //! any step and go on later: a hostile pattern cannot hang a tab.
 //!
 //! Why no crate does this: `regex` adds 217 kB to the compressed wasm;
@@ -15,21 +15,22 @@
 //! | written | means |
 //! |---|---|
 //! | `(?<name>...)` | a named group; a name may occur once |
-//! | `(...)` | the same as `(?:...)`: unnamed groups are not kept |
-//! | `{` where no count can stand | itself, as in `(?<clock>{.*})`; so are `}` and `]` |
+//! | `(...)` | the same as `(?:...)`: unnamed groups do not capture |
+//! | `{` that starts no count | a literal `{`, as in `(?<clock>{.*})`; likewise `}` and `]` |
 //! | `.` | anything but `\n`, `\r`, U+2028 and U+2029 |
 //! | `^` `$` | the start and the end of a line, everywhere (flag `m`) |
 //! | `\d` `\w` `\b` | ASCII, as in JavaScript; `\s` is its white space, with U+FEFF and the Unicode spaces |
 //! | `[^]` `[]` | anything, nothing |
 //! | `\n \r \t \v \f \0 \xHH \uHHHH \cX` | that character |
-//! | `\` and any other sign | that sign |
-//! | `(?=` `(?!` `(?<=` `(?<!` | look-around: refused, with its place |
-//! | `\1` `\k<name>` | a back-reference: refused, with its place |
+//! | `\` and any other character | that character |
+//! | `(?=` `(?!` `(?<=` `(?<!` | look-around: an error with its position |
+//! | `\1` `\k<name>` | a back-reference: an error with its position |
 //!
 //! Alternatives and repetitions prefer what JavaScript prefers; `tests/foreign/javascript.jsonl` holds what JavaScript itself finds.
-//! Three things are different: a group inside a repetition keeps what it held last, where JavaScript empties it at each turn; a
-//! counted repetition of something that may be empty takes an empty turn, where JavaScript looks for a longer one first; and a
-//! `\r` before `\n` or `$`, or at the end, may be missing, since a file's CR LF are LF when it is searched.
+//! There are three differences:
+//! - A group inside a repetition keeps its last capture; JavaScript clears it at each iteration.
+//! - A counted repetition accepts an empty iteration; JavaScript looks for a longer one first.
+//! - A `\r` before `\n` or `$`, or at the end, is optional, because CR LF becomes LF before the search.
 
 mod class;
 mod parse;
@@ -42,19 +43,19 @@ pub use parse::{PatternError, Problem};
 pub use program::Program;
 pub use search::{Found, Outcome, Search};
 
-/// Longest pattern that is read, characters.
+/// The maximum length of a pattern, in characters.
 pub const LENGTH_MAX: usize = 4_096;
-/// Longest match, bytes, of a small pattern; large ones may match less, so that the memory of a search stays below 32 MB.
+/// The maximum length of a match, in bytes. It is lower for large patterns, to keep a search's memory below 32 MB.
 pub const SPAN_MAX: usize = 1 << 20;
 
 impl Program {
-    /// Reads a pattern. It matches wherever it does, as JavaScript has it: logs whose lines end in white space are common, and their
-    /// parsers do not name it. ShiViz itself takes whole lines only.
+    /// Compiles a pattern that may match anywhere, as in JavaScript. ShiViz matches only whole lines, but many logs have trailing
+    /// white space that their parsers do not mention.
     pub fn anywhere(pattern: &str) -> Result<Program, PatternError> {
         program::compile(&read(pattern)?, program::Bounds::None)
     }
 
-    /// Reads a pattern that matches whole lines only: as `^(?:pattern)$` does.
+    /// Compiles a pattern that matches only whole lines, like `^(?:pattern)$`.
     pub fn lines(pattern: &str) -> Result<Program, PatternError> {
         program::compile(&read(pattern)?, program::Bounds::Lines)
     }

@@ -1,4 +1,4 @@
-//! A pattern's text as a tree.
+//! Parses a pattern into a syntax tree.
 
 use super::LENGTH_MAX;
 use super::class::{self, Class};
@@ -35,9 +35,9 @@ pub enum Problem {
     NothingToRepeat,
     /// A `\` at the end.
     OpenEscape,
-    /// `\p{..}`: classes of Unicode.
+    /// `\p{..}`: Unicode property classes are not supported.
     UnicodeClass,
-    /// `(?` and something that is none of the known kinds.
+    /// `(?` followed by an unknown kind of group.
     UnknownGroup,
     /// A group's name is empty, begins with a digit, or has no `>`.
     BadName,
@@ -50,7 +50,7 @@ pub enum Problem {
 }
 
 impl Problem {
-    /// The end of its key in the catalog of sentences.
+    /// The code of the finding that reports this problem.
     pub fn code(self) -> &'static str {
         match self {
             Problem::LookAround => "pattern-look-around",
@@ -106,12 +106,12 @@ pub(super) fn parse(pattern: &str) -> Result<Tree, PatternError> {
     let letters: Vec<char> = pattern.chars().take(LENGTH_MAX + 1).collect();
     let mut parser = Parser { letters, at: 0, names: Vec::new() };
     if parser.letters.len() > LENGTH_MAX {
-        return Err(parser.wrong(Problem::TooLarge, LENGTH_MAX, ""));
+        return Err(parser.error(Problem::TooLarge, LENGTH_MAX, ""));
     }
     let root = parser.choice(0)?;
     match parser.peek() {
         None => Ok(Tree { root, names: parser.names }),
-        Some(_) => Err(parser.wrong(Problem::StrayParenthesis, parser.at, ")")),
+        Some(_) => Err(parser.error(Problem::StrayParenthesis, parser.at, ")")),
     }
 }
 
@@ -124,7 +124,7 @@ struct Parser {
 type Parsed<T> = Result<T, PatternError>;
 
 impl Parser {
-    fn wrong(&self, problem: Problem, at: usize, what: impl Into<String>) -> PatternError {
+    fn error(&self, problem: Problem, at: usize, what: impl Into<String>) -> PatternError {
         PatternError { problem, column: at as u32 + 1, what: what.into() }
     }
 
@@ -168,26 +168,26 @@ impl Parser {
 
     fn repeated(&mut self, node: Node, begin: usize) -> Parsed<Node> {
         let count_at = self.at;
-        let Some((min, max)) = self.count()? else { return Ok(node) };
+        let Some((min, max)) = self.count() else { return Ok(node) };
         if matches!(node, Node::Assert(_)) {
-            return Err(self.wrong(Problem::NothingToRepeat, begin, ""));
+            return Err(self.error(Problem::NothingToRepeat, begin, ""));
         }
         let greedy = !self.eat("?");
         if self.peek().is_some_and(|letter| matches!(letter, '*' | '+' | '?')) {
             let what = self.peek().map(String::from).unwrap_or_default();
-            return Err(self.wrong(Problem::NothingToRepeat, self.at, what));
+            return Err(self.error(Problem::NothingToRepeat, self.at, what));
         }
         if max.is_some_and(|max| max < min) {
-            return Err(self.wrong(Problem::BadCount, count_at, format!("{{{min},{}}}", max.unwrap_or_default())));
+            return Err(self.error(Problem::BadCount, count_at, format!("{{{min},{}}}", max.unwrap_or_default())));
         }
         Ok(Node::Repeat { node: Box::new(node), min, max, greedy })
     }
 
-    /// How often: least and most. A `{` that begins no count is left where it is.
-    fn count(&mut self) -> Parsed<Option<(u32, Option<u32>)>> {
+    /// Parses a quantifier into its minimum and maximum. A `{` that starts no count is not consumed.
+    fn count(&mut self) -> Option<(u32, Option<u32>)> {
         for (sign, range) in [("*", (0, None)), ("+", (1, None)), ("?", (0, Some(1)))] {
             if self.eat(sign) {
-                return Ok(Some(range));
+                return Some(range);
             }
         }
         let begin = self.at;
@@ -195,7 +195,7 @@ impl Parser {
         if count.is_none() {
             self.at = begin;
         }
-        Ok(count)
+        count
     }
 
     fn braces(&mut self) -> Option<(u32, Option<u32>)> {
@@ -224,8 +224,8 @@ impl Parser {
         if letter == '(' {
             return self.group(depth);
         }
-        if matches!(letter, '*' | '+' | '?') || self.count()?.is_some() {
-            return Err(self.wrong(Problem::NothingToRepeat, begin, letter.to_string()));
+        if matches!(letter, '*' | '+' | '?') || self.count().is_some() {
+            return Err(self.error(Problem::NothingToRepeat, begin, letter.to_string()));
         }
         self.at += 1;
         Ok(match letter {
@@ -243,11 +243,11 @@ impl Parser {
     fn group(&mut self, depth: u32) -> Parsed<Node> {
         let begin = self.at;
         if depth >= DEPTH_MAX {
-            return Err(self.wrong(Problem::TooDeep, begin, DEPTH_MAX.to_string()));
+            return Err(self.error(Problem::TooDeep, begin, DEPTH_MAX.to_string()));
         }
         for look in ["(?=", "(?!", "(?<=", "(?<!"] {
             if self.ahead(look) {
-                return Err(self.wrong(Problem::LookAround, begin, look));
+                return Err(self.error(Problem::LookAround, begin, look));
             }
         }
         let number = if self.eat("(?<") {
@@ -255,14 +255,14 @@ impl Parser {
         } else if self.eat("(?:") {
             None
         } else if self.ahead("(?") {
-            return Err(self.wrong(Problem::UnknownGroup, begin, self.letters[begin..].iter().take(3).collect::<String>()));
+            return Err(self.error(Problem::UnknownGroup, begin, self.letters[begin..].iter().take(3).collect::<String>()));
         } else {
             self.at += 1;
             None
         };
         let inner = self.choice(depth + 1)?;
         if !self.eat(")") {
-            return Err(self.wrong(Problem::OpenGroup, begin, "("));
+            return Err(self.error(Problem::OpenGroup, begin, "("));
         }
         Ok(match number {
             Some(number) => Node::Group(Box::new(inner), number),
@@ -277,10 +277,10 @@ impl Parser {
         }
         let name: String = self.letters[from..self.at].iter().collect();
         if !self.eat(">") || name.is_empty() || name.starts_with(|letter: char| letter.is_numeric()) {
-            return Err(self.wrong(Problem::BadName, begin, name));
+            return Err(self.error(Problem::BadName, begin, name));
         }
         if self.names.contains(&name) {
-            return Err(self.wrong(Problem::NameTwice, begin, name));
+            return Err(self.error(Problem::NameTwice, begin, name));
         }
         self.names.push(name);
         Ok(self.names.len() - 1)
@@ -288,7 +288,7 @@ impl Parser {
 
     /// Parses the escape after a `\`: a set or a single character.
     fn escape(&mut self, begin: usize) -> Parsed<Class> {
-        let Some(letter) = self.peek() else { return Err(self.wrong(Problem::OpenEscape, begin, "\\")) };
+        let Some(letter) = self.peek() else { return Err(self.error(Problem::OpenEscape, begin, "\\")) };
         self.at += 1;
         let one = |letter: char| Class::of([(letter, letter)]);
         Ok(match letter {
@@ -299,10 +299,10 @@ impl Parser {
             's' => class::space(),
             'S' => class::space().negated(),
             'p' | 'P' if self.peek() == Some('{') => {
-                return Err(self.wrong(Problem::UnicodeClass, begin, format!("\\{letter}")));
+                return Err(self.error(Problem::UnicodeClass, begin, format!("\\{letter}")));
             }
-            '1'..='9' => return Err(self.wrong(Problem::BackReference, begin, format!("\\{letter}"))),
-            'k' if self.peek() == Some('<') => return Err(self.wrong(Problem::BackReference, begin, "\\k")),
+            '1'..='9' => return Err(self.error(Problem::BackReference, begin, format!("\\{letter}"))),
+            'k' if self.peek() == Some('<') => return Err(self.error(Problem::BackReference, begin, "\\k")),
             'n' => one('\n'),
             'r' => one('\r'),
             't' => one('\t'),
@@ -349,7 +349,7 @@ impl Parser {
                 let high = self.class_item(begin)?;
                 match (single(&low), single(&high)) {
                     (Some(low), Some(high)) if low > high => {
-                        return Err(self.wrong(Problem::BadRange, dash_at - 1, format!("{low}-{high}")));
+                        return Err(self.error(Problem::BadRange, dash_at - 1, format!("{low}-{high}")));
                     }
                     (Some(low), Some(high)) => ranges.push((low, high)),
                     // `[\w-.]`: the dash stands for itself.
@@ -365,7 +365,7 @@ impl Parser {
 
     fn class_item(&mut self, begin: usize) -> Parsed<Class> {
         let at = self.at;
-        let Some(letter) = self.peek() else { return Err(self.wrong(Problem::OpenClass, begin, "[")) };
+        let Some(letter) = self.peek() else { return Err(self.error(Problem::OpenClass, begin, "[")) };
         self.at += 1;
         match letter {
             '\\' if self.eat("b") => Ok(Class::of([('\u{8}', '\u{8}')])),

@@ -1,15 +1,14 @@
-//! A pattern as a list of instructions.
+//! Compiles a pattern's syntax tree into instructions.
 
 use super::class::Class;
 use super::parse::{Assertion, Node, PatternError, Problem, Tree};
 
-/// A pattern that can be searched for.
+/// A compiled pattern.
 #[derive(Clone, Debug)]
 pub struct Program {
     pub(super) code: Vec<Instruction>,
     pub(super) classes: Vec<Class>,
-    /// Instructions that more than one way leads to, and loops: their number among these, where each place in the text is visited
-    /// once.
+    /// The number of joins: loops, and instructions that several paths lead to. A search visits a join once per text position.
     pub(super) joins: usize,
     pub(super) bounds: Bounds,
     names: Vec<String>,
@@ -20,7 +19,7 @@ pub struct Program {
 pub(super) enum Bounds {
     /// Anywhere.
     None,
-    /// At both ends of lines.
+    /// At the start and the end of a line.
     Lines,
 }
 
@@ -40,15 +39,15 @@ impl Program {
 pub(super) enum Instruction {
     /// One character of a set.
     Class(u32),
-    /// As many characters of a set as there are, then fewer. The number of this place among the joins.
+    /// A greedy loop over a set. Holds the set's index and the join's number.
     Star(u32, u32),
     /// Try the first target, then the second.
     Split(u32, u32),
     Jump(u32),
-    /// The place goes into a slot: 2n for the start of group n, 2n + 1 for its end.
+    /// Saves the position in a slot: 2n for the start of group n, 2n + 1 for its end.
     Save(u32),
     Assert(Assertion),
-    /// Several ways meet here: its number among the joins.
+    /// A point where several paths meet. Holds the join's number.
     Join(u32),
     Match,
 }
@@ -82,7 +81,7 @@ struct Compiler {
     joins: u32,
 }
 
-/// `None`: it becomes too large.
+/// `None` means that the program is too large.
 type Done<T> = Option<T>;
 
 impl Compiler {
@@ -157,7 +156,7 @@ impl Compiler {
         Some(())
     }
 
-    /// Any number of times.
+    /// Compiles an unbounded repetition.
     fn many(&mut self, node: &Node, greedy: bool) -> Done<()> {
         if let (Node::Class(class), true) = (node, greedy) {
             let class = self.class(class);

@@ -3,7 +3,7 @@
 use super::class::Class;
 use super::parse::{Assertion, Node};
 
-/// The same pattern, in which a `\r` before `\n` or `$`, or at the end, may be missing.
+/// Makes each `\r` optional that comes before `\n` or `$`, or at the end of the pattern.
 pub(super) fn whole(mut root: Node) -> Node {
     match &mut root {
         Node::Sequence(nodes) => nodes.last_mut().into_iter().for_each(may_be_missing),

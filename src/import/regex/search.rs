@@ -1,10 +1,10 @@
-//! The search for all matches of a pattern in a text: backtracking that never tries the same thing twice.
+//! Finds all matches of a pattern in a text, by backtracking with memoization.
 //!
-//! A *state* is (place in the pattern, place in the text). What follows from a state does not depend on how it was come to, so a
-//! state that has failed once fails always, for this start and for every later one. At each place where ways meet, states that
-//! were visited are marked; the search does not enter a marked one again. After a match that ends at e, the search goes on from
-//! e: marks behind e still tell of failures, except those at e itself, which belong to the way that led there; these are wiped.
-//! So all matches together cost at most (instructions) x (characters).
+//! A *state* is (instruction, position in the text). Its outcome does not depend on the path to it, so a state that has failed
+//! once always fails, for this start and for every later one. At each *join*, where paths meet, the search marks the state and
+//! never enters a marked one again. After a match that ends at e, the search continues from e. The marks after e still record
+//! failures; those at e belong to the successful path and are cleared. So all matches together cost at most (instructions) x
+//! (characters).
 
 use super::SPAN_MAX;
 use super::class::decode;
@@ -30,14 +30,14 @@ impl Found {
     }
 }
 
-/// How a piece of searching ended.
+/// The result of one call to [`Search::next`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// The next match.
     Found(Found),
-    /// There is no more.
+    /// There are no more matches.
     End,
-    /// The steps that were granted are used up: ask again.
+    /// The step budget is used up; call again to continue.
     Pending,
 }
 
@@ -46,23 +46,23 @@ const NONE: usize = usize::MAX;
 /// A backtracking step, taken when the current path fails.
 #[derive(Clone, Copy, Debug)]
 enum Frame {
-    /// Go on here.
+    /// Resume at this instruction and position.
     Try(u32, usize),
-    /// Go on at this instruction from the character before the second place, but not before the first.
+    /// Give back one character of a greedy loop. Holds the next instruction, the loop's start and the current position.
     Shorter(u32, usize, usize),
-    /// Put back what a slot held.
+    /// Restore a capture slot's earlier value.
     Restore(u32, usize),
 }
 
-/// A search through one text. It goes from match to match, and can stop at any step.
+/// A resumable search for all matches in one text.
 #[derive(Debug)]
 pub struct Search {
     /// The text's start and end.
     begin: usize,
     end: usize,
-    /// Where the present attempt began.
+    /// The start of the current attempt.
     start: usize,
-    /// An attempt is under way.
+    /// True during an attempt.
     trying: bool,
     slots: Vec<usize>,
     stack: Vec<Frame>,
@@ -71,7 +71,7 @@ pub struct Search {
 }
 
 impl Search {
-    /// A search in `text[begin..end]`, which is taken for a text of its own.
+    /// A search in `text[begin..end]`. Anchors treat that range as the whole text.
     pub fn new(program: &Program, begin: usize, end: usize) -> Search {
         Search {
             begin,
@@ -90,12 +90,12 @@ impl Search {
         self.steps
     }
 
-    /// How far it has got, bytes.
+    /// The byte offset at which the current attempt starts.
     pub fn position(&self) -> usize {
         self.start
     }
 
-    /// The next match, or as far as `fuel` steps lead. `text` must be the same at every call.
+    /// Searches for the next match for about `fuel` steps at most. `text` must be the same at every call.
     pub fn next(&mut self, program: &Program, text: &str, fuel: u64) -> Outcome {
         let bytes = text.as_bytes();
         let until = self.steps + fuel;
@@ -151,7 +151,7 @@ impl Search {
         self.end + 1
     }
 
-    /// Goes on with the present attempt: where its match ends, or that it has none. `None` when the steps are used up.
+    /// Continues the current attempt. Returns the end of its match, `Some(None)` if it fails, or `None` if the steps are used up.
     fn attempt(&mut self, program: &Program, text: &[u8], until: u64) -> Option<Option<usize>> {
         let limit = self.end.min(self.start + self.marks.span_max);
         loop {
@@ -183,7 +183,7 @@ impl Search {
         }
     }
 
-    /// Follows one way until it matches or fails.
+    /// Follows one path until it matches or fails.
     fn follow(&mut self, program: &Program, text: &[u8], pc: u32, at: usize, limit: usize) -> Option<usize> {
         let (mut pc, mut at) = (pc, at);
         loop {
@@ -259,11 +259,11 @@ impl Search {
     }
 }
 
-/// Which states were visited: a bit for each join at each place of the text, in pages that are made when they are first needed
-/// and given back when the search has passed them.
+/// The visited states: one bit for each join at each position of the text. Pages are allocated on first use and recycled once the
+/// search has passed them.
 #[derive(Debug)]
 struct Marks {
-    /// Words for one place of the text.
+    /// The number of words for one position of the text.
     width: usize,
     /// The number of the first page.
     first: usize,
@@ -273,7 +273,7 @@ struct Marks {
     span_max: usize,
 }
 
-/// Places of the text on one page.
+/// The number of text positions on one page.
 const PAGE: usize = 256;
 /// Maximum number of words of marks at once: 32 MB.
 const WORDS_MAX: usize = 4 << 20;

@@ -6,7 +6,7 @@ use crate::import::json::{Json, Unexpected};
 use crate::import::text::Text;
 use crate::import::time::scaled;
 
-/// True, with a notice, if all counts are 0: a model checker prints such a state before the first event.
+/// Returns true and adds a notice if all counts are 0. A model checker prints such a state before the first event.
 pub(super) fn skip_initial(draft: &mut Draft, text: &Text, clock: Span) -> bool {
     let zero = |entry: &str| entry.rsplit_once(':').is_some_and(|(_, count)| count.trim_matches([' ', '\n', '"', '}']) == "0");
     let initial = text.slice(clock).split(',').all(zero);
@@ -56,7 +56,7 @@ pub(super) fn entries(draft: &mut Draft, written: &str) -> Result<Option<usize>,
     Ok(json.replaced())
 }
 
-/// A whole number in any spelling: `1`, `1.0`, `"1"`.
+/// Reads a count in any spelling: `1`, `1.0`, `"1"`.
 fn count(json: &mut Json<'_>) -> Result<u32, Unexpected> {
     json.peek();
     let at = json.position();

@@ -4,7 +4,7 @@
 //! or on the previous one (ShiViz). The wrong side would move every text to a neighboring event, so a first pass over the whole
 //! file counts the clock lines that would be left without a text on either side.
 
-use super::format::{Form, Lines, Skipped};
+use super::format::{FormatReader, Lines, Skipped};
 use super::trace::{EXECUTIONS_MAX, Entry, Executions};
 use super::{clock, shiviz};
 use crate::import::finding::Finding;
@@ -24,7 +24,7 @@ pub(super) struct ClockLine<'a> {
     message: &'a str,
 }
 
-/// Words before a clock that are tried as its host.
+/// Maximum number of words before a clock that are tried as its host.
 const WORDS_MAX: usize = 8;
 
 impl<'a> ClockLine<'a> {
@@ -88,9 +88,9 @@ enum Side {
 /// Evidence for one side, the strongest first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Evidence {
-    /// The first clock line has the text there that GoVector logs first.
+    /// True if the first clock line has "Initialization Complete", GoVector's first message, on this side.
     initialization: bool,
-    /// Clock lines with a text on that side, and those without a blank line in between.
+    /// The number of clock lines with a text on this side, and the number of those without a blank line in between.
     texts: u32,
     adjacent: u32,
 }
@@ -100,9 +100,9 @@ pub(super) struct Reader {
     file: File,
     lines: Lines,
     delimiter: Option<Program>,
-    /// Clock lines are plain, so that `put x {"x":1}` is a text.
+    /// True if only plain clock lines count, so that `put x {"x":1}` is an event's text.
     plain: bool,
-    /// `None` during the first pass.
+    /// The chosen side; `None` during the first pass.
     side: Option<Side>,
     clocks: u32,
     with_message: u32,
@@ -188,7 +188,7 @@ impl Reader {
         }
     }
 
-    /// Chooses the side, says so, and begins the second pass.
+    /// Chooses the side, reports the choice, and begins the second pass.
     fn decide(&mut self, text: &Text, into: &mut Executions) {
         // Two empty lines are ShiViz's way to ask for its default parser.
         let asked = text.slice((self.file.from, self.file.to)).starts_with("\n\n");
@@ -238,7 +238,7 @@ impl Reader {
         }
     }
 
-    /// Ends a line that has found no partner.
+    /// Finishes a clock line or a text line that has no partner.
     fn close(&mut self, text: &Text, into: &mut Executions) {
         if let Some(line) = self.open_clock.take() {
             self.event(text, into, line, None);
@@ -273,7 +273,7 @@ impl Reader {
     }
 }
 
-impl Form for Reader {
+impl FormatReader for Reader {
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
         while !self.lines.pause(spent) {
             match (self.lines.next(text), self.side) {

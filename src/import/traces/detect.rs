@@ -1,7 +1,7 @@
-//! Tells the form of a file from its first lines.
+//! Detects the format of a file from its first lines.
 
 use super::clock_lines::{self, ClockLine};
-use super::format::{Form, Skipped};
+use super::format::{FormatReader, Skipped};
 use super::importer::{Format, Options};
 use super::shiviz::{self, Layout, Pattern};
 use super::{jaeger, jsonl};
@@ -10,15 +10,15 @@ use crate::import::regex::Program;
 use crate::import::text::{File, Text};
 use crate::import::time;
 
-/// Nonblank lines that may come before a parser or JSON.
+/// Maximum number of nonblank lines before a parser or JSON.
 const TITLE_MAX: usize = 20;
-/// Bytes of JSON that decide its form.
+/// The number of bytes of JSON that decide its format.
 const JSON_HEAD: usize = 1 << 14;
 
-type Detected = Result<Option<Box<dyn Form>>, Vec<Finding>>;
+type Detected = Result<Option<Box<dyn FormatReader>>, Vec<Finding>>;
 
 /// The reader for a file that has a parser, JSON or vector clocks. A skipped title is added to `findings`.
-pub(super) fn form(text: &Text, file: File, options: &Options, findings: &mut Vec<Finding>) -> Detected {
+pub(super) fn reader_for(text: &Text, file: File, options: &Options, findings: &mut Vec<Finding>) -> Detected {
     let (format, delimiter) = (options.format, options.delimiter.as_deref());
     let with_parser = |line: Option<u32>| -> Detected {
         let layout = Layout::at(text, file, line, options.parser.as_deref(), delimiter)?;
@@ -61,7 +61,7 @@ pub(super) fn form(text: &Text, file: File, options: &Options, findings: &mut Ve
     }
 }
 
-fn json(text: &Text, file: File) -> Box<dyn Form> {
+fn json(text: &Text, file: File) -> Box<dyn FormatReader> {
     let all = text.slice((file.from, file.to));
     let head = &all[..all.floor_char_boundary(JSON_HEAD)];
     match jaeger::Reader::detect(head, file).filter(|_| !jsonl::begins_with_event(head)) {
@@ -70,7 +70,7 @@ fn json(text: &Text, file: File) -> Box<dyn Form> {
     }
 }
 
-/// A JSON event may quote a part of a pattern.
+/// Whether a line is a parser pattern. A JSON line must have all three groups, because an event may quote part of a pattern.
 fn is_parser(line: &str) -> bool {
     let complete = || ["(?<host>", "(?<clock>", "(?<event>"].iter().all(|group| line.contains(group));
     (line.contains("(?<") || line.contains("(?P<")) && (!(line.starts_with('{') || line.starts_with("[{")) || complete())
@@ -83,7 +83,7 @@ fn begins_json(text: &Text, file: File) -> bool {
     opens && !ClockLine::of(text.line(file.first + 1)).is_some_and(|line| line.is_plain())
 }
 
-/// A stray line that prints a map by host does not make a log one with clocks.
+/// Whether a log has vector clocks. One stray line that prints a map by host is not enough.
 fn has_clocks(text: &Text, file: File) -> bool {
     let clocks: Vec<_> = text.head(file).filter_map(|(_, line)| ClockLine::of(line)).collect();
     clocks.iter().any(ClockLine::is_plain) || clocks.len() * 5 > text.head(file).count()

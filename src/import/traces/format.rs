@@ -1,4 +1,4 @@
-//! Reads all files, each in its own form, into the same executions.
+//! Reads all files, each in its own format, into the same executions.
 
 use super::importer::Options;
 use super::trace::Executions;
@@ -8,19 +8,19 @@ use crate::import::text::{File, Text};
 use std::collections::VecDeque;
 use std::fmt::Debug;
 
-/// The reader of one form of log.
-pub(super) trait Form: Debug + Send + Sync {
+/// The reader of one log format.
+pub(super) trait FormatReader: Debug + Send + Sync {
     /// Continues until all is read, or until `spent` returns true. True when all is read.
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool;
 
-    /// How far it has got, in bytes of the text.
+    /// The byte offset reached in the text.
     fn position(&self, text: &Text) -> u32;
 }
 
 /// Bytes read between checks of the time budget.
 pub(super) const SLICE: usize = 4_096;
 
-/// Goes through the lines of a file, in slices.
+/// Iterates over the lines of a file, in slices.
 #[derive(Debug)]
 pub(super) struct Lines {
     left: std::ops::Range<u32>,
@@ -74,7 +74,7 @@ impl Skipped {
 pub(super) struct Reading {
     text: Text,
     executions: Executions,
-    form: Option<Box<dyn Form>>,
+    reader: Option<Box<dyn FormatReader>>,
     /// The number of files begun.
     begun: usize,
     /// Files without a parser, JSON or vector clocks, and whether the text can no longer be read as one log.
@@ -88,7 +88,7 @@ impl Reading {
         Reading { text, ..Reading::default() }
     }
 
-    /// How far it has got, in bytes of the text.
+    /// The byte offset reached in the text.
     pub(super) fn position(&self) -> u32 {
         self.position
     }
@@ -96,13 +96,13 @@ impl Reading {
     /// Continues until all is read, or until `spent` returns true. True when all is read.
     pub(super) fn work(&mut self, options: &Options, spent: &mut dyn FnMut() -> bool) -> bool {
         loop {
-            if let Some(form) = &mut self.form {
-                let done = form.read(&self.text, &mut self.executions, spent);
-                self.position = self.position.max(form.position(&self.text));
+            if let Some(reader) = &mut self.reader {
+                let done = reader.read(&self.text, &mut self.executions, spent);
+                self.position = self.position.max(reader.position(&self.text));
                 if !done {
                     return false;
                 }
-                self.form = None;
+                self.reader = None;
             } else if let Some(file) = self.text.file(self.begun) {
                 self.begun += 1;
                 self.begin(file, options);
@@ -129,9 +129,9 @@ impl Reading {
             let finding = if self.text.as_str().trim().is_empty() { Finding::error } else { Finding::notice };
             return self.executions.findings.push(finding("empty", &[]).in_file(self.text.source(file.first).0));
         }
-        match detect::form(&self.text, file, options, &mut self.executions.findings) {
+        match detect::reader_for(&self.text, file, options, &mut self.executions.findings) {
             Ok(None) => return self.unknown.push_back(file),
-            Ok(form) => self.form = form,
+            Ok(reader) => self.reader = reader,
             Err(wrong) => self.executions.findings.extend(wrong),
         }
         self.file_by_file = true;
@@ -139,12 +139,12 @@ impl Reading {
 
     fn begin_unknown(&mut self, file: File) {
         if !std::mem::replace(&mut self.file_by_file, true)
-            && let Some(form) = without_clocks(&self.text)
+            && let Some(reader) = without_clocks(&self.text)
         {
-            self.form = Some(form);
+            self.reader = Some(reader);
             self.unknown.clear();
         } else if let Some(reader) = timed::Reader::detect(&self.text, file) {
-            self.form = Some(Box::new(reader));
+            self.reader = Some(Box::new(reader));
         } else {
             self.executions.findings.push(self.text.locate(Finding::error("unknown-form", &[]), file.from));
         }
@@ -153,7 +153,7 @@ impl Reading {
 
 // Logs without clocks are read all at once, because a message is sent in one file and received in another.
 
-/// The reader for a text whose lines tell of messages but have no clocks.
-fn without_clocks(text: &Text) -> Option<Box<dyn Form>> {
-    super::raft_log::recognizes(text).then(|| Box::new(super::raft_log::Reader::default()) as Box<dyn Form>)
+/// The reader for a text whose lines mention messages but have no clocks.
+fn without_clocks(text: &Text) -> Option<Box<dyn FormatReader>> {
+    super::raft_log::recognizes(text).then(|| Box::new(super::raft_log::Reader::default()) as Box<dyn FormatReader>)
 }

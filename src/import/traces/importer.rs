@@ -1,4 +1,4 @@
-//! From the bytes of a file to traces, in slices.
+//! Turns the bytes of one or more files into traces, in slices.
 
 use super::format::Reading;
 use super::trace::{Build, Draft, Executions, Texts, Trace};
@@ -9,9 +9,9 @@ use std::sync::Arc;
 /// The format of a trace file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// [`shiviz`](super::shiviz).
+    /// The format of ShiViz and GoVector; see [`shiviz`](super::shiviz).
     Shiviz,
-    /// [`jsonl`](super::jsonl).
+    /// One JSON object per line; see [`jsonl`](super::jsonl).
     JsonLines,
 }
 
@@ -20,21 +20,21 @@ impl Format {
     pub const ALL: [(&'static str, Format); 2] = [("shiviz", Format::Shiviz), ("jsonl", Format::JsonLines)];
 }
 
-/// How a file is to be read.
+/// The options of an import.
 #[derive(Clone, Debug)]
 pub struct Options {
     /// The format. `None` means ShiViz if a parser is given, and otherwise detects it for each file.
     pub format: Option<Format>,
-    /// The parser, if the file does not begin with it; then it has no delimiter either.
+    /// The parser pattern, for a file that has no header lines with a parser and a delimiter.
     pub parser: Option<String>,
-    /// The delimiter, in place of the file's.
+    /// A delimiter pattern that overrides the file's.
     pub delimiter: Option<String>,
 }
 
 /// The result of an import.
 #[derive(Debug, Default)]
 pub struct Imported {
-    /// Its executions, those with most events first, as ShiViz has them.
+    /// The executions, ordered by descending number of events as in ShiViz.
     pub traces: Vec<Trace>,
     /// Findings about the file as a whole.
     pub findings: Findings,
@@ -46,13 +46,13 @@ impl Imported {
         self.findings.errors > 0 || self.traces.iter().any(Trace::partial)
     }
 
-    /// Everything that was found: of the file, then of each execution.
+    /// All listed findings: first those about the file, then those of each execution.
     pub fn all_findings(&self) -> impl Iterator<Item = &Finding> {
         self.findings.listed.iter().chain(self.traces.iter().flat_map(|trace| &trace.findings.listed))
     }
 }
 
-/// How far an import has got.
+/// The progress of an import.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// Progress in thousandths.
@@ -69,7 +69,7 @@ pub struct Importer {
     options: Options,
     stage: Stage,
     imported: Imported,
-    /// The name of the file that is being taken, and the files before it.
+    /// The name of the current file, and the text of the earlier files.
     name: Option<String>,
     text: Text,
     events: u64,
@@ -78,7 +78,7 @@ pub struct Importer {
 
 #[derive(Debug)]
 enum Stage {
-    Taking(Decoder),
+    Decoding(Decoder),
     Reading(Box<Reading>),
     Building { waiting: Vec<Draft>, build: Option<Box<Build>>, texts: Arc<Texts> },
     Done,
@@ -87,7 +87,7 @@ enum Stage {
 impl Importer {
     /// Starts an import with no input yet.
     pub fn new(options: Options) -> Importer {
-        let stage = Stage::Taking(Decoder::with_fallback());
+        let stage = Stage::Decoding(Decoder::with_fallback());
         Importer { options, stage, imported: Imported::default(), name: None, text: Text::default(), events: 0, total: 0 }
     }
 
@@ -102,14 +102,14 @@ impl Importer {
 
     /// Begins one of several files that make up the same executions. Call it before the bytes of each, the first included.
     pub fn next_file(&mut self, name: &str) {
-        let Stage::Taking(decoder) = &mut self.stage else { return };
+        let Stage::Decoding(decoder) = &mut self.stage else { return };
         if let Some(previous) = self.name.replace(name.to_owned()) {
             let decoder = std::mem::replace(decoder, Decoder::with_fallback());
             self.end_file(decoder, Some(previous));
         }
     }
 
-    /// `name` is `None` for the only file.
+    /// Adds a decoded file to the text. `name` is `None` if it is the only file.
     fn end_file(&mut self, decoder: Decoder, name: Option<String>) {
         let (text, mut findings) = decoder.finish();
         match &name {
@@ -122,23 +122,23 @@ impl Importer {
         findings.into_iter().for_each(|finding| self.imported.findings.add(finding.in_file(name.as_deref())));
     }
 
-    /// Takes the next bytes. After [`close`](Importer::close), nothing more.
+    /// Takes the next bytes. Ignored after [`close`](Importer::close).
     pub fn push(&mut self, bytes: &[u8]) {
-        if let Stage::Taking(decoder) = &mut self.stage {
+        if let Stage::Decoding(decoder) = &mut self.stage {
             decoder.push(bytes);
         }
     }
 
     /// Reserves memory for a file of this size.
     pub fn reserve(&mut self, bytes: usize) {
-        if let Stage::Taking(decoder) = &mut self.stage {
+        if let Stage::Decoding(decoder) = &mut self.stage {
             decoder.reserve(bytes);
         }
     }
 
     /// Marks the end of the input.
     pub fn close(&mut self) {
-        let Stage::Taking(decoder) = std::mem::replace(&mut self.stage, Stage::Done) else { return };
+        let Stage::Decoding(decoder) = std::mem::replace(&mut self.stage, Stage::Done) else { return };
         let name = self.name.take().filter(|_| self.text.lines() > 0);
         self.end_file(decoder, name);
         self.total = self.text.as_str().len() as u32;
@@ -149,7 +149,7 @@ impl Importer {
     pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> Progress {
         loop {
             let stage = std::mem::replace(&mut self.stage, Stage::Done);
-            let (stage, go_on) = self.go_on(stage, spent);
+            let (stage, go_on) = self.advance(stage, spent);
             self.stage = stage;
             if !go_on || spent() {
                 return self.progress();
@@ -161,7 +161,7 @@ impl Importer {
     pub fn progress(&self) -> Progress {
         let part = |done: u32, total: u32| (u64::from(done) * 500 / u64::from(total.max(1))) as u32;
         let permille = match &self.stage {
-            Stage::Taking(_) => 0,
+            Stage::Decoding(_) => 0,
             Stage::Reading(reading) => part(reading.position(), self.total),
             Stage::Building { waiting, build, .. } => {
                 let here = build.as_ref().map_or(0, |build| build.done_permille().into());
@@ -184,10 +184,10 @@ impl Importer {
         std::mem::take(&mut self.imported)
     }
 
-    /// One stage on: what comes next, and whether there is something to do.
-    fn go_on(&mut self, stage: Stage, spent: &mut dyn FnMut() -> bool) -> (Stage, bool) {
+    /// Works on one stage. Returns the stage to continue with, and whether it can continue right away.
+    fn advance(&mut self, stage: Stage, spent: &mut dyn FnMut() -> bool) -> (Stage, bool) {
         match stage {
-            Stage::Taking(_) | Stage::Done => (stage, false),
+            Stage::Decoding(_) | Stage::Done => (stage, false),
             Stage::Reading(mut reading) => {
                 if !reading.work(&self.options, spent) {
                     return (Stage::Reading(reading), false);

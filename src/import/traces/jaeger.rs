@@ -3,7 +3,7 @@
 //! A reference to a span of another service becomes a call event there, with an arrow to the start. Without that event, a
 //! span's second call to a service would tell it nothing new and get no arrow. Jaeger records no replies, so none are drawn.
 
-use super::format::Form;
+use super::format::FormatReader;
 use super::trace::{Draft, Entry, Executions, Texts};
 use crate::import::finding::Finding;
 use crate::import::json::{Json, Unexpected};
@@ -19,7 +19,7 @@ const SLICE: usize = 32;
 pub(super) struct Reader {
     at: u32,
     end: u32,
-    /// Open brackets, and how many were open at the current trace's key `spans`.
+    /// The number of open brackets, and that number at the current trace's `spans` key.
     depth: u32,
     trace_depth: Option<u32>,
     in_spans: bool,
@@ -30,7 +30,7 @@ pub(super) struct Reader {
 
 #[derive(Debug, Default)]
 struct Span {
-    /// Its byte in the text.
+    /// The span's byte offset in the text.
     at: u32,
     trace: String,
     id: String,
@@ -65,7 +65,7 @@ struct Spans {
 }
 
 impl Reader {
-    /// `head` is the start of the file's JSON.
+    /// A reader if `head`, the start of the file's JSON, looks like Jaeger's.
     pub(super) fn detect(head: &str, file: File) -> Option<Reader> {
         let is_jaeger = ["\"spans\"", "\"spanID\""].iter().all(|key| head.contains(key));
         is_jaeger.then(|| Reader { at: file.from, end: file.to, ..Reader::default() })
@@ -97,7 +97,7 @@ impl Reader {
     }
 }
 
-impl Form for Reader {
+impl FormatReader for Reader {
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
         loop {
             for _ in 0..SLICE {
@@ -166,7 +166,7 @@ fn values<const N: usize>(json: &mut Json<'_>, keys: [&str; N]) -> Result<[Strin
     Ok(found)
 }
 
-/// The same for each object of an array. Go writes an empty array as `null`.
+/// Like [`values`], for each object of an array. Go writes an empty array as `null`.
 fn rows<const N: usize>(json: &mut Json<'_>, keys: [&str; N]) -> Result<Vec<[String; N]>, Unexpected> {
     let mut rows = Vec::new();
     if !json.take(b'[') {
@@ -215,7 +215,7 @@ impl Spans {
         self.offer(number, 0);
     }
 
-    /// A span starts after its parents, even if the clocks of their services are skewed.
+    /// Queues a span's start once its parents have started, even if the clocks of their services are skewed.
     fn offer(&mut self, number: usize, now_us: u64) {
         let span = &self.spans[number];
         if span.parents_started == span.parents.len() {

@@ -1,15 +1,15 @@
 //! Reads, checks and writes traces from other programs.
 //!
-//! - [`shiviz`]: the format of ShiViz and GoVector; [`jsonl`]: one JSON object per line (docs/trace-format.md);
-//! - `clock_lines`: vector clocks without a parser; `timed`: times without clocks; `jaeger`: spans; `detect` tells them apart;
-//! - [`trace`]: what they become: hosts, events, vectors, and who knew of whom; checked strictly on the way;
-//! - [`importer`]: from bytes to traces, in slices;
-//! - [`compare`]: two executions, and where they differ;
-//! - [`write`](mod@write): traces as text again.
+//! - [`importer`] turns bytes into traces, in slices; `detect` and `format` choose a reader for each file.
+//! - [`shiviz`] reads the format of ShiViz and GoVector, and [`jsonl`] one JSON object per line (docs/trace-format.md).
+//! - `clock_lines` reads vector clocks without a parser, `timed` times without clocks, `jaeger` spans, and `raft_log` the debug
+//!   output of Raft homework.
+//! - [`trace`] holds the result: hosts, events, vector clocks and causal order, strictly checked.
+//! - [`compare`] finds the differences between two executions, and [`write`](mod@write) exports traces.
 //!
-//! ShiViz: Beschastnikh et al., "Debugging Distributed Systems", CACM 59(8), 2016; the format as its `js/` and GoVector's
-//! `govec.go` have it. ShiViz accepts vectors that no run can have: it checks that each host's counters run from 1 without gaps
-//! and refer to events that exist. Here, a vector must also be exactly the merge of those it grew from, and its own tick.
+//! ShiViz: Beschastnikh et al., "Debugging Distributed Systems", CACM 59(8), 2016; the format follows its `js/` and GoVector's
+//! `govec.go`. ShiViz accepts vectors that no run can have: it checks only that each host's counters run from 1 without gaps and
+//! refer to events that exist. Here, a vector must also equal the merge of its predecessors' vectors plus its own tick.
 //!
 //! Nothing here panics or gives up on a file. Each problem becomes a [`Finding`] with line and column, everything readable is
 //! read, and an incomplete trace is marked as partial.

@@ -1,13 +1,14 @@
-//! The format of ShiViz and GoVector, read.
+//! Reads the format of ShiViz and GoVector.
 //!
-//! A file begins with the parser, a pattern with the groups `host`, `clock` and `event` (others become fields of the event);
-//! its second line is the delimiter, a pattern that parts the executions and may name them (`trace`), or empty; the log follows.
-//! The parser may match anywhere, the delimiter whole lines. Text that the parser does not match is skipped. A clock is a JSON object from hosts to counts; if it is none, `\"` is
-//! read as `"` (traces of TLA+ are written so).
+//! Line 1 of a file is the *parser*: a pattern with the groups `host`, `clock` and `event`. Other groups become fields of the
+//! event. Line 2 is empty or the *delimiter*: a pattern that separates executions and may name them in the group `trace`. The log
+//! follows. The parser may match anywhere, the delimiter only whole lines. Text that the parser does not match is skipped.
+//!
+//! A clock is a JSON object from hosts to counts. If it does not parse, `\"` is read as `"`, because TLA+ traces escape quotes.
 
 use super::clock;
 use super::clock_lines::ClockLine;
-use super::format::Form;
+use super::format::FormatReader;
 use super::trace::{Draft, EXECUTIONS_MAX, Entry, Executions};
 use crate::import::finding::Finding;
 use crate::import::regex::{Found, Outcome, PatternError, Program, Search};
@@ -19,24 +20,24 @@ use std::collections::HashMap;
 pub const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 /// The parser for GoVector logs.
 pub const PARSER_GO: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
-/// The same with time stamps in nanoseconds, as TSViz reads them.
+/// The parser for GoVector logs with time stamps in nanoseconds, as TSViz reads them.
 pub const PARSER_TIMES: &str = r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
-/// Between executions, as it is written here.
+/// The delimiter that exported logs use.
 pub const DELIMITER: &str = r"^=== (?<trace>.*) ===$";
 
 /// Steps that a search may take for each byte of the log. Parsers of real logs take fewer than ten.
 pub(super) const STEPS_MAX: u64 = 32;
-/// Steps that a search may take in any case.
+/// Steps that a search may take in addition, however short the log is.
 const STEPS_FREE: u64 = 1 << 20;
 /// Steps between checks of the time budget.
 const FUEL: u64 = 1 << 14;
 
-/// How the log of a file is to be read.
+/// A file's parser and delimiter, and the start of its log.
 #[derive(Clone, Debug)]
 pub struct Layout {
     parser: Parser,
     delimiter: Option<Delimiter>,
-    /// Where the log begins, bytes.
+    /// The byte offset at which the log starts.
     log_from: u32,
     /// The line of the delimiter, if the file has it.
     delimiter_line: Option<u32>,
@@ -60,7 +61,7 @@ struct Delimiter {
     name: Option<usize>,
 }
 
-/// Which of the two patterns.
+/// One of the two patterns in a file's header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pattern {
     /// The parser.
@@ -70,12 +71,12 @@ pub enum Pattern {
 }
 
 impl Layout {
-    /// Reads the first two lines of a file, or what was given in their place: then all of the file is log.
+    /// Reads the parser and the delimiter from the first two lines. If a parser is given, the whole file is the log.
     pub fn of(text: &Text, parser: Option<&str>, delimiter: Option<&str>) -> Result<Layout, Vec<Finding>> {
         Layout::at(text, text.all(), parser.is_none().then_some(1), parser, delimiter)
     }
 
-    /// The same for a file whose parser, if it has one, is on the line `head`.
+    /// Like [`Layout::of`], for one file whose parser, if it has one, is on line `head`.
     pub(super) fn at(
         text: &Text,
         file: File,
@@ -171,7 +172,7 @@ impl Parser {
         (!own && stamps.iter().all(|stamp| unit(stamp) == Some(first))).then_some(first)
     }
 
-    /// True if an event begins on this line, which therefore is no delimiter.
+    /// True if an event begins on this line, which is then not a delimiter.
     fn matches_at(&self, text: &Text, line: u32, end: u32) -> bool {
         let (written, from) = (text.line(line), text.line_start(line) as usize);
         let outcome = Search::new(&self.program, from, end as usize).next(&self.program, text.as_str(), FUEL);
@@ -184,10 +185,10 @@ impl Parser {
 pub struct Reader {
     layout: Layout,
     end: u32,
-    /// Executions: name, begin and end of their text.
+    /// Each execution's name, and the start and end of its text.
     parts: Vec<(String, u32, u32)>,
     splitting: Option<Search>,
-    /// How often the delimiter matches, and where first.
+    /// The number of delimiter matches, and the offset of the first.
     matches: u32,
     first: u32,
     /// The first execution with each name, and how many have that name.
@@ -198,15 +199,15 @@ pub struct Reader {
     into: Executions,
     /// The position of its draft.
     draft: Option<usize>,
-    /// The parser has matched at least once.
+    /// Whether the parser has matched at least once.
     matched: bool,
     /// The latest event's text.
     message: (u32, u32),
     /// The unit assumed for time stamps in place of nanoseconds.
     unit: Option<Unit>,
-    /// How far the log has been read, and lines of it that were skipped.
+    /// The offset reached, and the number of skipped lines with the first of them.
     read_to: u32,
-    passed_over: (u64, u32),
+    skipped: (u64, u32),
     steps: u64,
     stopped: bool,
 }
@@ -217,7 +218,7 @@ impl Reader {
         Reader::until(layout, text, text.all().to)
     }
 
-    /// The same for a file that ends at this byte.
+    /// Like [`Reader::new`], for a file that ends at this byte offset.
     pub(super) fn until(layout: Layout, text: &Text, end: u32) -> Reader {
         let from = layout.log_from;
         let splitting = layout.delimiter.as_ref().map(|delimiter| Search::new(&delimiter.program, from as usize, end as usize));
@@ -237,13 +238,13 @@ impl Reader {
             matched: false,
             message: (0, 0),
             read_to: from,
-            passed_over: (0, 0),
+            skipped: (0, 0),
             steps: 0,
             stopped: false,
         }
     }
 
-    /// How far it has got, bytes of the file.
+    /// The byte offset reached in the file.
     pub fn position(&self) -> u32 {
         self.read_to
     }
@@ -258,8 +259,8 @@ impl Reader {
         loop {
             let done = if self.splitting.is_some() { self.split(text) } else { self.read(text, spent) };
             if done || self.stopped {
-                self.tell_delimiter(text);
-                self.tell_passed_over(text);
+                self.report_delimiter(text);
+                self.report_skipped(text);
                 return true;
             }
             if spent() {
@@ -320,9 +321,8 @@ impl Reader {
         self.into.drafts.push(draft);
     }
 
-    /// A delimiter that leaves nothing between its matches is the likely reason if there are no events. One that matches
-    /// nothing was meant to match something.
-    fn tell_delimiter(&mut self, text: &Text) {
+    /// Reports a delimiter that never matched, or that matched and left no events.
+    fn report_delimiter(&mut self, text: &Text) {
         if self.layout.delimiter.is_some() && self.matches == 0 && !self.stopped {
             let finding = Finding::notice("delimiter-none", &[("example", DELIMITER)]);
             self.find(match self.layout.delimiter_line {
@@ -336,7 +336,7 @@ impl Reader {
         }
     }
 
-    /// The pattern takes too long.
+    /// Stops reading because a pattern takes too many steps.
     fn give_up(&mut self, text: &Text, at: u32) {
         let finding = text.locate(Finding::error("pattern-slow", &[("line", &text.cite(text.line_of(at)))]), at.min(self.end));
         match self.draft.map(|number| &mut self.into.drafts[number]) {
@@ -348,7 +348,7 @@ impl Reader {
 
     // ---- events
 
-    /// Reads on in the present execution. True when there is no more.
+    /// Continues reading the current execution. Returns true when all executions are read.
     fn read(&mut self, text: &Text, spent: &mut dyn FnMut() -> bool) -> bool {
         let Some((name, from, to)) = self.parts.get(self.part) else { return true };
         let (from, to) = (*from, *to);
@@ -373,7 +373,7 @@ impl Reader {
             let (steps, at) = (search.steps(), search.position() as u32);
             match outcome {
                 Outcome::Found(found) => {
-                    self.pass_over(text, self.read_to, found.start as u32);
+                    self.skip(text, self.read_to, found.start as u32);
                     self.read_to = found.end as u32;
                     self.event(text, &found);
                     if steps - before > FUEL && spent() {
@@ -387,7 +387,7 @@ impl Reader {
                     return false;
                 }
                 Outcome::End => {
-                    self.pass_over(text, self.read_to, to);
+                    self.skip(text, self.read_to, to);
                     self.read_to = to;
                     self.steps += steps;
                     self.reading = None;
@@ -399,7 +399,7 @@ impl Reader {
     }
 
     /// Counts the nonblank lines that did not match.
-    fn pass_over(&mut self, text: &Text, from: u32, to: u32) {
+    fn skip(&mut self, text: &Text, from: u32, to: u32) {
         let between = text.slice((from, to));
         if between.trim().is_empty() {
             return;
@@ -414,18 +414,18 @@ impl Reader {
         let mut at = from;
         for line in between.split_inclusive('\n') {
             if !line.trim().is_empty() {
-                if self.passed_over.0 == 0 {
-                    self.passed_over.1 = text.line_of(at);
+                if self.skipped.0 == 0 {
+                    self.skipped.1 = text.line_of(at);
                 }
-                self.passed_over.0 += 1;
+                self.skipped.0 += 1;
             }
             at += line.len() as u32;
         }
     }
 
-    fn tell_passed_over(&mut self, text: &Text) {
-        let (lines, first) = self.passed_over;
-        self.passed_over = (0, 0);
+    fn report_skipped(&mut self, text: &Text) {
+        let (lines, first) = self.skipped;
+        self.skipped = (0, 0);
         if let (1.., Some(draft)) = (lines, self.into.drafts.first_mut()) {
             let args = [("n", &*lines.to_string()), ("line", &*text.cite(first))];
             draft.find(text.locate(Finding::notice("passed-over", &args), text.line_start(first)));
@@ -463,7 +463,7 @@ impl Reader {
     }
 }
 
-impl Form for Reader {
+impl FormatReader for Reader {
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
         self.into = std::mem::take(into);
         let done = self.work(text, spent);

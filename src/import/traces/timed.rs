@@ -1,7 +1,7 @@
 //! Reads lines that have a time, a host and a text, but no clock. If each host has its own file, the lines need not name it.
 
 use super::clock_lines::is_separator;
-use super::format::{Form, Lines, Skipped};
+use super::format::{FormatReader, Lines, Skipped};
 use super::trace::{Entry, Executions};
 use crate::import::finding::Finding;
 use crate::import::text::{File, Text};
@@ -75,7 +75,7 @@ fn name(word: &str) -> &str {
 }
 
 impl Reader {
-    /// `None` unless many of the first lines begin with a time, and their hosts can be told.
+    /// `None` unless many of the first lines begin with a time, and their hosts can be identified.
     pub(super) fn detect(text: &Text, file: File) -> Option<Reader> {
         let words: Vec<&str> = text.head(file).filter_map(|(_, line)| Some(split(Line::of(line)?.rest).0)).collect();
         let first = name(words.first().filter(|_| words.len() * 3 >= text.head(file).count())?);
@@ -83,7 +83,7 @@ impl Reader {
         let no_year = lines().any(|line| time::lacks_year(line.at_us));
         // Syslog names the host, then the program with a colon.
         let syslog = no_year && lines().filter(|line| split(split(line.rest).1).0.ends_with(':')).count() * 2 > words.len();
-        // The first word of a sentence is no host. A host is set apart, has a number, or recurs.
+        // The first word of a sentence is not a host. A host is set apart, has a number, or recurs.
         let marked = syslog || words.iter().all(|word| name(word) != *word || word.contains(|sign: char| sign.is_ascii_digit()));
         let distinct = words.iter().collect::<BTreeSet<_>>().len();
         let path = text.source(file.first).0;
@@ -117,7 +117,7 @@ impl Reader {
     }
 }
 
-impl Form for Reader {
+impl FormatReader for Reader {
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
         while !self.lines.pause(spent) {
             let Some(line) = self.lines.next(text) else {

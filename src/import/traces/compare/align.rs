@@ -5,22 +5,22 @@
 //! elements in total, the cost is then proportional to N times the bound at worst. The result is still a common subsequence, but
 //! may not be the longest.
 
-/// No point.
+/// Marks a diagonal that was not reached.
 const NOWHERE: u32 = u32::MAX;
 /// Approximate budget of comparisons for one search.
 const COMPARISONS: usize = 40_000_000;
 /// Elements of a common prefix or suffix compared per step.
 const PLACES: u32 = 4_096;
-/// Least and most differences after which a search begins anew.
+/// The lower and upper bound for the number of differences after which a search restarts.
 const DIFFERENCES: (usize, usize) = (64, 1_500);
 
-/// Aligns two lists, one number of differences after the other.
+/// An incremental alignment of two lists. Each step allows one more difference.
 #[derive(Debug)]
 pub(super) struct Align {
-    /// Where what is not yet aligned begins in each list, and where it ends.
+    /// The start and the end of the unaligned part of each list.
     from: (u32, u32),
     to: (u32, u32),
-    /// For each number of differences, the furthest point of each diagonal: how much of the first list is passed there.
+    /// For each number of differences, the furthest position in the first list on each diagonal.
     furthest: Vec<Vec<u32>>,
     cap: usize,
     trimming: Trimming,
@@ -66,12 +66,12 @@ impl Align {
             return true;
         }
         if d >= self.cap {
-            self.begin_anew(d, &mut found);
+            self.restart(d, &mut found);
         }
         false
     }
 
-    /// A common prefix or suffix needs no search.
+    /// Trims part of the common prefix or suffix, which needs no search.
     fn trim(&mut self, same: &impl Fn(u32, u32) -> bool, found: &mut impl FnMut(u32, u32, u32)) {
         let room = (self.to.0 - self.from.0).min(self.to.1 - self.from.1).min(PLACES);
         if self.trimming == Trimming::Head {
@@ -95,14 +95,14 @@ impl Align {
         }
     }
 
-    /// Where the diagonal with number `at` lies, of `d` differences: what is passed of the second list, by what is passed of the
-    /// first. `None` outside of the lists.
+    /// The position in the second list that matches position `x` of the first, on diagonal `at` after `d` differences. `None` if
+    /// it is outside the list.
     fn second(d: usize, at: usize, x: u32, m: u32) -> Option<u32> {
         let y = i64::from(x) + d as i64 - 2 * at as i64;
         u32::try_from(y).ok().filter(|y| *y <= m)
     }
 
-    /// Where the way to a diagonal comes from: the diagonal with one difference less, and the point after that difference.
+    /// The best step onto a diagonal: the diagonal that it comes from, and the position in the first list after the step.
     fn arrive(&self, d: usize, at: usize, n: u32, m: u32) -> Option<(usize, u32)> {
         let before = &self.furthest[d - 1];
         let reached = |at: usize| before.get(at).copied().filter(|x| *x != NOWHERE);
@@ -145,7 +145,7 @@ impl Align {
     }
 
     /// Accepts the furthest point and restarts from it, after too many differences.
-    fn begin_anew(&mut self, d: usize, found: &mut impl FnMut(u32, u32, u32)) {
+    fn restart(&mut self, d: usize, found: &mut impl FnMut(u32, u32, u32)) {
         let m = self.to.1 - self.from.1;
         let reach = |at: usize| {
             let x = self.furthest[d][at];
@@ -165,7 +165,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// Pairs of places that are the same, and whether the search had to begin anew.
+    /// The matched pairs of positions, and whether the search had to restart.
     fn aligned(a: &[u8], b: &[u8]) -> (Vec<(u32, u32)>, bool) {
         let mut align = Align::new(a.len() as u32, b.len() as u32);
         let mut pairs = Vec::new();
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_inserted_and_what_is_missing_is_found() {
+    fn insertions_and_deletions_are_found() {
         assert_eq!(aligned(b"abcde", b"abXcde").0, [(0, 0), (1, 1), (2, 3), (3, 4), (4, 5)]);
         assert_eq!(aligned(b"abcde", b"acde").0, [(0, 0), (2, 1), (3, 2), (4, 3)]);
         assert_eq!(aligned(b"", b"ab").0, []);
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_far_bound_leaves_only_what_is_in_order() {
+    fn a_restarted_search_still_gives_a_common_subsequence() {
         let list = |seed: u32| (0..30_000_u32).map(|n| (n.wrapping_mul(seed) >> 9) as u8 % 3).collect::<Vec<u8>>();
         let (a, b) = (list(2_654_435_761), list(2_246_822_519));
         let (pairs, _) = aligned(&a, &b);
@@ -214,7 +214,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn nothing_longer_is_in_both(a in prop::collection::vec(0_u8..4, 0..60), b in prop::collection::vec(0_u8..4, 0..60)) {
+        fn the_common_subsequence_is_the_longest(a in prop::collection::vec(0_u8..4, 0..60), b in prop::collection::vec(0_u8..4, 0..60)) {
             let (pairs, rough) = aligned(&a, &b);
             prop_assert!(!rough);
             prop_assert!(pairs.iter().all(|(x, y)| a[*x as usize] == b[*y as usize]));

@@ -1,10 +1,10 @@
 //! Compares two executions: which events are in both, which in only one, and where they first diverge.
 //!
 //! Hosts are matched by name. Each host's events are aligned by their texts, leaving as few as possible unmatched. Times and
-//! other fields are ignored because they differ between any two executions. A matched event may still have *heard otherwise*: its
+//! other fields are ignored because they differ between any two executions. A matched event may still have *other parents*: its
 //! clock was merged from a different host, or from a different event of that host.
 //!
-//! A *difference* is a stretch of one host between two matched events, or an event that heard otherwise. Differences are ordered
+//! A *difference* is a stretch of one host between two matched events, or an event with other parents. Differences are ordered
 //! by Lamport time, so no other difference can have caused the first. ShiViz compares sets of texts per host instead, and so
 //! ignores repeated and reordered events.
 
@@ -27,10 +27,10 @@ pub enum Side {
 }
 
 impl Side {
-    /// Both, in order.
+    /// Both sides, in order.
     pub const BOTH: [Side; 2] = [Side::A, Side::B];
 
-    /// The other one.
+    /// The other side.
     pub fn other(self) -> Side {
         if self == Side::A { Side::B } else { Side::A }
     }
@@ -44,34 +44,34 @@ impl Side {
 /// How an event relates to the other execution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// It is in both.
+    /// The event is in both executions.
     Same,
-    /// It is in this one only.
+    /// The event is only in this execution.
     Only,
-    /// It is in both, but heard of other events there.
+    /// The event is in both executions, but its parents differ.
     Otherwise,
 }
 
 /// A stretch of one host in which the two differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The host's number in each; `None` if it has no events there.
+    /// The host's number in each execution; `None` if it has no events there.
     pub hosts: [Option<u32>; 2],
-    /// The stretch in each: places among the host's events, from 0.
+    /// The stretch in each execution, as positions among the host's events, from 0.
     pub events: [Range<u32>; 2],
-    /// The one event of each is in both, and heard otherwise.
+    /// True if the stretch is a single matched event whose parents differ.
     pub otherwise: bool,
     /// Lamport time of its first event.
     pub depth: u32,
 }
 
 impl Difference {
-    /// The first event, in the first execution that has one: its place in the trace.
+    /// The side and trace index of the difference's first event. Side A is preferred.
     pub fn first(&self, traces: [&Trace; 2]) -> Option<(Side, u32)> {
         Side::BOTH.into_iter().find_map(|side| Some((side, self.events_of(traces, side).first().copied()?)))
     }
 
-    /// Its events in one execution: places in the trace.
+    /// The difference's events in one execution, as indexes into its trace.
     pub fn events_of<'a>(&self, traces: [&'a Trace; 2], side: Side) -> &'a [u32] {
         let host = self.hosts[side as usize].and_then(|host| traces[side as usize].hosts.get(host as usize));
         let Range { start, end } = self.events[side as usize];
@@ -93,18 +93,18 @@ pub struct Comparison {
     hosts: Vec<[Option<u32>; 2]>,
     /// A hash of each event's text, by side.
     hashes: [Vec<u64>; 2],
-    /// The same event of the other side, by side.
+    /// For each side, the matching event on the other side, or [`NONE`].
     partners: [Vec<u32>; 2],
     otherwise: Vec<bool>,
-    /// By hosts of the first: their numbers in the second, or [`NONE`].
+    /// For each host of A, its number in B, or [`NONE`].
     counterparts: Vec<u32>,
-    /// By hosts of the second: the event that is being looked at heard of this one of theirs; otherwise all [`NONE`].
-    heard_there: Vec<u32>,
+    /// Scratch space: for each host of B, the current event's parent on that host, or [`NONE`].
+    parents_in_b: Vec<u32>,
     align: Option<Align>,
-    /// How far each side of a host is looked at.
+    /// The position reached on each side of the current host.
     walked: [u32; 2],
     differences: Vec<Difference>,
-    /// How they are sorted, and what is sorted of them.
+    /// The state of sorting the differences, and those sorted so far.
     order: Option<Order>,
     sorted: Vec<Difference>,
     /// The greatest depth of a difference.
@@ -117,7 +117,7 @@ pub struct Comparison {
 enum Stage {
     Hash(Side),
     Align,
-    Hear,
+    Parents,
     Gather,
     Sort,
     Done,
@@ -145,7 +145,7 @@ impl Comparison {
             at: 0,
             hosts,
             counterparts,
-            heard_there: vec![NONE; b.hosts.len()],
+            parents_in_b: vec![NONE; b.hosts.len()],
             hashes: [Vec::new(), Vec::new()],
             partners: [a, b].map(|trace| vec![NONE; trace.events.len()]),
             otherwise: vec![false; a.events.len()],
@@ -166,7 +166,7 @@ impl Comparison {
             match self.stage {
                 Stage::Hash(side) => self.hash(traces, side),
                 Stage::Align => self.align(traces),
-                Stage::Hear => self.hear(traces),
+                Stage::Parents => self.compare_parents(traces),
                 Stage::Gather => self.gather(traces),
                 Stage::Sort => self.sort(),
                 Stage::Done => {}
@@ -184,19 +184,19 @@ impl Comparison {
         match self.stage {
             Stage::Hash(side) => part(200 * side as u32, 200, self.partners[side as usize].len()),
             Stage::Align => part(400, 300, self.hosts.len()),
-            Stage::Hear => part(700, 200, self.partners[0].len()),
+            Stage::Parents => part(700, 200, self.partners[0].len()),
             Stage::Gather => part(900, 50, self.hosts.len()),
             Stage::Sort => part(950, 50, self.differences.len()),
             Stage::Done => 1_000,
         }
     }
 
-    /// The hosts of both, by name: those of the first, then those that only the second has.
+    /// The hosts matched by name, as their numbers in A and B: first A's hosts, then those that only B has.
     pub fn hosts(&self) -> &[[Option<u32>; 2]] {
         &self.hosts
     }
 
-    /// The same event in the other execution; by places in the traces.
+    /// The trace index of the matching event in the other execution.
     pub fn partner(&self, side: Side, event: u32) -> Option<u32> {
         self.partners[side as usize].get(event as usize).copied().filter(|partner| *partner != NONE)
     }
@@ -213,12 +213,12 @@ impl Comparison {
         &self.differences
     }
 
-    /// How many events are in one only.
+    /// The number of events that only this side has.
     pub fn only(&self, side: Side) -> u64 {
         self.only[side as usize]
     }
 
-    /// How many events are in both, and how many of these heard otherwise.
+    /// The number of matched events, and the number of those whose parents differ.
     pub fn shared(&self) -> (u64, u64) {
         let both = self.partners[0].len() as u64 - self.only[0];
         (both, self.otherwise.iter().filter(|otherwise| **otherwise).count() as u64)
@@ -246,7 +246,7 @@ impl Comparison {
     fn align(&mut self, traces: [&Trace; 2]) {
         let Some(hosts) = self.hosts.get(self.at) else {
             self.hashes = [Vec::new(), Vec::new()];
-            return self.to(Stage::Hear);
+            return self.to(Stage::Parents);
         };
         let ([Some(a), Some(b)], [of_a, of_b]) = (*hosts, traces) else {
             self.at += 1;
@@ -272,24 +272,24 @@ impl Comparison {
         }
     }
 
-    /// Checks whether matched events heard of the same events.
-    fn hear(&mut self, [a, b]: [&Trace; 2]) {
-        let mut looked_at = 0;
-        while self.at < a.events.len() && looked_at < SLICE {
+    /// Checks whether matched events have matching parents.
+    fn compare_parents(&mut self, [a, b]: [&Trace; 2]) {
+        let mut cost = 0;
+        while self.at < a.events.len() && cost < SLICE {
             let at = self.at;
             self.at += 1;
-            looked_at += 1;
+            cost += 1;
             let Some(partner) = self.partner(Side::A, at as u32) else { continue };
             let (of_a, of_b) = (a.parents(&a.events[at]), b.parents(&b.events[partner as usize]));
-            looked_at += of_a.len() + of_b.len();
+            cost += of_a.len() + of_b.len();
             let host = |trace: &Trace, event: u32| trace.events[event as usize].host as usize;
             // An event grew from at most one event of each host.
             for event in of_b {
-                self.heard_there[host(b, *event)] = *event;
+                self.parents_in_b[host(b, *event)] = *event;
             }
             let heard = |event: &u32| {
                 let there =
-                    self.heard_there.get(self.counterparts[host(a, *event)] as usize).copied().filter(|there| *there != NONE);
+                    self.parents_in_b.get(self.counterparts[host(a, *event)] as usize).copied().filter(|there| *there != NONE);
                 there.is_some_and(|there| match (self.partner(Side::A, *event), self.partner(Side::B, there)) {
                     (None, None) => true,
                     (here, _) => here == Some(there),
@@ -297,7 +297,7 @@ impl Comparison {
             };
             self.otherwise[at] = of_a.len() != of_b.len() || !of_a.iter().all(heard);
             for event in of_b {
-                self.heard_there[host(b, *event)] = NONE;
+                self.parents_in_b[host(b, *event)] = NONE;
             }
         }
         if self.at == a.events.len() {
@@ -305,7 +305,7 @@ impl Comparison {
         }
     }
 
-    /// Goes along a host, and notes where the two differ.
+    /// Walks along one host and records its differences.
     fn gather(&mut self, traces: [&Trace; 2]) {
         let Some(&hosts) = self.hosts.get(self.at) else {
             return self.to(Stage::Sort);
@@ -338,7 +338,7 @@ impl Comparison {
         }
     }
 
-    /// Brings the differences into the order of their depths.
+    /// Sorts the differences by Lamport time.
     fn sort(&mut self) {
         let differences = &self.differences;
         let order = self.order.get_or_insert_with(|| Order::begin(differences.len(), self.deepest));
@@ -376,7 +376,7 @@ pub fn heard<'a>(trace: &'a Trace, event: &Event) -> impl Iterator<Item = (&'a s
     })
 }
 
-/// Hosts with events, by name.
+/// Matches the hosts that have events by name.
 fn matched(a: &Trace, b: &Trace) -> Vec<[Option<u32>; 2]> {
     let named = |trace: &Trace| {
         let hosts = trace.hosts.iter().enumerate().filter(|(_, host)| !host.events.is_empty());

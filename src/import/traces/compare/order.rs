@@ -5,7 +5,7 @@
 pub struct Order {
     stage: Stage,
     at: usize,
-    /// By key: first how many have it, then where the next one of them comes.
+    /// For each key: first its number of items, later the next output position.
     next: Vec<u32>,
     /// Item indexes.
     order: Vec<u32>,
@@ -21,8 +21,8 @@ enum Stage {
 
 impl Order {
     /// Starts sorting `things` items (fewer than 2³²) with keys up to `key_max`.
-    pub fn begin(things: usize, key_max: u32) -> Order {
-        Order { stage: Stage::Count, at: 0, next: vec![0; key_max as usize + 1], order: vec![0; things] }
+    pub fn begin(items: usize, key_max: u32) -> Order {
+        Order { stage: Stage::Count, at: 0, next: vec![0; key_max as usize + 1], order: vec![0; items] }
     }
 
     /// Runs `steps` steps and returns true when done. `key` maps an index to its key and must not change between calls.
@@ -30,16 +30,16 @@ impl Order {
         let all = if let Stage::Sum { .. } = self.stage { self.next.len() } else { self.order.len() };
         let to = all.min(self.at.saturating_add(steps));
         match &mut self.stage {
-            Stage::Count => (self.at..to).for_each(|thing| self.next[key(thing) as usize] += 1),
+            Stage::Count => (self.at..to).for_each(|item| self.next[key(item) as usize] += 1),
             Stage::Sum { before } => {
                 for next in &mut self.next[self.at..to] {
                     *before += std::mem::replace(next, *before);
                 }
             }
             Stage::Place => {
-                for thing in self.at..to {
-                    let next = &mut self.next[key(thing) as usize];
-                    self.order[*next as usize] = thing as u32;
+                for item in self.at..to {
+                    let next = &mut self.next[key(item) as usize];
+                    self.order[*next as usize] = item as u32;
                     *next += 1;
                 }
             }
@@ -71,10 +71,10 @@ mod tests {
     fn any_slices_give_the_order_of_a_stable_sort() {
         let keys: Vec<u32> = (0..500u32).map(|n| n.wrapping_mul(2_654_435_761) % 90).collect();
         let mut sorted: Vec<u32> = (0..500).collect();
-        sorted.sort_by_key(|thing| keys[*thing as usize]);
+        sorted.sort_by_key(|item| keys[*item as usize]);
         for steps in [1, 7, 500, usize::MAX] {
             let mut order = Order::begin(keys.len(), 89);
-            while !order.work(|thing| keys[thing], steps) {}
+            while !order.work(|item| keys[item], steps) {}
             assert_eq!(order.numbers(), sorted, "{steps}");
         }
         let mut none = Order::begin(0, 0);

@@ -2,7 +2,7 @@
 
 mod record;
 
-use super::format::{Form, SLICE, Skipped};
+use super::format::{FormatReader, SLICE, Skipped};
 use super::trace::{Draft, Executions};
 use crate::import::finding::Finding;
 use crate::import::json::{Json, Unexpected};
@@ -12,7 +12,7 @@ use record::{Assumed, Record};
 /// Reads objects, in slices.
 #[derive(Debug, Default)]
 pub struct Reader {
-    /// `None` for the whole text.
+    /// The file to read; `None` for the whole text.
     file: Option<File>,
     /// The next byte, and the line reached by the last slice.
     at: u32,
@@ -28,24 +28,24 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// From the beginning of a file.
+    /// A reader at the start of a file.
     pub fn new() -> Reader {
         Reader::default()
     }
 
-    /// `head` is the start of the file.
+    /// A reader for one file, which starts with `head`.
     pub(super) fn of(head: &str, file: File) -> Reader {
         let events = |_: &str, value: &str| value.strip_prefix('[').is_some_and(begins_with_event);
         let array = find_value(head, events).filter(|_| !begins_with_event(head));
         Reader { file: Some(file), at: file.from + array.unwrap_or(0) as u32, wrapped: array.is_some(), ..Reader::new() }
     }
 
-    /// The line that is next.
+    /// The next line to read, from 1.
     pub fn line(&self) -> u32 {
         self.line.max(1)
     }
 
-    /// The executions that were read, and the texts that had to be made for them.
+    /// The executions that were read, and the unescaped strings that they refer to.
     pub fn into_drafts(self) -> (Vec<Draft>, String) {
         (self.into.drafts, self.into.texts.made)
     }
@@ -101,7 +101,7 @@ impl Reader {
     }
 }
 
-impl Form for Reader {
+impl FormatReader for Reader {
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
         self.into = std::mem::take(into);
         let done = self.work(text, spent);

@@ -65,7 +65,8 @@ impl Member<'_> {
         self.value.strip_suffix(".0").filter(|_| self.first != b'"').unwrap_or(&self.value)
     }
 
-    /// The writer renames a field that is called like a key by appending `_`.
+    /// Whether the key spells `name` and `suffix`. A trailing `_` never matches: the exporter appends it to fields named like
+    /// keys.
     fn is_called(&self, name: &str, suffix: &str) -> bool {
         letters(&self.key).eq(letters(name).chain(suffix.bytes())) && !self.key.ends_with('_')
     }
@@ -121,7 +122,7 @@ impl<'a> Record<'a> {
         })
     }
 
-    /// Adds the event, or the reason why there is none. True if there is one.
+    /// Adds the event, or a finding about why there is none. Returns whether an event was added.
     pub(super) fn add(mut self, text: &Text, into: &mut Executions, assumed: &mut Assumed) -> bool {
         if self.length.is_ok() && self.members.iter().any(|member| member.key == "netsplit-trace") {
             return false;

@@ -10,7 +10,7 @@ const FIRST_ELECTION_US: u64 = 1_000_000;
 /// What the lines show about a property, from least to most serious.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Outcome {
-    /// No line has the facts.
+    /// No line has the facts that the property needs.
     #[default]
     Untold,
     Passes,

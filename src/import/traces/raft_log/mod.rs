@@ -7,7 +7,7 @@ mod messages;
 mod phrases;
 mod prefix;
 
-use super::format::Form;
+use super::format::FormatReader;
 use super::trace::{Entry, Executions};
 use super::{Event, Finding, Trace};
 use crate::import::text::Text;
@@ -26,7 +26,7 @@ const APPLIED: &str = "raft_applied";
 const COMMAND: &str = "raft_command";
 const LAST_INDEX: &str = "raft_last_index";
 
-/// Lines that decide whether a text is such a log.
+/// The number of lines at the start that decide whether a text is such a log.
 const HEAD: u32 = 500;
 /// Lines between checks of the time budget.
 const SLICE: usize = 32;
@@ -41,7 +41,7 @@ pub(crate) fn field<'a>(trace: &'a Trace, event: &Event, name: &str) -> Option<&
     trace.details(event).find(|(field, _)| *field == name).map(|(_, value)| value)
 }
 
-/// Whether an early line has the course's prefix, or tells of an election.
+/// Whether an early line has the course's prefix, or mentions an election.
 pub(super) fn recognizes(text: &Text) -> bool {
     (1..=text.lines().min(HEAD)).any(|number| {
         Line::parse(&without_colors(text.line(number))).is_some_and(|line| {
@@ -87,7 +87,7 @@ pub(super) struct Reader {
     ticks: bool,
 }
 
-impl Form for Reader {
+impl FormatReader for Reader {
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
         loop {
             for _ in 0..SLICE {
@@ -164,7 +164,7 @@ impl Reader {
             Replay { name, lines, counts: latest.into_keys().map(|host| (host, 0)).collect(), pending: Pending::default() };
     }
 
-    /// Says what was assumed and what was skipped.
+    /// Reports the assumptions and the skipped lines.
     fn report(&self, text: &Text, into: &mut Executions) {
         into.findings.push(Finding::notice("raft-log", &[]));
         into.findings.extend(self.ticks.then(|| Finding::notice("raft-ticks", &[])));

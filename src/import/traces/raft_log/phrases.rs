@@ -220,7 +220,7 @@ impl Phrase<'_> {
         })
     }
 
-    /// Leaves out a key if `other` accepts the tokens before it.
+    /// The number after one of the keys. A key is ignored if `other` accepts the tokens before it.
     fn number_unless(&self, keys: &str, other: impl Fn(&[Token<'_>]) -> bool) -> Option<u64> {
         let own = self.positions(keys).filter(|at| !other(&self.0[..*at]));
         only(own.filter_map(|at| {

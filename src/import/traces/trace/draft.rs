@@ -5,18 +5,18 @@ use crate::import::finding::{Finding, Findings, Weight};
 use crate::import::text::Text;
 use std::collections::HashMap;
 
-/// Maximum number of names of fields of an execution: each is looked at wherever events are shown or written.
+/// Maximum number of field names in an execution. Showing or exporting events visits every name.
 pub const FIELDS_MAX: usize = 1_000;
 
-/// An event as a file tells it.
+/// An event as read from the file, before it is ordered and checked.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Raw {
     pub(super) host: u32,
     pub(super) n: u32,
     pub(super) line: u32,
-    /// Byte of the file at which its clock stands.
+    /// The byte offset of the event's clock in the file.
     pub(super) clock_at: u32,
-    /// The clock names only those of which it heard directly.
+    /// True if the clock lists only direct predecessors instead of a whole vector.
     pub(super) direct: bool,
     pub(super) at_us: Option<u64>,
     pub(super) message: Span,
@@ -31,7 +31,7 @@ pub struct Entry<'a> {
     pub host: &'a str,
     /// Line in the file, from 1.
     pub line: u32,
-    /// Byte of the file at which its clock stands.
+    /// The byte offset of the event's clock in the file.
     pub clock_at: u32,
     /// The event's text.
     pub message: Span,
@@ -46,7 +46,7 @@ pub struct Draft {
     pub(super) hosts: Vec<String>,
     numbers: HashMap<String, u32>,
     pub(super) own: Vec<Vec<u32>>,
-    /// How many events each host has had, with those that were left out.
+    /// The number of events of each host so far, including dropped ones.
     begun: Vec<u32>,
     pub(super) raws: Vec<Raw>,
     pub(super) clocks: Vec<(u32, u32)>,
@@ -54,14 +54,14 @@ pub struct Draft {
     pub(super) fields: Vec<String>,
     field_numbers: HashMap<String, u32>,
     /// The position of each field's latest occurrence in `details`.
-    told_at: Vec<u32>,
+    latest_at: Vec<u32>,
     pub(super) findings: Findings,
     pub(super) left_out: u64,
     /// The clock of the event that is being read.
     pending: Vec<(u32, u32)>,
-    /// Where its details begin.
+    /// The start of that event's fields in `details`.
     details_from: u32,
-    /// More fields were named than are kept.
+    /// True once a field was dropped because of [`FIELDS_MAX`].
     too_many_fields: bool,
 }
 
@@ -97,8 +97,8 @@ impl Draft {
         self.findings.add(if known < Findings::LISTED_MAX { text.locate(finding, at) } else { finding });
     }
 
-    /// The event that is being read cannot be used, because of what stands at a byte of the file. If it was
-    /// [begun](Draft::begin), it is counted among those of its host all the same.
+    /// Drops the current event because of an error at a byte offset. If it was [begun](Draft::begin), it still counts among its
+    /// host's events.
     pub fn leave_out(&mut self, text: &Text, at: u32, finding: Finding) {
         self.left_out += 1;
         self.find_at(text, at, finding);
@@ -106,24 +106,24 @@ impl Draft {
         self.details.truncate(self.details_from as usize);
     }
 
-    /// Names a host, if it is new.
+    /// Registers a host, if it is new.
     pub fn host(&mut self, host: &str) {
         self.number(host);
     }
 
-    /// The event that is being read happened at this host.
+    /// Starts the next event of a host.
     pub fn begin(&mut self, host: &str) {
         let host = self.number(host);
         self.begun[host as usize] += 1;
     }
 
-    /// One entry of the clock of the event that is being read. The last one for a host counts.
+    /// Adds an entry to the current event's clock. The last entry for a host wins.
     pub fn clock(&mut self, host: &str, count: u32) {
         let host = self.number(host);
         self.pending.push((host, count));
     }
 
-    /// The event that is being read comes after the latest event of this host.
+    /// Makes the current event depend on the latest event of this host.
     pub(crate) fn hear_latest(&mut self, host: &str) {
         let host = self.number(host);
         self.pending.push((host, self.begun[host as usize]));
@@ -142,11 +142,11 @@ impl Draft {
             }
             return;
         };
-        let told_at = &mut self.told_at[field as usize];
-        match self.details.get_mut(*told_at as usize) {
-            Some(told) if *told_at >= self.details_from && told.0 == field => told.1 = value,
+        let latest_at = &mut self.latest_at[field as usize];
+        match self.details.get_mut(*latest_at as usize) {
+            Some(detail) if *latest_at >= self.details_from && detail.0 == field => detail.1 = value,
             _ => {
-                *told_at = self.details.len() as u32;
+                *latest_at = self.details.len() as u32;
                 self.details.push((field, value));
             }
         }
@@ -162,11 +162,11 @@ impl Draft {
         let number = self.fields.len() as u32;
         self.fields.push(field.to_owned());
         self.field_numbers.insert(field.to_owned(), number);
-        self.told_at.push(0);
+        self.latest_at.push(0);
         Some(number)
     }
 
-    /// The event that is being read, with the clock that was collected: a whole vector.
+    /// Completes the current event, whose clock is a whole vector.
     pub fn event(&mut self, entry: Entry<'_>, text: &Text) {
         let host = self.number(entry.host);
         let (n, twice) = self.close_clock(host);
@@ -181,7 +181,7 @@ impl Draft {
         self.push(entry, host, n, false);
     }
 
-    /// The event that is being read; the clock names only what it heard of directly, and its own count is its place among the
+    /// Completes the current event, whose clock lists only its direct predecessors. Its own count is its position among the
     /// events that its host has begun.
     pub fn event_after(&mut self, entry: Entry<'_>) {
         let host = self.number(entry.host);
@@ -200,7 +200,8 @@ impl Draft {
         self.raws.push(Raw { host, n, line, clock_at, direct, at_us, message, clock, details });
     }
 
-    /// Sorts the clock, without zeros and with the last entry of each host. Answers that of `host`, and a host that had two.
+    /// Sorts the current clock, drops zeros and keeps the last entry of each host. Returns the count of `host`, and a host that
+    /// was listed twice.
     fn close_clock(&mut self, host: u32) -> (u32, Option<u32>) {
         let sorted = self.pending.is_sorted_by(|a, b| a.0 < b.0);
         let mut twice = None;

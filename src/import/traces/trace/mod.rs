@@ -1,20 +1,19 @@
 //! A trace (hosts, events and their causal order), and how it is built from a file.
 //!
-//! A file gives, for each event, a host and a vector: how many events of each host it knows, itself included. That alone says
-//! who knew of whom, so that the order of the file does not matter. [`Draft`] collects the events as they are read; [`Build`]
-//! sorts, connects and checks them:
+//! A file gives each event a host and a vector clock: the number of events of each host that it *knows*, itself included. The
+//! clocks alone determine the causal order, so the order of the file does not matter. [`Draft`] collects the events as they are
+//! read; [`Build`] sorts, connects and checks them:
 //!
-//! 1. Each host's events, by their own count, must be 1, 2, 3, …
-//! 2. Where an event's entry for another host is greater than that of the event before it, it *grew*: it has heard, directly or
-//!    not, of that event, which must exist.
-//! 3. The strict check, which ShiViz has but never calls: the vector is exactly the merge of the vector before it, of those of
-//!    the events it grew from, and of its own tick. It is enough that none of these knows more than the event itself: each entry
-//!    that is greater than before is some host's own count.
-//! 4. Its *parents* are the events that it grew from, without those of which another parent knew already.
+//! 1. The own counts of each host's events must be 1, 2, 3, …
+//! 2. If an event's entry for another host is greater than in the previous event of its own host, the event *grew from* the
+//!    event with that count. That event must exist.
+//! 3. The strict check, which ShiViz has but never calls: the vector equals the merge of the previous vector, the vectors of the
+//!    events that it grew from, and its own tick. It is enough to check that none of these exceeds the vector, because each
+//!    increased entry is the own count of one of them.
+//! 4. An event's *parents* are the events that it grew from, except those that another parent already knew.
 //!
-//! A reference to a missing event leads to that host's latest event before it.
-//! Duplicate events and events with unreadable clocks are dropped. Contradictory vectors are kept as
-//! written. Each case is reported and makes the trace *partial*.
+//! A reference to a missing event is redirected to the latest earlier event of that host. Duplicate events and events with
+//! unreadable clocks are dropped. Contradictory vectors are kept as written. Each case is reported and makes the trace *partial*.
 
 mod build;
 mod draft;
@@ -38,9 +37,9 @@ pub struct Texts {
     pub made: String,
 }
 
-/// A piece of the file, or of the made texts if it begins at [`MADE`] or later.
+/// A byte range in the file, or in [`Texts::made`] if it starts at [`MADE`] or later.
 pub type Span = (u32, u32);
-/// Where the made texts begin: no file is that long.
+/// The offset at which spans of [`Texts::made`] start. No file is that long.
 pub const MADE: u32 = 1 << 31;
 
 impl Texts {
@@ -52,7 +51,7 @@ impl Texts {
         self.made.get((start - MADE) as usize..(end.max(start) - MADE) as usize).unwrap_or_default()
     }
 
-    /// Keeps a text that is not in the file.
+    /// Stores a text that is not in the file.
     pub fn make(&mut self, text: &str) -> Span {
         let start = self.made.len() as u32;
         self.made.push_str(text);
@@ -65,7 +64,7 @@ impl Texts {
 pub struct Host {
     /// The name in the clocks.
     pub name: String,
-    /// Its events, by their count: positions in [`Trace::events`].
+    /// The host's events in order, as indexes into [`Trace::events`].
     pub events: Vec<u32>,
 }
 
@@ -74,20 +73,20 @@ pub struct Host {
 pub struct Event {
     /// Number of its host.
     pub host: u32,
-    /// Its own count, from 1.
+    /// The event's position on its host, from 1.
     pub n: u32,
     /// Lamport time: 1 more than the highest among the events it knows.
     pub depth: u32,
-    /// Line in the file, from 1; 0 if it comes from no file. Several files are numbered through: see [`Trace::source`].
+    /// Line in the file, from 1; 0 if it comes from no file. Numbering continues across files: see [`Trace::source`].
     pub line: u32,
     /// The event's time in microseconds, if the file gives one.
     pub at_us: Option<u64>,
     message: Span,
-    /// In `clocks`.
+    /// Start and length in `clocks`.
     clock: (u32, u32),
-    /// In `details`.
+    /// Start and length in `details`.
     details: (u32, u32),
-    /// In `parents`.
+    /// Start and length in `parents`.
     parents: (u32, u32),
 }
 
@@ -98,15 +97,15 @@ pub struct Trace {
     pub name: String,
     /// Hosts in order of first appearance. A host that appears only in other hosts' clocks has no events.
     pub hosts: Vec<Host>,
-    /// All events, each after everything it knows of.
+    /// All events, in an order that respects causality.
     pub events: Vec<Event>,
-    /// Every event has a time, and none comes before what it knows of: then times order the events.
+    /// True if every event has a time and none is earlier than one of its causes. The events are then sorted by time.
     pub timed: bool,
-    /// Names of what the file tells of events besides host, clock and text.
+    /// The names of the events' fields, other than host, clock and text.
     pub fields: Vec<String>,
     /// Errors and notices from the import.
     pub findings: Findings,
-    /// Events that could not be used.
+    /// The number of events that were dropped.
     pub left_out: u64,
     texts: Arc<Texts>,
     clocks: Vec<(u32, u32)>,
@@ -130,17 +129,17 @@ impl Trace {
         self.texts.file.source(event.line)
     }
 
-    /// Its vector: numbers of hosts, ascending, and counts.
+    /// An event's vector clock, as (host number, count) in ascending order of hosts.
     pub fn clock(&self, event: &Event) -> &[(u32, u32)] {
         &self.clocks[range(event.clock)]
     }
 
-    /// Its direct causes, except the previous event on its host: positions in [`Trace::events`].
+    /// An event's direct causes, except the previous event on its host, as indexes into [`Trace::events`].
     pub fn parents(&self, event: &Event) -> &[u32] {
         &self.parents[range(event.parents)]
     }
 
-    /// The event before it at its host.
+    /// The index of the previous event on the same host.
     pub fn before(&self, event: &Event) -> Option<u32> {
         let own = &self.hosts[event.host as usize].events;
         let at = own.partition_point(|other| self.events[*other as usize].n < event.n);
@@ -152,7 +151,7 @@ impl Trace {
         self.numbered_details(event).map(|(field, value)| (self.fields[field].as_str(), value))
     }
 
-    /// The same with places of the names in [`fields`](Trace::fields).
+    /// Like [`details`](Trace::details), with indexes into [`fields`](Trace::fields) instead of names.
     pub fn numbered_details(&self, event: &Event) -> impl Iterator<Item = (usize, &str)> {
         self.details[range(event.details)].iter().map(|(field, span)| (*field as usize, self.texts.slice(*span)))
     }
@@ -162,7 +161,7 @@ impl Trace {
         &self.hosts[event.host as usize].name
     }
 
-    /// True if `a` happened before `b`, by what their vectors say.
+    /// True if `a` happened before `b`, according to their vector clocks.
     pub fn happened_before(&self, a: &Event, b: &Event) -> bool {
         let known = entry(self.clock(b), a.host);
         (a.host, a.n) != (b.host, b.n) && known >= a.n

@@ -1,17 +1,17 @@
 //! Working state for building a trace: the topological sort, and one vector clock in dense form.
 
-/// Finds an order in which every event comes after what it knows of.
+/// The state of the topological sort.
 #[derive(Debug, Default)]
 pub(super) struct Ordering {
-    /// Lamport times; 0 while an event has no place yet.
+    /// Each event's Lamport time; 0 until it is ordered.
     pub(super) depth: Vec<u32>,
-    /// Hosts that can go on.
+    /// Hosts whose next event may be ready.
     pub(super) ready: Vec<u32>,
-    /// Of each host: its next event, and how many of those it grew from have been looked at.
+    /// For each host: its next event, and how many of the events that it grew from are known to be ordered.
     pub(super) next: Vec<(u32, u32)>,
-    /// Of each event: the first in the list of those that wait for it, in `waits`.
+    /// For each event: the head of the list of hosts that wait for it, as an index into `waits`.
     pub(super) waited_by: Vec<u32>,
-    /// Hosts that wait, and the next one that waits for the same event.
+    /// The list nodes: a waiting host, and the index of the next node.
     pub(super) waits: Vec<(u32, u32)>,
 }
 

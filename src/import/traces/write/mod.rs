@@ -9,16 +9,16 @@ use crate::import::json::quote;
 use parser::Parser;
 use std::io::{self, Write};
 
-/// Writes traces as GoVector writes its logs: the parser, the delimiter or an empty line, two lines for each event. Times stand
-/// before the host in nanoseconds, as TSViz reads them; other fields follow the message, each behind a tab, and the parser
-/// names them. Executions are parted if there are several, or if the only one has a name.
+/// Writes traces as a GoVector log: the parser, the delimiter or an empty line, then two lines for each event. Times precede the
+/// host, in nanoseconds as TSViz reads them. Other fields follow the message, separated by tabs, and the parser names them. The
+/// delimiter is used if there are several executions, or if the only one has a name.
 pub fn shiviz(traces: &[&Trace], out: &mut dyn Write) -> io::Result<()> {
     let executions = names::of_executions(traces, one_line);
-    let parted = executions.iter().any(|name| !name.is_empty());
+    let delimited = executions.iter().any(|name| !name.is_empty());
     let parser = Parser::of(traces);
-    writeln!(out, "{}\n{}", parser.pattern, if parted { super::shiviz::DELIMITER } else { "" })?;
+    writeln!(out, "{}\n{}", parser.pattern, if delimited { super::shiviz::DELIMITER } else { "" })?;
     for (n, (trace, name)) in traces.iter().zip(executions).enumerate() {
-        if parted {
+        if delimited {
             writeln!(out, "=== {name} ===")?;
         }
         let hosts = names::of_hosts(trace);
@@ -27,8 +27,8 @@ pub fn shiviz(traces: &[&Trace], out: &mut dyn Write) -> io::Result<()> {
             parser.write_time(trace, event, out)?;
             writeln!(out, "{} {}", hosts[event.host as usize], vector(trace, event, &hosts))?;
             let line = columns.line(trace, event);
-            // A line that looks like a delimiter would part the execution.
-            let parts = parted && line.starts_with("=== ") && line.ends_with(" ===");
+            // A line that looks like a delimiter would split the execution.
+            let parts = delimited && line.starts_with("=== ") && line.ends_with(" ===");
             writeln!(out, "{}{line}", if parts { " " } else { "" })?;
         }
     }
@@ -61,7 +61,7 @@ pub fn jsonl(traces: &[&Trace], out: &mut dyn Write) -> io::Result<()> {
                 line.push_str(&format!(",\"at_us\":{at_us}"));
             }
             for (field, value) in trace.numbered_details(event) {
-                // A time stamp that says no more than the time is not said twice.
+                // Skip a time stamp that only repeats `at_us`.
                 let exact = |at_us: u64| value.parse() == Ok(u128::from(at_us) * 1000);
                 if trace.fields[field] == TIMESTAMP && event.at_us.is_some_and(exact) {
                     continue;
@@ -78,16 +78,16 @@ pub fn jsonl(traces: &[&Trace], out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// The field that holds times in nanoseconds, as TSViz has them.
+/// The field that holds times in nanoseconds, as in TSViz.
 const TIMESTAMP: &str = "timestamp";
 
-/// True if a value of [`TIMESTAMP`] is what the event's time was read from, or as good.
+/// Whether a value of [`TIMESTAMP`], rounded down to microseconds, is the event's time.
 fn is_time(value: &str, event: &Event) -> bool {
     let microseconds = value.parse::<u128>().map(|nanoseconds| nanoseconds / 1000);
     event.at_us.is_some_and(|at_us| microseconds == Ok(at_us.into()))
 }
 
-/// A vector as GoVector writes it: names in order, `", "` between, no space behind the colon.
+/// A vector as GoVector writes it: names in order, `", "` between, no space after the colon.
 fn vector(trace: &Trace, event: &Event, names: &[String]) -> String {
     let mut entries: Vec<(&str, u32)> = trace.clock(event).iter().map(|(host, n)| (names[*host as usize].as_str(), *n)).collect();
     entries.sort_unstable();
@@ -105,7 +105,7 @@ fn one_line(text: &str) -> String {
     text.chars().map(|letter| if matches!(letter, '\n' | '\r' | '\u{2028}' | '\u{2029}') { ' ' } else { letter }).collect()
 }
 
-/// A text as a field between tabs can have it.
+/// A text without line breaks and tabs, for a tab-separated field.
 fn one_cell(text: &str) -> String {
     one_line(text).replace('\t', " ")
 }

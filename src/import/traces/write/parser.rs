@@ -9,21 +9,21 @@ use std::io::{self, Write};
 
 /// The parser of a log.
 pub(super) struct Parser {
-    /// As it stands in line 1.
+    /// The pattern, as written in line 1.
     pub(super) pattern: String,
-    /// Some events have times: they stand before the host.
+    /// True if some events have times, which precede the host.
     times: bool,
-    /// Number of groups behind the message. Fields beyond stand in one group more.
+    /// The number of fields after the message that have their own group.
     groups: usize,
-    /// More fields than the parser has room for: the last group holds them.
+    /// True if the remaining fields share one last group, [`MORE`].
     more: bool,
-    /// Of each trace, the group of each of its fields, or [`TOLD`].
+    /// For each trace, the group of each of its fields, or [`REDUNDANT`].
     places: Vec<Vec<usize>>,
 }
 
-/// A field that the time before the host tells.
-const TOLD: usize = usize::MAX;
-/// Longest parser, characters: fewer than are read.
+/// Marks a field that only repeats the time before the host.
+const REDUNDANT: usize = usize::MAX;
+/// The maximum length of a parser in characters. It is below the reader's limit.
 const LENGTH_MAX: usize = 4_000;
 /// The group that holds the fields for which the parser has no room: a JSON object.
 const MORE: &str = "more";
@@ -35,13 +35,13 @@ impl Parser {
         let mut pattern = match times {
             false => PARSER_GO.to_owned(),
             true if events().all(|event| event.at_us.is_some()) => PARSER_TIMES.to_owned(),
-            // Nothing stands where a time is missing.
+            // A missing time is written as an empty string.
             true => PARSER_TIMES.replacen(r"\d+", r"\d*", 1),
         };
         let (fields, places) = all_fields(traces);
-        let left_out = fields.iter().position(|field| *field == TIMESTAMP && told(traces));
+        let left_out = fields.iter().position(|field| *field == TIMESTAMP && timestamps_are_redundant(traces));
         let place = |place: usize| match left_out {
-            Some(out) if place == out => TOLD,
+            Some(out) if place == out => REDUNDANT,
             Some(out) if place > out => place - 1,
             _ => place,
         };
@@ -59,7 +59,7 @@ impl Parser {
         Parser { pattern, times, groups, more, places }
     }
 
-    /// The time before the host, if the parser has one.
+    /// Writes the time before the host, if the parser has one.
     pub(super) fn write_time(&self, trace: &Trace, event: &Event, out: &mut dyn Write) -> io::Result<()> {
         match event.at_us {
             Some(at_us) => {
@@ -74,18 +74,18 @@ impl Parser {
         }
     }
 
-    /// The lines of messages of a trace, by its number.
+    /// A writer for the message lines of the trace with this index.
     pub(super) fn columns(&self, trace: usize) -> Columns<'_> {
         Columns { parser: self, places: &self.places[trace], cells: vec![String::new(); self.groups], line: String::new() }
     }
 }
 
-/// How a field is read: all up to the next tab.
+/// The pattern for one field: everything up to the next tab.
 fn group(name: &str) -> String {
     format!(r"\t(?<{name}>[^\t\n]*)")
 }
 
-/// How many of the groups fit into so many characters, even if a number has to be added to the name of each.
+/// The number of groups that fit into `room` characters, even if each name needs a numeric suffix.
 fn fitting(names: &[String], room: usize) -> usize {
     const NUMBER_MAX: usize = 8;
     let mut length = 0;
@@ -98,8 +98,8 @@ fn fitting(names: &[String], room: usize) -> usize {
         .count()
 }
 
-/// True if the time before the host tells all that the field of time stamps tells.
-fn told(traces: &[&Trace]) -> bool {
+/// Whether every `timestamp` field only repeats its event's time.
+fn timestamps_are_redundant(traces: &[&Trace]) -> bool {
     traces.iter().all(|trace| {
         let Some(field) = trace.fields.iter().position(|field| field == TIMESTAMP) else { return true };
         let value = |event: &Event| trace.numbered_details(event).find(|(number, _)| *number == field).map(|(_, value)| value);
@@ -107,7 +107,7 @@ fn told(traces: &[&Trace]) -> bool {
     })
 }
 
-/// Writes lines: a message, and fields behind it.
+/// Formats message lines: the message, then its fields.
 pub(super) struct Columns<'a> {
     parser: &'a Parser,
     places: &'a [usize],
@@ -116,7 +116,7 @@ pub(super) struct Columns<'a> {
 }
 
 impl Columns<'_> {
-    /// The line behind that of the host.
+    /// An event's second line, which follows its host and clock.
     pub(super) fn line(&mut self, trace: &Trace, event: &Event) -> &str {
         self.line.clear();
         let message = trace.message(event);
@@ -132,7 +132,7 @@ impl Columns<'_> {
             }
             match self.cells.get_mut(self.places[field]) {
                 Some(cell) => cell.push_str(&one_cell(value)),
-                None if self.places[field] != TOLD => {
+                None if self.places[field] != REDUNDANT => {
                     more.push(if more.is_empty() { '{' } else { ',' });
                     quote(&one_cell(&trace.fields[field]), &mut more);
                     more.push(':');

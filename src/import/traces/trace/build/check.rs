@@ -1,6 +1,6 @@
 //! The strict check: each vector against those of the events that it grew from.
 
-use super::{Build, LOOK, NOWHERE, Stage};
+use super::{Build, NOWHERE, SLICE_COST, Stage};
 use crate::import::finding::Finding;
 use crate::import::traces::trace::draft::Raw;
 use crate::import::traces::trace::range;
@@ -9,24 +9,24 @@ use std::cmp::Reverse;
 /// A summary of the events' timestamps.
 #[derive(Debug, Default)]
 pub(super) struct Times {
-    /// Events that have none: how many, and the first.
+    /// The number of events without a time, and the first of them.
     missing: Option<(u64, u32)>,
-    /// Events that come before something they know of.
+    /// Events whose time is earlier than that of a cause.
     back: Option<Back>,
 }
 
 impl Times {
-    /// All events have times, and none comes before what it knows of.
+    /// Whether all events have times and none is earlier than a cause.
     pub(super) fn order(&self) -> bool {
         self.missing.is_none() && self.back.is_none()
     }
 }
 
-/// Events whose time is before that of something they know of.
+/// Events whose time is earlier than that of a cause.
 #[derive(Clone, Copy, Debug)]
 struct Back {
     count: u64,
-    /// The first, and what it knows of.
+    /// The first such event, and that cause.
     first: u32,
     known: u32,
     last: u32,
@@ -37,19 +37,19 @@ struct Back {
 enum Relation {
     /// The previous event on the same host.
     Before,
-    /// Its clock grew to it.
+    /// An event on another host that the clock grew from.
     Known,
 }
 
 impl Build {
     pub(super) fn check(&mut self) {
         let Some(raw) = self.checking.take() else { return self.begin_check() };
-        while let Some(&source) = self.sources.get(self.looked) {
-            if self.cost >= LOOK {
+        while let Some(&source) = self.sources.get(self.sources_checked) {
+            if self.cost >= SLICE_COST {
                 self.checking = Some(raw);
                 return;
             }
-            self.looked += 1;
+            self.sources_checked += 1;
             let Raw { host, n, at_us, clock, .. } = self.draft.raws[source as usize];
             let Raw { host: own, at_us: own_us, direct, .. } = self.draft.raws[raw as usize];
             if at_us.is_some_and(|at_us| own_us.is_some_and(|own_us| at_us > own_us)) {
@@ -85,7 +85,7 @@ impl Build {
                 self.vector.set(host, count);
             }
         }
-        self.looked = 0;
+        self.sources_checked = 0;
         self.sources.clear();
         self.sources.extend(self.before(raw));
         let grown = self.sources.len();
@@ -95,7 +95,7 @@ impl Build {
         self.checking = Some(raw);
     }
 
-    /// The parents of an event whose sources were all looked at.
+    /// Records an event's parents, once all its sources are checked.
     fn end_check(&mut self, raw: u32) {
         if self.draft.raws[raw as usize].direct {
             self.complete(raw);
@@ -118,7 +118,7 @@ impl Build {
     }
 
     fn end_checks(&mut self) {
-        self.tell_times();
+        self.report_times();
         self.cursors = vec![0; self.draft.hosts.len()];
         self.place = vec![NOWHERE; self.draft.raws.len()];
         for host in 0..self.draft.hosts.len() as u32 {
@@ -129,7 +129,7 @@ impl Build {
     }
 
     /// Reports missing or contradictory times. Such times are shown but do not order events.
-    fn tell_times(&mut self) {
+    fn report_times(&mut self) {
         let events = self.sequence.len() as u64;
         if let Some((n, first)) = self.times.missing.filter(|(n, _)| *n < events) {
             let raw = self.draft.raws[first as usize];
@@ -143,7 +143,7 @@ impl Build {
         }
     }
 
-    /// Compares an event's vector, which is spread out, with that of an event it must know all of.
+    /// Checks that the current event's vector dominates that of a predecessor.
     fn compare(&mut self, raw: u32, other: u32, relation: Relation) {
         let known = self.draft.raws[other as usize];
         for at in range(known.clock) {
@@ -193,7 +193,7 @@ impl Build {
         }
     }
 
-    /// Writes down the vector that was merged, with the event's own tick.
+    /// Stores the merged vector, plus the event's own tick.
     fn complete(&mut self, raw: u32) {
         let Raw { host, n, .. } = self.draft.raws[raw as usize];
         self.vector.raise(host, n);

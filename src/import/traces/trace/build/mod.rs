@@ -1,4 +1,5 @@
-//! From a draft to a trace: each host's events, what they grew from, an order, the strict check, and the parents.
+//! Builds a trace from a draft: sorts each host's events, finds their predecessors, orders and checks them, and picks the
+//! parents.
 
 mod check;
 
@@ -11,7 +12,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::sync::Arc;
 
-/// Makes a trace of a draft, in slices.
+/// Builds a trace from a draft, in slices.
 #[derive(Debug)]
 pub struct Build {
     draft: Draft,
@@ -19,32 +20,32 @@ pub struct Build {
     stage: Stage,
     /// Position within the current stage.
     at: usize,
-    /// In the present host's list: how many were looked at, and how many of them are kept.
+    /// The number of the current host's events that were visited, and the number that are kept.
     within: usize,
     kept: usize,
     /// The events that each event grew from: ranges in `grown`.
     grew: Vec<(u32, u32)>,
     grown: Vec<u32>,
     order: Ordering,
-    /// Positions of events in the order of happening, each after everything it knows of.
+    /// The raw events in topological order.
     sequence: Vec<u32>,
     vector: Vector,
-    /// Reduced: ranges in `parents`, raw numbers.
+    /// Each event's parents, as a range in `parents`. That list holds raw indexes until the last stage.
     parents_of: Vec<(u32, u32)>,
     parents: Vec<u32>,
     merge: BinaryHeap<Reverse<(u64, u32, u32)>>,
     cursors: Vec<u32>,
-    /// The place of each raw event among the events of the trace.
+    /// Each raw event's index in the finished trace.
     place: Vec<u32>,
     events: Vec<Event>,
     /// Approximate number of clock entries processed since the time budget was last checked.
     cost: usize,
-    /// Nothing was found to be wrong with any clock so far.
+    /// True while no clock has had an error.
     clean: bool,
-    /// The event that is being checked: those that it must know all of, and how many of them were looked at.
+    /// The event being checked, the predecessors that it must dominate, and how many of them are done.
     checking: Option<u32>,
     sources: Vec<u32>,
-    looked: usize,
+    sources_checked: usize,
     times: Times,
 }
 
@@ -60,10 +61,10 @@ enum Stage {
 }
 
 const NOWHERE: u32 = u32::MAX;
-/// Events of a host that are looked at in one go.
+/// The number of a host's events handled in one step.
 const HOST_SLICE: usize = 64;
 /// Clock entries processed between checks of the time budget.
-const LOOK: usize = 2_048;
+const SLICE_COST: usize = 2_048;
 /// The fixed cost of a step, in addition to the entries it visits.
 const STEP: usize = 8;
 
@@ -92,7 +93,7 @@ impl Build {
             clean: true,
             checking: None,
             sources: Vec::new(),
-            looked: 0,
+            sources_checked: 0,
             times: Times::default(),
         }
     }
@@ -115,7 +116,7 @@ impl Build {
     pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
         while self.stage != Stage::Done {
             self.cost = 0;
-            while self.cost < LOOK {
+            while self.cost < SLICE_COST {
                 self.cost += STEP;
                 match self.stage {
                     Stage::Hosts => self.host(),
@@ -134,7 +135,7 @@ impl Build {
         true
     }
 
-    /// The trace.
+    /// The finished trace.
     pub fn finish_into(self) -> Trace {
         let timed = self.times.order();
         let Build { draft, texts, events, parents, .. } = self;
@@ -192,7 +193,7 @@ impl Build {
         }
     }
 
-    /// Whether an event is the next of its host; if it is the last one once more, it is left out.
+    /// Reports an event whose count is not the next of its host. Returns false for a duplicate, which is dropped.
     fn follows(&mut self, raw: u32) -> bool {
         let last = self.kept.checked_sub(1).map(|at| self.draft.raws[self.draft.own[self.at][at] as usize]);
         let Raw { host, n, .. } = self.draft.raws[raw as usize];
@@ -284,7 +285,7 @@ impl Build {
         self.grew.push((from, self.grown.len() as u32 - from));
     }
 
-    /// An event's clock refers to an event that is not there. It still comes after the earlier events of that host.
+    /// Reports a clock entry for a missing event, and uses the latest earlier event of that host instead.
     fn miss(&mut self, raw: u32, host: u32, n: u32) {
         let own = &self.draft.own[host as usize];
         let count = |raw: Option<&u32>| raw.map_or(0, |raw| self.draft.raws[*raw as usize].n);
@@ -304,17 +305,17 @@ impl Build {
 
     fn order(&mut self) {
         let Some(host) = self.order.ready.pop() else { return self.unblock() };
-        let (next, looked) = self.order.next[host as usize];
+        let (next, ordered) = self.order.next[host as usize];
         let Some(&raw) = self.draft.own[host as usize].get(next as usize) else { return };
         let grown = &self.grown[range(self.grew[raw as usize])];
         let order = &mut self.order;
         let has_no_place = |other: &u32| *other != NOWHERE && order.depth[*other as usize] == 0;
-        if let Some(at) = grown[looked as usize..].iter().position(has_no_place) {
-            let looked = looked + at as u32;
-            let others = &mut order.waited_by[grown[looked as usize] as usize];
+        if let Some(at) = grown[ordered as usize..].iter().position(has_no_place) {
+            let ordered = ordered + at as u32;
+            let others = &mut order.waited_by[grown[ordered as usize] as usize];
             order.waits.push((host, *others));
             *others = order.waits.len() as u32 - 1;
-            order.next[host as usize].1 = looked;
+            order.next[host as usize].1 = ordered;
             return;
         }
         let before = self.before(raw);
@@ -343,12 +344,12 @@ impl Build {
             self.parents_of = vec![(0, 0); self.draft.raws.len()];
             return self.to(Stage::Check);
         };
-        let (next, looked) = self.order.next[self.at];
+        let (next, ordered) = self.order.next[self.at];
         let Some(&raw) = own.get(next as usize) else {
             self.at += 1;
             return;
         };
-        let at = (self.grew[raw as usize].0 + looked) as usize;
+        let at = (self.grew[raw as usize].0 + ordered) as usize;
         let other = std::mem::replace(&mut self.grown[at], NOWHERE);
         let Raw { host: knows, n, line, .. } = self.draft.raws[other as usize];
         let args =
@@ -359,7 +360,7 @@ impl Build {
 
     // ---- the events of the trace, in their order
 
-    /// Puts the next event of a host among those to choose from.
+    /// Adds a host's next event to the merge heap.
     fn offer(&mut self, host: u32) {
         let Some(&raw) = self.draft.own[host as usize].get(self.cursors[host as usize] as usize) else { return };
         let at_us = self.draft.raws[raw as usize].at_us.filter(|_| self.times.order()).unwrap_or(0);
@@ -378,7 +379,7 @@ impl Build {
         self.offer(host);
     }
 
-    /// Numbers of raw events become places of events.
+    /// Replaces raw indexes with indexes into the finished trace.
     fn finish(&mut self) {
         let parents = self.parents.len();
         if self.at < parents {
