@@ -203,12 +203,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_set_of_a_small_cluster_is_told_whole_and_of_a_large_one_in_short() {
+    fn a_node_set_is_complete_in_a_small_cluster_and_summarized_in_a_large_one() {
         let nodes = |ids: &[u16]| ids.iter().map(|id| NodeId(*id)).collect::<Vec<_>>();
         assert_eq!(NodesArg::read(0b1_0110, 5), NodesArg { named: nodes(&[1, 2, 4]), others: 0 });
         for ids in [&[][..], &[0], &[70], &[0, 65, 999], &[3, 4, 5, 6], &[998, 999, 1_000, 16_383]] {
-            let told = NodesArg::read(NodesArg::summary(nodes(ids).into_iter(), ids.len()), 1_000);
-            assert_eq!(told, NodesArg { named: nodes(&ids[..ids.len().min(3)]), others: ids.len().saturating_sub(3) });
+            let summary = NodesArg::read(NodesArg::summary(nodes(ids).into_iter(), ids.len()), 1_000);
+            assert_eq!(summary, NodesArg { named: nodes(&ids[..ids.len().min(3)]), others: ids.len().saturating_sub(3) });
         }
     }
 }

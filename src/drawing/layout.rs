@@ -68,7 +68,7 @@ impl Camera {
         self.zoom
     }
 
-    /// Where a point of the whole stage is in a picture of this size.
+    /// Maps a point of the whole stage into a picture of this size.
     pub fn look(&self, p: Point, width: f64, height: f64) -> Point {
         if self.zoom == 1.0 {
             return p;
@@ -188,7 +188,7 @@ pub(crate) const STRIP: f64 = 30.0;
 
 /// Every node's position while there is no partition, indexed by node number. `head` pixels at the top are kept free.
 pub fn place(cluster: Cluster, options: &ViewOptions, head: f64) -> Vec<Placement> {
-    Arrangement::new(cluster, options, head, &[]).spots
+    Arrangement::new(cluster, options, head, &[]).placements
 }
 
 released_names!(layout);
@@ -197,7 +197,7 @@ released_names!(layout);
 mod tests {
     use super::*;
 
-    fn spots(servers: u16, clients: u16, width: f64, height: f64, layout: LayoutKind) -> Vec<Placement> {
+    fn placements(servers: u16, clients: u16, width: f64, height: f64, layout: LayoutKind) -> Vec<Placement> {
         place(Cluster { servers, clients }, &ViewOptions { layout, ..ViewOptions::sized(width, height) }, 0.0)
     }
 
@@ -208,13 +208,13 @@ mod tests {
         {
             for (servers, clients) in [(1, 0), (3, 1), (4, 2), (5, 1), (5, 3), (7, 2)] {
                 for layout in [LayoutKind::Ring, LayoutKind::Row, LayoutKind::TwoSites] {
-                    let spots = spots(servers, clients, width, height, layout);
-                    assert_eq!(spots.len(), (servers + clients) as usize);
-                    for (i, spot) in spots.iter().enumerate() {
-                        let (c, r) = (spot.center, spot.radius);
-                        let what = format!("node {i} of {servers}+{clients} at {width}x{height}, {layout:?}: {spot:?}");
+                    let placements = placements(servers, clients, width, height, layout);
+                    assert_eq!(placements.len(), (servers + clients) as usize);
+                    for (i, placement) in placements.iter().enumerate() {
+                        let (c, r) = (placement.center, placement.radius);
+                        let what = format!("node {i} of {servers}+{clients} at {width}x{height}, {layout:?}: {placement:?}");
                         assert!(c.x - r >= 0.0 && c.x + r <= width && c.y - r >= 0.0 && c.y + r <= height, "{what}");
-                        for other in &spots[..i] {
+                        for other in &placements[..i] {
                             assert!(c.distance(other.center) >= r + other.radius, "{what} touches {other:?}");
                         }
                     }
@@ -225,14 +225,14 @@ mod tests {
 
     #[test]
     fn five_nodes_take_a_sixth_of_the_height_on_a_desktop() {
-        assert!(spots(5, 1, 1140.0, 600.0, LayoutKind::Ring).iter().take(5).all(|spot| spot.radius >= 50.0));
-        assert!(spots(5, 1, 360.0, 280.0, LayoutKind::Ring)[0].radius >= 16.0);
+        assert!(placements(5, 1, 1140.0, 600.0, LayoutKind::Ring).iter().take(5).all(|placement| placement.radius >= 50.0));
+        assert!(placements(5, 1, 360.0, 280.0, LayoutKind::Ring)[0].radius >= 16.0);
     }
 
     #[test]
     fn five_nodes_keep_their_names_on_the_stage_of_a_telephone_also_when_it_is_lower() {
         for height in [240.0, 247.0, 260.0, 280.0] {
-            let radius = spots(5, 1, 360.0, height, LayoutKind::Ring)[0].radius;
+            let radius = placements(5, 1, 360.0, height, LayoutKind::Ring)[0].radius;
             assert!(radius >= Placement::NAMED, "{height} high: {radius}");
         }
     }
@@ -240,12 +240,12 @@ mod tests {
     #[test]
     fn five_nodes_keep_their_letters_on_the_low_stages_of_embeds_and_of_telephones_on_their_side() {
         for (width, height) in [(320.0, 140.0), (320.0, 150.0), (420.0, 176.0), (480.0, 190.0), (740.0, 150.0)] {
-            let spots = spots(5, 1, width, height, LayoutKind::Ring);
-            for (i, spot) in spots.iter().enumerate() {
-                assert!(spot.radius >= Placement::LETTERED, "{width} x {height}: {spot:?}");
-                for other in &spots[..i] {
-                    let gap = spot.center.distance(other.center) - spot.radius - other.radius;
-                    assert!(gap >= 4.0, "{width} x {height}: {gap} between {spot:?} and {other:?}");
+            let placements = placements(5, 1, width, height, LayoutKind::Ring);
+            for (i, placement) in placements.iter().enumerate() {
+                assert!(placement.radius >= Placement::LETTERED, "{width} x {height}: {placement:?}");
+                for other in &placements[..i] {
+                    let gap = placement.center.distance(other.center) - placement.radius - other.radius;
+                    assert!(gap >= 4.0, "{width} x {height}: {gap} between {placement:?} and {other:?}");
                 }
             }
         }
@@ -254,11 +254,11 @@ mod tests {
     #[test]
     fn four_nodes_have_room_for_their_names_beneath_a_chip_on_the_lowest_stages() {
         for (width, height) in [(320.0, 143.0), (320.0, 170.0), (288.0, 180.0)] {
-            let spots = place(Cluster { servers: 4, clients: 0 }, &ViewOptions::sized(width, height), STRIP + 6.0);
-            for (i, spot) in spots.iter().enumerate() {
-                assert!(spot.radius >= Placement::READ, "{width} x {height}: {spot:?}");
-                let gap = |other: &Placement| spot.center.distance(other.center) - spot.radius - other.radius;
-                assert!(spots[..i].iter().all(|other| gap(other) >= 8.0), "{width} x {height}: {spots:?}");
+            let placements = place(Cluster { servers: 4, clients: 0 }, &ViewOptions::sized(width, height), STRIP + 6.0);
+            for (i, placement) in placements.iter().enumerate() {
+                assert!(placement.radius >= Placement::READ, "{width} x {height}: {placement:?}");
+                let gap = |other: &Placement| placement.center.distance(other.center) - placement.radius - other.radius;
+                assert!(placements[..i].iter().all(|other| gap(other) >= 8.0), "{width} x {height}: {placements:?}");
             }
         }
     }
@@ -268,9 +268,9 @@ mod tests {
         for (width, height) in [(320.0, 280.0), (360.0, 280.0), (768.0, 420.0), (1140.0, 600.0), (1600.0, 900.0)] {
             for (servers, clients) in [(60, 1), (200, 5), (500, 40), (990, 10)] {
                 for layout in [LayoutKind::Ring, LayoutKind::Row, LayoutKind::TwoSites] {
-                    let spots = spots(servers, clients, width, height, layout);
-                    assert_eq!(spots.len(), (servers + clients) as usize);
-                    for Placement { center, radius: r } in spots {
+                    let placements = placements(servers, clients, width, height, layout);
+                    assert_eq!(placements.len(), (servers + clients) as usize);
+                    for Placement { center, radius: r } in placements {
                         let inside = center.x >= r && center.x + r <= width && center.y >= r && center.y + r <= height;
                         assert!(inside, "{servers}+{clients} at {width}x{height}, {layout:?}: {center:?}");
                     }
@@ -280,23 +280,23 @@ mod tests {
     }
 
     #[test]
-    fn a_closer_look_makes_nodes_larger_until_they_have_names() {
+    fn zooming_in_makes_nodes_larger_until_they_have_names() {
         let cluster = Cluster { servers: 200, clients: 0 };
         let at = |zoom: f64| {
             let options = ViewOptions { camera: Camera::new(zoom, 0.5, 0.5), ..ViewOptions::sized(1140.0, 600.0) };
             place(cluster, &options, 0.0)
         };
-        let nearest = |spots: &[Placement]| {
-            let gaps = spots[1..].iter().map(|spot| spot.center.distance(spots[0].center));
+        let nearest = |placements: &[Placement]| {
+            let gaps = placements[1..].iter().map(|placement| placement.center.distance(placements[0].center));
             gaps.fold(f64::INFINITY, f64::min)
         };
         let mut last = 0.0;
         for zoom in [1.0, 1.5, 2.0, 3.0, 5.0] {
-            let spots = at(zoom);
-            assert!(spots[0].radius >= last, "{zoom}");
-            last = spots[0].radius;
+            let placements = at(zoom);
+            assert!(placements[0].radius >= last, "{zoom}");
+            last = placements[0].radius;
             if last >= Placement::NAMED {
-                assert!(nearest(&spots) >= 2.0 * last + 22.0, "at {zoom} rings have room");
+                assert!(nearest(&placements) >= 2.0 * last + 22.0, "at {zoom} rings have room");
             }
         }
         assert!(at(1.0)[0].radius < Placement::NAMED && last == Placement::FULL);
@@ -315,7 +315,7 @@ mod tests {
     #[test]
     fn a_manually_moved_node_stays_where_it_was_put() {
         let options = ViewOptions { moved: vec![(NodeId(1), 0.5, 2.0)], ..ViewOptions::sized(400.0, 300.0) };
-        let spot = place(Cluster { servers: 3, clients: 0 }, &options, 0.0)[1];
-        assert_eq!((spot.center.x, spot.center.y), (200.0, 300.0 - spot.radius));
+        let placement = place(Cluster { servers: 3, clients: 0 }, &options, 0.0)[1];
+        assert_eq!((placement.center.x, placement.center.y), (200.0, 300.0 - placement.radius));
     }
 }

@@ -62,7 +62,7 @@ impl Legend {
 
     /// Leaves out the item with this text; its place stays free.
     pub(crate) fn without(mut self, text: &str) -> Legend {
-        self.lines.iter_mut().for_each(|line| line.retain(|(_, (_, told))| told != text));
+        self.lines.iter_mut().for_each(|line| line.retain(|(_, (_, label))| label != text));
         self
     }
 

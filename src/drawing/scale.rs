@@ -4,10 +4,10 @@ use crate::words::{self, Lang};
 
 /// The label of a tick on a time axis, with just enough digits to differ from the next.
 pub(crate) fn mark_text(lang: Lang, at_us: f64, step_us: f64) -> String {
-    let told_in_tenths = step_us >= 1e5 && at_us < 1e8;
+    let in_tenths = step_us >= 1e5 && at_us < 1e8;
     match at_us as u64 {
         0 => "0".to_owned(),
-        at if told_in_tenths || step_us >= 1e6 => words::duration(lang, at),
+        at if in_tenths || step_us >= 1e6 => words::duration(lang, at),
         at => words::time(lang, at),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Budget;
 
-/// The steps that are left. A step is about one look at an operation.
+/// The remaining budget of steps. A step is about one visit to an operation.
 pub(super) struct Fuel(u64);
 
 /// A search has used up its steps or its memory.

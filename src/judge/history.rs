@@ -1,4 +1,4 @@
-//! A history: what clients asked, what they were told, and in which order.
+//! A history: the clients' operations, their results, and their order.
 
 use crate::base::{Encode, Encoder};
 use std::sync::Arc;

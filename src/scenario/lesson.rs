@@ -27,7 +27,7 @@ pub struct Lesson {
     pub question: String,
     /// Two sentences that say what one sees.
     pub about: String,
-    /// What to look for: one line for lists.
+    /// A one-line summary for lists.
     pub looks_for: String,
     /// The difficulty: beginner, intermediate or advanced.
     pub level: Level,
@@ -41,7 +41,7 @@ pub struct Lesson {
     pub start_us: u64,
     /// How long it runs without a viewer, microseconds.
     pub end_us: u64,
-    /// Things to do, in order.
+    /// The steps for the reader, in order.
     pub steps: Vec<LessonStep>,
     /// When the question is answered.
     pub goal: Predicate,
@@ -63,7 +63,7 @@ pub struct Lesson {
     pub other_rules: bool,
 }
 
-/// One thing to do.
+/// A step for the reader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonStep {
     /// The instruction, in the imperative.

@@ -73,7 +73,7 @@ pub struct Card {
     pub title: &'static str,
     /// The one question that it asks.
     pub question: &'static str,
-    /// What to look for: one line.
+    /// A one-line summary for lists.
     pub looks_for: &'static str,
     /// Phrases that people type to find it, in English.
     pub keywords: &'static [String],
@@ -85,9 +85,9 @@ pub struct Card {
     pub start: Option<u32>,
     /// Broken rules.
     pub mutants: &'static [String],
-    /// Ids of the properties that they violate.
+    /// Ids of the properties that the broken rules violate.
     pub falls: Vec<&'static str>,
-    /// Their names, in the same order.
+    /// The display names of those properties, in the same order.
     pub falls_names: Vec<&'static str>,
     /// What goes wrong in it, or can be made to by its steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`.
     pub faults: Vec<&'static str>,
@@ -108,20 +108,20 @@ pub fn cards() -> Vec<Card> {
         minutes: scenario.minutes,
         start: scenario.start,
         mutants: &scenario.plan.mutants,
-        falls: falls(scenario),
-        falls_names: falls(scenario),
+        falls: violated_properties(scenario),
+        falls_names: violated_properties(scenario),
         faults: faults(scenario),
     };
     all().iter().map(card).collect()
 }
 
-fn falls(scenario: &Scenario) -> Vec<&'static str> {
+fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
     let known = info(&scenario.system).map_or(&[][..], |info| info.mutants);
-    let mut falls: Vec<&str> =
+    let mut properties: Vec<&str> =
         known.iter().filter(|mutant| scenario.plan.mutants.iter().any(|id| id == mutant.id)).map(|mutant| mutant.falls).collect();
-    falls.sort_unstable();
-    falls.dedup();
-    falls
+    properties.sort_unstable();
+    properties.dedup();
+    properties
 }
 
 /// The kinds of faults, as lists offer them.

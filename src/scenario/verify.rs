@@ -77,7 +77,7 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     let expected: Vec<&str> =
         conditions.flat_map(|condition| violations(condition, true)).chain(plays_on.iter().copied()).collect();
     checks.extend(properties(&*reader.run, &scenario.plan, &expected));
-    checks.extend(falls_of(&reader.run.verdicts(), &plays_on));
+    checks.extend(check_violated(&reader.run.verdicts(), &plays_on));
     Ok(reader.report(checks))
 }
 
@@ -122,44 +122,45 @@ fn properties(run: &dyn Run, plan: &Plan, expected: &[&str]) -> Vec<Check> {
     for &which in plan.runs() {
         let place = if plan.second.is_some() { [" in the first run", " in the second run"][which.index()] } else { "" };
         let verdicts = part(run, which).verdicts();
-        let mut falls = run.info().falls_with(&plan.alone(which).mutants);
-        if falls.iter().all(|property| consistency::model(property).is_some()) {
+        let mut to_violate = run.info().falls_with(&plan.alone(which).mutants);
+        if to_violate.iter().all(|property| consistency::model(property).is_some()) {
             let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property);
             let is_expected = |property: &&str| expected.iter().any(|name| RunSide::split(name) == (which, *property));
-            falls.extend(violated.filter(is_expected).filter(|property| !falls.contains(property)).collect::<Vec<_>>());
+            to_violate.extend(violated.filter(is_expected).filter(|property| !to_violate.contains(property)).collect::<Vec<_>>());
         }
-        let found = fallen(&verdicts, &falls);
+        let found = check_violations(&verdicts, &to_violate);
         checks.extend(found.into_iter().map(|check| Check { what: check.what + place, ..check }));
     }
     checks
 }
 
 /// Checks that these properties end up violated or, if the list is empty, that none does. A consistency model may pass.
-fn fallen(verdicts: &[Verdict], falls: &[&str]) -> Vec<Check> {
+fn check_violations(verdicts: &[Verdict], properties: &[&str]) -> Vec<Check> {
     let is_violated = |id: &str| verdicts.iter().any(|verdict| verdict.property == id && verdict.status == Status::Violated);
-    let falls: Vec<&str> = falls.iter().copied().filter(|id| consistency::model(id).is_none() || is_violated(id)).collect();
-    if falls.is_empty() {
+    let properties: Vec<&str> =
+        properties.iter().copied().filter(|id| consistency::model(id).is_none() || is_violated(id)).collect();
+    if properties.is_empty() {
         let violated = verdicts.iter().find(|verdict| verdict.status == Status::Violated);
         let failure = violated.map(|verdict| format!("{} is violated", verdict.property));
         return vec![Check { what: "no property is violated".to_owned(), at_us: None, failure }];
     }
-    falls_of(verdicts, &falls)
+    check_violated(verdicts, &properties)
 }
 
 /// Checks that these properties end up violated.
-fn falls_of(verdicts: &[Verdict], falls: &[&str]) -> Vec<Check> {
+fn check_violated(verdicts: &[Verdict], properties: &[&str]) -> Vec<Check> {
     // A pair has two verdicts on a property, and a violation in either counts.
     let worst = |property: &str| verdicts.iter().filter(|v| v.property == property).min_by_key(|v| v.status != Status::Violated);
     let check = |property: &&str| Check {
         what: format!("{property} is violated"),
-        at_us: worst(property).and_then(|v| v.witness.as_ref()).map(|witness| witness.at_us),
+        at_us: worst(property).and_then(|v| v.witness.as_ref()).map(|evidence| evidence.at_us),
         failure: match worst(property).map(|verdict| verdict.status) {
             Some(Status::Violated) => None,
             Some(status) => Some(format!("the check {}", if status == Status::Holds { "passes" } else { "is inconclusive" })),
             None => Some("no check covers this property".to_owned()),
         },
     };
-    falls.iter().map(check).collect()
+    properties.iter().map(check).collect()
 }
 
 /// A run, and everything that is watched along it.
@@ -222,9 +223,9 @@ impl<'a> Reader<'a> {
     fn read(&mut self) {
         let end_us = self.scenario.lesson.end_us;
         loop {
-            self.look();
+            self.evaluate();
             let now = self.run.now_us();
-            let stop = self.next_look_us(now).min(end_us);
+            let stop = self.next_evaluation_us(now).min(end_us);
             if let Some(recorded) = self.next_recorded().filter(|recorded| recorded.at.at_us <= stop) {
                 self.replay(recorded);
             } else if self.run.next_due_us().is_some_and(|due| due <= stop) {
@@ -243,7 +244,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Evaluates everything that is due and performs the reader's next action.
-    fn look(&mut self) {
+    fn evaluate(&mut self) {
         let now = self.run.now_us();
         let settled =
             self.run.next_due_us().is_none_or(|due| due > now) && self.next_recorded().is_none_or(|next| next.at.at_us > now);
@@ -259,7 +260,7 @@ impl<'a> Reader<'a> {
         }
         while !std::mem::replace(&mut self.judged, true) {
             let point = self.point();
-            self.judge.look(&self.steps, &mut self.findings, &*self.run, point);
+            self.judge.evaluate(&self.steps, &mut self.findings, &*self.run, point);
             self.act();
         }
     }
@@ -287,7 +288,7 @@ impl<'a> Reader<'a> {
         if recorded.at.at_us > self.run.now_us() {
             self.advance_to(recorded.at.at_us);
             // A step that waits for this time is done before the next step's action.
-            self.look();
+            self.evaluate();
         }
         // As in the page, an action whose target is missing is skipped.
         let _ = self.apply(recorded.n, &recorded.action);
@@ -346,7 +347,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The next time, in microseconds, at which a condition must be evaluated even if no event occurs.
-    fn next_look_us(&self, now: u64) -> u64 {
+    fn next_evaluation_us(&self, now: u64) -> u64 {
         let open = || self.expectations.iter().filter(|watched| watched.found.is_none());
         let whens = open().filter_map(|watched| watched.when.as_ref()?.next_time(now));
         let times = open().filter_map(|watched| match watched.expectation.when {

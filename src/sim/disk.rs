@@ -102,13 +102,13 @@ impl<R: Clone + Encode> Disk<R> {
     }
 
     /// Completes the first pending write: it is on disk now, unless it fails.
-    pub fn complete(&mut self, fired: &mut FaultCounts) -> Option<Pending<R>> {
+    pub fn complete(&mut self, counts: &mut FaultCounts) -> Option<Pending<R>> {
         let done = self.pending.pop_front()?;
         if done.fails {
-            fired.count(FaultKind::DiskFull);
+            counts.count(FaultKind::DiskFull);
         } else {
             if self.misdirect.is_some() {
-                fired.count(FaultKind::Misdirection);
+                counts.count(FaultKind::Misdirection);
             }
             self.append(done.record.clone());
         }
@@ -129,7 +129,7 @@ impl<R: Clone + Encode> Disk<R> {
 
     /// Simulates power loss. Each unsynced write survives or is lost at random. After the first loss, which may leave a torn
     /// record, all later writes are lost too.
-    pub fn crash(&mut self, seed: Option<u64>, fired: &mut FaultCounts) {
+    pub fn crash(&mut self, seed: Option<u64>, counts: &mut FaultCounts) {
         let DiskSettings { lose_unsynced_ppm, torn_tail_ppm, .. } = self.settings;
         while let Some(pending) = self.pending.pop_front() {
             let lost = match seed {
@@ -143,9 +143,9 @@ impl<R: Clone + Encode> Disk<R> {
             if lost {
                 let torn = seed.is_some_and(|seed| chance(self.draw(seed, pending.write, TEAR), torn_tail_ppm));
                 self.pending.clear();
-                fired.count(FaultKind::UnsyncedLost);
+                counts.count(FaultKind::UnsyncedLost);
                 if torn {
-                    fired.count(FaultKind::TornTail);
+                    counts.count(FaultKind::TornTail);
                     self.tear();
                 }
                 return;

@@ -322,10 +322,10 @@ impl Links {
         };
         let both = |a: &[NodeId], b: &[NodeId]| [between(a, b), between(b, a)].concat();
         Ok(match cut {
-            Cut::Islands(islands) => {
-                self.check_distinct(islands.iter().flatten())?;
-                let rest: Vec<NodeId> = all.iter().copied().filter(|node| !islands.iter().flatten().any(|n| n == node)).collect();
-                let mut sides: Vec<&[NodeId]> = islands.iter().map(Vec::as_slice).collect();
+            Cut::Islands(listed) => {
+                self.check_distinct(listed.iter().flatten())?;
+                let rest: Vec<NodeId> = all.iter().copied().filter(|node| !listed.iter().flatten().any(|n| n == node)).collect();
+                let mut sides: Vec<&[NodeId]> = listed.iter().map(Vec::as_slice).collect();
                 sides.push(&rest);
                 let pairs = (0..sides.len()).flat_map(|i| (0..i).map(move |j| (i, j)));
                 pairs.flat_map(|(i, j)| both(sides[i], sides[j])).collect()

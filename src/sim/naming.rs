@@ -150,8 +150,8 @@ mod tests {
         for name in ["são paulo", "São-Paulo", "SãoPaulo", "S2"] {
             assert_eq!(names.node(name), Some(NodeId(1)), "{name}");
         }
-        let told = [names.name(NodeId(1)), names.word(NodeId(1)), names.name(NodeId(2))];
-        assert_eq!((told, names.node("Paris")), (["São Paulo", "São-Paulo", "S3"].map(str::to_owned), None));
+        let shown = [names.name(NodeId(1)), names.word(NodeId(1)), names.name(NodeId(2))];
+        assert_eq!((shown, names.node("Paris")), (["São Paulo", "São-Paulo", "S3"].map(str::to_owned), None));
     }
 
     #[test]

@@ -82,9 +82,9 @@ impl Resize<'_> {
 
     fn cut(&self, cut: &mut Cut) -> bool {
         match cut {
-            Cut::Islands(islands) => {
-                islands.retain_mut(|island| !island.is_empty() && self.some(island));
-                !islands.is_empty()
+            Cut::Islands(sides) => {
+                sides.retain_mut(|side| !side.is_empty() && self.some(side));
+                !sides.is_empty()
             }
             Cut::Bridge { bridge, left, right } => self.moves(bridge) && self.some(left) && self.some(right),
             Cut::Ring(nodes) => self.some(nodes) && nodes.len() > 2,

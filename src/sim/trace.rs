@@ -18,8 +18,8 @@ pub enum EventKind {
     Delivered = 1,
     /// At a node: a timer runs out (`sub`: the timer).
     TimerFired = 2,
-    /// At a node: a write is on disk (`item`: the write; `sub`, `peer` and `detail`: what is
-    /// [told](crate::node::Core::told) of it).
+    /// At a node: a write is on disk (`item`: the write; `sub`, `peer` and `detail`: the record's
+    /// [summary](crate::node::Core::told)).
     Persisted = 3,
     /// At a node: a write failed (`item`: the write).
     WriteFailed = 4,

@@ -240,7 +240,7 @@ impl Tree {
         BranchId(self.branches.len() as u32 - 1)
     }
 
-    /// The branch in which the future after a position begins: itself, or the ancestor that still had it.
+    /// The branch that stores the events after a position: this one, or the ancestor from which it inherits them.
     pub(super) fn owner(&self, mut id: BranchId, position: u64) -> BranchId {
         while let Branch { parent: Some(parent), from, .. } = self.branch(id)
             && position < *from
@@ -367,7 +367,7 @@ impl Tree {
         if let Some(judging) = self.judging.iter_mut().find(|judging| judging.branch == id) {
             judging.position = position;
         }
-        self.look(id, player);
+        self.judge_steps(id, player);
     }
 
     /// Marks the event just executed if properties were violated in it.
@@ -424,9 +424,9 @@ impl Tree {
     }
 
     /// Judges the steps, if the player is at the end of the branch.
-    pub(super) fn look(&mut self, id: BranchId, player: &Player) {
+    pub(super) fn judge_steps(&mut self, id: BranchId, player: &Player) {
         let Some(at) = self.judge(id, player) else { return };
-        self.judging[at].judge.look(&self.steps, &mut self.branches[id.0 as usize].findings, player.run(), player.point());
+        self.judging[at].judge.evaluate(&self.steps, &mut self.branches[id.0 as usize].findings, player.run(), player.point());
     }
 
     /// The next time at which a step or the goal may end without an event, if the player is at the end of the branch.
@@ -451,7 +451,7 @@ impl Tree {
             }
             let alarm_us = self.alarm_us(id, player).filter(|alarm_us| *alarm_us <= until.at_us)?;
             player.advance_to(alarm_us, &self.branch(id).script);
-            self.look(id, player);
+            self.judge_steps(id, player);
         }
     }
 

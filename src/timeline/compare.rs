@@ -139,8 +139,8 @@ impl Session {
         self.tree.event(branch, index).copied()
     }
 
-    /// Begins a new branch with this script of interventions, which leaves the current one where their scripts part; as far as that
-    /// has not been played, it is by [`graft_slice`](Session::graft_slice). Both cursors stay where they are.
+    /// Starts a new branch with this script of interventions. It forks from the current branch where their scripts first differ,
+    /// and [`graft_slice`](Session::graft_slice) plays up to that point. Neither cursor moves.
     pub fn graft_begin(&self, script: Vec<Intervention>, name: Option<BranchName>) -> Result<Graft, Error> {
         let current = self.here.branch;
         let ours = self.tree.branch(current).script.clone();
@@ -150,15 +150,14 @@ impl Session {
         Ok(Graft { script, name, ours, common, place, events: 0 })
     }
 
-    /// Continues with a graft, for at most `budget` executed events: the branch, once it is there. An error if that is too far
-    /// away.
+    /// Continues a graft for at most `budget` events. Returns the branch once it exists, and fails if the fork is too far away.
     pub fn graft_slice(&mut self, graft: &mut Graft, budget: u64) -> Result<Option<BranchId>, Error> {
         let parent = graft.place.branch;
         if self.tree.branch(parent).script != graft.ours {
             // Something was done there meanwhile.
-            let elsewhere = std::mem::replace(&mut self.here, graft.place.clone());
+            let saved = std::mem::replace(&mut self.here, graft.place.clone());
             let anew = self.graft_begin(std::mem::take(&mut graft.script), graft.name.take());
-            self.here = elsewhere;
+            self.here = saved;
             *graft = Graft { events: graft.events, ..anew? };
         }
         std::mem::swap(&mut self.here, &mut graft.place);
@@ -196,23 +195,23 @@ impl Session {
         done
     }
 
-    /// Looks at the end of a branch, until [`look_back`](Session::look_back): in between, that is *here*.
+    /// Moves the cursor to the end of a branch, until [`look_back`](Session::look_back) restores it.
     pub fn look_at_end(&mut self, branch: BranchId) -> Result<SavedCursors, Error> {
         let end_us = self.tree.get(branch).ok_or(Error::NoSuchBranch(branch))?.end_us;
         let end = self.place_on(branch, Target::time(end_us))?;
-        let elsewhere = SavedCursors { here: std::mem::replace(&mut self.here, end), there: self.there.take() };
+        let saved = SavedCursors { here: std::mem::replace(&mut self.here, end), there: self.there.take() };
         self.finish();
-        Ok(elsewhere)
+        Ok(saved)
     }
 
     /// Restores both cursors and their jobs.
-    pub fn look_back(&mut self, elsewhere: SavedCursors) {
-        self.here = elsewhere.here;
-        self.there = elsewhere.there;
+    pub fn look_back(&mut self, saved: SavedCursors) {
+        self.here = saved.here;
+        self.there = saved.there;
     }
 }
 
-/// Where the cursors were before a look at the end of a branch.
+/// The cursors as they were before [`Session::look_at_end`].
 pub struct SavedCursors {
     here: BranchCursor,
     there: Option<BranchCursor>,

@@ -3,16 +3,16 @@
 //! Happens-before has two edges: an event comes after its predecessor at the same node, and after its cause. Events at links,
 //! disks and the plan order nothing between nodes. [`Cone::after`] follows these edges in one trace.
 //!
-//! [`Change`] compares two futures of one moment, the original and the one after an intervention. An event that one future
-//! lacks (a message that was dropped) has no edges there, so the cone is computed for both futures together, as the time
+//! [`Change`] compares two branches from one moment, the original and the one after an intervention. An event that one branch
+//! lacks (a message that was dropped) has no edges there, so the cone is computed for both branches together, as the time
 //! from which each node may be different:
 //!
 //! 1. *Seeds.* An action on a node changes that node from its time on. An action on links or on a message changes the
-//!    receiver from the first delivery on such a link that the two futures do not have in common. The delivery of the message
+//!    receiver from the first delivery on such a link that the two branches do not have in common. The delivery of the message
 //!    itself is always one: at the same microsecond it may change places with others.
-//! 2. *Edges.* A node is changed from the first event on that, in either future, has a cause at a changed node.
+//! 2. *Edges.* A node is changed from the first event on that, in either branch, has a cause at a changed node.
 //! 3. *Queues.* A message that joins a slow node's queue takes another's place before its own delivery, which alone is an
-//!    event. So a node is changed, too, from the first message on that its full queue turns away in one future only, if
+//!    event. So a node is changed, too, from the first message on that its full queue turns away in one branch only, if
 //!    anything that can send to it is changed by then.
 //!
 //! Everything else must be identical in id, time and content: [`Change::outside`].
@@ -82,11 +82,11 @@ impl Aim {
                     aim.item(*other);
                 }
             }
-            Action::Cut(Cut::Islands(islands)) => {
+            Action::Cut(Cut::Islands(sides)) => {
                 // Nodes in no side form one more together.
-                let island = |node: &NodeId| islands.iter().position(|island| island.contains(node));
+                let side_of = |node: &NodeId| sides.iter().position(|side| side.contains(node));
                 for a in &all {
-                    all.iter().filter(|b| island(a) != island(b)).for_each(|b| aim.link(*a, *b));
+                    all.iter().filter(|b| side_of(a) != side_of(b)).for_each(|b| aim.link(*a, *b));
                 }
             }
             Action::Cut(Cut::Isolate(node)) => all.iter().for_each(|other| aim.between(*node, *other)),
@@ -145,38 +145,38 @@ fn link_of(item: EventId) -> Option<(NodeId, NodeId)> {
     on_link.then(|| (place.node(), place.to()))
 }
 
-/// What may differ between two futures of one moment.
+/// What may differ between two branches from one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     aim: Aim,
     at_us: u64,
-    /// The intervention's own number: its events are inside.
-    hand: EventId,
-    /// Planned actions that missed their target in one of the futures.
+    /// The id of the intervention. Its events are inside the cone.
+    action_id: EventId,
+    /// Planned actions that missed their target in one of the branches.
     missed: BTreeSet<EventId>,
     /// The time from which each node may be different, microseconds; nodes not named are untouched.
     pub nodes: BTreeMap<NodeId, u64>,
 }
 
-/// An event outside the cone that differs between two futures: the intervention changed more than it may.
+/// An event outside the cone that differs between two branches: the intervention changed more than it may.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outside {
-    /// The event of the original future; `None` if it has no more.
+    /// The event of the original branch; `None` if it has no more.
     pub original: Option<Event>,
-    /// The event of the changed future; `None` if it has no more.
+    /// The event of the changed branch; `None` if it has no more.
     pub changed: Option<Event>,
 }
 
 impl Change {
-    /// What `intervention` may have changed. Both futures are lists of all events from the intervention on, the changed one
+    /// What `intervention` may have changed. Both branches are lists of all events from the intervention on, the changed one
     /// with the intervention's event first, and reach up to the same time.
     pub fn of(intervention: &Intervention, cluster: Cluster, original: &[Event], changed: &[Event]) -> Change {
         let aim = Aim::of(&intervention.action, cluster);
         let at_us = intervention.at.at_us;
-        let hand = EventId::new(crate::base::Place::hand(), intervention.n);
+        let action_id = EventId::new(crate::base::Place::hand(), intervention.n);
         let misses = original.iter().chain(changed).filter(|event| event.kind == EventKind::Missed);
         let missed = misses.map(|event| event.id).collect();
-        let mut change = Change { at_us, hand, missed, nodes: aim.nodes.iter().map(|node| (*node, at_us)).collect(), aim };
+        let mut change = Change { at_us, action_id, missed, nodes: aim.nodes.iter().map(|node| (*node, at_us)).collect(), aim };
         for link in change.aim.links.clone() {
             if let Some(at_us) = first_difference(link, change.aim.messages.is_empty(), original, changed) {
                 change.touch(link.1, at_us);
@@ -201,7 +201,7 @@ impl Change {
             for (events, known) in [original, changed].into_iter().zip(&times) {
                 for event in events {
                     let caused = known.get(&event.cause).is_some_and(|cause| change.contains(cause));
-                    if let Some(node) = event.node().filter(|_| caused || event.item == hand) {
+                    if let Some(node) = event.node().filter(|_| caused || event.item == action_id) {
                         change.touch(node, event.at_us);
                     }
                 }
@@ -221,12 +221,12 @@ impl Change {
         self.nodes.get(&node).is_some_and(|from_us| *from_us <= at_us)
     }
 
-    /// True if an event of either future is inside the cone.
+    /// True if an event of either branch is inside the cone.
     pub fn contains(&self, event: &Event) -> bool {
         if event.at_us < self.at_us {
             return false;
         }
-        if event.item == self.hand {
+        if event.item == self.action_id {
             return true;
         }
         match (event.id.place().kind(), link_of(event.id)) {
@@ -235,12 +235,12 @@ impl Change {
             (_, Some(link)) => {
                 self.touched(link.0, event.at_us) || self.touched(link.1, event.at_us) || self.aim.links.contains(&link)
             }
-            // A planned action may find its target in one future only.
+            // A planned action may find its target in one branch only.
             _ => self.missed.contains(&event.id),
         }
     }
 
-    /// The first event outside the cone that is not identical in both futures.
+    /// The first event outside the cone that is not identical in both branches.
     pub fn outside(&self, original: &[Event], changed: &[Event]) -> Option<Outside> {
         let mut ours = original.iter().filter(|event| !self.contains(event));
         let mut theirs = changed.iter().filter(|event| !self.contains(event));
@@ -255,7 +255,7 @@ impl Change {
     }
 }
 
-/// Receivers, and times, of the messages that a full queue turned away in one of two futures only.
+/// Receivers, and times, of the messages that a full queue turned away in one of two branches only.
 fn turned_away(original: &[Event], changed: &[Event]) -> Vec<(NodeId, u64)> {
     let full = |events: &[Event]| -> BTreeSet<(EventId, NodeId, u64)> {
         let lost = events.iter().filter(|event| event.kind == EventKind::Lost && event.detail == Loss::QueueFull as u32);
@@ -264,7 +264,7 @@ fn turned_away(original: &[Event], changed: &[Event]) -> Vec<(NodeId, u64)> {
     full(original).symmetric_difference(&full(changed)).map(|(_, node, at_us)| (*node, *at_us)).collect()
 }
 
-/// The time of the first delivery on a link that only one of two futures has.
+/// The time of the first delivery on a link that only one of two branches has.
 fn first_difference(link: (NodeId, NodeId), whole_link: bool, original: &[Event], changed: &[Event]) -> Option<u64> {
     // A message may arrive at the same time, yet change places with another message or, if the whole link was acted on,
     // with a planned action. The event's own id and the number of planned actions before it tell.

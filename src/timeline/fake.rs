@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 static TENTH: NoteKind =
     NoteKind { mark: Some(Milestone::Epoch), ..NoteKind::new("fake.becomes-leader", Level::Story, None, &[]) };
 static SUM: NoteKind = NoteKind::new("fake.sum", Level::Protocol, None, &[]);
-static FELL: NoteKind = NoteKind::new("fake.fell", Level::Story, None, &[]);
+static VIOLATED: NoteKind = NoteKind::new("fake.fell", Level::Story, None, &[]);
 static INFO: SystemInfo = SystemInfo {
     promises: Promises { survives_damaged_disks: false, premises: &[], recovery: None },
     id: "fake",
@@ -32,7 +32,7 @@ static INFO: SystemInfo = SystemInfo {
     choices: &[],
     verbs: &[],
     views: &[],
-    notes: &[&TENTH, &SUM, &FELL],
+    notes: &[&TENTH, &SUM, &VIOLATED],
     roles: &[],
     fields: &[],
 };
@@ -51,7 +51,7 @@ pub(super) struct Fake {
     sends: BTreeMap<Place, u32>,
     losses: BTreeMap<Place, u32>,
     limit: u64,
-    fell: Option<EventId>,
+    violation: Option<EventId>,
     hash: RunHash,
 }
 
@@ -70,7 +70,7 @@ pub(super) fn open(plan: &Plan) -> Result<Box<dyn Run>, String> {
         sends: BTreeMap::new(),
         losses: BTreeMap::new(),
         limit: plan.setting("limit").map_or(u64::MAX, |limit| limit as u64),
-        fell: None,
+        violation: None,
         hash: RunHash::default(),
     };
     for token in 0..plan.setting("tokens").unwrap_or(servers as i64) as u16 {
@@ -127,8 +127,8 @@ impl Fake {
         if sum.is_multiple_of(7) {
             sink.note(&Note::new(&SUM, []));
         }
-        if sum > self.limit && self.fell.is_none() {
-            self.fell = Some(event.id);
+        if sum > self.limit && self.violation.is_none() {
+            self.violation = Some(event.id);
         }
         self.send(to, event.id, value.wrapping_add(sum));
         Some(event)
@@ -280,12 +280,12 @@ impl Run for Fake {
         Vec::new()
     }
     fn verdicts(&self) -> Vec<Verdict> {
-        let status = if self.fell.is_some() { Status::Violated } else { Status::Holds };
-        let witness = self.fell.map(|event| ViolationEvidence { event: Some(event), ..ViolationEvidence::default() });
-        vec![Verdict { property: "small", status, note: Note::new(&FELL, []), witness }]
+        let status = if self.violation.is_some() { Status::Violated } else { Status::Holds };
+        let witness = self.violation.map(|event| ViolationEvidence { event: Some(event), ..ViolationEvidence::default() });
+        vec![Verdict { property: "small", status, note: Note::new(&VIOLATED, []), witness }]
     }
     fn fallen(&self) -> u32 {
-        self.fell.is_some() as u32
+        self.violation.is_some() as u32
     }
     fn operations_with(&self, _: &str) -> usize {
         0

@@ -8,7 +8,7 @@
 //!   position `i` to `i + 1`. A *moment* is (time, number of events executed at exactly that time); the cursor may also stand
 //!   at a time between two events.
 //! - *Branches* are append-only and form a tree; each stores its own suffix. Acting at the end of a branch continues it,
-//!   acting before the end makes a new one, and the old future stays as it was.
+//!   acting before the end makes a new one, and the old branch stays as it was.
 //! - Long work (a seek, playing, *run until*) is a job that callers cut into slices of as many events as they have time for:
 //!   [`Session::slice`]. A job may be dropped at any time; the session is then at a moment of its run like any other.
 //!

@@ -39,8 +39,8 @@ impl fmt::Debug for Replay {
 }
 
 impl Session {
-    /// Executes a branch once more, at most `budget` steps, and tells each event from the replay's first on with a digest of what
-    /// it carries. True at the branch's end, for now.
+    /// Replays at most `budget` steps of a branch. From the replay's start on, it calls `each` with every event and a digest of
+    /// its payload. Returns true at the branch's current end.
     pub fn replay(&self, replay: &mut Replay, budget: u32, mut each: impl FnMut(&Event, u32)) -> bool {
         let Some(branch) = self.tree.get(replay.branch) else { return true };
         let end = self.tree.end(replay.branch);
@@ -53,10 +53,10 @@ impl Session {
             if player.position() >= end {
                 return true;
             }
-            let told = player.position() >= from;
+            let is_reported = player.position() >= from;
             let mut carried = Carried::default();
             match player.step(&branch.script, &mut carried) {
-                Stepped::Event(event) | Stepped::Acted(event) if told => each(&event, carried.0),
+                Stepped::Event(event) | Stepped::Acted(event) if is_reported => each(&event, carried.0),
                 Stepped::Quiet => return true,
                 _ => {}
             }

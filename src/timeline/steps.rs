@@ -7,7 +7,7 @@
 //! - The goal is watched from the start of the run.
 //! - With a time limit, a step or goal that does not come true in time is missed, and the lesson goes on.
 //!
-//! Callers [`look`](Judge::look) after every event and at every [alarm](Judge::alarm_us), and at no other time. So the results do
+//! Callers [`evaluate`](Judge::evaluate) after every event and at every [alarm](Judge::alarm_us), and at no other time. So the results do
 //! not depend on how a run was played.
 
 use super::predicate::Predicate;
@@ -164,8 +164,8 @@ impl Judge {
         Judge { watches: steps.untils.iter().chain(&steps.goal).cloned().map(Watch::new).collect(), trial: None }
     }
 
-    /// Judges the run, which stands at `point`.
-    pub(crate) fn look(&mut self, steps: &Steps, found: &mut Findings, run: &dyn Run, point: Point) {
+    /// Evaluates the steps for a run that is at `point`.
+    pub(crate) fn evaluate(&mut self, steps: &Steps, found: &mut Findings, run: &dyn Run, point: Point) {
         // A time is past when everything due at it has happened. The nodes start at time 0.
         let is_past = |at_us: u64| point.at_us > at_us || point.at_us == at_us && run.next_due_us().is_none_or(|due| due > at_us);
         let is_overdue = |found: &Findings| found.deadline_us(steps).is_some_and(is_past);

@@ -151,7 +151,7 @@ fn acting_at_the_end_continues_and_before_it_forks() {
     assert_eq!((branches[1].from_event, branches[1].events, branches[1].interventions.len()), (600, 900, 2));
     assert!(matches!(branches[1].name, BranchName::Acted { action: Action::Restart { .. }, .. }));
     session.switch_branch(BranchId(0)).unwrap();
-    assert_eq!(by_seeking(&mut session), old, "the old future is kept");
+    assert_eq!(by_seeking(&mut session), old, "the old branch is kept");
     let divergence = session.divergence(BranchId(0), BranchId(1)).unwrap().unwrap();
     assert_eq!((divergence.position, divergence.b.unwrap().kind), (600, EventKind::Started));
 }
@@ -193,7 +193,7 @@ fn a_plan_with_its_interventions_gives_the_same_run() {
 }
 
 #[test]
-fn a_fork_without_an_intervention_replays_the_original_future() {
+fn a_fork_without_an_intervention_replays_the_original_branch() {
     let mut session = session(6);
     session.seek(400);
     session.act(Action::Crash(NodeId(0))).unwrap();
@@ -381,7 +381,7 @@ fn playing_stops_at_a_violation_and_at_a_goal() {
     assert_eq!((session.finish(), session.cursor().moment.at_us), (Stop::Reached, 100_000));
     session.play_on(session.run().info().properties.iter().map(|id| (*id).to_owned()).collect());
     session.play_begin(1_000_000);
-    assert_eq!((session.finish(), session.cursor().moment.at_us), (Stop::Reached, 1_000_000), "it is known to fall");
+    assert_eq!((session.finish(), session.cursor().moment.at_us), (Stop::Reached, 1_000_000), "the violation is already known");
 }
 
 #[test]
@@ -397,15 +397,15 @@ fn playing_stops_at_the_event_that_violates_a_property() {
                 break stop;
             }
         };
-        let witness = session.run().verdicts()[0].witness.clone().and_then(|witness| witness.event);
+        let evidence = session.run().verdicts()[0].witness.clone().and_then(|evidence| evidence.event);
         let position = session.cursor().position;
-        assert_eq!((stop, session.event(position - 1).map(|event| event.id)), (Stop::Violation, witness));
+        assert_eq!((stop, session.event(position - 1).map(|event| event.id)), (Stop::Violation, evidence));
         assert_eq!(session.event_count(), position, "nothing is played beyond it");
         // Without the pause, by a seek: the mark is at the same event.
         let mut whole = Session::open(session.plan(), small(), fake::open).unwrap();
         whole.seek(position + 100);
-        let fell = |session: &Session| session.marks().into_iter().find(|mark| mark.shape == MarkShape::Violation).unwrap();
-        assert_eq!((fell(&whole), fell(&whole).position), (fell(&session), position - 1));
+        let violation = |session: &Session| session.marks().into_iter().find(|mark| mark.shape == MarkShape::Violation).unwrap();
+        assert_eq!((violation(&whole), violation(&whole).position), (violation(&session), position - 1));
     }
 }
 

@@ -20,8 +20,8 @@ pub struct Watch {
     at: Option<NodeId>,
     /// The run of that event.
     which: RunSide,
-    /// Nodes to be looked at again.
-    look: Scope,
+    /// The nodes whose state must be evaluated again.
+    stale: Scope,
     /// For each run, the second of its last event.
     seconds: [u64; 2],
 }
@@ -50,7 +50,7 @@ enum State {
 impl Watch {
     /// Starts to watch from the beginning of a run.
     pub fn new(predicate: Predicate) -> Watch {
-        Watch { state: State::new(&predicate), predicate, at: None, which: RunSide::First, look: Scope::All, seconds: [0; 2] }
+        Watch { state: State::new(&predicate), predicate, at: None, which: RunSide::First, stale: Scope::All, seconds: [0; 2] }
     }
 
     /// The condition being watched.
@@ -64,12 +64,12 @@ impl Watch {
         self.which = event.id.which();
         let second = event.at_us / SECOND;
         if std::mem::replace(&mut self.seconds[self.which as usize], second) != second {
-            self.look = Scope::All;
+            self.stale = Scope::All;
         }
-        match (&mut self.look, self.at) {
+        match (&mut self.stale, self.at) {
             (Scope::At(nodes), Some(node)) if !nodes.contains(&node) => nodes.push(node),
             // An action may have changed clocks, disks or queues anywhere.
-            (look, None) if event.kind == EventKind::Acted => *look = Scope::All,
+            (stale, None) if event.kind == EventKind::Acted => *stale = Scope::All,
             _ => {}
         }
         self.state.count(key, self.at, self.which);
@@ -82,14 +82,14 @@ impl Watch {
 
     /// True if the predicate holds now, at a time in microseconds, on this run.
     pub fn holds(&mut self, run: &dyn Run, now_us: u64) -> bool {
-        let look = std::mem::replace(&mut self.look, Scope::At(Vec::new()));
-        self.state.look(run, &look);
+        let stale = std::mem::replace(&mut self.stale, Scope::At(Vec::new()));
+        self.state.evaluate(run, &stale);
         self.state.holds(run, now_us)
     }
 
-    /// Forgets what it knows of nodes, because the run was moved; counts stay.
+    /// Discards the cached node states after the run was moved. Event counts stay.
     pub fn look_again(&mut self) {
-        self.look = Scope::All;
+        self.stale = Scope::All;
     }
 
     /// The next time after `now_us`, microseconds, at which the predicate may change without an event.
@@ -100,7 +100,7 @@ impl Watch {
     /// Sets every count of events anew: `count(key, node)` says how often that has happened.
     pub fn recount(&mut self, mut count: impl FnMut(&str, Option<NodeId>) -> u32) {
         self.state.recount(&mut count);
-        self.look = Scope::All;
+        self.stale = Scope::All;
     }
 }
 
@@ -158,22 +158,22 @@ impl State {
         self.parts().iter_mut().for_each(|part| part.recount(count));
     }
 
-    fn look(&mut self, run: &dyn Run, look: &Scope) {
+    fn evaluate(&mut self, run: &dyn Run, stale: &Scope) {
         match self {
             State::Nodes { of, tests, pass, .. } => {
-                if *look == Scope::All {
+                if *stale == Scope::All {
                     if of.is_empty() {
                         of.extend((0..run.cluster().servers).map(NodeId));
                     }
                     *pass = of.iter().map(|id| run.node(*id).is_some_and(|node| passes(&node, tests))).collect();
-                } else if let Scope::At(nodes) = look {
+                } else if let Scope::At(nodes) = stale {
                     for (id, pass) in of.iter().zip(pass).filter(|(id, _)| nodes.contains(id)) {
                         *pass = run.node(*id).is_some_and(|node| passes(&node, tests));
                     }
                 }
             }
-            State::Second(part) => part.look(pair::part(run, RunSide::Second), look),
-            _ => self.parts().iter_mut().for_each(|part| part.look(run, look)),
+            State::Second(part) => part.evaluate(pair::part(run, RunSide::Second), stale),
+            _ => self.parts().iter_mut().for_each(|part| part.evaluate(run, stale)),
         }
     }
 

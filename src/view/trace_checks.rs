@@ -1,4 +1,4 @@
-//! The verdicts on a Raft log, as rows for the page and the command line.
+//! The verdicts on an imported Raft log, as rows for the page and the command line.
 
 use super::findings::of_trace;
 use super::trace_report::TraceEventRow;
@@ -12,7 +12,7 @@ use serde::Serialize;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct TraceCheckRow {
-    /// For programs: `election-safety`.
+    /// The property's id, such as `election-safety`.
     pub property: &'static str,
     /// `passes`, `violated` or `unknown`.
     pub status: &'static str,

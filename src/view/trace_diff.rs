@@ -1,4 +1,4 @@
-//! Sentences that compare two executions, for the page, screen readers and the command line.
+//! Rows and sentences that compare two imported executions, for the page, screen readers and the command line.
 
 use super::findings;
 use crate::import::traces::Trace;
@@ -18,24 +18,24 @@ pub struct Sentences<'a> {
     pub lang: Lang,
 }
 
-/// Two executions compared, in figures.
+/// A summary of the comparison of two executions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct TraceDiffRow {
     /// The names of both executions.
     pub names: [String; 2],
-    /// In a sentence: where they differ first, or that they do not.
+    /// A sentence about the first difference, or that there is none.
     pub text: String,
     /// Number of differences.
     pub differences: usize,
-    /// Events in both.
+    /// The number of events that are in both executions.
     pub same: u64,
-    /// Events in one only, by side.
+    /// For each side, the number of events that only it has.
     pub only: [u64; 2],
-    /// Events in both that depended on different events.
+    /// The number of events that are in both but depend on different events.
     pub otherwise: u64,
-    /// Hosts with events in one only, by side.
+    /// For each side, the hosts that have events only there.
     pub hosts: [Vec<String>; 2],
-    /// A host differs so much that more of its events may be in both.
+    /// True if a host differs so much that some matching events may have been missed.
     pub rough: bool,
 }
 
@@ -48,9 +48,9 @@ pub struct DifferenceRow {
     pub text: String,
     /// The host at which the executions differ.
     pub host: String,
-    /// It is in both, and depended on different events.
+    /// True if the event is in both executions but depends on different events.
     pub otherwise: bool,
-    /// The events of each side: their places in the trace.
+    /// The trace indexes of the difference's events on each side.
     pub events: [Vec<u32>; 2],
 }
 
@@ -95,7 +95,7 @@ impl DifferenceRow {
 }
 
 impl Sentences<'_> {
-    /// Where two executions differ first, or that they do not.
+    /// A sentence about the first difference, or that there is none.
     pub fn first(&self, comparison: &Comparison, traces: [&Trace; 2]) -> String {
         self.numbered(comparison, traces, 0).unwrap_or_else(|| self.say("diff.none", &[]))
     }
@@ -137,7 +137,7 @@ impl Sentences<'_> {
         }
     }
 
-    /// An event, and how it stands to the other execution.
+    /// Describes an event and whether the other execution has it.
     pub fn event(&self, comparison: &Comparison, traces: [&Trace; 2], side: Side, place: u32) -> String {
         let trace = traces[side as usize];
         let Some(event) = trace.events.get(place as usize) else { return String::new() };
@@ -150,7 +150,7 @@ impl Sentences<'_> {
         self.say(key, &[("side", side), ("other", other), ("host", trace.host(event)), ("text", trace.message(event))])
     }
 
-    /// What the lane of a host is called.
+    /// The label of a host's lane.
     pub fn lane(&self, side: Side, host: &str, alone: bool) -> String {
         self.say(if alone { "diff.lane-only" } else { "diff.lane" }, &[("side", side.letter()), ("host", host)])
     }
@@ -159,7 +159,7 @@ impl Sentences<'_> {
         findings::of_trace(self.lang, key, args)
     }
 
-    /// Events are named by the first.
+    /// Describes several events by the first of them.
     fn several(&self, trace: &Trace, events: &[u32]) -> String {
         let text = events.first().and_then(|event| trace.events.get(*event as usize));
         let text = shortened(text.map_or("", |event| trace.message(event)));
@@ -188,7 +188,7 @@ fn host<'a>(traces: [&'a Trace; 2], difference: &Difference) -> &'a str {
     Side::BOTH.into_iter().find_map(name).unwrap_or_default()
 }
 
-/// As much of a text as a sentence can hold.
+/// A text shortened to fit into a sentence.
 pub(super) fn shortened(text: &str) -> String {
     let mut short: String = text.chars().take(TEXT_MAX).map(|letter| if letter.is_control() { ' ' } else { letter }).collect();
     if text.chars().nth(TEXT_MAX).is_some() {

@@ -1,49 +1,49 @@
-//! Rows for imported traces.
+//! Rows for an imported file, its findings and its events, and a text search over the events.
 
 use super::findings;
 use crate::import::traces::{Finding, Imported, Trace};
 use crate::words::Lang;
 use serde::Serialize;
 
-/// What a file holds.
+/// A summary of an imported file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FileRow {
-    /// Some of the data is missing or inconsistent.
+    /// True if some of the data is missing or inconsistent.
     pub partial: bool,
-    /// Its executions, those with most events first.
+    /// The executions, by descending number of events.
     pub executions: Vec<ExecutionRow>,
-    /// What was found, errors and notices.
+    /// The errors and notices.
     pub findings: Vec<FindingRow>,
-    /// How many are not listed.
+    /// The number of findings that are not listed.
     pub unlisted: u64,
 }
 
 /// One execution.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ExecutionRow {
-    /// What its delimiter calls it; may be empty.
+    /// The name that the delimiter captured; may be empty.
     pub name: String,
     /// Number of events.
     pub events: usize,
-    /// Events that could not be used.
+    /// The number of events that were dropped.
     pub left_out: u64,
     /// Its hosts: names and numbers of events.
     pub hosts: Vec<(String, usize)>,
-    /// Some of the data is missing or inconsistent.
+    /// True if some of the data is missing or inconsistent.
     pub partial: bool,
 }
 
 /// An error or notice about a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FindingRow {
-    /// For programs: `clock-gap`.
+    /// A stable code, such as `clock-gap`.
     pub code: &'static str,
     /// `error` or `notice`.
     pub weight: &'static str,
     /// The name of its file, if several were read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
-    /// Line from 1; 0 if it concerns the whole file, or a pattern that does not stand in it.
+    /// Line from 1; 0 if it concerns the whole file, or a pattern that was given separately.
     pub line: u32,
     /// Character from 1; 0 if it concerns the whole line.
     pub column: u32,
@@ -58,7 +58,7 @@ pub struct FindingRow {
 /// An event of a trace.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct TraceEventRow {
-    /// Its place in the trace, from 0.
+    /// The event's index in the trace, from 0.
     pub n: u32,
     /// Name of the host that logged the event.
     pub host: String,
@@ -69,24 +69,24 @@ pub struct TraceEventRow {
     pub file: Option<String>,
     /// Line in the file, from 1.
     pub line: u32,
-    /// When, microseconds, if the file says so.
+    /// The event's time in microseconds, if the file gives one.
     pub at_us: Option<u64>,
     /// Microseconds since the first event; negative if the hosts' clocks disagree.
     pub since_us: Option<i64>,
-    /// What the file calls it.
+    /// The event's text.
     pub text: String,
-    /// Its vector, by the names of hosts.
+    /// The vector clock, as host names and counts.
     pub clock: Vec<(String, u32)>,
-    /// What else the file tells of it.
+    /// The event's other fields, as names and values.
     pub fields: Vec<(String, String)>,
-    /// The events that it knows of directly, at other hosts.
+    /// The indexes of its direct causes on other hosts.
     pub parents: Vec<u32>,
-    /// The event before it at its host.
+    /// The index of the previous event on its host.
     pub before: Option<u32>,
 }
 
 impl FileRow {
-    /// What a file holds, in a language.
+    /// The summary of an import, in a language.
     pub fn new(lang: Lang, imported: &Imported) -> FileRow {
         let unlisted = [&imported.findings].into_iter().chain(imported.traces.iter().map(|trace| &trace.findings));
         FileRow {
@@ -129,7 +129,7 @@ impl FindingRow {
 }
 
 impl TraceEventRow {
-    /// The event at a place; `None` beyond the end.
+    /// The row of the event with this index; `None` beyond the end.
     pub fn new(trace: &Trace, n: u32) -> Option<TraceEventRow> {
         let event = trace.events.get(n as usize)?;
         let name = |host: u32| trace.hosts[host as usize].name.clone();
@@ -154,10 +154,10 @@ impl TraceEventRow {
     }
 }
 
-/// Events from a place on whose host, text or fields contain `sought`, in lower case: at most `looked_at` are looked at.
-pub fn search(trace: &Trace, sought: &str, from: u32, looked_at: u32) -> Vec<u32> {
-    let contains = |text: &str| text.to_lowercase().contains(sought);
-    let range = from..from.saturating_add(looked_at).min(trace.events.len() as u32);
+/// The events whose host, text or fields contain `query`, which must be in lower case. Scans `count` events from index `from`.
+pub fn search(trace: &Trace, query: &str, from: u32, count: u32) -> Vec<u32> {
+    let contains = |text: &str| text.to_lowercase().contains(query);
+    let range = from..from.saturating_add(count).min(trace.events.len() as u32);
     range
         .filter(|n| {
             let event = &trace.events[*n as usize];

@@ -92,7 +92,7 @@ fn telling(scenario: &Compiled) -> Result<Playback, Failure> {
     let lesson = &scenario.lesson;
     let mut playback = opened(scenario)?;
     let mut offered = 0;
-    while playback.cursor().at_us < lesson.end_us && !(playback.goal_reached() && fallen(&playback, scenario)) {
+    while playback.cursor().at_us < lesson.end_us && !(playback.goal_reached() && shows_violation(&playback, scenario)) {
         let done = playback.steps_done().iter().take_while(|done| **done).count();
         if done >= offered {
             offered = done + 1;
@@ -114,7 +114,7 @@ fn telling(scenario: &Compiled) -> Result<Playback, Failure> {
 }
 
 /// Whether the broken rules have violated their properties, as far as checkers cover them.
-fn fallen(playback: &Playback, scenario: &Compiled) -> bool {
+fn shows_violation(playback: &Playback, scenario: &Compiled) -> bool {
     let run = playback.session().run();
     run.info().falls_with(&scenario.plan.mutants).is_empty()
         || run.verdicts().iter().any(|verdict| verdict.status == Status::Violated)

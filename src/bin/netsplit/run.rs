@@ -404,7 +404,7 @@ struct Teller {
     row_context: RowContext,
     /// The index of every event so far, for causes and evidence, which only JSON has.
     indexes: HashMap<EventId, u64>,
-    told: u64,
+    events_seen: u64,
     event: Option<Event>,
     notes: Vec<Note>,
     before: Option<NodeBefore>,
@@ -419,7 +419,7 @@ impl Teller {
         Teller {
             row_context: context,
             indexes: HashMap::new(),
-            told: 0,
+            events_seen: 0,
             event: None,
             notes: Vec::new(),
             before: None,
@@ -443,8 +443,8 @@ impl Teller {
 
     fn tell(&mut self, run: &dyn Run, level: Level, json: bool, out: &mut impl Write) -> std::io::Result<()> {
         let Some(event) = self.event else { return Ok(()) };
-        let n = self.told;
-        self.told += 1;
+        let n = self.events_seen;
+        self.events_seen += 1;
         if json {
             self.indexes.insert(event.id, n);
         }

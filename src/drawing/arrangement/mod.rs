@@ -27,13 +27,13 @@ pub(crate) struct Panel {
     pub(crate) side: Option<usize>,
     pub(crate) servers: Vec<NodeId>,
     pub(crate) clients: Vec<NodeId>,
-    /// The clients share one spot.
+    /// The clients share one placement.
     pub(crate) grouped: bool,
 }
 
-/// Where everything is. `spots`, `notes` and `panel_of` are indexed by node number.
+/// Where everything is. `placements`, `notes` and `panel_of` are indexed by node number.
 pub(crate) struct Arrangement {
-    pub(crate) spots: Vec<Placement>,
+    pub(crate) placements: Vec<Placement>,
     pub(crate) notes: Vec<Notes>,
     pub(crate) panels: Vec<Panel>,
     pub(crate) panel_of: Vec<usize>,
@@ -65,11 +65,11 @@ impl Arrangement {
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
         let margin = if options.width < NARROW || stage.height < 360.0 { 3.0 } else { 12.0 };
         let panels = panels(cluster, options, stage.inset(margin), sides);
-        let mut spots = vec![Placement { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
-        let (mut notes, mut panel_of) = (vec![Notes::Below(0); spots.len()], vec![0; spots.len()]);
+        let mut placements = vec![Placement { center: stage.middle(), radius: 0.0 }; cluster.nodes()];
+        let (mut notes, mut panel_of) = (vec![Notes::Below(0); placements.len()], vec![0; placements.len()]);
         let mut put = |panel: usize, nodes: &[NodeId], places: Vec<(Placement, Notes)>| {
-            for (node, (spot, note)) in nodes.iter().zip(places) {
-                (spots[node.index()], notes[node.index()], panel_of[node.index()]) = (spot, note, panel);
+            for (node, (placement, note)) in nodes.iter().zip(places) {
+                (placements[node.index()], notes[node.index()], panel_of[node.index()]) = (placement, note, panel);
             }
         };
         let mut rooms = Vec::new();
@@ -83,7 +83,7 @@ impl Arrangement {
         for (n, places) in servers::place(&rooms, layout).into_iter().enumerate() {
             put(n, &panels[n].servers, places);
         }
-        let mut arrangement = Arrangement { spots, notes, panels, panel_of };
+        let mut arrangement = Arrangement { placements, notes, panels, panel_of };
         arrangement.apply_moves(options);
         arrangement.apply_camera(options);
         arrangement
@@ -93,13 +93,13 @@ impl Arrangement {
     fn apply_moves(&mut self, options: &ViewOptions) {
         let whole = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         for &(node, x, y) in &options.moved {
-            let Some(spot) = self.spots.get_mut(node.index()) else { continue };
+            let Some(placement) = self.placements.get_mut(node.index()) else { continue };
             let area = if self.panels.len() > 1 { self.panels[self.panel_of[node.index()]].area } else { whole };
-            spot.center = area.inset(spot.radius).nearest(Point::new(x * options.width, y * options.height));
+            placement.center = area.inset(placement.radius).nearest(Point::new(x * options.width, y * options.height));
         }
         for panel in self.panels.iter().filter(|panel| panel.grouped) {
             for client in &panel.clients {
-                self.spots[client.index()] = self.spots[panel.clients[0].index()];
+                self.placements[client.index()] = self.placements[panel.clients[0].index()];
             }
         }
     }
@@ -109,17 +109,17 @@ impl Arrangement {
         if zoom <= 1.0 {
             return;
         }
-        let look = |at: Point| options.camera.look(at, options.width, options.height);
-        for (spot, notes) in self.spots.iter_mut().zip(&mut self.notes) {
+        let project = |at: Point| options.camera.look(at, options.width, options.height);
+        for (placement, notes) in self.placements.iter_mut().zip(&mut self.notes) {
             // Nodes grow more slowly than their distances, which makes room for rings and data.
-            let radius = (spot.radius * (0.35 + 0.65 * zoom)).min(spot.radius.max(Placement::FULL));
-            *spot = Placement { center: look(spot.center), radius };
+            let radius = (placement.radius * (0.35 + 0.65 * zoom)).min(placement.radius.max(Placement::FULL));
+            *placement = Placement { center: project(placement.center), radius };
             if *notes == Notes::Below(0) && radius >= Placement::FULL {
                 *notes = Notes::Below(2);
             }
         }
         for Panel { area, .. } in &mut self.panels {
-            let corner = look(area.corner());
+            let corner = project(area.corner());
             *area = Area { left: corner.x, top: corner.y, width: area.width * zoom, height: area.height * zoom };
         }
     }

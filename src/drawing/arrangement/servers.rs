@@ -121,29 +121,29 @@ fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<V
     let least = radius * if radius > 36.0 || notes == Notes::Right { 3.2 } else { 2.6 };
     let mut places: Vec<(Placement, Notes)> = Vec::with_capacity(pattern.len());
     for at in pattern {
-        let spot = Placement { center: middle.by(at.x * rx, at.y * ry), radius };
-        let own = footprint(spot, notes_at(at));
+        let placement = Placement { center: middle.by(at.x * rx, at.y * ry), radius };
+        let own = footprint(placement, notes_at(at));
         let covers = |other: Placement, its| notes != Notes::Below(0) && own.overlaps(footprint(other, its));
-        if places.iter().any(|&(other, its)| spot.center.distance(other.center) < least || covers(other, its)) {
+        if places.iter().any(|&(other, its)| placement.center.distance(other.center) < least || covers(other, its)) {
             return None;
         }
-        places.push((spot, notes_at(at)));
+        places.push((placement, notes_at(at)));
     }
     Some(places)
 }
 
 /// The area of a node with its ring and notes.
-fn footprint(spot: Placement, notes: Notes) -> Area {
-    let node = Area::around(spot.center, spot.reach(), spot.reach());
-    let (width, height) = spot.item_size();
+fn footprint(placement: Placement, notes: Notes) -> Area {
+    let node = Area::around(placement.center, placement.reach(), placement.reach());
+    let (width, height) = placement.item_size();
     // Remarks and some items are wider than the usual item.
-    let beside = width + if spot.is_large() { 32.0 } else { 14.0 };
+    let beside = width + if placement.is_large() { 32.0 } else { 14.0 };
     match notes {
         Notes::Left => Area { left: node.left - beside, width: node.width + beside, ..node },
         Notes::Right => Area { width: node.width + beside, ..node },
         Notes::Below(0) => node,
         Notes::Below(rows) => {
-            let wide = Area::around(spot.center, spot.reach().max(width / 2.0 + 3.0), spot.reach());
+            let wide = Area::around(placement.center, placement.reach().max(width / 2.0 + 3.0), placement.reach());
             Area { height: wide.height + f64::from(rows) * height + 1.0, ..wide }
         }
     }

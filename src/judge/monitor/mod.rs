@@ -35,14 +35,14 @@ pub enum ModelStatus {
     Unknown(Reason),
 }
 
-/// A growing history and the standing of every model. All keys start empty. A clone shares most of its memory.
+/// A growing history and the status of every model. All keys start empty. A clone shares most of its memory.
 #[derive(Clone, Debug, Default)]
 pub struct Monitor {
     operations: Chunked<Operation>,
     moments: u32,
     /// Sorted by number. A key whose order is lost is `None`.
     keys: Vec<(u32, Option<Arc<Key>>)>,
-    standings: [ModelStatus; Model::ALL.len()],
+    statuses: [ModelStatus; Model::ALL.len()],
     /// The number of answers when the weaker models were last judged.
     judged: usize,
     storage: Storage,
@@ -106,9 +106,9 @@ impl Monitor {
         }
     }
 
-    /// The state of a model after the last answer.
+    /// A model's status after the last answer.
     pub fn standing(&self, model: Model) -> &ModelStatus {
-        &self.standings[model as usize]
+        &self.statuses[model as usize]
     }
 
     /// All operations, in the order of their calls.
@@ -155,8 +155,7 @@ impl Monitor {
     }
 
     fn record(&mut self, model: Model, judgment: Judgment) {
-        self.standings[model as usize] = match evidence::with_sources(judgment, self.operations.len(), |at| &self.operations[at])
-        {
+        self.statuses[model as usize] = match evidence::with_sources(judgment, self.operations.len(), |at| &self.operations[at]) {
             Judgment::Passes { .. } => ModelStatus::Passes,
             Judgment::Violated(evidence) => ModelStatus::Violated(Arc::new(evidence)),
             Judgment::Unknown(reason) => ModelStatus::Unknown(reason),
@@ -166,8 +165,8 @@ impl Monitor {
     fn judge_weaker_models(&mut self) {
         let count = self.moments as usize - self.operations.len();
         if count > SHORT && count < self.judged + self.judged / 4 {
-            for standing in self.standings.iter_mut().filter(|standing| **standing == ModelStatus::Passes) {
-                *standing = ModelStatus::PassesUpTo(self.judged as u32);
+            for status in self.statuses.iter_mut().filter(|status| **status == ModelStatus::Passes) {
+                *status = ModelStatus::PassesUpTo(self.judged as u32);
             }
             return;
         }
@@ -204,7 +203,7 @@ impl Monitor {
         for stronger in [Model::Causal, Model::Sequential, Model::Linearizable] {
             let weaker = Model::ALL.into_iter().find(|weaker| *weaker > stronger && self.is_violated(*weaker));
             if let Some(weaker) = weaker.filter(|_| !self.is_violated(stronger)) {
-                self.standings[stronger as usize] = self.standing(weaker).clone();
+                self.statuses[stronger as usize] = self.standing(weaker).clone();
             }
         }
     }

@@ -23,15 +23,15 @@ pub fn lesson(scenario: &Scenario) -> String {
 /// expectations only if the run is unchanged. Fails if the format cannot express the plan.
 pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<String, Diagnostic> {
     let info = systems::info(&plan.system).ok_or_else(|| unwritable(&format!("unknown system `{}`", plan.system)))?;
-    let usual = story.or_else(|| library::find(systems::entry(&plan.system)?.template));
+    let template = story.or_else(|| library::find(systems::entry(&plan.system)?.template));
     let writer = Writer { plan, info };
-    let end_us = last_us(plan).max(until_us).max(usual.map_or(0, |usual| usual.plan.end.us));
+    let end_us = last_us(plan).max(until_us).max(template.map_or(0, |template| template.plan.end.us));
     let (written, actions) = (writer.plan(Time { us: end_us }), writer.actions());
     let readable = |scenario: &Scenario| {
         let text = layout::document(scenario, &actions);
         file::read("run.toml", &text).map(|(_, compiled)| (text, compiled.plan))
     };
-    let told = story.and_then(|story| {
+    let with_lesson = story.and_then(|story| {
         let original = compile(story, info).ok()?;
         if original.plan == *plan && original.lesson.end_us == end_us {
             return Some(story.clone());
@@ -40,8 +40,8 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
         applies.then(|| Scenario { plan: written.clone(), expect: Vec::new(), twin: None, ..story.clone() })
     });
     let bare = Scenario { system: plan.system.clone(), plan: written, ..Scenario::default() };
-    let bare = Scenario { pace: usual.map_or(bare.pace, |usual| usual.pace), ..bare };
-    let saved = told.and_then(|told| readable(&told).ok()).map_or_else(|| readable(&bare), Ok);
+    let bare = Scenario { pace: template.map_or(bare.pace, |template| template.pace), ..bare };
+    let saved = with_lesson.and_then(|with_lesson| readable(&with_lesson).ok()).map_or_else(|| readable(&bare), Ok);
     let (text, read) = saved.map_err(|wrong| unwritable(wrong.first().map_or("", |wrong| &wrong.message)))?;
     if is_same_run([plan.clone(), read], end_us) { Ok(text) } else { Err(unwritable("it would replay differently")) }
 }

@@ -43,7 +43,7 @@ impl Kernel {
     /// it after every change, so that the head is the next event.
     pub fn settle(&mut self) {
         while let Some(entry) = self.head() {
-            match self.look(entry) {
+            match self.readiness(entry) {
                 Readiness::Ready => return,
                 Readiness::Stale => {
                     self.heap.pop();
@@ -61,10 +61,10 @@ impl Kernel {
     }
 
     #[inline]
-    fn look(&mut self, entry: Entry) -> Readiness {
+    fn readiness(&mut self, entry: Entry) -> Readiness {
         let place = entry.id.place();
         match place.kind() {
-            PlaceKind::Link | PlaceKind::Copy | PlaceKind::HandCopy => self.look_at_message(entry),
+            PlaceKind::Link | PlaceKind::Copy | PlaceKind::HandCopy => self.message_readiness(entry),
             PlaceKind::Timer => {
                 let state = &mut self.nodes[place.node().index()];
                 let slot = &mut state.timers[entry.id.n() as usize];
@@ -109,7 +109,7 @@ impl Kernel {
         }
     }
 
-    fn look_at_message(&mut self, entry: Entry) -> Readiness {
+    fn message_readiness(&mut self, entry: Entry) -> Readiness {
         let Some(flight) = self.flights[entry.slot as usize].as_mut() else { return Readiness::Stale };
         if flight.id != entry.id || flight.due_us != entry.due_us || flight.held {
             return Readiness::Stale;

@@ -65,7 +65,7 @@ pub fn past(graph: &CausalGraph, event: u32) -> Option<Vec<u32>> {
     for number in (0..edges.first_ending_at(event + 1)).rev() {
         let Some(edge) = edges.get(number) else { continue };
         // What arrives before the last known event of every lane was sent before it, too.
-        if number.is_multiple_of(LOOK) && latest(graph, &past).is_some_and(|least| edge.to <= least) {
+        if number.is_multiple_of(EXIT_CHECK_EVERY) && latest(graph, &past).is_some_and(|least| edge.to <= least) {
             break;
         }
         let (Some(to), Some(from)) = (graph.lane_of(edge.to), graph.lane_of(edge.from)) else { continue };
@@ -78,7 +78,7 @@ pub fn past(graph: &CausalGraph, event: u32) -> Option<Vec<u32>> {
 }
 
 /// Number of messages between checks for early termination.
-const LOOK: usize = 64;
+const EXIT_CHECK_EVERY: usize = 64;
 
 /// The least of the last known events of all lanes; `None` if nothing is known of one of them.
 fn latest(graph: &CausalGraph, past: &[u32]) -> Option<u32> {

@@ -45,7 +45,7 @@ impl HiddenPaths {
         }
         let to = self.end.min(self.event.saturating_add(events.max(1)));
         while self.event < to {
-            self.look_at(graph, self.event);
+            self.visit(graph, self.event);
             self.event += 1;
         }
         self.event >= self.end
@@ -65,7 +65,7 @@ impl HiddenPaths {
         self.hidden.get(lane as usize).copied().unwrap_or(false)
     }
 
-    fn look_at(&mut self, graph: &CausalGraph, event: u32) {
+    fn visit(&mut self, graph: &CausalGraph, event: u32) {
         let lane = graph.lane_of(event);
         while let Some(edge) = graph.edges().get(self.number).filter(|edge| edge.to == event) {
             self.number += 1;

@@ -35,15 +35,15 @@ fn given() -> impl Strategy<Value = (usize, Vec<Given>)> {
     })
 }
 
-fn foreign_of(lanes: usize, events: &[Given]) -> Foreign {
-    let mut foreign = Foreign::new();
+fn imported_of(lanes: usize, events: &[Given]) -> Foreign {
+    let mut imported = Foreign::new();
     for lane in 0..lanes {
-        foreign.lane(format!("P{lane}")).unwrap();
+        imported.lane(format!("P{lane}")).unwrap();
     }
     for (lane, parents, at_us) in events {
-        foreign.event(*lane, parents, *at_us, 3).unwrap();
+        imported.event(*lane, parents, *at_us, 3).unwrap();
     }
-    foreign
+    imported
 }
 
 /// Whether times are used, the order of the events, and the messages as (to, from).
@@ -299,8 +299,8 @@ proptest! {
 
     #[test]
     fn slices_build_what_one_piece_builds((lanes, events) in given(), budget in 1u32..40) {
-        let whole = foreign_of(lanes, &events).finish();
-        let mut building = foreign_of(lanes, &events).build();
+        let whole = imported_of(lanes, &events).finish();
+        let mut building = imported_of(lanes, &events).build();
         let (mut read, mut drawn) = (0, 0);
         let sliced = loop {
             let worked = building.work(budget);
@@ -346,19 +346,19 @@ proptest! {
     }
 
     #[test]
-    fn a_foreign_trace_keeps_its_order_whatever_order_it_is_given_in((lanes, events) in traces()) {
+    fn an_imported_trace_keeps_its_order_whatever_order_it_is_given_in((lanes, events) in traces()) {
         let graph = graph_of(lanes, &events);
-        let mut foreign = Foreign::new();
-        (0..lanes).for_each(|lane| { foreign.lane(format!("P{lane}")).unwrap(); });
+        let mut imported = Foreign::new();
+        (0..lanes).for_each(|lane| { imported.lane(format!("P{lane}")).unwrap(); });
         // Lane by lane: parents come later.
         let given: Vec<u32> = graph.lanes().iter().flat_map(|lane| lane.events().iter().copied()).collect();
         for event in &given {
             let heard: Vec<u32> = graph.edges().incoming(*event)
                 .map(|number| { let from = graph.edges().get(number).unwrap().from; given.iter().position(|e| *e == from).unwrap() as u32 })
                 .collect();
-            foreign.event(graph.lane_of(*event).unwrap(), &heard, None, 7).unwrap();
+            imported.event(graph.lane_of(*event).unwrap(), &heard, None, 7).unwrap();
         }
-        let (built, origins) = foreign.finish().unwrap();
+        let (built, origins) = imported.finish().unwrap();
         let (slow, ours) = (slow_order(&built), slow_order(&graph));
         for event in 0..built.len() {
             let back = |event: u32| given[origins[event as usize] as usize];
@@ -393,24 +393,24 @@ fn long_messages_are_found_across_blocks() {
 
 #[test]
 fn a_circle_is_refused_and_names_an_event_in_it() {
-    let mut foreign = Foreign::new();
-    let lanes = [foreign.lane("A").unwrap(), foreign.lane("B").unwrap()];
-    foreign.event(lanes[0], &[3], None, 0).unwrap();
-    foreign.event(lanes[0], &[], None, 0).unwrap();
-    foreign.event(lanes[1], &[1], None, 0).unwrap();
-    foreign.event(lanes[1], &[], None, 0).unwrap();
-    let Cycle { event } = foreign.finish().unwrap_err();
+    let mut imported = Foreign::new();
+    let lanes = [imported.lane("A").unwrap(), imported.lane("B").unwrap()];
+    imported.event(lanes[0], &[3], None, 0).unwrap();
+    imported.event(lanes[0], &[], None, 0).unwrap();
+    imported.event(lanes[1], &[1], None, 0).unwrap();
+    imported.event(lanes[1], &[], None, 0).unwrap();
+    let Cycle { event } = imported.finish().unwrap_err();
     assert!(event < 4);
 }
 
 #[test]
 fn times_are_used_only_if_they_agree_with_the_order() {
     let build = |times: [u64; 2]| {
-        let mut foreign = Foreign::new();
-        let lanes = [foreign.lane("A").unwrap(), foreign.lane("B").unwrap()];
-        foreign.event(lanes[0], &[], Some(times[0]), 0).unwrap();
-        foreign.event(lanes[1], &[0], Some(times[1]), 0).unwrap();
-        foreign.finish().unwrap().0
+        let mut imported = Foreign::new();
+        let lanes = [imported.lane("A").unwrap(), imported.lane("B").unwrap()];
+        imported.event(lanes[0], &[], Some(times[0]), 0).unwrap();
+        imported.event(lanes[1], &[0], Some(times[1]), 0).unwrap();
+        imported.finish().unwrap().0
     };
     assert!(build([5, 9]).has_times());
     assert_eq!(build([5, 9]).at_us(1), Some(9));

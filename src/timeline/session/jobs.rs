@@ -159,9 +159,9 @@ impl Session {
         let branch = self.tree.branch(self.here.branch);
         let position = self.here.player.position();
         let stops = |property: &str| self.plays_on.iter().all(|known| known != property);
-        let fell = branch.violations.iter().any(|(property, index)| index + 1 == position && stops(property));
+        let is_violation = branch.violations.iter().any(|(property, index)| index + 1 == position && stops(property));
         let reached = || branch.findings.ends().find(|(_, end)| end.point == self.here.player.point());
-        match fell && self.pause_on_violation {
+        match is_violation && self.pause_on_violation {
             true => Some(Stop::Violation),
             false => reached().map(|(index, _)| Stop::Goal(index)),
         }

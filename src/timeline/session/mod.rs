@@ -367,7 +367,7 @@ impl Session {
         self.seek(position) == Stop::Reached
     }
 
-    /// Begins a seek to just after `position` events; beyond the end, the future is played up to there.
+    /// Begins a seek to just after `position` events; beyond the end, the run is played up to there.
     pub fn seek_begin(&mut self, position: u64) {
         self.begin_seek(Target::Position(position));
     }
@@ -488,7 +488,7 @@ impl Session {
 
     pub(crate) fn set_steps(&mut self, steps: Steps) {
         self.tree.set_steps(steps);
-        self.tree.look(self.here.branch, &self.here.player);
+        self.tree.judge_steps(self.here.branch, &self.here.player);
     }
 
     /// For each goal, the position at which it was first reached on this branch, if at or before the cursor.
@@ -710,7 +710,7 @@ impl Session {
     /// The property with this id, and the index of the event that violated it on the current branch.
     pub(crate) fn violation_of(&self, property: &str) -> Option<(&'static str, u64)> {
         let violations = &self.tree.branch(self.here.branch).violations;
-        violations.iter().find(|(fallen, _)| *fallen == property).copied()
+        violations.iter().find(|(violated, _)| *violated == property).copied()
     }
 
     /// The world just after an event of the current branch.

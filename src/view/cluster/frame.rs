@@ -15,7 +15,7 @@ use std::ops::Deref;
 pub(super) struct Frame<'a> {
     pub(super) input: &'a ClusterInput<'a>,
     /// Where every node stands, by number.
-    pub(super) spots: Vec<Placement>,
+    pub(super) placements: Vec<Placement>,
     pub(super) notes: Vec<Notes>,
     pub(super) panels: Vec<Panel>,
     panel_of: Vec<usize>,
@@ -37,9 +37,9 @@ impl<'a> Deref for Frame<'a> {
 
 impl<'a> Frame<'a> {
     pub(super) fn new(input: &'a ClusterInput<'a>, run: Option<&'a dyn Run>, arrangement: Arrangement) -> Frame<'a> {
-        let Arrangement { spots, notes, panels, panel_of } = arrangement;
-        let thing = |id: &Option<String>| id.as_deref().and_then(Selectable::parse);
-        let mut chosen = vec![false; spots.len()];
+        let Arrangement { placements, notes, panels, panel_of } = arrangement;
+        let object = |id: &Option<String>| id.as_deref().and_then(Selectable::parse);
+        let mut chosen = vec![false; placements.len()];
         for node in &input.options.chosen {
             if let Some(chosen) = chosen.get_mut(node.index()) {
                 *chosen = true;
@@ -47,14 +47,14 @@ impl<'a> Frame<'a> {
         }
         Frame {
             input,
-            spots,
+            placements,
             notes,
             panels,
             panel_of,
             run,
-            selected: thing(&input.options.selected),
-            hovered: thing(&input.options.hover),
-            focused: thing(&input.options.focus),
+            selected: object(&input.options.selected),
+            hovered: object(&input.options.hover),
+            focused: object(&input.options.focus),
             chosen,
         }
     }
@@ -71,12 +71,12 @@ impl<'a> Frame<'a> {
 
     /// The area that a node covers, with its ring and its queue.
     pub(super) fn area(&self, node: &NodeView) -> Area {
-        let spot = self.spots[node.id.index()];
+        let placement = self.placements[node.id.index()];
         if node.client {
-            return Area::around(spot.center, spot.client_half_width() + 2.0, spot.radius + 2.0);
+            return Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
         }
-        let queue = if node.queue.is_some() && spot.radius >= Placement::NAMED { 12.0 } else { 0.0 };
-        Area::around(spot.center.by(-queue / 2.0, 0.0), spot.reach() + queue / 2.0, spot.reach())
+        let queue = if node.queue.is_some() && placement.radius >= Placement::NAMED { 12.0 } else { 0.0 };
+        Area::around(placement.center.by(-queue / 2.0, 0.0), placement.reach() + queue / 2.0, placement.reach())
     }
 
     /// Whether names come on focus and with the zoom only.
@@ -91,34 +91,34 @@ impl<'a> Frame<'a> {
         in_view(center.x, self.options.width) && in_view(center.y, self.options.height)
     }
 
-    pub(super) fn is_selected(&self, thing: Selectable) -> bool {
-        self.selected == Some(thing)
-            || matches!(thing, Selectable::Node(NodeId(node)) if self.chosen.get(node as usize) == Some(&true))
+    pub(super) fn is_selected(&self, object: Selectable) -> bool {
+        self.selected == Some(object)
+            || matches!(object, Selectable::Node(NodeId(node)) if self.chosen.get(node as usize) == Some(&true))
     }
 
-    pub(super) fn is_hovered(&self, thing: Selectable) -> bool {
-        self.hovered == Some(thing)
+    pub(super) fn is_hovered(&self, object: Selectable) -> bool {
+        self.hovered == Some(object)
     }
 
-    pub(super) fn is_focused(&self, thing: Selectable) -> bool {
-        self.focused == Some(thing)
+    pub(super) fn is_focused(&self, object: Selectable) -> bool {
+        self.focused == Some(object)
     }
 
     /// Whether this object is highlighted on its own, rather than as part of a multiple selection.
-    pub(super) fn looks_at(&self, thing: Selectable) -> bool {
-        [self.selected, self.hovered, self.focused].contains(&Some(thing))
+    pub(super) fn is_highlighted(&self, object: Selectable) -> bool {
+        [self.selected, self.hovered, self.focused].contains(&Some(object))
     }
 
     /// Whether this is what the selection, the pointer or the focus is on.
-    pub(super) fn points_at(&self, thing: Selectable) -> bool {
-        self.looks_at(thing) || self.is_selected(thing)
+    pub(super) fn points_at(&self, object: Selectable) -> bool {
+        self.is_highlighted(object) || self.is_selected(object)
     }
 
     /// Gives the shape this object's id and label, if the options ask for them.
-    pub(super) fn named(&self, shape: Shape, thing: Selectable, label: impl FnOnce() -> String) -> Shape {
+    pub(super) fn named(&self, shape: Shape, object: Selectable, label: impl FnOnce() -> String) -> Shape {
         match self.options.naming {
-            Naming::Full => shape.named(thing.id(), label()),
-            Naming::Ids => shape.named(thing.id(), ""),
+            Naming::Full => shape.named(object.id(), label()),
+            Naming::Ids => shape.named(object.id(), ""),
             Naming::None => shape,
         }
     }

@@ -9,10 +9,11 @@ use crate::drawing::scene::{Role, Shape, Text};
 use crate::words;
 use crate::words::render::capital;
 
-pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, spot: Placement) {
-    let text = |down: f64, content: &str, size: f64| Shape::text(spot.center.by(0.0, down), content, size).filled(role_ink(node));
+pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
+    let text =
+        |down: f64, content: &str, size: f64| Shape::text(placement.center.by(0.0, down), content, size).filled(role_ink(node));
     // A server whose name stands beside it shows the letter of its role, never a number that no sentence uses.
-    let name = || match long_name(frame, node, spot) {
+    let name = || match long_name(frame, node, placement) {
         Some(_) if !node.client => node.role.letter.to_string(),
         _ => words::node_name(frame.options.lang, node.id, frame.names.nodes),
     };
@@ -20,25 +21,25 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
     let letter = if is_down(node) { String::new() } else { node.role.letter.to_string().trim().to_owned() };
     if node.client {
         let number = (node.id.0 + 1).saturating_sub(frame.cluster().servers);
-        let size = if spot.radius >= Placement::NAMED { 13.0 } else { 12.0 };
+        let size = if placement.radius >= Placement::NAMED { 13.0 } else { 12.0 };
         let names = [name(), format!("c{number}"), number.to_string()].map(|name| text(0.0, &name, size).bold());
-        shapes.extend(names.into_iter().find(|name| name.area().width <= 2.0 * spot.client_half_width() - 2.0));
-    } else if spot.radius >= Placement::TITLED {
+        shapes.extend(names.into_iter().find(|name| name.area().width <= 2.0 * placement.client_half_width() - 2.0));
+    } else if placement.radius >= Placement::TITLED {
         let short = (epoch.is_some() && !letter.is_empty()).then_some(letter);
-        let (lines, size) = fitted_title(frame, node, spot).unwrap_or((Vec::from_iter(short), 12.0));
-        let large = (spot.radius * 0.46).round().max(15.0);
+        let (lines, size) = fitted_title(frame, node, placement).unwrap_or((Vec::from_iter(short), 12.0));
+        let large = (placement.radius * 0.46).round().max(15.0);
         let top = -(large + (size + 2.0) * lines.len() as f64) / 2.0 - if lines.is_empty() { 0.0 } else { 2.0 };
         shapes.push(text(top + large * 0.45, &name(), large).bold());
         shapes.extend(lines.iter().enumerate().map(|(n, line)| text(top + large + (size + 2.0) * (n as f64 + 0.55), line, size)));
         if let Some(epoch) = epoch {
-            draw_epoch(shapes, words::epoch(frame.options.lang, frame.names.system, epoch), hue(node), spot);
+            draw_epoch(shapes, words::epoch(frame.options.lang, frame.names.system, epoch), hue(node), placement);
         }
     } else {
         // Sentences use names, so a name goes before role and epoch. In a crowd, names are too long.
-        let lines = if frame.is_crowd() && spot.radius < Placement::NAMED {
-            [letter, epoch.filter(|_| spot.radius >= 14.0).map(|epoch| epoch.to_string()).unwrap_or_default()]
+        let lines = if frame.is_crowd() && placement.radius < Placement::NAMED {
+            [letter, epoch.filter(|_| placement.radius >= 14.0).map(|epoch| epoch.to_string()).unwrap_or_default()]
         } else {
-            let under = epoch.filter(|_| spot.radius >= Placement::READ).map(|epoch| format!("{letter} {epoch}"));
+            let under = epoch.filter(|_| placement.radius >= Placement::READ).map(|epoch| format!("{letter} {epoch}"));
             [name(), under.unwrap_or_default()]
         };
         match [lines[0].as_str(), lines[1].trim()] {
@@ -50,11 +51,11 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
 }
 
 /// A node's own name, if that is too long to be written on it.
-pub(super) fn long_name(frame: &Frame<'_>, node: &NodeView, spot: Placement) -> Option<String> {
+pub(super) fn long_name(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<String> {
     frame.names.nodes.given(node.id)?;
     let name = words::node_name(frame.options.lang, node.id, frame.names.nodes);
-    let (size, room) = match spot.radius {
-        _ if node.client => (13.0, 2.0 * spot.client_half_width() - 2.0),
+    let (size, room) = match placement.radius {
+        _ if node.client => (13.0, 2.0 * placement.client_half_width() - 2.0),
         radius if radius >= Placement::TITLED => ((radius * 0.46).round().max(15.0), 1.7 * radius),
         radius => (12.0, 2.0 * radius - 2.0),
     };
@@ -69,25 +70,25 @@ pub(super) fn title(frame: &Frame<'_>, node: &NodeView) -> &'static str {
 }
 
 /// Whether the title is written on the node.
-pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, spot: Placement) -> bool {
-    !node.client && spot.radius >= Placement::TITLED && fitted_title(frame, node, spot).is_some()
+pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> bool {
+    !node.client && placement.radius >= Placement::TITLED && fitted_title(frame, node, placement).is_some()
 }
 
 /// The title's lines and font size; `None` if it is too long for the node.
-fn fitted_title(frame: &Frame<'_>, node: &NodeView, spot: Placement) -> Option<(Vec<String>, f64)> {
+fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<(Vec<String>, f64)> {
     let title = capital(title(frame, node).to_owned());
-    let fits = |line: &str, size: f64, radii: f64| Text::width_of(line, size) <= spot.radius * radii;
-    let sizes = [((spot.radius * 0.27).floor().max(12.0), 1.6), (12.0, 1.82)];
+    let fits = |line: &str, size: f64, radii: f64| Text::width_of(line, size) <= placement.radius * radii;
+    let sizes = [((placement.radius * 0.27).floor().max(12.0), 1.6), (12.0, 1.82)];
     if let Some((size, _)) = sizes.into_iter().find(|&(size, radii)| fits(&title, size, radii)) {
         return Some((vec![title], size));
     }
-    let [first, second] = two_lines(&title).filter(|_| spot.radius >= 36.0)?;
+    let [first, second] = two_lines(&title).filter(|_| placement.radius >= 36.0)?;
     (fits(first, 12.0, 1.82) && fits(second, 12.0, 1.6)).then(|| (vec![first.to_owned(), second.to_owned()], 12.0))
 }
 
 /// The epoch, in a capsule on the lower edge.
-fn draw_epoch(shapes: &mut Vec<Shape>, epoch: String, hue: Role, spot: Placement) {
-    let at = spot.center.by(0.0, spot.radius - 1.0);
+fn draw_epoch(shapes: &mut Vec<Shape>, epoch: String, hue: Role, placement: Placement) {
+    let at = placement.center.by(0.0, placement.radius - 1.0);
     let text = Shape::text(at, epoch, 12.0).filled(if hue == Role::Line { Role::Muted } else { hue }).bold();
     let width = text.area().width + 12.0;
     shapes.extend([Shape::rect(at.by(-width / 2.0, -8.5), width, 17.0, 8.5).filled(Role::Paper).outlined(hue, 1.0), text]);

@@ -21,13 +21,13 @@ const LANE: f64 = 4.0;
 const DRAWN_FAULTS: usize = 400;
 
 /// Draws healthy links, then faulty ones.
-pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, islands: &[Vec<NodeId>]) {
-    let spots = &input.spots[..];
+pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, sides: &[Vec<NodeId>]) {
+    let placements = &input.placements[..];
     let view = |from: NodeId, to: NodeId| input.links.iter().find(|link| link.from == from && link.to == to);
     let cut = |from, to| view(from, to).is_some_and(|link| link.cut);
-    let island = |node: NodeId| islands.iter().position(|island| island.contains(&node));
+    let side_of = |node: NodeId| sides.iter().position(|side| side.contains(&node));
     if usize::from(input.cluster().servers) <= DRAWN_UP_TO {
-        let drawn = if input.cluster().clients <= 4 { spots.len() as u16 } else { input.cluster().servers };
+        let drawn = if input.cluster().clients <= 4 { placements.len() as u16 } else { input.cluster().servers };
         for a in 0..drawn {
             for b in a + 1..drawn {
                 let (a, b) = (NodeId(a), NodeId(b));
@@ -50,37 +50,37 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, is
         }
     }
     draw_faults(scene, labels, input, &|link| {
-        cut(link.from, link.to) && cut(link.to, link.from) && island(link.from) != island(link.to)
+        cut(link.from, link.to) && cut(link.to, link.from) && side_of(link.from) != side_of(link.to)
     });
 }
 
 /// The two ends of the line between two nodes, `lane` to the right of the way from the first to the second.
 pub(super) fn ends(frame: &Frame<'_>, from: NodeId, to: NodeId, lane: f64) -> (Point, Point) {
-    let way = frame.spots[from.index()].center.direction(frame.spots[to.index()].center);
+    let way = frame.placements[from.index()].center.direction(frame.placements[to.index()].center);
     let end = |node: NodeId, forward: f64| {
-        let spot = frame.spots[node.index()];
+        let placement = frame.placements[node.index()];
         let to_edge = if frame.cluster().is_client(node) {
-            1.0 / (way.x.abs() / spot.client_half_width()).max(way.y.abs() / spot.radius)
+            1.0 / (way.x.abs() / placement.client_half_width()).max(way.y.abs() / placement.radius)
         } else {
-            spot.radius
+            placement.radius
         };
-        spot.center.along(way, forward * (to_edge.min(3.0 * spot.radius) + 9.0)).along(way.right(), lane)
+        placement.center.along(way, forward * (to_edge.min(3.0 * placement.radius) + 9.0)).along(way.right(), lane)
     };
     (end(from, 1.0), end(to, -1.0))
 }
 
 fn draw_faults(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, hidden: &dyn Fn(&LinkView) -> bool) {
-    let (lang, spots) = (input.options.lang, &input.spots[..]);
+    let (lang, placements) = (input.options.lang, &input.placements[..]);
     let faults: Vec<&LinkView> = input
         .links
         .iter()
-        .filter(|link| !hidden(link) && link.from.index() < spots.len() && link.to.index() < spots.len())
+        .filter(|link| !hidden(link) && link.from.index() < placements.len() && link.to.index() < placements.len())
         .collect();
     let all_drawn = faults.len() <= DRAWN_FAULTS;
     let mut remarks: Vec<(String, Vec<&LinkView>)> = Vec::new();
     for link in faults {
-        let thing = Selectable::Link(link.from, link.to);
-        let pointed = input.points_at(thing);
+        let object = Selectable::Link(link.from, link.to);
+        let pointed = input.points_at(object);
         if all_drawn || pointed {
             draw_fault(scene, input, link, pointed);
         }

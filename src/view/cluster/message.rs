@@ -71,8 +71,10 @@ pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
                 run_end += 1;
             }
         }
-        let spots = &input.spots;
-        let (Some(&from), Some(&to)) = (spots.get(message.from.index()), spots.get(message.to.index())) else { continue };
+        let placements = &input.placements;
+        let (Some(&from), Some(&to)) = (placements.get(message.from.index()), placements.get(message.to.index())) else {
+            continue;
+        };
         let mut lane = LANE * (from.radius.min(to.radius) / Placement::FULL).clamp(0.45, 1.0);
         let (mut start, mut end) = link::ends(input, message.from, message.to, lane);
         let before = if all.len() <= APART_UP_TO { &all[..] } else { &all[run_placed..] };
@@ -230,7 +232,7 @@ fn label_bands(labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>]) {
     }
 }
 
-/// Dots of one look.
+/// Dots that share a style.
 struct Dots {
     hue: Role,
     reply: bool,
@@ -308,13 +310,13 @@ fn draw_cross(scene: &mut Scene, at: Point, strength: f64) {
 }
 
 fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, message: &MessageView, at: Point) {
-    let thing = Selectable::Message(message.id);
-    if input.is_selected(thing) {
+    let object = Selectable::Message(message.id);
+    if input.is_selected(object) {
         scene.push(Shape::circle(at, 14.0).outlined(Role::Ink, 3.0));
-    } else if input.is_hovered(thing) {
+    } else if input.is_hovered(object) {
         scene.push(Shape::circle(at, 13.0).outlined(Role::Line, 1.5));
     }
-    if input.is_focused(thing) {
+    if input.is_focused(object) {
         scene.push(Shape::circle(at, 18.0).outlined(Role::Ink, 2.0));
     }
 }

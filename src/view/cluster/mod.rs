@@ -86,7 +86,7 @@ impl ClusterInput<'_> {
     /// A node's opacity: below 1 if evidence is shown that does not involve it.
     pub(super) fn strength(&self, node: NodeId) -> f64 {
         match self.witness {
-            Some(witness) if !witness.nodes.contains(&node) => DIMMED,
+            Some(evidence) if !evidence.nodes.contains(&node) => DIMMED,
             _ => 1.0,
         }
     }
@@ -105,17 +105,17 @@ pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
 pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Scene {
     let options = input.options;
     let follow = || sides_of_links(input.cluster().nodes(), input.links, input.cuts);
-    let islands = input.islands.map_or_else(follow, <[Vec<NodeId>]>::to_vec);
+    let sides = input.islands.map_or_else(follow, <[Vec<NodeId>]>::to_vec);
     let draft: Option<Vec<_>> =
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
     let head = if input.chips.is_empty() { 0.0 } else { layout::STRIP + 2.0 };
-    let frame = Frame::new(input, run, Arrangement::new(input.cluster(), options, head, draft.as_ref().unwrap_or(&islands)));
+    let frame = Frame::new(input, run, Arrangement::new(input.cluster(), options, head, draft.as_ref().unwrap_or(&sides)));
     let mut scene = Scene::new(options.width, options.height, "");
     if options.naming == Naming::Full {
         scene.label = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
         scene.label += &sides::sentences(&frame);
     }
-    let in_view = |node: &&NodeView| frame.spots.get(node.id.index()).is_some_and(|spot| frame.sees(spot));
+    let in_view = |node: &&NodeView| frame.placements.get(node.id.index()).is_some_and(|placement| frame.sees(placement));
     let nodes: Vec<&NodeView> = input.nodes.iter().filter(in_view).collect();
     let mut labels = Labels::new(options.width, options.height);
     labels.take(Area { left: 0.0, top: 0.0, width: options.width, height: head });
@@ -124,7 +124,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Scen
     sides::draw(&mut scene, &mut labels, &frame);
     notes::draw(&mut labels, &frame, &nodes);
     draw_legend(&mut labels, &frame);
-    link::draw(&mut scene, &mut labels, &frame, &islands);
+    link::draw(&mut scene, &mut labels, &frame, &sides);
     let placed = message::place(&frame);
     message::draw_beneath(&mut scene, &frame, &placed);
     draw_nodes(&mut scene, &mut labels, &frame, &nodes);
@@ -142,7 +142,7 @@ fn draw_nodes(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, nodes: 
     let first = scene.shapes.len();
     for node in nodes {
         match frame.group(node.id) {
-            None => node::draw(scene, frame, node, frame.spots[node.id.index()]),
+            None => node::draw(scene, frame, node, frame.placements[node.id.index()]),
             Some(first) if first == node.id => group::draw(scene, labels, frame, &frame.panel(first).clients),
             Some(_) => {}
         }
@@ -220,7 +220,7 @@ fn draw_chip(shapes: &mut Vec<Shape>, at: Point, violated: bool, words: Option<&
 
 /// Which hue is which epoch, from the second epoch on, if the nodes are too small to say so.
 fn draw_legend(labels: &mut Labels, input: &Frame<'_>) {
-    if !input.is_crowd() && input.spots.first().is_some_and(|spot| spot.radius >= Placement::READ) {
+    if !input.is_crowd() && input.placements.first().is_some_and(|placement| placement.radius >= Placement::READ) {
         return;
     }
     let mut epochs: Vec<u64> = input.nodes.iter().filter_map(|node| node.epoch).filter(|&epoch| epoch > 0).collect();

@@ -12,34 +12,34 @@ use crate::words;
 const ELEVEN_O_CLOCK: f64 = 11.0 / 12.0;
 
 /// Draws a node where it stands.
-pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: Placement) {
+pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placement: Placement) {
     let mut shapes = Vec::new();
-    let named = spot.radius >= Placement::NAMED;
+    let named = placement.radius >= Placement::NAMED;
     if named && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
-        draw_timer(&mut shapes, input, node, spot);
+        draw_timer(&mut shapes, input, node, placement);
     }
     let first = shapes.len();
-    draw_body(&mut shapes, input, node, spot);
+    draw_body(&mut shapes, input, node, placement);
     if is_down(node) {
         let strength = if node.status == NodeStatus::Crashed { 0.45 } else { 0.7 };
         shapes[first..].iter_mut().for_each(|shape| shape.opacity *= strength);
         // Faint, but nothing shines through it.
-        shapes.insert(first, body(node, spot, spot.radius).filled(Role::Paper));
+        shapes.insert(first, body(node, placement, placement.radius).filled(Role::Paper));
     }
     if node.status == NodeStatus::Crashed {
         // Its name stays as legible as the others', on top of the cross.
-        draw_cross(&mut shapes, spot);
+        draw_cross(&mut shapes, placement);
     }
     if !named && node.status == NodeStatus::Paused {
-        draw_pause(&mut shapes, spot.center, (spot.radius * 0.4).max(2.0), role_ink(node));
-    } else if spot.radius >= Placement::LETTERED {
-        inscription::draw(&mut shapes, input, node, spot);
+        draw_pause(&mut shapes, placement.center, (placement.radius * 0.4).max(2.0), role_ink(node));
+    } else if placement.radius >= Placement::LETTERED {
+        inscription::draw(&mut shapes, input, node, placement);
     }
     if named {
-        draw_badges(&mut shapes, node, spot);
+        draw_badges(&mut shapes, node, placement);
     }
     // The rings pass beneath the epoch's capsule.
-    draw_pointed(scene, input, node, spot);
+    draw_pointed(scene, input, node, placement);
     let strength = input.strength(node.id);
     for shape in shapes {
         // Lines must not show through a dimmed node or its capsule.
@@ -65,12 +65,12 @@ pub(super) fn hue(node: &NodeView) -> Role {
     node.epoch.filter(|&epoch| epoch > 0).map_or(Role::Line, Role::epoch)
 }
 
-fn body(node: &NodeView, spot: Placement, radius: f64) -> Shape {
-    let c = spot.center;
+fn body(node: &NodeView, placement: Placement, radius: f64) -> Shape {
+    let c = placement.center;
     if node.status == NodeStatus::Halted {
         Shape::polygon(octagon(c, radius * 1.04))
     } else if node.client {
-        let half = spot.client_half_width() + radius - spot.radius;
+        let half = placement.client_half_width() + radius - placement.radius;
         Shape::rect(c.by(-half, -radius), half * 2.0, radius * 2.0, radius * 0.42)
     } else if node.role.fill == Fill::Diamond {
         Shape::polygon((0..4).map(|i| c.along(direction_at(f64::from(i) / 4.0), radius + (radius * 0.3).min(9.0))).collect())
@@ -90,7 +90,7 @@ pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
     let lang = frame.options.lang;
     let mut parts = vec![words::node_label(lang, node, &frame.names)];
     // In a crowd, only the node that the reader is at: a thousand sentences would slow down playback.
-    if let Some(run) = frame.run.filter(|_| !frame.is_crowd() || frame.looks_at(Selectable::Node(node.id))) {
+    if let Some(run) = frame.run.filter(|_| !frame.is_crowd() || frame.is_highlighted(Selectable::Node(node.id))) {
         let stored = run.stored(node.id);
         parts.extend(words::stage::stored(lang, &stored, &frame.names));
         parts.extend(words::stage::copies(lang, &stored).filter(|_| node.status == NodeStatus::Running));
@@ -102,7 +102,7 @@ pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
     parts.join(", ")
 }
 
-fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, spot: Placement) {
+fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placement: Placement) {
     let halted = node.status == NodeStatus::Halted;
     let outline = if halted {
         Role::Violated
@@ -119,23 +119,25 @@ fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, spot: 
     };
     let width = if halted {
         4.0
-    } else if node.client || spot.radius < Placement::LETTERED {
+    } else if node.client || placement.radius < Placement::LETTERED {
         1.5
     } else {
         2.0
     };
     let dash = if node.status == NodeStatus::NotStarted { Dash::Dashed } else { Dash::Solid };
-    let body = body(node, spot, spot.radius).filled(fill).stroked(outline, width, dash);
+    let body = body(node, placement, placement.radius).filled(fill).stroked(outline, width, dash);
     shapes.push(input.named(body, Selectable::Node(node.id), || label(input, node)));
     if node.role.fill == Fill::Half && !is_down(node) {
-        let part = if node.client { self::body(node, spot, spot.radius) } else { half(spot) };
-        shapes.push(part.filled(outline).faded(if spot.radius >= Placement::LETTERED { 0.2 } else { 1.0 }));
+        let part = if node.client { self::body(node, placement, placement.radius) } else { half(placement) };
+        shapes.push(part.filled(outline).faded(if placement.radius >= Placement::LETTERED { 0.2 } else { 1.0 }));
     }
 }
 
 /// The lower half of a node's circle.
-fn half(spot: Placement) -> Shape {
-    Shape::polygon((0..=24).map(|i| spot.center.along(direction_at(0.25 + 0.5 * i as f64 / 24.0), spot.radius - 1.0)).collect())
+fn half(placement: Placement) -> Shape {
+    Shape::polygon(
+        (0..=24).map(|i| placement.center.along(direction_at(0.25 + 0.5 * i as f64 / 24.0), placement.radius - 1.0)).collect(),
+    )
 }
 
 /// Steps in which the ring runs out with reduced motion: it hops, as messages do.
@@ -144,54 +146,58 @@ const RING_STEPS: f64 = 4.0;
 const PULSE: f64 = 9.0;
 
 /// The main timer: a ring that runs out, clockwise from twelve. A new role lets it pulse once.
-fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, spot: Placement) {
+fn draw_timer(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placement: Placement) {
     let Some(timer) = node.timers.iter().find(|timer| timer.main) else { return };
     let whole = timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
     let mut left = ((timer.due_us as f64 - input.now_us) / whole).clamp(0.0, 1.0);
     if input.options.reduced_motion {
         left = (left * RING_STEPS).ceil() / RING_STEPS;
     }
-    let radius = spot.radius + 6.0;
+    let radius = placement.radius + 6.0;
     if node.client {
         return;
     }
     if let Some((_, part)) = input.pulses.iter().find(|(id, _)| *id == node.id) {
-        shapes.push(Shape::circle(spot.center, radius + PULSE * part).outlined(hue(node), 3.0).faded(1.0 - part));
+        shapes.push(Shape::circle(placement.center, radius + PULSE * part).outlined(hue(node), 3.0).faded(1.0 - part));
     }
     if left < 0.004 {
         return;
     }
-    let ring = if left > 0.996 { Shape::circle(spot.center, radius) } else { Shape::arc(spot.center, radius, 1.0 - left, 1.0) };
+    let ring = if left > 0.996 {
+        Shape::circle(placement.center, radius)
+    } else {
+        Shape::arc(placement.center, radius, 1.0 - left, 1.0)
+    };
     shapes.push(ring.outlined(Role::Line, 2.5));
 }
 
 /// The arms of a cross, which leave room for the name in their middle.
-fn draw_cross(shapes: &mut Vec<Shape>, spot: Placement) {
-    let (c, far) = (spot.center, spot.radius * 0.86);
-    let (near, width) = if spot.radius >= Placement::LETTERED { (far * 0.62, 2.5) } else { (0.0, 1.5) };
+fn draw_cross(shapes: &mut Vec<Shape>, placement: Placement) {
+    let (c, far) = (placement.center, placement.radius * 0.86);
+    let (near, width) = if placement.radius >= Placement::LETTERED { (far * 0.62, 2.5) } else { (0.0, 1.5) };
     for (x, y) in [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)] {
         shapes.push(Shape::line(c.by(far * x, far * y), c.by(near * x, near * y)).outlined(Role::Ink, width));
     }
 }
 
 /// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at one.
-fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, spot: Placement) {
-    let c = spot.center;
-    let half_width = if node.client { spot.client_half_width() } else { spot.radius };
+fn draw_badges(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
+    let c = placement.center;
+    let half_width = if node.client { placement.client_half_width() } else { placement.radius };
     if node.status == NodeStatus::Paused {
-        let at = c.by(spot.radius - half_width, 0.0).along(direction_at(ELEVEN_O_CLOCK), spot.radius + 2.0);
+        let at = c.by(placement.radius - half_width, 0.0).along(direction_at(ELEVEN_O_CLOCK), placement.radius + 2.0);
         shapes.push(Shape::circle(at, 9.5).filled(Role::Ink));
         draw_pause(shapes, at, 4.5, Role::Paper);
     }
     if let Some((waiting, most)) = node.queue {
-        let (width, height) = (8.0, spot.radius * 1.3);
+        let (width, height) = (8.0, placement.radius * 1.3);
         let at = c.by(-half_width - 20.0, -height / 2.0);
         let full = height * (waiting.min(most) as f64 / most.max(1) as f64);
         shapes.push(Shape::rect(at, width, height, 2.0).filled(Role::Raised).outlined(Role::Ink, 1.0));
         shapes.push(Shape::rect(at.by(0.0, height - full), width, full, 0.0).filled(Role::Ink));
     }
     if node.wall_skew_us.unsigned_abs() >= 1_000 {
-        let at = c.by(half_width - spot.radius, 0.0).along(direction_at(1.0 / 12.0), spot.radius + 2.0);
+        let at = c.by(half_width - placement.radius, 0.0).along(direction_at(1.0 / 12.0), placement.radius + 2.0);
         let ahead = node.wall_skew_us > 0;
         shapes.push(Shape::circle(at, 8.5).filled(Role::Paper).outlined(Role::Ink, 1.5));
         shapes.push(Shape::line(at, at.by(0.0, -6.0)).outlined(Role::Line, 1.5));
@@ -207,19 +213,20 @@ fn draw_pause(shapes: &mut Vec<Shape>, at: Point, half: f64, role: Role) {
 }
 
 /// Selection: ink, 3 wide. Focus: ink, 2 wide, with a gap of 2. Pointer: a hairline.
-fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, spot: Placement) {
-    let thing = Selectable::Node(node.id);
-    let selected = input.is_selected(thing);
+fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placement: Placement) {
+    let object = Selectable::Node(node.id);
+    let selected = input.is_selected(object);
     // Among small nodes the rings stay close.
-    let near = if spot.radius >= Placement::NAMED && !node.client { 0.0 } else { -5.0 };
-    let mut ring = |by: f64, role: Role, width: f64| scene.push(body(node, spot, spot.radius + by).outlined(role, width));
+    let near = if placement.radius >= Placement::NAMED && !node.client { 0.0 } else { -5.0 };
+    let mut ring =
+        |by: f64, role: Role, width: f64| scene.push(body(node, placement, placement.radius + by).outlined(role, width));
     let away = |by: f64| if input.is_crowd() || node.client { by + near } else { by };
     if selected {
         ring(away(9.5), Role::Ink, 3.0);
-    } else if input.is_hovered(thing) {
+    } else if input.is_hovered(object) {
         ring(away(9.5), Role::Line, 1.5);
     }
-    if input.is_focused(thing) {
+    if input.is_focused(object) {
         ring(away(if selected { 14.0 } else { 11.0 }), Role::Ink, 2.0);
     }
 }

@@ -22,16 +22,16 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
     let has_notes = |node: &&NodeView| {
         let crowded = if node.client { frame.panel(node.id).has_many_clients() } else { frame.is_crowd() };
         frame.group(node.id).is_none()
-            && frame.spots[node.id.index()].radius >= if crowded { Placement::NAMED } else { Placement::LETTERED }
+            && frame.placements[node.id.index()].radius >= if crowded { Placement::NAMED } else { Placement::LETTERED }
     };
     let mut columns: Vec<Column<'_>> = nodes.iter().copied().filter(has_notes).map(|node| Column::new(frame, node)).collect();
     columns.iter_mut().for_each(|column| column.draw_name(labels));
     columns.iter_mut().for_each(|column| column.draw_items(labels));
     // Backward, so that the results of clients go before the remarks of servers.
     columns.iter_mut().rev().for_each(|column| column.draw_remarks(labels));
-    for node in nodes.iter().filter(|node| frame.looks_at(Selectable::Node(node.id))) {
+    for node in nodes.iter().filter(|node| frame.is_highlighted(Selectable::Node(node.id))) {
         if !has_notes(node) && frame.group(node.id).is_none() {
-            let Placement { center, radius } = frame.spots[node.id.index()];
+            let Placement { center, radius } = frame.placements[node.id.index()];
             let places = [-1.0, 1.0].map(|side| (center.by(0.0, side * (radius + 20.0)), Anchor::Middle));
             labels.insist(&places, &words::node_in_short(frame.options.lang, node, &frame.names));
         }
@@ -41,7 +41,7 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
 struct Column<'a> {
     frame: &'a Frame<'a>,
     node: &'a NodeView,
-    spot: Placement,
+    placement: Placement,
     notes: Notes,
     stored: Stored,
     /// The number of items that are drawn.
@@ -54,26 +54,26 @@ struct Column<'a> {
 
 impl<'a> Column<'a> {
     fn new(frame: &'a Frame<'a>, node: &'a NodeView) -> Column<'a> {
-        let (spot, notes, area) = (frame.spots[node.id.index()], frame.notes[node.id.index()], frame.area(node));
+        let (placement, notes, area) = (frame.placements[node.id.index()], frame.notes[node.id.index()], frame.area(node));
         let stored = frame.run.map(|run| run.stored(node.id)).unwrap_or_default();
         // The first row stays in place when more rows appear.
-        let top = spot.center.y - spot.radius * if node.client { 1.0 } else { 0.62 };
+        let top = placement.center.y - placement.radius * if node.client { 1.0 } else { 0.62 };
         let at = match notes {
             Notes::Left => Point::new(area.left - 5.0, top),
             Notes::Right => Point::new(area.right() + 5.0, top),
-            Notes::Below(_) => Point::new(spot.center.x, area.bottom() + 2.0),
+            Notes::Below(_) => Point::new(placement.center.x, area.bottom() + 2.0),
         };
-        Column { frame, node, spot, notes, stored, shown: 0, has_name: false, at }
+        Column { frame, node, placement, notes, stored, shown: 0, has_name: false, at }
     }
 
     fn draw_name(&mut self, labels: &mut Labels) {
-        let Some(name) = inscription::long_name(self.frame, self.node, self.spot) else { return };
+        let Some(name) = inscription::long_name(self.frame, self.node, self.placement) else { return };
         self.has_name = true;
         if self.node.client || !matches!(self.notes, Notes::Below(_)) {
             return self.write(labels, Role::Ink, &[name]);
         }
         // On a tight ring, a name goes only where it is clearly nearest to its own node.
-        let (area, center) = (self.frame.area(self.node), self.spot.center);
+        let (area, center) = (self.frame.area(self.node), self.placement.center);
         let places = [
             (Point::new(center.x, area.bottom() + 9.0), Anchor::Middle),
             (Point::new(center.x, area.top - 9.0), Anchor::Middle),
@@ -84,7 +84,7 @@ impl<'a> Column<'a> {
             let text = Shape::text(at, &*name, 12.0).anchored(anchor).rimmed().faded(self.frame.strength(self.node.id));
             let area = text.area();
             let distance = |p: Point| p.distance(area.nearest(p));
-            let near = self.frame.spots.iter().filter(|spot| distance(spot.center) < distance(center) + 6.0);
+            let near = self.frame.placements.iter().filter(|placement| distance(placement.center) < distance(center) + 6.0);
             if near.count() == 1 && labels.put_within(self.frame.panel(self.node.id).area, vec![text]) {
                 self.at.y += if n == 0 { LINE + 2.0 } else { 0.0 };
                 return;
@@ -93,8 +93,9 @@ impl<'a> Column<'a> {
     }
 
     fn draw_items(&mut self, labels: &mut Labels) {
-        let (width, pitch) = self.spot.item_size();
-        let rows = if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.spot.is_large()) };
+        let (width, pitch) = self.placement.item_size();
+        let rows =
+            if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.placement.is_large()) };
         let strength = if self.node.status == NodeStatus::Crashed { 0.6 } else { 1.0 };
         for item in chosen(&self.stored.items, rows) {
             let shapes = item::shapes(item, (width, pitch - 3.0), self.frame.options.lang, &self.frame.names);
@@ -109,7 +110,7 @@ impl<'a> Column<'a> {
         let remarks = self.remarks();
         if self.shown == 0 && !self.has_name && !matches!(self.notes, Notes::Below(_)) {
             let lines = if self.node.client { remarks.len().max(2) } else { remarks.len() };
-            self.at.y = self.spot.center.y - (LINE * lines as f64 / 2.0).min(self.spot.radius) + 1.0;
+            self.at.y = self.placement.center.y - (LINE * lines as f64 / 2.0).min(self.placement.radius) + 1.0;
         }
         for (role, wordings) in remarks {
             self.write(labels, role, &wordings);
@@ -122,20 +123,20 @@ impl<'a> Column<'a> {
         let lang = frame.options.lang;
         let mut texts = words::node_remarks(lang, node, &frame.names);
         let stamp = words::stamp(&node.fields);
-        let (title, written) = (inscription::title(frame, node), inscription::has_title(frame, node, self.spot));
+        let (title, written) = (inscription::title(frame, node), inscription::has_title(frame, node, self.placement));
         // The items say what the stamp would say.
         texts.retain(|text| !((self.shown > 0 && Some(text) == stamp.as_ref()) || (written && text == title)));
-        if !written && !node.client && self.spot.is_large() && !texts.iter().any(|text| text == title) {
+        if !written && !node.client && self.placement.is_large() && !texts.iter().any(|text| text == title) {
             texts.push(title.to_owned());
         }
         let left_out = self.stored.items.len() - self.shown;
-        if self.shown > 0 && left_out > 0 && self.spot.is_large() {
+        if self.shown > 0 && left_out > 0 && self.placement.is_large() {
             texts.insert(0, words::format(lang, "stored.more", &[("n", &left_out.to_string())]));
         }
         if self.shown > 0 && node.status == NodeStatus::Running {
             texts.extend(words::stage::copies(lang, &self.stored));
         }
-        let conflict = node.log.and_then(|log| log.conflict).filter(|_| self.spot.is_large());
+        let conflict = node.log.and_then(|log| log.conflict).filter(|_| self.placement.is_large());
         texts.extend(conflict.map(|from| words::format(lang, "node.conflict.short", &[("from", &from.to_string())])));
         let role = |text: &String| if Some(text) == stamp.as_ref() { Role::Ink } else { Role::Muted };
         let operations = frame.run.map(|run| run.latest_operations(node.id)).unwrap_or_default();
@@ -145,7 +146,7 @@ impl<'a> Column<'a> {
         });
         let mut remarks: Vec<_> = results.collect();
         // Where only one result fits, it is the open request.
-        if self.spot.radius < Placement::WIDE_CLIENT && remarks.len() > 1 {
+        if self.placement.radius < Placement::WIDE_CLIENT && remarks.len() > 1 {
             remarks.remove(0);
         }
         remarks.extend(texts.into_iter().map(|text| (role(&text), vec![text])));
@@ -154,7 +155,7 @@ impl<'a> Column<'a> {
 
     /// Writes the first wording that fits: on one line, on two, or else above or below a server.
     fn write(&mut self, labels: &mut Labels, role: Role, wordings: &[String]) {
-        let size = if self.spot.radius >= if self.node.client { 22.0 } else { 48.0 } { 13.0 } else { 12.0 };
+        let size = if self.placement.radius >= if self.node.client { 22.0 } else { 48.0 } { 13.0 } else { 12.0 };
         let block = |lines: &[&str], notes: Notes| -> Vec<Shape> {
             let line = |(n, line): (usize, &&str)| Shape::text(Point::new(0.0, LINE * n as f64), *line, size);
             lines.iter().enumerate().map(line).map(|text| text.filled(role).anchored(alignment(notes).0).rimmed()).collect()
@@ -169,7 +170,7 @@ impl<'a> Column<'a> {
         let Some(text) = wordings.last().filter(|_| !self.node.client && self.shown == 0) else { return };
         let (area, centered) = (self.frame.area(self.node), Notes::Below(0));
         for y in [area.bottom() + 1.0, area.top - LINE] {
-            if self.put(labels, block(&[text], centered), Point::new(self.spot.center.x, y), centered) {
+            if self.put(labels, block(&[text], centered), Point::new(self.placement.center.x, y), centered) {
                 return;
             }
         }

@@ -35,15 +35,15 @@ fn wrapped(text: &str, width: f64) -> Vec<String> {
 impl HistoryView<'_> {
     /// A picture that stands alone: verdict, reason, lanes, and which operations they show.
     pub fn scene(&self, position: Position, options: &ViewOptions) -> Scene {
-        let standing = self.standing();
-        let verdict = capital(standing.verdict);
-        let mut scene = Scene::new(options.width, options.height, format!("{verdict}. {}", standing.sentence));
+        let status = self.standing();
+        let verdict = capital(status.verdict);
+        let mut scene = Scene::new(options.width, options.height, format!("{verdict}. {}", status.sentence));
         let room = options.width - 2.0 * MARGIN;
         let color = if matches!(self.finding, Finding::Violated(_)) { self.highlight().0 } else { Role::Ink };
         let line = |content: String| Shape::text(Point::new(MARGIN, LINE / 2.0), content, HEADING).anchored(Anchor::Start);
         let heading = wrapped(&verdict, room / Text::BOLD).into_iter().map(|content| line(content).bold().filled(color));
         let mut top = MARGIN;
-        for shape in heading.chain(wrapped(&standing.sentence, room).into_iter().map(line)) {
+        for shape in heading.chain(wrapped(&status.sentence, room).into_iter().map(line)) {
             scene.push(shape.moved(0.0, top));
             top += LINE;
         }

@@ -18,7 +18,7 @@ static EMPTY: LazyLock<Judged> = LazyLock::new(|| {
     Judged::new(History::default(), Labels::default(), Model::Linearizable, Judgment::Passes { order: Vec::new() })
 });
 
-struct Live<'a> {
+struct RunSource<'a> {
     consistency: &'a Consistency,
     names: NodeNames,
     /// `None` if operations are not numbered.
@@ -52,7 +52,7 @@ impl<'a> HistoryView<'a> {
         let promised = consistency.promised().iter().any(implies);
         let name = || run.label().map_or_else(|| words::name(lang, &format!("system.{system}"), system), |(name, _)| name);
         HistoryView {
-            source: Box::new(Live { consistency, names: run.naming(), ranks }),
+            source: Box::new(RunSource { consistency, names: run.naming(), ranks }),
             model,
             finding,
             unpromised_by: (!promised).then(name),
@@ -62,7 +62,7 @@ impl<'a> HistoryView<'a> {
     }
 }
 
-impl Source for Live<'_> {
+impl Source for RunSource<'_> {
     fn count(&self) -> u32 {
         self.consistency.monitor().operations().len() as u32
     }

@@ -149,14 +149,14 @@ fn cut_words(lang: Lang, cut: &Cut, names: &Names) -> (&'static str, Args) {
     let name = |id: &NodeId| Arg::from(node(lang, names.nodes, *id));
     let group = |ids: &[NodeId]| Arg::from(nodes(lang, ids, names.nodes));
     match cut {
-        Cut::Islands(islands) => {
-            let inside = |id: NodeId| islands.iter().any(|island| island.contains(&id));
+        Cut::Islands(sides) => {
+            let inside = |id: NodeId| sides.iter().any(|side| side.contains(&id));
             let rest: Vec<NodeId> = (0..names.cluster.nodes() as u16).map(NodeId).filter(|id| !inside(*id)).collect();
-            let all: Vec<String> = islands
+            let all: Vec<String> = sides
                 .iter()
                 .chain(Some(&rest))
-                .filter(|island| !island.is_empty())
-                .map(|island| nodes(lang, island, names.nodes))
+                .filter(|side| !side.is_empty())
+                .map(|side| nodes(lang, side, names.nodes))
                 .collect();
             match all.as_slice() {
                 [here, there] => ("world.cut.halves", vec![("here", here.clone().into()), ("there", there.clone().into())]),
@@ -226,17 +226,17 @@ fn choose_words(lang: Lang, item: EventId, names: &Names) -> (&'static str, Args
 }
 
 /// Describes an action, in the second person if the user performed it.
-pub fn action_sentence(lang: Lang, action: &Action, by_hand: bool, before: Option<&NodeBefore>, names: &Names) -> String {
+pub fn action_sentence(lang: Lang, action: &Action, by_user: bool, before: Option<&NodeBefore>, names: &Names) -> String {
     let (key, args) = action_words(lang, action, before.map(|before| &before.node), names);
-    let ending = if by_hand { ".you" } else { "" };
+    let ending = if by_user { ".you" } else { "" };
     let own = own_words(lang, action, ending, names);
-    if let (Action::Request { client, operation }, true, Some(way)) = (action, by_hand, before.and_then(|b| b.request.as_ref())) {
+    if let (Action::Request { client, operation }, true, Some(way)) = (action, by_user, before.and_then(|b| b.request.as_ref())) {
         return request_way(lang, *client, operation, way, own, names);
     }
-    let told = own.unwrap_or_else(|| ended(lang, key, ending, &args));
+    let sentence = own.unwrap_or_else(|| ended(lang, key, ending, &args));
     match before.filter(|_| matches!(action, Action::Crash(_))).and_then(|before| last_write(lang, before, names)) {
-        Some(more) => format!("{told} {more}"),
-        None => told,
+        Some(more) => format!("{sentence} {more}"),
+        None => sentence,
     }
 }
 

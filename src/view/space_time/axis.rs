@@ -23,14 +23,14 @@ pub(super) struct Projection {
 
 impl Projection {
     /// Brings it up to date.
-    pub(super) fn follow(&mut self, graph: &CausalGraph, look: &DiagramOptions, hidden: &[bool]) {
-        let collapsed = look.collapsed && look.axis == Axis::Order;
-        let hides = look.axis == Axis::Order && hidden.iter().any(|hidden| *hidden);
-        if (self.axis, self.collapsed) != (look.axis, collapsed)
+    pub(super) fn follow(&mut self, graph: &CausalGraph, options: &DiagramOptions, hidden: &[bool]) {
+        let collapsed = options.collapsed && options.axis == Axis::Order;
+        let hides = options.axis == Axis::Order && hidden.iter().any(|hidden| *hidden);
+        if (self.axis, self.collapsed) != (options.axis, collapsed)
             || self.hidden != hidden
             || self.columns.len() > graph.len() as usize
         {
-            *self = Projection { axis: look.axis, hidden: hidden.to_vec(), collapsed, ..Projection::default() };
+            *self = Projection { axis: options.axis, hidden: hidden.to_vec(), collapsed, ..Projection::default() };
         }
         if !collapsed && !hides {
             return;

@@ -40,7 +40,7 @@ enum Stage {
     Comparing,
     /// Events are taken out of the traces; of each side and host its lane, if it has one.
     Collecting {
-        foreign: Box<Foreign>,
+        imported: Box<Foreign>,
         lanes: [Vec<Option<u16>>; 2],
     },
     Pairing(Box<Foreign>, u32),
@@ -87,8 +87,8 @@ impl BesideGraph {
                         self.begin_lanes(traces, sentences)?;
                     }
                 }
-                Stage::Collecting { foreign, lanes } => {
-                    let from = foreign.len();
+                Stage::Collecting { imported, lanes } => {
+                    let from = imported.len();
                     let all = traces[0].events.len() + traces[1].events.len();
                     for at in from..all.min(from + STEPS as usize) {
                         let side = if at < self.first as usize { Side::A } else { Side::B };
@@ -102,22 +102,22 @@ impl BesideGraph {
                             Mark::Only => ONLY,
                             Mark::Otherwise => OTHERWISE,
                         };
-                        foreign.event(lane, &parents, None, label).ok_or(NoGraph)?;
+                        imported.event(lane, &parents, None, label).ok_or(NoGraph)?;
                     }
-                    if foreign.len() == all {
-                        self.stage = Stage::Pairing(std::mem::take(foreign), 0);
+                    if imported.len() == all {
+                        self.stage = Stage::Pairing(std::mem::take(imported), 0);
                     }
                 }
-                Stage::Pairing(foreign, at) => {
+                Stage::Pairing(imported, at) => {
                     let to = self.first.min(at.saturating_add(STEPS));
                     for event in *at..to {
                         if let Some(partner) = self.comparison.partner(Side::A, event) {
-                            foreign.align(event, partner + self.first);
+                            imported.align(event, partner + self.first);
                         }
                     }
                     *at = to;
                     if to == self.first {
-                        self.stage = Stage::Building(Box::new(std::mem::take(&mut **foreign).build()));
+                        self.stage = Stage::Building(Box::new(std::mem::take(&mut **imported).build()));
                     }
                 }
                 Stage::Building(building) => {
@@ -155,19 +155,19 @@ impl BesideGraph {
 
     /// A lane of each side for each host, the two beside each other.
     fn begin_lanes(&mut self, traces: [&Trace; 2], sentences: Sentences<'_>) -> Result<(), NoGraph> {
-        let mut foreign = Foreign::new();
+        let mut imported = Foreign::new();
         let mut lanes = traces.map(|trace| vec![None; trace.hosts.len()]);
         for (number, hosts) in self.comparison.hosts().iter().enumerate() {
             for side in Side::BOTH {
                 let Some(host) = hosts[side as usize] else { continue };
                 let name = &traces[side as usize].hosts[host as usize].name;
                 let alone = hosts[side.other() as usize].is_none();
-                let lane = foreign.lane(sentences.lane(side, name, alone)).ok_or(NoGraph)?;
+                let lane = imported.lane(sentences.lane(side, name, alone)).ok_or(NoGraph)?;
                 lanes[side as usize][host as usize] = Some(lane);
                 self.lanes.push((side == Side::B, number as u32));
             }
         }
-        self.stage = Stage::Collecting { foreign: Box::new(foreign), lanes };
+        self.stage = Stage::Collecting { imported: Box::new(imported), lanes };
         Ok(())
     }
 
@@ -280,10 +280,10 @@ impl Texts for BesideTexts<'_> {
         let lang = self.sentences.lang;
         let partial = self.traces.iter().any(|trace| trace.partial());
         let partial = partial.then(|| words::format(lang, "chip.partial", &[]));
-        let foreign = words::format(lang, "chip.foreign", &[]);
+        let imported = words::format(lang, "chip.foreign", &[]);
         // They stand from right to left.
         let names = [Side::B, Side::A].map(|side| format!("{}: {}", side.letter(), self.sentences.names[side as usize]));
-        [foreign].into_iter().chain(partial).chain(names).collect()
+        [imported].into_iter().chain(partial).chain(names).collect()
     }
 }
 
@@ -293,7 +293,7 @@ pub fn picture(traces: [&Trace; 2], sentences: Sentences<'_>) -> Option<crate::d
     let graph = BesideGraph::new(traces, sentences).ok()?;
     let drawn = graph.graph()?;
     let mut diagram = Diagram { beside: graph.marks(), ..Diagram::default() };
-    let look = DiagramOptions { lang: sentences.lang, ..foreign::whole(drawn, 34.0) };
+    let options = DiagramOptions { lang: sentences.lang, ..foreign::whole(drawn, 34.0) };
     let texts = BesideTexts { traces, graph: &graph, sentences };
-    Some(diagram.scene(drawn, &look, None, &texts))
+    Some(diagram.scene(drawn, &options, None, &texts))
 }

@@ -1,4 +1,4 @@
-//! The diagram of a trace of another program.
+//! The causal graph of an imported trace, and pictures of its whole space-time diagram.
 
 use super::{Diagram, DiagramOptions, Texts};
 use crate::base::Fill;
@@ -17,9 +17,9 @@ pub struct TraceGraph {
 
 #[derive(Clone, Debug)]
 enum Stage {
-    /// Events are taken out of the trace; of each host its lane, if it has one.
+    /// Events are being copied from the trace. `lanes` has each host's lane, if it has one.
     Collecting {
-        foreign: Box<Foreign>,
+        imported: Box<Foreign>,
         lanes: Vec<Option<u16>>,
         empty: Box<Built>,
     },
@@ -27,12 +27,12 @@ enum Stage {
     Done(Box<Built>),
 }
 
-/// A trace has more hosts or events than a graph can hold, or an order that has a cycle.
+/// The error for a trace that has more hosts or events than a graph can hold, or a causal cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoGraph;
 
 impl TraceGraph {
-    /// The whole graph of a trace, in one piece.
+    /// Builds the whole graph of a trace in one call.
     pub fn new(trace: &Trace) -> Result<TraceGraph, NoGraph> {
         let mut graph = TraceGraph::begin(trace)?;
         while !graph.work(trace, u32::MAX)? {}
@@ -41,36 +41,36 @@ impl TraceGraph {
 
     /// Starts a graph with the trace's lanes and no events.
     pub fn begin(trace: &Trace) -> Result<TraceGraph, NoGraph> {
-        let mut foreign = Foreign::new();
+        let mut imported = Foreign::new();
         let mut lane = |host: &Host| match host.events.is_empty() {
             true => Ok(None),
-            false => foreign.lane(host.name.clone()).map(Some).ok_or(NoGraph),
+            false => imported.lane(host.name.clone()).map(Some).ok_or(NoGraph),
         };
         let lanes = trace.hosts.iter().map(&mut lane).collect::<Result<_, _>>()?;
         let named = trace.hosts.iter().filter(|host| !host.events.is_empty());
         let graph = CausalGraph::new(named.map(|host| (host.name.clone(), LaneKind::Process)));
         let empty = Box::new(Built { graph, ..Built::default() });
-        let foreign = Box::new(foreign);
-        Ok(TraceGraph { stage: Stage::Collecting { foreign, lanes, empty } })
+        let imported = Box::new(imported);
+        Ok(TraceGraph { stage: Stage::Collecting { imported, lanes, empty } })
     }
 
     /// Continues building for about `budget` steps. True when the graph is whole. `trace` is the one that it was begun with.
     pub fn work(&mut self, trace: &Trace, budget: u32) -> Result<bool, NoGraph> {
         match &mut self.stage {
-            Stage::Collecting { foreign, lanes, .. } => {
-                let from = foreign.len();
+            Stage::Collecting { imported, lanes, .. } => {
+                let from = imported.len();
                 let start_us = trace.events.first().and_then(|first| first.at_us).unwrap_or(0);
                 let has_roles = raft_log::has_facts(trace);
                 for event in trace.events[from..].iter().take(budget.max(1) as usize) {
                     let lane = lanes.get(event.host as usize).copied().flatten().ok_or(NoGraph)?;
                     let at_us = event.at_us.filter(|_| trace.timed).map(|at_us| at_us.saturating_sub(start_us));
-                    let origin = foreign.event(lane, trace.parents(event), at_us, 0).ok_or(NoGraph)?;
+                    let origin = imported.event(lane, trace.parents(event), at_us, 0).ok_or(NoGraph)?;
                     if has_roles && let Some(state) = state(trace, event) {
-                        foreign.set_state(origin, state);
+                        imported.set_state(origin, state);
                     }
                 }
-                if foreign.len() == trace.events.len() {
-                    self.stage = Stage::Building(Box::new(std::mem::take(&mut **foreign).build()));
+                if imported.len() == trace.events.len() {
+                    self.stage = Stage::Building(Box::new(std::mem::take(&mut **imported).build()));
                 }
                 Ok(false)
             }
@@ -85,12 +85,12 @@ impl TraceGraph {
         }
     }
 
-    /// How far it is, in events of the trace: as many as there are only when it is whole.
+    /// The progress, in events of the trace. It equals their number only when the graph is complete.
     pub fn read(&self, trace: &Trace) -> u64 {
         let all = trace.events.len() as u64;
         // Taking them out is about a quarter of the work.
         match &self.stage {
-            Stage::Collecting { foreign, .. } => (foreign.len() as u64 / 4).min(all.saturating_sub(1)),
+            Stage::Collecting { imported, .. } => (imported.len() as u64 / 4).min(all.saturating_sub(1)),
             Stage::Building(building) => (all / 4 + building.read() * 3 / 4).min(all.saturating_sub(1)),
             Stage::Done(_) => all,
         }
@@ -104,17 +104,17 @@ impl TraceGraph {
         }
     }
 
-    /// The graph, as far as it is built: its first events.
+    /// The graph built so far, which has the trace's first events.
     pub fn graph(&self) -> &CausalGraph {
         &self.so_far().graph
     }
 
-    /// The place in the trace of an event of the graph.
+    /// The trace index of an event of the graph.
     pub fn origin(&self, event: u32) -> Option<u32> {
         self.so_far().origins.get(event as usize).copied()
     }
 
-    /// The event of the graph for a place in the trace; `None` if it is not there yet.
+    /// The graph's event for a trace index; `None` if it is not built yet.
     pub fn event(&self, place: u32) -> Option<u32> {
         self.so_far().numbers.get(place as usize).copied().filter(|number| *number != NONE)
     }
@@ -138,7 +138,7 @@ pub(super) fn lacks_messages(trace: &Trace) -> bool {
     trace.partial() || raft_log::has_facts(trace) || trace.events.iter().all(|event| trace.parents(event).is_empty())
 }
 
-/// What a trace calls its events.
+/// Supplies an imported trace's texts to the diagram.
 #[derive(Clone, Copy, Debug)]
 pub struct TraceTexts<'a> {
     trace: &'a Trace,
@@ -176,10 +176,10 @@ impl Texts for TraceTexts<'_> {
     }
 }
 
-/// Columns of events that stand apart in a picture; more are drawn closer.
+/// Maximum number of columns at full spacing; more columns are drawn closer together.
 const COLUMNS_MAX: u32 = 1_000;
 
-/// The picture of a whole trace: as wide as its events need, in the order of their causes; `None` as [`TraceGraph::new`].
+/// The picture of a whole trace in causal order, as wide as its events need. `None` if [`TraceGraph::new`] fails.
 pub fn picture(trace: &Trace, lang: Lang) -> Option<Scene> {
     picture_along(trace, lang, Axis::Order)
 }
@@ -192,11 +192,11 @@ pub fn picture_by_time(trace: &Trace, lang: Lang) -> Option<Scene> {
 
 fn picture_along(trace: &Trace, lang: Lang, axis: Axis) -> Option<Scene> {
     let graph = TraceGraph::new(trace).ok()?;
-    let look = DiagramOptions { lang, axis, ..whole(graph.graph(), 48.0) };
-    Some(Diagram::default().scene(graph.graph(), &look, None, &TraceTexts::new(trace, &graph, lang)))
+    let options = DiagramOptions { lang, axis, ..whole(graph.graph(), 48.0) };
+    Some(Diagram::default().scene(graph.graph(), &options, None, &TraceTexts::new(trace, &graph, lang)))
 }
 
-/// How all of a graph is looked at: as wide as its columns need, in the order of their causes, lanes of a height in pixels.
+/// The options that show a whole graph in causal order, as wide as its columns need. `row` is a lane's height in pixels.
 pub(super) fn whole(graph: &CausalGraph, row: f64) -> DiagramOptions {
     let columns = graph.len().checked_sub(1).map_or(0, |last| graph.place(last, Axis::Order) as u32 + 1);
     let lanes = graph.lanes().len().min(400) as f64;

@@ -36,7 +36,7 @@ impl Hiding {
     }
 
     /// Continues the search until `spent` says to stop; true when it is complete.
-    pub(super) fn look_on(&mut self, graph: &CausalGraph, hidden: &[bool], spent: &mut dyn FnMut() -> bool) -> bool {
+    pub(super) fn continue_search(&mut self, graph: &CausalGraph, hidden: &[bool], spent: &mut dyn FnMut() -> bool) -> bool {
         self.sliced = true;
         self.begin(graph, hidden);
         self.work(graph, spent)
@@ -76,19 +76,19 @@ mod tests {
 
     /// A word that goes round three hosts, again and again.
     fn ring(events: u32) -> CausalGraph {
-        let mut foreign = Foreign::new();
-        let lanes = ["a", "b", "c"].map(|name| foreign.lane(name).expect("there is room"));
+        let mut imported = Foreign::new();
+        let lanes = ["a", "b", "c"].map(|name| imported.lane(name).expect("there is room"));
         for event in 0..events {
             let parents: Vec<u32> = event.checked_sub(1).into_iter().collect();
-            foreign.event(lanes[event as usize % 3], &parents, None, 0).expect("there is room");
+            imported.event(lanes[event as usize % 3], &parents, None, 0).expect("there is room");
         }
-        foreign.finish().expect("no circle").0
+        imported.finish().expect("no circle").0
     }
 
     /// What one host tells another through a hidden one, which passes it on a thousand events later; the first so many events.
     fn late(events: u32) -> CausalGraph {
-        let mut foreign = Foreign::new();
-        let [a, b, c] = ["a", "b", "c"].map(|name| foreign.lane(name).expect("there is room"));
+        let mut imported = Foreign::new();
+        let [a, b, c] = ["a", "b", "c"].map(|name| imported.lane(name).expect("there is room"));
         for event in 0..events {
             let (lane, parents) = match event {
                 0 => (a, vec![]),
@@ -97,9 +97,9 @@ mod tests {
                 1_000 => (c, vec![1]),
                 _ => (a, vec![event - 1]),
             };
-            foreign.event(lane, &parents, None, 0).expect("there is room");
+            imported.event(lane, &parents, None, 0).expect("there is room");
         }
-        foreign.finish().expect("no circle").0
+        imported.finish().expect("no circle").0
     }
 
     #[test]
@@ -107,8 +107,8 @@ mod tests {
         let hidden = [false, true, false];
         let (early, whole) = (late(700), late(1_001));
         let mut hiding = Hiding::default();
-        assert!(!hiding.look_on(&early, &hidden, &mut || true));
-        while !hiding.look_on(&whole, &hidden, &mut || true) {}
+        assert!(!hiding.continue_search(&early, &hidden, &mut || true));
+        while !hiding.continue_search(&whole, &hidden, &mut || true) {}
         assert_eq!(all(hiding.found()), all(&through(&whole, &hidden)));
         assert_eq!(hiding.found().len(), 1);
     }
@@ -120,14 +120,14 @@ mod tests {
         assert!(expected.len() > 6_000);
         let mut hiding = Hiding::default();
         let mut slices = 1;
-        while !hiding.look_on(&graph, &hidden, &mut || true) {
+        while !hiding.continue_search(&graph, &hidden, &mut || true) {
             assert!(hiding.found().len() < expected.len(), "some are found while the rest is looked for");
             slices += 1;
         }
         assert_eq!((all(hiding.found()), slices), (all(&expected), 20_000_u32.div_ceil(SLICE)));
         // Drawing between slices neither advances nor resets the search.
         let mut hiding = Hiding::default();
-        hiding.look_on(&graph, &hidden, &mut || true);
+        hiding.continue_search(&graph, &hidden, &mut || true);
         let found = hiding.found().len();
         hiding.follow(&graph, &hidden);
         assert_eq!(hiding.found().len(), found);

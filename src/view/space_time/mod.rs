@@ -168,7 +168,7 @@ pub struct Compared {
     pub name: String,
 }
 
-/// A diagram and what it keeps between two pictures: all of it follows from graph and look.
+/// A space-time diagram and its caches. All of them can be derived from the graph and the options.
 #[derive(Clone, Debug, Default)]
 pub struct Diagram {
     projection: Projection,
@@ -176,7 +176,7 @@ pub struct Diagram {
     hiding: Hiding,
     cones: Option<(Cones, u32)>,
     chain: Option<(u32, u32, Vec<Link>)>,
-    /// What was searched for.
+    /// The current text search and its hits.
     pub sought: SearchState,
     /// What it is compared with.
     pub compared: Option<Compared>,
@@ -201,16 +201,16 @@ pub struct Beside {
 const NAMES_MAX: usize = 200;
 
 /// True on phones.
-pub(super) fn is_narrow(look: &DiagramOptions) -> bool {
-    look.width < 560.0
+pub(super) fn is_narrow(options: &DiagramOptions) -> bool {
+    options.width < 560.0
 }
 
 /// The size of the letters of the lanes' names.
-pub(super) fn name_size(look: &DiagramOptions) -> f64 {
-    if is_narrow(look) { 12.0 } else { 13.0 }
+pub(super) fn name_size(options: &DiagramOptions) -> f64 {
+    if is_narrow(options) { 12.0 } else { 13.0 }
 }
 
-/// Sizes that follow from the look.
+/// Sizes derived from the options.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Metrics {
     /// Left edge of the plot.
@@ -240,8 +240,8 @@ const LOW: f64 = 160.0;
 const ROW_MIN_LOW: f64 = 15.0;
 
 /// True if the minimap is shown.
-pub(super) fn has_minimap(look: &DiagramOptions) -> bool {
-    look.minimap && look.height >= LOW
+pub(super) fn has_minimap(options: &DiagramOptions) -> bool {
+    options.minimap && options.height >= LOW
 }
 
 impl Metrics {
@@ -267,22 +267,22 @@ impl Metrics {
 impl Diagram {
     /// Forgets what follows from the graph: another one takes its place.
     pub fn forget(&mut self) {
-        let sought = std::mem::take(&mut self.sought);
-        *self = Diagram { sought, ..Diagram::default() };
+        let search = std::mem::take(&mut self.sought);
+        *self = Diagram { sought: search, ..Diagram::default() };
     }
 
-    /// Brings what is kept up to date with graph and look.
-    fn follow(&mut self, graph: &CausalGraph, look: &DiagramOptions) {
-        let hidden: Vec<bool> = (0..graph.lanes().len()).map(|lane| look.hidden.contains(&(lane as u16))).collect();
-        self.projection.follow(graph, look, &hidden);
+    /// Brings the caches up to date with the graph and the options.
+    fn follow(&mut self, graph: &CausalGraph, options: &DiagramOptions) {
+        let hidden: Vec<bool> = (0..graph.lanes().len()).map(|lane| options.hidden.contains(&(lane as u16))).collect();
+        self.projection.follow(graph, options, &hidden);
         self.hiding.follow(graph, &hidden);
         self.hidden = hidden;
         let known = self.cones.as_ref().map(|(cones, len)| (cones.event, *len));
-        match look.selected {
+        match options.selected {
             Some(event) if known == Some((event, graph.len())) => {}
             selected => self.cones = selected.and_then(|event| Some((Cones::of(graph, event)?, graph.len()))),
         }
-        match look.selected.zip(look.other) {
+        match options.selected.zip(options.other) {
             Some((a, b)) if self.chain.as_ref().is_some_and(|(from, to, _)| (*from, *to) == (a.min(b), a.max(b))) => {}
             Some((a, b)) => {
                 let (from, to) = (a.min(b), a.max(b));
@@ -294,9 +294,9 @@ impl Diagram {
 
     /// What went through hidden lanes is looked for until `spent` says so; without this it is found in one piece when it is drawn.
     /// True when all is found: until then, pictures have what is found so far.
-    pub fn prepare(&mut self, graph: &CausalGraph, look: &DiagramOptions, spent: &mut dyn FnMut() -> bool) -> bool {
-        let hidden: Vec<bool> = (0..graph.lanes().len()).map(|lane| look.hidden.contains(&(lane as u16))).collect();
-        self.hiding.look_on(graph, &hidden, spent)
+    pub fn prepare(&mut self, graph: &CausalGraph, options: &DiagramOptions, spent: &mut dyn FnMut() -> bool) -> bool {
+        let hidden: Vec<bool> = (0..graph.lanes().len()).map(|lane| options.hidden.contains(&(lane as u16))).collect();
+        self.hiding.continue_search(graph, &hidden, spent)
     }
 
     /// The lanes that are drawn, from top to bottom.
@@ -305,23 +305,23 @@ impl Diagram {
         (0..graph.lanes().len() as u16).filter(shown).collect()
     }
 
-    pub(super) fn metrics(&self, graph: &CausalGraph, look: &DiagramOptions) -> Metrics {
+    pub(super) fn metrics(&self, graph: &CausalGraph, options: &DiagramOptions) -> Metrics {
         let rows = self.rows(graph).len().max(1);
-        let foot = if has_minimap(look) { MINIMAP + 8.0 } else { 4.0 };
-        let axis = if self.strip && look.chips { STRIP } else { 0.0 };
+        let foot = if has_minimap(options) { MINIMAP + 8.0 } else { 4.0 };
+        let axis = if self.strip && options.chips { STRIP } else { 0.0 };
         let head = axis + HEAD;
-        let least = if look.height < LOW { ROW_MIN_LOW } else { ROW_MIN };
-        let bottom = (look.height - foot).max(head + least);
+        let least = if options.height < LOW { ROW_MIN_LOW } else { ROW_MIN };
+        let bottom = (options.height - foot).max(head + least);
         let row = ((bottom - head) / rows as f64).clamp(least, ROW_MAX);
         let span = self.projection.span(graph);
-        let (from, to) = if look.window.1 > look.window.0 { look.window } else { span };
+        let (from, to) = if options.window.1 > options.window.0 { options.window } else { span };
         // Pad both ends so that the first and last events are not clipped.
-        let left = self.names(graph, look);
+        let left = self.names(graph, options);
         let top = head + ((bottom - head - row * rows as f64) / 2.0).max(0.0);
-        let scroll = look.scroll.clamp(0.0, (row * rows as f64 - (bottom - head)).max(0.0));
+        let scroll = options.scroll.clamp(0.0, (row * rows as f64 - (bottom - head)).max(0.0));
         Metrics {
             left,
-            right: (look.width - 12.0).max(left + 16.0),
+            right: (options.width - 12.0).max(left + 16.0),
             axis,
             top,
             bottom,
@@ -333,52 +333,52 @@ impl Diagram {
     }
 
     /// The room for the names of the lanes: on phones no more than they need, for long names no more than is left over.
-    fn names(&self, graph: &CausalGraph, look: &DiagramOptions) -> f64 {
-        let longest = |lane: u16| Text::width_of(&graph.lanes()[lane as usize].name, name_size(look));
+    fn names(&self, graph: &CausalGraph, options: &DiagramOptions) -> f64 {
+        let longest = |lane: u16| Text::width_of(&graph.lanes()[lane as usize].name, name_size(options));
         let widest = self.rows(graph).into_iter().take(NAMES_MAX).map(longest).fold(0.0, f64::max).ceil();
-        if is_narrow(look) {
-            (widest + 14.0).clamp(24.0, (look.width * 0.22).max(24.0))
+        if is_narrow(options) {
+            (widest + 14.0).clamp(24.0, (options.width * 0.22).max(24.0))
         } else {
             (widest + 18.0).clamp(86.0, 148.0)
         }
     }
 
     /// The picture.
-    pub fn scene(&mut self, graph: &CausalGraph, look: &DiagramOptions, now: Option<Now>, texts: &dyn Texts) -> Scene {
-        self.follow(graph, look);
-        draw::scene(self, graph, look, now, texts)
+    pub fn scene(&mut self, graph: &CausalGraph, options: &DiagramOptions, now: Option<Now>, texts: &dyn Texts) -> Scene {
+        self.follow(graph, options);
+        draw::scene(self, graph, options, now, texts)
     }
 
     /// The whole axis: from the first place to just after the last.
-    pub fn span(&mut self, graph: &CausalGraph, look: &DiagramOptions) -> (f64, f64) {
-        self.follow(graph, look);
+    pub fn span(&mut self, graph: &CausalGraph, options: &DiagramOptions) -> (f64, f64) {
+        self.follow(graph, options);
         self.projection.span(graph)
     }
 
     /// From where to where the axis reaches in the picture, pixels.
-    pub fn plot(&mut self, graph: &CausalGraph, look: &DiagramOptions) -> (f64, f64) {
-        let metrics = self.metrics(graph, look);
+    pub fn plot(&mut self, graph: &CausalGraph, options: &DiagramOptions) -> (f64, f64) {
+        let metrics = self.metrics(graph, options);
         (metrics.left, metrics.right)
     }
 
     /// The place of an event along the axis.
-    pub fn place(&mut self, graph: &CausalGraph, look: &DiagramOptions, event: u32) -> f64 {
-        self.follow(graph, look);
+    pub fn place(&mut self, graph: &CausalGraph, options: &DiagramOptions, event: u32) -> f64 {
+        self.follow(graph, options);
         self.projection.place(graph, event)
     }
 
     /// Where an event stands in the picture, pixels; `None` if it is on no lane that is drawn.
-    pub fn point(&mut self, graph: &CausalGraph, look: &DiagramOptions, event: u32) -> Option<Point> {
-        self.follow(graph, look);
-        let metrics = self.metrics(graph, look);
+    pub fn point(&mut self, graph: &CausalGraph, options: &DiagramOptions, event: u32) -> Option<Point> {
+        self.follow(graph, options);
+        let metrics = self.metrics(graph, options);
         let row = self.rows(graph).binary_search(&graph.lane_of(event)?).ok()?;
         Some(Point::new(metrics.x(self.projection.place(graph, event)), metrics.y(row)))
     }
 
     /// How finely the window is drawn.
-    pub fn detail(&mut self, graph: &CausalGraph, look: &DiagramOptions) -> Detail {
-        self.follow(graph, look);
-        let metrics = self.metrics(graph, look);
+    pub fn detail(&mut self, graph: &CausalGraph, options: &DiagramOptions) -> Detail {
+        self.follow(graph, options);
+        let metrics = self.metrics(graph, options);
         self.detail_in(graph, &metrics)
     }
 

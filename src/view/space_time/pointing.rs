@@ -40,10 +40,10 @@ pub enum Way {
 
 impl Diagram {
     /// What is at a point.
-    pub fn hit(&mut self, graph: &CausalGraph, look: &DiagramOptions, x: f64, y: f64) -> Hit {
-        self.follow(graph, look);
-        let metrics = self.metrics(graph, look);
-        if super::has_minimap(look) && y > metrics.bottom + 4.0 {
+    pub fn hit(&mut self, graph: &CausalGraph, options: &DiagramOptions, x: f64, y: f64) -> Hit {
+        self.follow(graph, options);
+        let metrics = self.metrics(graph, options);
+        if super::has_minimap(options) && y > metrics.bottom + 4.0 {
             let (from, to) = self.projection.span(graph);
             return Hit::Minimap(from + (x - metrics.left) / (metrics.right - metrics.left) * (to - from));
         }
@@ -102,8 +102,8 @@ impl Diagram {
     }
 
     /// The next shown event from an event: along its lane, or by a message to another.
-    pub fn walk(&mut self, graph: &CausalGraph, look: &DiagramOptions, from: u32, way: Way) -> Option<u32> {
-        self.follow(graph, look);
+    pub fn walk(&mut self, graph: &CausalGraph, options: &DiagramOptions, from: u32, way: Way) -> Option<u32> {
+        self.follow(graph, options);
         let shows = |event: &u32| self.projection.shows(graph, *event);
         let edge = |number: usize| graph.edges().get(number);
         let visible =

@@ -75,7 +75,7 @@ proptest! {
 }
 
 #[test]
-fn what_lies_beyond_the_others_end_is_told_only_once_both_were_read() {
+fn events_beyond_the_others_end_are_reported_only_once_both_were_read() {
     let content = |at_us| Content { at_us, lane: 0, kind: Kind::Timer, label: 0, heard: NO_LANE, carried: 0 };
     let mut differences = Differences::new(0);
     (0..5).for_each(|at_us| differences.push(Side::There, content(at_us)));

@@ -42,7 +42,7 @@ impl Drawing<'_> {
         for (row, lane) in rows {
             if self.side_and_host(lane).is_some_and(|(_, host)| host % 2 == 1) {
                 let (y, row) = (self.metrics.y(row), self.metrics.row);
-                let ground = Shape::rect(Point::new(0.0, y - row / 2.0), self.look.width, row, 0.0);
+                let ground = Shape::rect(Point::new(0.0, y - row / 2.0), self.options.width, row, 0.0);
                 self.scene.push(ground.filled(Role::Raised));
             }
         }
@@ -83,8 +83,8 @@ impl Drawing<'_> {
         let (one, two) = (line(at), line(at - 3.0));
         self.scene.push(one.outlined(Role::Ink, 2.0));
         self.scene.push(two.outlined(Role::Ink, 1.0));
-        let text = findings::of_trace(self.look.lang, "diff.mark", &[]);
-        let anchor = if at > self.look.width * 0.6 { Anchor::End } else { Anchor::Start };
+        let text = findings::of_trace(self.options.lang, "diff.mark", &[]);
+        let anchor = if at > self.options.width * 0.6 { Anchor::End } else { Anchor::Start };
         let shift = if anchor == Anchor::End { -8.0 } else { 5.0 };
         let foot = Point::new(at + shift, self.metrics.bottom - 9.0);
         self.scene.push(Shape::text(foot, text, 12.0).anchored(anchor).bold().rimmed());

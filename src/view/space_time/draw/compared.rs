@@ -50,9 +50,9 @@ impl Drawing<'_> {
             self.scene.push(Shape::line(Point::new(at, top), Point::new(at, bottom)).outlined(Role::Ink, 2.0));
             self.scene.push(Shape::line(Point::new(at + 3.0, top), Point::new(at + 3.0, bottom)).outlined(Role::Ink, 1.0));
             // Where the lanes are close, words would cover them; the line says it, and the page in words.
-            if self.look.height >= LOW {
-                let text = words::format(self.look.lang, "space-time.differs", &[("branch", &name)]);
-                let anchor = if at > self.look.width * 0.6 { Anchor::End } else { Anchor::Start };
+            if self.options.height >= LOW {
+                let text = words::format(self.options.lang, "space-time.differs", &[("branch", &name)]);
+                let anchor = if at > self.options.width * 0.6 { Anchor::End } else { Anchor::Start };
                 let shift = if anchor == Anchor::End { -5.0 } else { 8.0 };
                 let foot = Point::new(at + shift, self.metrics.bottom - 9.0);
                 self.scene.push(Shape::text(foot, text, 12.0).anchored(anchor).bold().rimmed());
@@ -62,9 +62,9 @@ impl Drawing<'_> {
 }
 
 /// Which events lie in a window: from the first that is not before its beginning to the last that is before its end.
-fn window(onlies: UniqueEvents<'_>, before: impl Fn(Only) -> bool, within: impl Fn(Only) -> bool) -> Range<usize> {
-    let all = onlies.len() as u32;
-    let first = partition(0, all, |n| onlies.get(n as usize).is_some_and(&before));
-    let last = partition(first, all, |n| onlies.get(n as usize).is_some_and(&within));
+fn window(unique: UniqueEvents<'_>, before: impl Fn(Only) -> bool, within: impl Fn(Only) -> bool) -> Range<usize> {
+    let all = unique.len() as u32;
+    let first = partition(0, all, |n| unique.get(n as usize).is_some_and(&before));
+    let last = partition(first, all, |n| unique.get(n as usize).is_some_and(&within));
     first as usize..last as usize
 }

@@ -29,10 +29,10 @@ impl Drawing<'_> {
             let lane = &self.graph.lanes()[lane as usize];
             let mut group: Option<(u32, u32, u32)> = None;
             let events = &lane.events()[lane.positions(self.window.clone())];
-            let (look, graph) = (self.look, self.graph);
+            let (options, graph) = (self.options, self.graph);
             let alone = |event: u32| {
-                let kept = [look.selected, look.other, look.hover].contains(&Some(event));
-                kept || !(look.collapsed && is_local(graph, event))
+                let kept = [options.selected, options.other, options.hover].contains(&Some(event));
+                kept || !(options.collapsed && is_local(graph, event))
             };
             for &event in events {
                 if !alone(event) {
@@ -42,7 +42,7 @@ impl Drawing<'_> {
                 if let Some(group) = group.take() {
                     self.group(group, y);
                 }
-                self.single(event, y, look.spoken);
+                self.single(event, y, options.spoken);
             }
             if let Some(group) = group {
                 self.group(group, y);
@@ -65,8 +65,8 @@ impl Drawing<'_> {
             .filled(Role::Paper)
             .outlined(Role::Muted, 1.0);
         let bar = bar.faded(strength);
-        let text = words::format(self.look.lang, "space-time.local", &[("n", &count.to_string())]);
-        self.scene.push(if self.look.spoken { bar.named(format!("event:{first}"), text) } else { bar });
+        let text = words::format(self.options.lang, "space-time.local", &[("n", &count.to_string())]);
+        self.scene.push(if self.options.spoken { bar.named(format!("event:{first}"), text) } else { bar });
         if count > 1 && to - from > 16.0 {
             let at = Point::new((from + to) / 2.0, y - 9.0);
             self.scene.push(Shape::text(at, format!("{count}"), 12.0).filled(Role::Muted).faded(strength).rimmed());
@@ -145,7 +145,7 @@ impl Drawing<'_> {
                 let strength = if self.concurrent(*event) { 1.0 - DIM } else { 1.0 };
                 let mark = vec![at.by(0.0, -5.0), at.by(5.0, 0.0), at.by(0.0, 5.0), at.by(-5.0, 0.0)];
                 let shape = Shape::polygon(mark).filled(Role::Ink).outlined(Role::Paper, 1.0).faded(strength);
-                Some(if self.look.spoken { shape.named(format!("event:{event}"), self.texts.event(*event)) } else { shape })
+                Some(if self.options.spoken { shape.named(format!("event:{event}"), self.texts.event(*event)) } else { shape })
             })
             .collect();
         shapes.into_iter().for_each(|shape| self.scene.push(shape));

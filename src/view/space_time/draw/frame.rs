@@ -15,7 +15,7 @@ const LONG_UNITS: [(f64, &str); 3] = [(86_400e6, "d"), (3_600e6, "h"), (60e6, "m
 impl Drawing<'_> {
     /// Masks anything that overflows the plot on either side.
     pub(super) fn edges_of_the_plot(&mut self) {
-        let (width, height) = (self.look.width, self.look.height);
+        let (width, height) = (self.options.width, self.options.height);
         let left = self.metrics.left - 5.0;
         self.scene.push(Shape::rect(Point::new(0.0, 0.0), left, height, 0.0).filled(Role::Paper));
         let right = self.metrics.right + 5.0;
@@ -49,8 +49,8 @@ impl Drawing<'_> {
             let text = match long {
                 _ if !by_time || (imported && tick < 1.0) => (tick as u64).to_string(),
                 Some((_, name)) => format!("{} {name}", (tick / unit).round() as u64),
-                None if imported || step < 1_000.0 => words::exact_time(self.look.lang, tick as u64),
-                None => words::time(self.look.lang, tick as u64),
+                None if imported || step < 1_000.0 => words::exact_time(self.options.lang, tick as u64),
+                None => words::time(self.options.lang, tick as u64),
             };
             if (x > self.metrics.left + 10.0 || (imported && tick < 1.0)) && x < self.metrics.right - 20.0 {
                 self.scene.push(Shape::text(Point::new(x, axis + 8.0), text, 12.0).filled(Role::Muted));
@@ -59,7 +59,7 @@ impl Drawing<'_> {
             count += 1;
         }
         if sample > 1 && self.detail != Detail::Single {
-            let text = words::format(self.look.lang, "space-time.sample", &[("n", &sample.to_string())]);
+            let text = words::format(self.options.lang, "space-time.sample", &[("n", &sample.to_string())]);
             let at = Point::new(self.metrics.right, self.metrics.bottom - 8.0);
             self.scene.push(Shape::text(at, text, 12.0).anchored(Anchor::End).filled(Role::Muted).rimmed());
         }
@@ -90,12 +90,12 @@ impl Drawing<'_> {
 
     /// The minimap: the whole run, with the visible window marked.
     pub(super) fn minimap(&mut self, now: Option<Now>) {
-        if !has_minimap(self.look) {
+        if !has_minimap(self.options) {
             return;
         }
         let (from, to) = self.diagram.projection.span(self.graph);
         let (left, width) = (self.metrics.left, self.metrics.right - self.metrics.left);
-        let top = self.look.height - MINIMAP;
+        let top = self.options.height - MINIMAP;
         let x = |place: f64| left + ((place - from) / (to - from)).clamp(0.0, 1.0) * width;
         self.scene.push(Shape::rect(Point::new(left, top), width, MINIMAP - 4.0, 3.0).filled(Role::Raised));
         let columns = (width / 3.0).floor().max(1.0) as usize;
@@ -114,8 +114,8 @@ impl Drawing<'_> {
         self.scene.push(Shape::hatch(bars.collect()).outlined(Role::Muted, 2.0).faded(0.5));
         let (a, b) = (x(self.metrics.from), x(self.metrics.to));
         let frame = Shape::rect(Point::new(a, top), (b - a).max(4.0), MINIMAP - 4.0, 2.0).outlined(Role::Ink, 1.5);
-        let label = words::format(self.look.lang, "space-time.minimap", &[]);
-        self.scene.push(if self.look.spoken { frame.named("minimap", label) } else { frame });
+        let label = words::format(self.options.lang, "space-time.minimap", &[]);
+        self.scene.push(if self.options.spoken { frame.named("minimap", label) } else { frame });
         if let Some(now) = now {
             let at = x(self.now_place(now));
             self.scene.push(Shape::line(Point::new(at, top - 2.0), Point::new(at, bottom + 1.0)).outlined(Role::Ink, 1.5));
@@ -124,15 +124,15 @@ impl Drawing<'_> {
 
     /// In a strip above the axis, as every view of a run has them.
     pub(super) fn chips(&mut self) {
-        if self.diagram.strip && self.look.chips {
-            draw_chips(&mut self.scene.shapes, &self.texts.chips(), Point::new(12.0, STRIP / 2.0), self.look.width);
+        if self.diagram.strip && self.options.chips {
+            draw_chips(&mut self.scene.shapes, &self.texts.chips(), Point::new(12.0, STRIP / 2.0), self.options.width);
         }
     }
 
     /// What an imported trace is, at the right.
     pub(super) fn labels(&mut self) {
         let mut x = self.metrics.right;
-        let texts = if self.look.chips { self.texts.labels() } else { Vec::new() };
+        let texts = if self.options.chips { self.texts.labels() } else { Vec::new() };
         // Beneath the axis, where the first lane leaves room for it; else it covers a figure rather than an event.
         let top = if self.metrics.row < 40.0 { 0.0 } else { 22.0 };
         for text in texts {

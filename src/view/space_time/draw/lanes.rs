@@ -15,9 +15,9 @@ impl Drawing<'_> {
         for (row, lane) in self.visible_rows() {
             let y = self.metrics.y(row);
             let height = (self.metrics.row - 4.0).min(34.0);
-            if self.look.lane == Some(lane) {
+            if self.options.lane == Some(lane) {
                 let top = y - self.metrics.row / 2.0;
-                let width = self.look.width;
+                let width = self.options.width;
                 self.scene.push(Shape::rect(Point::new(0.0, top), width, self.metrics.row, 0.0).filled(Role::Raised));
             }
             let states = self.graph.lanes()[lane as usize].states();
@@ -92,14 +92,14 @@ impl Drawing<'_> {
     }
 
     pub(super) fn names(&mut self) {
-        let size = name_size(self.look);
-        let x = if is_narrow(self.look) { 4.0 } else { 8.0 };
+        let size = name_size(self.options);
+        let x = if is_narrow(self.options) { 4.0 } else { 8.0 };
         let rows = self.visible_rows();
         let names: Vec<&str> = rows.iter().map(|(_, lane)| &*self.graph.lanes()[*lane as usize].name).collect();
         for (&(row, lane), &name) in rows.iter().zip(&names) {
             let text = distinctive(name, &names, self.metrics.left - x - 8.0, size);
             let shape = Shape::text(Point::new(x, self.metrics.y(row)), text, size).anchored(Anchor::Start).bold().rimmed();
-            self.scene.push(if self.look.spoken { shape.named(format!("node:{lane}"), name) } else { shape });
+            self.scene.push(if self.options.spoken { shape.named(format!("node:{lane}"), name) } else { shape });
         }
     }
 }

@@ -26,7 +26,11 @@ impl Drawing<'_> {
             let x = self.x(event);
             let line = Shape::line(Point::new(x, self.metrics.top - 6.0), Point::new(x, self.metrics.bottom));
             let line = line.stroked(Role::Muted, 2.0, Dash::Dashed);
-            self.scene.push(if self.look.spoken { line.named(format!("event:{event}"), self.texts.event(event)) } else { line });
+            self.scene.push(if self.options.spoken {
+                line.named(format!("event:{event}"), self.texts.event(event))
+            } else {
+                line
+            });
             if x - last > 14.0 {
                 self.scene.push(Shape::text(Point::new(x, self.metrics.top - 12.0), "\u{2715}", 12.0).filled(Role::Muted));
                 last = x;
@@ -82,7 +86,7 @@ impl Drawing<'_> {
                 heads.push((tip, tip.along(back, 7.0).along(back.right(), 3.5)));
                 heads.push((tip, tip.along(back, 7.0).along(back.right(), -3.5)));
             }
-            if self.look.spoken && self.detail == Detail::Single && (b.x - a.x).abs() + (b.y - a.y).abs() > 1.0 {
+            if self.options.spoken && self.detail == Detail::Single && (b.x - a.x).abs() + (b.y - a.y).abs() > 1.0 {
                 let label = self.message(edge);
                 self.scene.push(Shape::line(a, b).named(format!("edge:{number}"), label));
             }
@@ -133,7 +137,7 @@ impl Drawing<'_> {
             Fate::Copy => "space-time.copy",
             Fate::Lost => "space-time.lost",
         };
-        words::format(self.look.lang, key, &args)
+        words::format(self.options.lang, key, &args)
     }
 }
 

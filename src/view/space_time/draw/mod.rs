@@ -1,4 +1,4 @@
-//! From graph and look to shapes.
+//! Turns a graph and its display options into shapes.
 
 mod beside;
 mod compared;
@@ -23,7 +23,7 @@ const DIM: f64 = 0.74;
 struct Drawing<'a> {
     diagram: &'a Diagram,
     graph: &'a CausalGraph,
-    look: &'a DiagramOptions,
+    options: &'a DiagramOptions,
     texts: &'a dyn Texts,
     metrics: Metrics,
     rows: Vec<u16>,
@@ -32,18 +32,24 @@ struct Drawing<'a> {
     scene: Scene,
 }
 
-pub(super) fn scene(diagram: &Diagram, graph: &CausalGraph, look: &DiagramOptions, now: Option<Now>, texts: &dyn Texts) -> Scene {
-    let metrics = diagram.metrics(graph, look);
+pub(super) fn scene(
+    diagram: &Diagram,
+    graph: &CausalGraph,
+    options: &DiagramOptions,
+    now: Option<Now>,
+    texts: &dyn Texts,
+) -> Scene {
+    let metrics = diagram.metrics(graph, options);
     let rows = diagram.rows(graph);
     let window = diagram.window(graph, &metrics);
     let detail = diagram.detail_in(graph, &metrics);
     let label = words::format(
-        look.lang,
+        options.lang,
         "space-time.label",
         &[("lanes", &rows.len().to_string()), ("events", &(window.end - window.start).to_string())],
     );
-    let scene = Scene::new(look.width, look.height, label);
-    let mut drawing = Drawing { diagram, graph, look, texts, metrics, rows, window, detail, scene };
+    let scene = Scene::new(options.width, options.height, label);
+    let mut drawing = Drawing { diagram, graph, options, texts, metrics, rows, window, detail, scene };
     drawing.hosts();
     drawing.bands();
     drawing.network();
@@ -107,7 +113,7 @@ impl Drawing<'_> {
 
     /// True if an event is below the selected level, and so is dimmed.
     fn recedes(&self, event: u32) -> bool {
-        self.graph.level_of(event) as u8 > self.look.level as u8
+        self.graph.level_of(event) as u8 > self.options.level as u8
     }
 
     fn point(&self, event: u32) -> Option<Point> {

@@ -45,7 +45,7 @@ impl Drawing<'_> {
             lines.push((Point::new(at.x - 3.0, top), Point::new(at.x + 3.0, top)));
         }
         self.lines(lines, |shape| shape.outlined(Role::Ink, 2.0));
-        let found: Vec<Point> = self.look.found.iter().filter_map(|event| self.point(*event)).collect();
+        let found: Vec<Point> = self.options.found.iter().filter_map(|event| self.point(*event)).collect();
         found.into_iter().for_each(|at| self.scene.push(Shape::circle(at, 8.0).outlined(Role::Ink, 2.0)));
     }
 
@@ -61,7 +61,9 @@ impl Drawing<'_> {
 
     /// Selection and hover.
     pub(super) fn pointed(&mut self) {
-        for (event, radius, width) in [(self.look.hover, 9.0, 1.5), (self.look.other, 9.0, 3.0), (self.look.selected, 9.0, 3.0)] {
+        for (event, radius, width) in
+            [(self.options.hover, 9.0, 1.5), (self.options.other, 9.0, 3.0), (self.options.selected, 9.0, 3.0)]
+        {
             if let Some(at) = event.and_then(|event| self.point(event)) {
                 self.scene.push(Shape::circle(at, radius).outlined(Role::Ink, width));
             }
