@@ -4,6 +4,7 @@
 //! ordered type maps to a number, so all sets and long sorts share one implementation.
 
 use super::{EventId, NodeId};
+use std::cmp::Ordering;
 use std::marker::PhantomData;
 
 /// Something that is known by a number, and sorted as that number.
@@ -126,6 +127,33 @@ pub fn sort_pairs(numbers: &mut [u128]) {
     numbers.sort_unstable();
 }
 
+/// A stable sort that shares its code among all types. It allocates and calls `compare` through a pointer, so hot loops use the
+/// standard library's sort.
+pub(crate) fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) {
+    let mut order = sorted_indexes(items.len(), &mut |a, b| compare(&items[a], &items[b]));
+    for to in 0..items.len() {
+        // An item from before `to` has been swapped away, and `order` says where to.
+        let mut from = order[to];
+        while from < to {
+            from = order[from];
+        }
+        order[to] = from;
+        items.swap(to, from);
+    }
+}
+
+/// Like [`sort_by`], comparing keys.
+pub(crate) fn sort_by_key<T, K: Ord>(items: &mut [T], mut key: impl FnMut(&T) -> K) {
+    sort_by(items, |a, b| key(a).cmp(&key(b)));
+}
+
+#[inline(never)]
+fn sorted_indexes(count: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
+    let mut indexes: Vec<usize> = (0..count).collect();
+    indexes.sort_by(|a, b| compare(*a, *b));
+    indexes
+}
+
 /// A stable sort for lists of up to a few hundred items.
 pub fn sort_few<T>(items: &mut [T], mut before: impl FnMut(&T, &T) -> bool) {
     for end in 1..items.len() {
@@ -164,11 +192,13 @@ mod tests {
         }
 
         #[test]
-        fn a_short_list_is_sorted_and_equal_items_stay(items: Vec<(u8, u8)>) {
-            let (mut few, mut all) = (items.clone(), items);
+        fn both_sorts_are_stable(items: Vec<(u8, u8)>) {
+            let (mut few, mut shared, mut all) = (items.clone(), items.clone(), items);
+            sort_by_key(&mut shared, |item| item.0);
             sort_few(&mut few, |a, b| a.0 < b.0);
             all.sort_by_key(|item| item.0);
-            prop_assert_eq!(few, all);
+            prop_assert_eq!(few, all.clone());
+            prop_assert_eq!(shared, all);
         }
     }
 }

@@ -5,6 +5,7 @@
 
 use super::geometry::{Area, Point, direction_at};
 use super::layout::Placement;
+use crate::base::sorted;
 
 /// Clusters with more servers than this use concentric rings.
 pub(crate) const MANY: u16 = 40;
@@ -48,7 +49,7 @@ pub(crate) fn rings(count: u16, area: Area) -> Crowd {
         places.extend(ring.places(here).into_iter().map(|place| (turn(place), depth, place)));
         (left, room_left) = (left - here, room_left - ring.room);
     }
-    places.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
+    sorted::sort_by(&mut places, |a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
     let middle = area.middle();
     Crowd { places: places.into_iter().map(|(.., place)| middle.by(place.x, place.y)).collect(), radius }
 }

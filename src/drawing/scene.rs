@@ -4,6 +4,7 @@
 //! decoration, which the pointer and screen readers ignore.
 
 use super::geometry::{self, Area, Point};
+use crate::base::sorted;
 use std::collections::BTreeSet;
 
 /// What a color stands for. A palette says which color that is.
@@ -488,7 +489,7 @@ impl Scene {
             Some("message") => 1,
             _ => 2,
         };
-        targets.sort_by_key(rank);
+        sorted::sort_by_key(&mut targets, rank);
         let at = around.and_then(|id| targets.iter().position(|target| target.id == id)).unwrap_or(0);
         let first = at.saturating_sub(most / 2).min(targets.len().saturating_sub(most));
         targets.into_iter().skip(first).take(most).collect()

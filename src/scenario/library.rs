@@ -5,6 +5,7 @@
 use super::compile::{Compiled, compile};
 use super::diagnostic::Diagnostic;
 use super::schema::{Action, Level, Network, Scenario};
+use crate::base::sorted;
 use crate::sim::plan::{Cluster, Plan, Workload};
 use crate::systems::{entry, info};
 use std::sync::LazyLock;
@@ -119,7 +120,7 @@ fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
     let known = info(&scenario.system).map_or(&[][..], |info| info.mutants);
     let mut properties: Vec<&str> =
         known.iter().filter(|mutant| scenario.plan.mutants.iter().any(|id| id == mutant.id)).map(|mutant| mutant.falls).collect();
-    properties.sort_unstable();
+    sorted::sort_by(&mut properties, Ord::cmp);
     properties.dedup();
     properties
 }

@@ -6,6 +6,7 @@
 //! removed, but a shorter sequence may exist.
 
 use super::random::{Failure, failure, violated};
+use crate::base::sorted;
 use crate::sim::plan::Intervention;
 use crate::sim::trace::NoTrace;
 use crate::timeline::player::{Player, Stepped};
@@ -52,7 +53,7 @@ impl Shrinker {
     /// The interventions removed so far, in the order of their moments.
     pub fn left_out(&self) -> Vec<Intervention> {
         let mut left_out = self.left_out.clone();
-        left_out.sort_by_key(|done| (done.at, done.n));
+        sorted::sort_by_key(&mut left_out, |done| (done.at, done.n));
         left_out
     }
 

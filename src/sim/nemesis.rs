@@ -8,6 +8,7 @@
 use super::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Plan, PlannedAction, Selector};
 use crate::base::NodeId;
 use crate::base::random::{Purpose, Sequence};
+use crate::base::sorted;
 use crate::base::time::{MS, SECOND};
 use crate::node::Class;
 
@@ -89,7 +90,7 @@ pub fn generate(plan: &Plan, spec: &Spec) -> Vec<PlannedAction> {
         }
     }
     swarm.heal();
-    swarm.actions.sort_by_key(|planned| planned.at_us);
+    sorted::sort_by_key(&mut swarm.actions, |planned| planned.at_us);
     swarm.actions
 }
 

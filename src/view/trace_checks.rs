@@ -2,6 +2,7 @@
 
 use super::findings::of_trace;
 use super::trace_report::TraceEventRow;
+use crate::base::sorted;
 use crate::import::traces::Trace;
 use crate::import::traces::raft_log::check::{Outcome, Verdict, check};
 use crate::import::traces::raft_log::has_facts;
@@ -30,7 +31,7 @@ pub fn checks(lang: Lang, trace: &Trace) -> Vec<TraceCheckRow> {
         return Vec::new();
     }
     let mut verdicts = check(trace);
-    verdicts.sort_by_key(|(_, verdict)| std::cmp::Reverse(verdict.outcome));
+    sorted::sort_by_key(&mut verdicts, |(_, verdict)| std::cmp::Reverse(verdict.outcome));
     let row = |(property, verdict): (&'static str, Verdict)| {
         let say = |key: &str| of_trace(lang, &format!("log-check.{key}"), &[("n", &verdict.lines.to_string())]);
         let own = |part: &str| say(&format!("{property}.{part}"));

@@ -8,6 +8,7 @@ use super::lab::Lab;
 use super::lab_drawing::SIDE_MAX;
 use super::promises::stopwatch;
 use crate::base::Level;
+use crate::base::sorted;
 use crate::drawing::palette::Theme;
 use crate::drawing::svg::to_svg;
 use crate::timeline::causal_graph::cone::{Cones, Relation};
@@ -353,7 +354,7 @@ macro_rules! diagram_calls {
                         let (past, future) = cones.as_ref().map_or((0, 0), |cones| cones.sizes(graph));
                         let edge = |number: usize| graph.edges().get(number);
                         let mut sent: Vec<u32> = graph.edges().outgoing(event).filter_map(edge).map(|edge| edge.to).collect();
-                        sent.sort_unstable();
+                        sorted::sort_by(&mut sent, Ord::cmp);
                         row(&EventRow {
                             n: event,
                             lane: graph.lane_of(event),

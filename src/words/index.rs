@@ -4,6 +4,7 @@
 //! set it up, and imports no system.
 
 use super::{common, judge};
+use crate::base::sorted;
 use std::sync::LazyLock;
 
 include!(concat!(env!("OUT_DIR"), "/english.rs"));
@@ -13,7 +14,7 @@ pub(super) fn text(key: &str) -> Option<&'static str> {
     /// All texts, sorted by key.
     static INDEX: LazyLock<Vec<(&'static str, &'static str)>> = LazyLock::new(|| {
         let mut texts: Vec<_> = all().collect();
-        texts.sort_unstable();
+        sorted::sort_by(&mut texts, Ord::cmp);
         texts
     });
     INDEX.binary_search_by_key(&key, |(each, _)| each).ok().map(|n| INDEX[n].1)

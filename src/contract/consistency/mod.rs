@@ -7,7 +7,7 @@ pub mod notes;
 
 use super::system::System;
 use super::verdict::{Status, Verdict, ViolationEvidence};
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note, OpId};
+use crate::base::{Chunked, Encoder, EventId, NodeId, Note, OpId, sorted};
 use crate::judge::{Call, Evidence, Model, ModelStatus, Monitor, Outcome, Reason, Storage};
 use crate::node::{self, Core};
 use crate::sim::history;
@@ -187,7 +187,7 @@ impl Consistency {
         let operations =
             evidence.sources.iter().chain(&evidence.operations).map(|index| &self.monitor.operations()[*index as usize]);
         let mut moments: Vec<u32> = operations.clone().flat_map(|operation| [operation.invoked, operation.returned]).collect();
-        moments.sort_unstable();
+        sorted::sort_by(&mut moments, Ord::cmp);
         let moments = moments.into_iter().filter_map(|moment| self.moments.get(moment as usize));
         let mut events: Vec<EventId> = moments.map(|moment| moment.event).chain([event.id]).collect();
         events.dedup();

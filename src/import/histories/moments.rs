@@ -1,6 +1,7 @@
 //! The line and time of each call and answer.
 
 use super::number::whole_number;
+use crate::base::sorted;
 use crate::judge::Operation;
 
 const SECOND_NS: u64 = 1_000_000_000;
@@ -61,7 +62,7 @@ impl Moments {
     /// Numbers the moments again in the order of their ranks. Equal ranks keep their order.
     pub(super) fn renumber<Rank: Ord + Copy>(&mut self, mut ranked: Vec<(Rank, &mut u32)>) {
         ranked.retain(|(_, moment)| **moment != Operation::OPEN);
-        ranked.sort_by_key(|(rank, _)| *rank);
+        sorted::sort_by_key(&mut ranked, |(rank, _)| *rank);
         self.lines = ranked.iter().map(|(_, moment)| self.line(**moment)).collect();
         self.times_ns = ranked.iter().filter_map(|(_, moment)| self.times_ns.get(**moment as usize).copied()).collect();
         for (new, (_, moment)) in ranked.into_iter().enumerate() {

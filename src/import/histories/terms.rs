@@ -3,6 +3,7 @@
 use super::Finding;
 use super::number::{Decimal, whole_number};
 use super::syntax::{Form, Kind};
+use crate::base::sorted;
 use crate::judge::Value;
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
@@ -180,7 +181,7 @@ impl Terms {
             parts = parts.chunks(2).map(|entry| entry.join(" ")).collect();
         }
         if kind != Kind::List {
-            parts.sort_unstable();
+            sorted::sort_by(&mut parts, Ord::cmp);
         }
         format!("{open}{}{close}", parts.join(" "))
     }

@@ -1,5 +1,7 @@
 //! Sets of characters.
 
+use crate::base::sorted;
+
 /// A set of characters, as sorted ranges that neither overlap nor touch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Class {
@@ -11,7 +13,7 @@ pub(super) struct Class {
 impl Class {
     pub(super) fn of(ranges: impl IntoIterator<Item = (char, char)>) -> Class {
         let mut all: Vec<(char, char)> = ranges.into_iter().filter(|(low, high)| low <= high).collect();
-        all.sort_unstable();
+        sorted::sort_by(&mut all, Ord::cmp);
         let mut merged: Vec<(char, char)> = Vec::new();
         for (low, high) in all {
             match merged.last_mut() {

@@ -2,6 +2,7 @@
 
 use super::format::Reading;
 use super::trace::{Build, Draft, Executions, Texts, Trace};
+use crate::base::sorted;
 use crate::import::finding::{Finding, Findings};
 use crate::import::text::{BYTES_MAX, Decoder, Text};
 use std::sync::Arc;
@@ -230,7 +231,7 @@ impl Importer {
         if full.is_empty() && self.imported.findings.errors == 0 {
             self.imported.findings.add(Finding::error("no-lines", &[]));
         }
-        full.sort_by_key(|trace| std::cmp::Reverse(trace.events.len()));
+        sorted::sort_by_key(&mut full, |trace| std::cmp::Reverse(trace.events.len()));
         self.imported.traces = full;
     }
 }

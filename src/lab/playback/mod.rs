@@ -22,7 +22,7 @@ pub use time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow};
 
 use super::diagram::LiveDiagram;
 use super::groups::Groups;
-use crate::base::{EventId, Level, NodeId, RunSide};
+use crate::base::{EventId, Level, NodeId, RunSide, sorted};
 use crate::contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use crate::scenario::{Compiled, Lesson};
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
@@ -513,7 +513,7 @@ impl Playback {
         let run = self.session.part(RunSide::First);
         let mut to: Vec<NodeId> =
             self.sent_by(client).into_iter().filter(|sent| !known.contains(sent)).map(|(_, to)| to).collect();
-        to.sort();
+        sorted::sort_by(&mut to, Ord::cmp);
         to.dedup();
         if !to.is_empty() {
             let links = run.cut_links();

@@ -7,6 +7,7 @@ use super::changes::changes;
 use super::diagnostic::Diagnostic;
 use super::schema::{Scenario, Time};
 use super::{compile, file, library};
+use crate::base::sorted;
 use crate::sim::plan::Plan;
 use crate::systems;
 use crate::timeline::Session;
@@ -48,7 +49,7 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
 
 /// A file sorts links and verbs and spells out a second run's defaults. Only a replay shows whether that matters.
 fn is_same_run(mut plans: [Plan; 2], end_us: u64) -> bool {
-    plans.iter_mut().for_each(|plan| plan.settings.sort_by(|a, b| a.name.cmp(&b.name)));
+    plans.iter_mut().for_each(|plan| sorted::sort_by(&mut plan.settings, |a, b| a.name.cmp(&b.name)));
     if plans[0] == plans[1] {
         return true;
     }

@@ -2,6 +2,7 @@
 //! times are remaining or elapsed durations by the node's own clock.
 
 use crate::base::NodeId;
+use crate::base::sorted;
 use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::sim::World;
@@ -170,7 +171,7 @@ fn requests(world: &World<Calls>, checks: &RpcChecks) -> RequestsView {
     }
     // Clients first, then tier by tier.
     let cluster = world.plan().cluster;
-    view.clients.sort_by_key(|client| !cluster.is_client(client.node));
+    sorted::sort_by_key(&mut view.clients, |client| !cluster.is_client(client.node));
     let effect =
         |(id, known): (crate::systems::rpc::core::message::CallId, &crate::systems::rpc::checks::effects::Known)| EffectView {
             client: id.client,

@@ -1,6 +1,7 @@
 //! Chooses the operations that fit a rectangle, and places them.
 
 use super::{Finding, HistoryView};
+use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::Text;
 use crate::judge::{Operation, Outcome};
@@ -150,7 +151,7 @@ impl HistoryView<'_> {
     }
 
     fn place(&self, mut indexes: Vec<u32>, stacked: bool, width: f64, height: f64) -> Layout {
-        indexes.sort_unstable();
+        sorted::sort_by(&mut indexes, Ord::cmp);
         let bar = |index: u32| {
             let (label, rank) = (self.label(self.source.operation(index)), self.source.rank(index).map(|rank| rank.to_string()));
             Bar { index, label, rank, left: 0.0, right: 0.0, row: 0 }
@@ -177,7 +178,7 @@ impl HistoryView<'_> {
         let operations: Vec<&Operation> = bars.iter().map(|bar| self.source.operation(bar.index)).collect();
         let mut moments: Vec<_> =
             operations.iter().enumerate().flat_map(|(n, each)| [(each.invoked, false, n), (each.returned, true, n)]).collect();
-        moments.sort_unstable();
+        sorted::sort_by(&mut moments, Ord::cmp);
         let mut x = 0.0;
         for (moment, is_answer, n) in moments {
             x += STEP;

@@ -10,6 +10,7 @@ mod prefix;
 use super::format::FormatReader;
 use super::trace::{Entry, Executions};
 use super::{Event, Finding, Trace};
+use crate::base::sorted;
 use crate::import::text::Text;
 use messages::{End, Pending};
 use phrases::Facts;
@@ -159,7 +160,7 @@ impl Reader {
         let count = self.names.entry(name.clone()).or_default();
         *count += 1;
         let name = if *count == 1 { name } else { format!("{name} #{count}").trim_start().to_owned() };
-        lines.sort_unstable_by(|a, b| b.cmp(a));
+        sorted::sort_by(&mut lines, |a, b| b.cmp(a));
         self.replay =
             Replay { name, lines, counts: latest.into_keys().map(|host| (host, 0)).collect(), pending: Pending::default() };
     }

@@ -8,7 +8,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations, clock};
-use crate::base::{Encoder, EventId, LocalTime, NodeId, Note};
+use crate::base::{Encoder, EventId, LocalTime, NodeId, Note, sorted};
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
@@ -130,7 +130,7 @@ fn asked<D: Deployment<Node = Role>>(world: &World<D>, event: EventId, key: u32,
     let deletes = flights.filter(|(slot, _)| world.payload(*slot) == Some(&Message::Delete { key, token }));
     let mut asked: Vec<NodeId> = deletes.map(|(_, flight)| flight.envelope.to).collect();
     // Flights come in no particular order, and equal states must have equal bytes.
-    asked.sort_unstable();
+    sorted::sort_by(&mut asked, Ord::cmp);
     asked
 }
 

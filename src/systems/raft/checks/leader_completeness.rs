@@ -17,7 +17,7 @@
 
 use super::notes;
 use super::server_change::{ServerChange, first_difference};
-use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note};
+use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note, sorted};
 use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
 use crate::systems::raft::core::{Index, Log, Term};
@@ -113,7 +113,7 @@ impl LeaderCompleteness {
             }
             let mut elections: Vec<&Election> = self.elections.iter().collect();
             if elections.len() < REMEMBERED {
-                elections.sort_by_key(|election| election.key());
+                sorted::sort_by_key(&mut elections, |election| election.key());
             }
             to.list(elections.into_iter());
             to.u64(self.highest_term);

@@ -10,7 +10,7 @@
 
 use super::notes;
 use super::server_change::ServerChange;
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
+use crate::base::{Chunked, Encoder, EventId, NodeId, Note, sorted};
 use crate::contract::violation::FirstViolation;
 use crate::systems::raft::core::{Index, Term};
 
@@ -60,7 +60,7 @@ impl LogMatching {
             to.len(self.first.len());
             for first in self.first.iter() {
                 let mut seen: Vec<(Term, u64)> = self.chain(first).map(|seen| (seen.term, seen.hash)).collect();
-                seen.sort_unstable();
+                sorted::sort_by(&mut seen, Ord::cmp);
                 to.len(seen.len());
                 for (term, hash) in seen {
                     to.u64(term);

@@ -2,6 +2,7 @@
 
 use super::{command, config_of, nodes_at, place_name};
 use crate::base::NodeId;
+use crate::base::sorted;
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Cluster, NodePlan, Operation, Plan, Setting};
 use crate::sim::resize::renumbered;
@@ -34,7 +35,7 @@ pub(super) fn places(run: &dyn Run, plan: &Plan, lang: Lang) -> Vec<SwitchGroup>
         }
     };
     let mut switches: Vec<Switch> = (0..REGIONS_MAX).map(switch).collect();
-    switches.sort_by(|a, b| a.label.cmp(&b.label));
+    sorted::sort_by(&mut switches, |a, b| a.label.cmp(&b.label));
     vec![SwitchGroup { name: words::word(lang, "router.setting.regions").to_owned(), status: String::new(), switches }]
 }
 

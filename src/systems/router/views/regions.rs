@@ -2,6 +2,7 @@
 //! Wide pictures also show the latency percentiles of the last second.
 
 use crate::base::NodeId;
+use crate::base::sorted;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, ViewOptions};
 use crate::drawing::scale::{mark_text, nice_step};
@@ -283,7 +284,7 @@ fn draw_latencies(scene: &mut Scene, input: &RegionsInput<'_>, left: f64) {
     let Some(last) = input.seconds.last() else { return };
     let mut rows: Vec<(u8, [u32; 3])> =
         last.places.iter().map(|(place, seen)| (*place, seen.latency_us)).filter(|(_, latency_us)| latency_us[0] > 0).collect();
-    rows.sort_by_key(|(place, latency_us)| (std::cmp::Reverse(latency_us[0]), *place));
+    sorted::sort_by_key(&mut rows, |(place, latency_us)| (std::cmp::Reverse(latency_us[0]), *place));
     let bottom = input.options.height - FOOT;
     let height = ((bottom - top) / rows.len().max(1) as f64).clamp(NAMED + 2.0, 26.0);
     let (from, decades) = (left + 90.0, 3.0);

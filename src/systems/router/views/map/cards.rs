@@ -3,6 +3,7 @@
 
 use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
+use crate::base::sorted;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, Placement, ViewOptions};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
@@ -139,7 +140,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
     let is_pointed = |node: NodeId| frame.points_at(Selectable::Node(node));
     let mut regions: Vec<&RegionTraffic> =
         traffic.regions.iter().filter(|region| frame.sees(region.node) && !is_pointed(region.node)).collect();
-    regions.sort_by_key(|region| (!is_troubled(frame, region), Reverse(region.rate.requests), region.node));
+    sorted::sort_by_key(&mut regions, |region| (!is_troubled(frame, region), Reverse(region.rate.requests), region.node));
     let is_short = frame.stage.is_narrow() || regions.len() > FEW;
     for region in regions {
         let card = region_card(frame, region);
