@@ -65,8 +65,7 @@ impl<'a> Json<'a> {
     /// Reads an object. `each` gets every key and its offset, and must read the value.
     pub fn object(&mut self, mut each: impl FnMut(&mut Json<'a>, Cow<'a, str>, usize) -> Read<()>) -> Read<()> {
         self.expect(b'{', "{")?;
-        if self.peek() == Some(b'}') {
-            self.at += 1;
+        if self.take(b'}') {
             return Ok(());
         }
         loop {
@@ -77,13 +76,8 @@ impl<'a> Json<'a> {
             let key = self.string()?;
             self.expect(b':', ":")?;
             each(self, key, key_at)?;
-            match self.peek() {
-                Some(b',') => self.at += 1,
-                Some(b'}') => {
-                    self.at += 1;
-                    return Ok(());
-                }
-                _ => return Err(self.wrong(", }")),
+            if !self.take(b',') {
+                return self.expect(b'}', ", }");
             }
         }
     }

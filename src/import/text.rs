@@ -22,7 +22,7 @@ pub struct Text {
 }
 
 /// One file within a text: its first and last line, and its bytes.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(super) struct File {
     pub(super) first: u32,
     pub(super) last: u32,

@@ -284,58 +284,43 @@ pub struct Pair {
 
 /// Message delay, loss, duplication and reordering.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Network {
     /// Delay of a message: `1 ms to 5 ms` if it is left out.
-    #[serde(default)]
     pub delay: Option<Span>,
     /// Probability of loss.
-    #[serde(default)]
     pub loss: Option<Chance>,
     /// Probability of duplication.
-    #[serde(default)]
     pub duplicate: Option<Chance>,
     /// Probability of reordering.
-    #[serde(default)]
     pub reorder: Option<Chance>,
     /// Maximum extra delay of a reordered message.
-    #[serde(default)]
     pub reorder_by: Option<Time>,
     /// Exceptions, in order.
-    #[serde(default)]
     pub rules: Vec<Rule>,
 }
 
 /// Overrides the network's behavior for some messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Rule {
     /// Senders; all if it is left out.
-    #[serde(default)]
     pub from: Vec<String>,
     /// Receivers; all if it is left out.
-    #[serde(default)]
     pub to: Vec<String>,
     /// Requests, replies or one-way messages only.
-    #[serde(default)]
     pub class: Option<Class>,
     /// One kind of message only, by its name.
-    #[serde(default)]
     pub kind: Option<String>,
     /// Delay of a message.
-    #[serde(default)]
     pub delay: Option<Span>,
     /// Probability of loss.
-    #[serde(default)]
     pub loss: Option<Chance>,
     /// Probability of duplication.
-    #[serde(default)]
     pub duplicate: Option<Chance>,
     /// Probability of reordering.
-    #[serde(default)]
     pub reorder: Option<Chance>,
     /// Maximum extra delay of a reordered message.
-    #[serde(default)]
     pub reorder_by: Option<Time>,
 }
 
@@ -367,16 +352,13 @@ pub struct Clock {
 
 /// Disk latency and behavior in a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(default, deny_unknown_fields)]
 pub struct Disk {
     /// Time until a write is on disk: `500 us to 1 ms` if it is left out.
-    #[serde(default)]
     pub fsync: Option<Span>,
     /// Chance that a write not yet on disk is lost at a crash.
-    #[serde(default)]
     pub lose_unsynced: Option<Chance>,
     /// Chance that the first lost write leaves a torn record behind.
-    #[serde(default)]
     pub torn_tail: Option<Chance>,
 }
 

@@ -20,8 +20,7 @@ use crate::contract::run::Run;
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::sim::trace::{Event, Sink};
-use crate::systems;
-use crate::systems::open;
+use crate::systems::{self, open};
 use crate::timeline::steps::{Findings, Judge, Point, Steps};
 use crate::timeline::{Predicate, Watch};
 

@@ -5,8 +5,7 @@ use crate::scenario::Diagnostic;
 use crate::share::LinkError;
 use crate::sim::plan::Refusal;
 use crate::timeline;
-use crate::words;
-use crate::words::{Lang, Names};
+use crate::words::{self, Lang, Names};
 use serde::Serialize;
 
 /// An error as a value. A call that returns one has changed nothing.

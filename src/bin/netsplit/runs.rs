@@ -7,8 +7,7 @@ use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::run::Run;
 use netsplit::sim::plan::Plan;
 use netsplit::sim::trace::NoTrace;
-use netsplit::words;
-use netsplit::words::Lang;
+use netsplit::words::{self, Lang};
 use std::io::Write;
 
 /// What is measured of each run.

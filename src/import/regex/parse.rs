@@ -338,10 +338,7 @@ impl Parser {
     fn class(&mut self, begin: usize) -> Parsed<Class> {
         let negated = self.eat("^");
         let mut ranges: Vec<(char, char)> = Vec::new();
-        loop {
-            if self.eat("]") {
-                break;
-            }
+        while !self.eat("]") {
             let low = self.class_item(begin)?;
             let dash_at = self.at;
             if self.ahead("-") && self.letters.get(self.at + 1).is_some_and(|letter| *letter != ']') {

@@ -95,7 +95,7 @@ struct Evidence {
     adjacent: u32,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Reader {
     file: File,
     lines: Lines,
@@ -126,17 +126,7 @@ impl Reader {
             lines: Lines::of(file),
             delimiter,
             plain: plain.iter().filter(|plain| **plain).count() * 2 >= plain.len(),
-            side: None,
-            clocks: 0,
-            with_message: 0,
-            next: Evidence::default(),
-            previous: Evidence::default(),
-            open_clock: None,
-            open_text: None,
-            name: String::new(),
-            draft: None,
-            repeats: HashMap::new(),
-            skipped: Skipped::default(),
+            ..Reader::default()
         }
     }
 

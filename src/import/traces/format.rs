@@ -2,7 +2,7 @@
 
 use super::importer::Options;
 use super::trace::Executions;
-use super::{detect, timed};
+use super::{detect, raft_log, timed};
 use crate::import::finding::Finding;
 use crate::import::text::{File, Text};
 use std::collections::VecDeque;
@@ -21,7 +21,7 @@ pub(super) trait FormatReader: Debug + Send + Sync {
 pub(super) const SLICE: usize = 4_096;
 
 /// Iterates over the lines of a file, in slices.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Lines {
     left: std::ops::Range<u32>,
     /// Work since the last check of the time budget, in bytes.
@@ -138,10 +138,9 @@ impl Reading {
     }
 
     fn begin_unknown(&mut self, file: File) {
-        if !std::mem::replace(&mut self.file_by_file, true)
-            && let Some(reader) = without_clocks(&self.text)
-        {
-            self.reader = Some(reader);
+        // Raft logs are read all at once, because a message is sent in one file and received in another.
+        if !std::mem::replace(&mut self.file_by_file, true) && raft_log::recognizes(&self.text) {
+            self.reader = Some(Box::new(raft_log::Reader::default()));
             self.unknown.clear();
         } else if let Some(reader) = timed::Reader::detect(&self.text, file) {
             self.reader = Some(Box::new(reader));
@@ -149,11 +148,4 @@ impl Reading {
             self.executions.findings.push(self.text.locate(Finding::error("unknown-form", &[]), file.from));
         }
     }
-}
-
-// Logs without clocks are read all at once, because a message is sent in one file and received in another.
-
-/// The reader for a text whose lines mention messages but have no clocks.
-fn without_clocks(text: &Text) -> Option<Box<dyn FormatReader>> {
-    super::raft_log::recognizes(text).then(|| Box::new(super::raft_log::Reader::default()) as Box<dyn FormatReader>)
 }

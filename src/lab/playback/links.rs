@@ -150,8 +150,7 @@ impl Playback {
             None => words::format(lang, "link.not-sent", &[]),
             Some((0, differs)) => words::format(lang, "link.differs", &[("differs", &differs.to_string())]),
             Some((same, differs)) => {
-                let args = [("same", &same.to_string()), ("differs", &differs.to_string())];
-                words::format(lang, "link.parts", &args.map(|(name, value)| (name, value.as_str())))
+                words::format(lang, "link.parts", &[("same", &same.to_string()), ("differs", &differs.to_string())])
             }
         };
         let versions = [("behaviour", opened.behaviour.to_string()), ("here", here.to_string())];

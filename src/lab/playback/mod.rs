@@ -30,8 +30,7 @@ use crate::timeline::steps::Steps;
 use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
 use crate::view::rows::{EventRow, RowContext};
 use crate::view::sentences;
-use crate::words;
-use crate::words::Names;
+use crate::words::{self, Names};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -5,7 +5,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::Scope;
 use crate::contract::validate::MAX_NODES;
 use crate::node::Class;
-use crate::scenario::diagnostic::{Diagnostic, did_you_mean};
+use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::predicate::names_of;
 use crate::scenario::schema as text;
 use crate::sim::pair::SecondRun;
@@ -276,13 +276,10 @@ impl Compiler<'_> {
         if generator.mix.values().all(|weight| *weight == 0) {
             self.error("plan.generator.mix", "the mix contains no operations", "for example `mix = { put = 1 }`");
         }
-        for verb in generator.mix.keys().filter(|verb| !self.info.verbs.contains(&verb.as_str())) {
-            let hint = did_you_mean(verb, self.info.verbs.iter().copied());
-            self.errors.push(Diagnostic::at(
-                format!("plan.generator.mix.{verb}"),
-                format!("clients of {} do not support `{verb}`", self.info.id),
-                hint,
-            ));
+        let info = self.info;
+        for verb in generator.mix.keys().filter(|verb| !info.verbs.contains(&verb.as_str())) {
+            let hint = did_you_mean(verb, info.verbs.iter().copied());
+            self.error(format!("plan.generator.mix.{verb}"), format!("clients of {} do not support `{verb}`", info.id), hint);
         }
         Generator {
             start_us: generator.from.us,

@@ -184,11 +184,7 @@ impl Kernel {
                 }
                 Ok(self.take(id, slot))
             }
-            PlaceKind::Plan => {
-                self.early.insert(id);
-                Ok(self.take(id, 0))
-            }
-            PlaceKind::Workload if place.to() == SCRIPTED => {
+            kind if kind == PlaceKind::Plan || (kind == PlaceKind::Workload && place.to() == SCRIPTED) => {
                 self.early.insert(id);
                 Ok(self.take(id, 0))
             }

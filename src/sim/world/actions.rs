@@ -125,7 +125,7 @@ impl<D: Deployment> World<D> {
                     }
                 }
             }
-            Action::Disk { node, act } => self.act_on_disk(*node, act)?,
+            Action::Disk { node, act } => self.node(*node).and_then(|()| self.hosts[node.index()].disk.act(act))?,
             Action::Choose(chosen) => return Err(Refusal::NotEnabled(*chosen)),
             Action::Redraw(number) => self.kernel.redraw(mix(self.plan.seed, Purpose::Redraw, u64::from(*number), 0)),
         }
@@ -193,11 +193,6 @@ impl<D: Deployment> World<D> {
             }
         }
         Ok(())
-    }
-
-    fn act_on_disk(&mut self, node: NodeId, act: &DiskAct) -> Result<(), Refusal> {
-        self.node(node)?;
-        self.hosts[node.index()].disk.act(act)
     }
 
     fn at_node(&mut self, kind: EventKind, node: NodeId, cause: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {

@@ -49,7 +49,7 @@ pub trait Deployment: Clone {
     /// Parses an operation. The error says what was expected.
     fn parse(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String>;
 
-    /// Parses the operation of an [`Action::Request`], which a client may put before the plan's workload.
+    /// Parses the operation of a [request action](super::plan::Action::Request), which a client may put before its workload.
     fn parse_action(&self, operation: &Operation) -> Result<<Self::Node as Core>::Request, String> {
         self.parse(operation)
     }

@@ -2,8 +2,8 @@
 
 use super::{Deployment, MessageOf, RecordOf, World};
 use crate::base::random::{Purpose, Sequence};
-use crate::base::{Encode, EventId, NodeId, OpId, Place};
-use crate::node::{Core, Effect, Input, Message, Outcome, TimerName};
+use crate::base::{Encode, EventId, NodeId, Place};
+use crate::node::{Core, Effect, Input, Message, TimerName};
 use crate::sim::disk::{Disk, Pending};
 use crate::sim::kernel::{self, Envelope, EventPlace, Item, Process};
 use crate::sim::plan::Refusal;
@@ -244,7 +244,7 @@ impl<D: Deployment> World<D> {
                     let due_us = self.hosts[node.index()].disk.write(seed, now_us, write, record, event);
                     self.kernel.schedule_write(Disk::<RecordOf<D>>::item(node, write), due_us);
                 }
-                Effect::Reply { op, outcome } => self.reply(op, outcome, event),
+                Effect::Reply { op, outcome } => _ = self.history.complete(op, outcome, now_us, event),
                 Effect::Note(note) => sink.note(&note),
                 Effect::Violation(note) => {
                     sink.note(&note);
@@ -260,10 +260,6 @@ impl<D: Deployment> World<D> {
             }
         }
         self.scratch.effects = effects;
-    }
-
-    fn reply(&mut self, op: OpId, outcome: Outcome<<D::Node as Core>::Response>, event: EventId) {
-        self.history.complete(op, outcome, self.kernel.now_us(), event);
     }
 
     #[inline]

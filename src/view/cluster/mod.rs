@@ -23,13 +23,11 @@ use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidenc
 use crate::contract::run::Run;
 use crate::drawing::arrangement::Arrangement;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::layout;
-use crate::drawing::layout::{Naming, Placement, ViewOptions};
+use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
 use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
 use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
-use crate::words;
-use crate::words::Names;
+use crate::words::{self, Names};
 use frame::Frame;
 use label::Labels;
 

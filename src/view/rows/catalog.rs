@@ -3,8 +3,7 @@
 use super::system::system_name;
 use crate::scenario::{Card, Lesson, Prediction, library, schema};
 use crate::systems::{Category, SYSTEMS, entry};
-use crate::words;
-use crate::words::Lang;
+use crate::words::{self, Lang};
 use serde::Serialize;
 
 /// A scenario's texts and presentation settings.

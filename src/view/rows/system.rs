@@ -7,8 +7,7 @@ use crate::node::{Class, Shape};
 use crate::scenario::library;
 use crate::systems::{Axis, DefaultValue, entry};
 use crate::view::sentences;
-use crate::words;
-use crate::words::Lang;
+use crate::words::{self, Lang};
 use serde::Serialize;
 
 /// The system's description.

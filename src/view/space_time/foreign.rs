@@ -6,8 +6,7 @@ use crate::drawing::scene::Scene;
 use crate::import::traces::{Event, Host, Trace, raft_log};
 use crate::timeline::causal_graph::{Axis, Building, Built, CausalGraph, Foreign, LaneKind, LaneState, NONE};
 use crate::view::findings::isolated;
-use crate::words;
-use crate::words::Lang;
+use crate::words::{self, Lang};
 
 /// The graph of a trace: a lane for each host that has events. It is built in slices: see [`work`](TraceGraph::work).
 #[derive(Clone, Debug)]

@@ -2,8 +2,7 @@
 
 use super::axis::partition;
 use super::{Detail, Diagram, DiagramOptions, Metrics, draw};
-use crate::drawing::geometry;
-use crate::drawing::geometry::Point;
+use crate::drawing::geometry::{self, Point};
 use crate::timeline::causal_graph::CausalGraph;
 
 /// What is at a point of the diagram.
