@@ -113,6 +113,7 @@ macro_rules! released_names {
     (base) => {
         aliases! {
             mod draw = base::random {}
+            mod plain { use Plain = released::plain::Plain; type Wrong = base::json::DecodeError; use to_json = base::json::to_json; }
             use Which = base::RunSide;
         }
     };
@@ -435,3 +436,88 @@ impl crate::contract::inspect::Mutant {
 #[cfg(not(test))]
 #[deprecated(note = "not needed")]
 pub fn prepare() {}
+
+/// The JSON tree of earlier releases, and the methods that take or return it.
+#[cfg(not(test))]
+#[allow(deprecated)]
+pub(crate) mod plain {
+    use crate::base::json::{DecodeError, decode, missing_in};
+    use crate::import::json::{Json, Unexpected};
+    use crate::share::SavedRun;
+    use serde_json::Value;
+
+    #[doc(hidden)]
+    #[deprecated = "use `serde_json::Value`"]
+    #[derive(Clone, Debug, PartialEq)]
+    pub enum Plain {
+        Null,
+        Bool(bool),
+        Number(f64),
+        Text(String),
+        List(Vec<Plain>),
+        Object(Vec<(String, Plain)>),
+    }
+
+    impl Plain {
+        pub fn read<T: serde::de::DeserializeOwned>(&self) -> Result<T, DecodeError> {
+            decode(&self.value())
+        }
+
+        pub fn get(&self, key: &str) -> Option<&Plain> {
+            let Plain::Object(entries) = self else { return None };
+            entries.iter().find(|(name, _)| name == key).map(|(_, value)| value)
+        }
+
+        pub fn missing_in(&self, other: &Plain) -> Option<String> {
+            missing_in(&self.value(), &other.value())
+        }
+
+        fn value(&self) -> Value {
+            match self {
+                Plain::Null => Value::Null,
+                Plain::Bool(value) => Value::from(*value),
+                Plain::Number(number) => Value::from(*number),
+                Plain::Text(text) => Value::from(text.as_str()),
+                Plain::List(items) => items.iter().map(Plain::value).collect(),
+                Plain::Object(entries) => entries.iter().map(|(key, value)| (key, value.value())).collect(),
+            }
+        }
+    }
+
+    impl SavedRun {
+        /// Now `from_json`.
+        #[deprecated = "use `from_json`"]
+        pub fn read(from: &Plain) -> Result<SavedRun, DecodeError> {
+            SavedRun::from_value(&from.value())
+        }
+    }
+
+    impl Json<'_> {
+        /// The next value as a tree that is nested at most `depth` deep.
+        #[deprecated = "use `serde_json`"]
+        pub fn plain(&mut self, depth: usize) -> Result<Plain, Unexpected> {
+            let (mut entries, mut items) = (Vec::new(), Vec::new());
+            match self.peek() {
+                Some(b'{' | b'[') if depth == 0 => Err(Unexpected { at: self.position(), expected: "0-9 \"" }),
+                Some(b'{') => {
+                    self.object(|json, key, _| json.plain(depth - 1).map(|value| entries.push((key.into_owned(), value))))?;
+                    Ok(Plain::Object(entries))
+                }
+                Some(b'[') => {
+                    self.take(b'[');
+                    while !self.take(b']') {
+                        if !items.is_empty() && !self.take(b',') {
+                            return Err(Unexpected { at: self.position(), expected: ", ]" });
+                        }
+                        items.push(self.plain(depth - 1)?);
+                    }
+                    Ok(Plain::List(items))
+                }
+                Some(b'"') => Ok(Plain::Text(self.string()?.into_owned())),
+                _ => self
+                    .any()
+                    .map(|word| word.parse().map(Plain::Number).or(word.parse().map(Plain::Bool)).unwrap_or(Plain::Null)),
+            }
+        }
+    }
+}

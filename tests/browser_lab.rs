@@ -357,6 +357,23 @@ async fn no_bad_value_throws_or_changes_anything() {
     ] {
         assert_eq!(code(&lab.with(method, args)), expected, "{method} {args}");
     }
+    let nested = |depth: usize| format!("[{{crash: {}0{}}}]", "[".repeat(depth - 1), "]".repeat(depth - 1));
+    for (args, place, why) in [
+        ("[{heal: [[0, 1], [0, 'x']]}]", "action.heal[1][1]", "expected u16, found a string"),
+        ("[{heal: [[0, 1, 2]]}]", "action.heal[0]", "expected a tuple of size 2, found 3 items"),
+        ("[{hold: ''}]", "action.hold", "expected a sequence, found a string"),
+        ("[{hold: new Map([[0, 1]])}]", "action.hold", "expected a sequence, found an object"),
+        ("[{restart: [0, false]}]", "action.restart", "found a list"),
+        ("[{restart: {node: 0, empty: undefined}}]", "action.restart", "`empty` is missing"),
+        ("[{clog: {links: [], for_us: 2 ** 53}}]", "action.clog.for_us", "a number that does not fit"),
+        ("[{crash: 1n}]", "action", "BigInt"),
+        (&nested(64), "action.crash", "found a list"),
+        (&nested(65), "action", "nested too deeply"),
+    ] {
+        let error = get(&lab.with("act", args), "error");
+        assert_eq!((text(&error, "code"), text(&error, "place")), ("bad-data".to_owned(), place.to_owned()), "{args}");
+        assert!(text(&error, "message").contains(why), "{args}: {}", shown(&error));
+    }
     for predicate in [
         "'somebody leads'",
         "'1 node with rolle = leader'",
@@ -500,4 +517,12 @@ async fn a_link_opens_the_same_run_at_the_same_moment() {
     ] {
         assert_eq!(code(&Lab::open(js(&format!("({{link: {bad}}})")), JsValue::UNDEFINED)), expected, "{bad}");
     }
+}
+
+#[wasm_bindgen_test]
+fn integers_beyond_those_of_javascript_are_strings_in_both_directions() {
+    let plan = Handle::default().with("plan", "[]");
+    let source = broken(&plan, &js("(plan => { plan.disk.fsync_us_max = '5000'; plan.seed = '18446744073709551615' })"));
+    let plan = Handle(ok(Lab::open(source, JsValue::UNDEFINED))).with("plan", "[]");
+    assert_eq!((text(&plan, "seed").as_str(), number(&get(&plan, "disk"), "fsync_us_max")), ("18446744073709551615", 5000.0));
 }

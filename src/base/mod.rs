@@ -1,14 +1,14 @@
 //! Basic types that all other modules use.
 //!
-//! Ids, virtual time, stateless random draws, the canonical encoding behind fingerprints, cheaply cloned lists, and the notes
-//! with which cores explain events. Nothing here depends on protocols, worlds or screens.
+//! Ids, virtual time, stateless random draws, the canonical encoding behind fingerprints, cheaply cloned lists, JSON, and the
+//! notes with which cores explain events. Nothing here depends on protocols, worlds or screens.
 
 pub mod chunked;
 pub mod encode;
 pub mod ids;
+pub mod json;
 pub mod note;
 mod pair;
-pub mod plain;
 pub mod random;
 pub mod sorted;
 pub mod time;

@@ -1,7 +1,7 @@
-//! Sorting and sorted sets, compiled once for all types.
+//! Sorts and sorted sets for values that map to a `u64`.
 //!
-//! The standard library instantiates its sort and its tree for every type, which would dominate the wasm download. Here every
-//! ordered type maps to a number, so all sets and long sorts share one implementation.
+//! The standard library compiles its sort and its B-tree once for every element type, which makes the wasm larger. The users of
+//! this module share one copy of each.
 
 use super::{EventId, NodeId};
 use std::cmp::Ordering;

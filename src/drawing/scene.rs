@@ -385,7 +385,7 @@ impl Shape {
 }
 
 /// An interactive shape and its bounding box, mirrored in the DOM for keyboards and screen readers.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct Target {
     /// The shape's id, such as `node:0`.
     pub id: String,

@@ -1,6 +1,5 @@
 //! A small JSON reader for traces. It reads straight from the text and reports the position of every error.
 
-use crate::base::plain::Plain;
 use std::borrow::Cow;
 
 /// A syntax error: its position and what was expected.
@@ -48,7 +47,7 @@ impl<'a> Json<'a> {
     }
 
     /// Consumes this byte if it is next.
-    pub(super) fn take(&mut self, byte: u8) -> bool {
+    pub(crate) fn take(&mut self, byte: u8) -> bool {
         let found = self.peek() == Some(byte);
         self.at += usize::from(found);
         found
@@ -273,47 +272,6 @@ impl<'a> Json<'a> {
         }
         self.at += length;
         Ok(())
-    }
-
-    /// Reads any value as a tree. Nesting deeper than `depth` is an error.
-    pub fn plain(&mut self, depth: usize) -> Read<Plain> {
-        let begin = self.at;
-        match self.peek() {
-            Some(b'{' | b'[') if depth == 0 => Err(self.wrong("0-9 \"")),
-            Some(b'{') => {
-                let mut entries = Vec::new();
-                self.object(|json, key, _| {
-                    entries.push((key.into_owned(), json.plain(depth - 1)?));
-                    Ok(())
-                })?;
-                entries.shrink_to_fit();
-                Ok(Plain::Object(entries))
-            }
-            Some(b'[') => self.list(depth - 1).map(Plain::List),
-            Some(b'"') => Ok(Plain::Text(self.string()?.into_owned())),
-            _ => match self.any()? {
-                "null" => Ok(Plain::Null),
-                "true" => Ok(Plain::Bool(true)),
-                "false" => Ok(Plain::Bool(false)),
-                number => number.parse().map(Plain::Number).map_err(|_| Unexpected { at: begin, expected: "0-9" }),
-            },
-        }
-    }
-
-    fn list(&mut self, depth: usize) -> Read<Vec<Plain>> {
-        self.expect(b'[', "[")?;
-        let mut list = Vec::new();
-        if self.peek() != Some(b']') {
-            list.push(self.plain(depth)?);
-            while self.peek() == Some(b',') {
-                self.at += 1;
-                list.push(self.plain(depth)?);
-            }
-        }
-        self.expect(b']', ", ]")?;
-        // Hostile texts have many short lists.
-        list.shrink_to_fit();
-        Ok(list)
     }
 
     /// Fails unless only white space is left.

@@ -1,19 +1,19 @@
-//! Links as text, natively: `#v1.` and base64url(deflate-raw(packed)). In the page `www/app/link.ts` does the same with what
-//! the browser has.
+//! Links as text, natively: `#v1.` and base64url(deflate-raw(packed)). In the page, `www/app/link.ts` does the same with the
+//! browser's compression.
 //!
-//! The compressed bytes begin with a stored block that holds the head of the packed form: it can be read without inflating,
-//! so that even a link that was cut off tells how long it was.
+//! The compressed bytes begin with a stored block that holds the header of the packed form. It can be read without
+//! inflating, so even a truncated link gives its original length.
 
 use super::link::{Link, LinkError, PACKED_MAX};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
-/// What the text of a link begins with.
+/// The start of every link's text.
 pub const PREFIX: &str = "#v1.";
 const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-/// Bytes of the packed form that stand in a stored block of their own.
+/// Length of the header, bytes. It gets a stored block of its own.
 const HEAD: usize = 4;
-/// That block, before its content: not the last, stored; four bytes; the same inverted.
+/// The start of that block: its type (stored, not final), its length, and the length's complement.
 const STORED: [u8; 5] = [0, HEAD as u8, 0, !(HEAD as u8), 0xff];
 
 /// The text of a link. Fails if it exceeds the size limit.
@@ -52,7 +52,7 @@ pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
         return Err(LinkError::new("link-text", "character 1", "This is not a link to a run.", hint));
     };
     let length = PREFIX.len() + code.len();
-    // Of a link with the wrong length nothing more is read, however long it is.
+    // A link with the wrong length is rejected before the rest of it is decoded.
     let head = code.get(..base64_length(STORED.len() + HEAD)).and_then(|head| unbase64(head).ok());
     if let Some(whole) = head.and_then(|head| announced(&head)).filter(|whole| *whole != length) {
         let place = format!("character {}", length.min(whole));
@@ -77,7 +77,7 @@ pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
     })
 }
 
-/// How many characters the text had when it was made, if its bytes still say so.
+/// The length of the text according to the header, if the header is intact and has one.
 fn announced(bytes: &[u8]) -> Option<usize> {
     let length = bytes.strip_prefix(&STORED)?.get(1..HEAD)?;
     let length = length.iter().rev().fold(0, |length, byte| length << 8 | *byte as usize);

@@ -1,4 +1,4 @@
-//! The forms in which a run leaves the lab and comes back: a [`link`] of a few hundred bytes, and a [`saved`] run in JSON.
+//! The formats for sharing a run: a [`link`] of a few hundred bytes, and a [`saved`] run in JSON.
 //!
 //! `link_text` (feature `cli`) compresses a link into its text natively; the page uses the browser's compression.
 

@@ -1,22 +1,23 @@
-//! A saved run: its plan as JSON, and the version of the rules that made it.
+//! A saved run: a plan as JSON, with the version of its system's behavior.
 //!
 //! ```json
 //! { "behaviour": 1, "system": "raft", "seed": 7, "cluster": { "servers": 5, "clients": 1 }, ... }
 //! ```
 //!
-//! `behaviour` is the version of the system's behavior that made the run. Whatever was corrected since is undone when the file is
-//! opened, so the run stays the same in every later version.
+//! `behaviour` is the version that made the run. Opening the file undoes all later corrections, so the run stays the same in every
+//! later version.
 //!
-//! The first release wrote no `behaviour`: a plan without one gets its system's first released rules. That holds for plans that a
-//! program writes, too: they give the same run as on the day when the program was written. A program that wants the current rules,
-//! whatever they are, writes `"behaviour": "latest"`.
+//! The first release wrote no `behaviour`, so a plan without one gets its system's first released version. This also keeps the
+//! runs of plans that other programs write. A program that always wants the current version writes `"behaviour": "latest"`.
 //!
-//! A new field of [`Plan`] needs a `#[serde(default)]` that means what was done before it existed.
+//! A new field of [`Plan`] needs a `#[serde(default)]` that gives the behavior from before the field existed.
 
-use crate::base::plain::{Plain, Wrong};
+use crate::base::json::{DecodeError, decode};
 use crate::sim::plan::Plan;
 use crate::systems::{self, corrections};
 use serde::Serialize;
+use serde::de::Error;
+use serde_json::Value;
 
 /// The version with which each system was first released.
 const FIRST_RELEASE: [(&str, u32); 6] = [("raft", 1), ("clock", 2), ("lock", 2), ("rpc", 3), ("router", 1), ("store", 1)];
@@ -26,7 +27,7 @@ const FIRST_RELEASE: [(&str, u32); 6] = [("raft", 1), ("clock", 2), ("lock", 2),
 pub struct SavedRun {
     /// The version that made the run.
     pub behaviour: u32,
-    /// Its plan, as it was then.
+    /// The plan as that version wrote it.
     #[serde(flatten)]
     pub plan: Plan,
 }
@@ -42,19 +43,23 @@ impl SavedRun {
         SavedRun { behaviour: latest(&plan.system), plan }
     }
 
-    /// Reads a saved run, ignoring unknown fields.
-    pub fn read(from: &Plain) -> Result<SavedRun, Wrong> {
-        let plan: Plan = from.read()?;
+    /// Parses a saved run, ignoring unknown fields.
+    pub fn from_json(json: &str) -> Result<SavedRun, DecodeError> {
+        SavedRun::from_value(&serde_json::from_str(json).map_err(DecodeError::custom)?)
+    }
+
+    pub(crate) fn from_value(from: &Value) -> Result<SavedRun, DecodeError> {
+        let plan: Plan = decode(from)?;
         let behaviour = match from.get("behaviour") {
             None => FIRST_RELEASE.iter().find(|(system, _)| *system == plan.system).map_or(latest(&plan.system), |first| first.1),
-            Some(Plain::Text(word)) if word == "latest" => latest(&plan.system),
-            Some(number) => number.read().map_err(|wrong: Wrong| wrong.below("behaviour"))?,
+            Some(Value::String(word)) if word == "latest" => latest(&plan.system),
+            Some(number) => decode(number).map_err(|error| error.below("behaviour"))?,
         };
         Ok(SavedRun { behaviour, plan })
     }
 
-    /// The plan that gives the same run today. An error if a newer version than this one made it.
-    pub fn today(self) -> Result<Plan, Wrong> {
+    /// The plan that gives the same run today. Fails if a newer version made the run.
+    pub fn today(self) -> Result<Plan, DecodeError> {
         let latest = latest(&self.plan.system);
         // An unknown system is reported later, when the plan is opened.
         if latest > 0 && self.behaviour > latest {
@@ -62,7 +67,7 @@ impl SavedRun {
                 "this run was made with version {} of {}; this lab has version {latest}",
                 self.behaviour, self.plan.system
             );
-            return Err(Wrong { place: ".behaviour".into(), why });
+            return Err(DecodeError { place: ".behaviour".into(), why });
         }
         Ok(corrections::as_of(self.plan, self.behaviour))
     }

@@ -1,24 +1,22 @@
 //! Converts arbitrary JavaScript values to Rust. Nothing here throws, and nothing here touches a lab.
 
 use super::answers::Fallible;
-use crate::base::plain::{Plain, Wrong};
+use crate::base::json::{DecodeError, SAFE_INTEGER_MAX, decode, too_deep};
 use crate::share::SavedRun;
 use crate::share::link::PACKED_MAX;
 use crate::sim::plan::Plan;
 use crate::view::problem::Problem;
 use crate::words::Lang;
-use js_sys::{Array, ArrayBuffer, JSON, Object, Reflect, Uint8Array};
+use js_sys::{ArrayBuffer, JSON, Reflect, Uint8Array};
 use serde::de::DeserializeOwned;
+use serde_json::Value;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// The greatest whole number that is exact in JavaScript.
-pub(super) const WHOLE_MAX: u64 = (1 << 53) - 1;
-
-/// Longest object in JSON that is read, UTF-16 units; a plan with a hundred thousand interventions is shorter.
+/// The longest JSON text of an argument, in UTF-16 units; a plan with a hundred thousand interventions is shorter.
 const LENGTH_MAX: u32 = 1 << 24;
-/// Deepest nesting of an object that is read.
+/// The deepest nesting of an argument.
 const DEPTH_MAX: usize = 64;
-/// Longest text that is read, UTF-16 units.
+/// The longest string argument, in UTF-16 units.
 const TEXT_MAX: u32 = 1 << 16;
 
 /// Reads arguments and reports errors in the given language.
@@ -36,7 +34,7 @@ impl Arguments {
     pub(super) fn whole(self, value: &JsValue, place: &str, max: u64) -> Fallible<u64> {
         let wrong = || self.problem("bad-number", place, &[("min", "0"), ("max", &max.to_string())]);
         let number = value.as_f64().filter(|number| number.fract() == 0.0 && *number >= 0.0).ok_or_else(wrong)?;
-        if number <= max.min(WHOLE_MAX) as f64 { Ok(number as u64) } else { Err(wrong()) }
+        if number <= max.min(SAFE_INTEGER_MAX) as f64 { Ok(number as u64) } else { Err(wrong()) }
     }
 
     /// A whole number from 0 to `max`, or `default` for undefined and null.
@@ -51,12 +49,12 @@ impl Arguments {
         } else if let Some(digits) = self.text(value, place).ok().filter(|text| text.bytes().all(|byte| byte.is_ascii_digit())) {
             digits.parse().ok()
         } else {
-            self.whole(value, place, WHOLE_MAX).ok()
+            self.whole(value, place, SAFE_INTEGER_MAX).ok()
         };
         seed.ok_or_else(|| self.problem("bad-number", place, &[("min", "0"), ("max", &u64::MAX.to_string())]))
     }
 
-    /// A text that is not too long.
+    /// A string of at most `TEXT_MAX` units.
     pub(super) fn text(self, value: &JsValue, place: &str) -> Fallible<String> {
         match value.dyn_ref::<js_sys::JsString>() {
             Some(text) if text.length() <= TEXT_MAX => Ok(String::from(text)),
@@ -64,7 +62,7 @@ impl Arguments {
         }
     }
 
-    /// A list of bytes, as long as a packed link at most.
+    /// A `Uint8Array` that is no longer than a packed link.
     pub(super) fn bytes(self, value: &JsValue, place: &str) -> Fallible<Vec<u8>> {
         let wrong = |why: &str| self.problem("bad-data", place, &[("why", why)]);
         let list = ArrayBuffer::is_view(value).then(|| value.dyn_ref::<Uint8Array>()).flatten();
@@ -77,12 +75,12 @@ impl Arguments {
         Ok(Uint8Array::new(list).to_vec())
     }
 
-    /// A text, or nothing for undefined and null.
+    /// A string, or `None` for undefined and null.
     pub(super) fn text_or_none(self, value: &JsValue, place: &str) -> Fallible<Option<String>> {
         if is_absent(value) { Ok(None) } else { self.text(value, place).map(Some) }
     }
 
-    /// One of these words.
+    /// The value that `choices` lists for a string.
     pub(super) fn choice<T: Copy>(self, value: &JsValue, place: &str, choices: &[(&str, T)]) -> Fallible<T> {
         let word = value.as_string();
         let found = choices.iter().find(|(name, _)| word.as_deref() == Some(*name)).map(|(_, choice)| *choice);
@@ -108,27 +106,28 @@ impl Arguments {
         if is_absent(value) { Ok(false) } else { self.flag(value, place) }
     }
 
-    /// Reads plain data through JSON, so getters, proxies and cycles are dealt with before the data is inspected.
+    /// Any data that has a JSON form.
     pub(super) fn data<T: DeserializeOwned>(self, value: &JsValue, place: &str) -> Fallible<T> {
-        self.plain(value, place)?.read().map_err(|wrong| self.bad_data(place, &wrong))
+        decode(&self.copy(value, place)?).map_err(|error| self.bad_data(place, &error))
     }
 
-    /// A plan, as [`SavedRun`] has it: it gives the same run as when it was made.
-    /// Also returns the text of its lesson, if it carries one.
+    /// The plan that replays a [`SavedRun`], and the text of its lesson if it has one.
     pub(super) fn run(self, value: &JsValue, place: &str) -> Fallible<(Plan, Option<String>)> {
-        let plain = self.plain(value, place)?;
-        let plan = SavedRun::read(&plain).and_then(SavedRun::today).map_err(|wrong| self.bad_data(place, &wrong))?;
-        Ok((plan, plain.get("lesson").and_then(|lesson| lesson.read().ok())))
+        let json = self.copy(value, place)?;
+        let plan = SavedRun::from_value(&json).and_then(SavedRun::today).map_err(|error| self.bad_data(place, &error))?;
+        Ok((plan, json["lesson"].as_str().map(str::to_owned)))
     }
 
-    fn bad_data(self, place: &str, wrong: &Wrong) -> Problem {
-        self.problem("bad-data", &[place, &wrong.place].concat(), &[("why", &wrong.why)])
+    fn bad_data(self, place: &str, error: &DecodeError) -> Problem {
+        self.problem("bad-data", &[place, &error.place].concat(), &[("why", &error.why)])
     }
 
-    fn plain(self, value: &JsValue, place: &str) -> Fallible<Plain> {
+    /// Copies a value into Rust. `JSON.stringify` comes first, because it catches cycles and getters or proxies that throw, and
+    /// its text can be bounded. The copy is untyped, so that arguments and links share one decoder for each type.
+    fn copy(self, value: &JsValue, place: &str) -> Fallible<Value> {
         let wrong = |why: &str| self.problem("bad-data", place, &[("why", why)]);
         let json = JSON::stringify(value).map_err(|thrown| wrong(&reason(&thrown)))?;
-        // What has no JSON (undefined, a function) comes back as undefined.
+        // A value without a JSON form (undefined, a function) gives undefined.
         if !json.is_string() {
             return Err(wrong("not plain data"));
         }
@@ -136,10 +135,10 @@ impl Arguments {
             return Err(wrong("too long"));
         }
         let text = String::from(&json);
-        if depth(&text) > DEPTH_MAX {
+        if too_deep(&text, DEPTH_MAX).is_some() {
             return Err(wrong("nested too deeply"));
         }
-        JSON::parse(&text).map(|value| tree(&value)).map_err(|thrown| wrong(&reason(&thrown)))
+        JSON::parse(&text).and_then(|copy| Ok(serde_wasm_bindgen::from_value(copy)?)).map_err(|thrown| wrong(&reason(&thrown)))
     }
 
     /// A property of an object; undefined if it has none, or if `value` is undefined or null.
@@ -154,53 +153,13 @@ impl Arguments {
     }
 }
 
-/// What `JSON.parse` gave, whose depth was looked at before.
-fn tree(value: &JsValue) -> Plain {
-    if let Some(number) = value.as_f64() {
-        Plain::Number(number)
-    } else if let Some(text) = value.as_string() {
-        Plain::Text(text)
-    } else if let Some(value) = value.as_bool() {
-        Plain::Bool(value)
-    } else if let Some(list) = value.dyn_ref::<Array>() {
-        Plain::List(list.iter().map(|item| tree(&item)).collect())
-    } else if let Some(object) = value.dyn_ref::<Object>() {
-        let entry = |entry: JsValue| {
-            let entry: Array = entry.unchecked_into();
-            (entry.get(0).as_string().unwrap_or_default(), tree(&entry.get(1)))
-        };
-        Plain::Object(Object::entries(object).iter().map(entry).collect())
-    } else {
-        Plain::Null
-    }
-}
-
-/// Undefined or null.
+/// Whether a value is undefined or null.
 pub(super) fn is_absent(value: &JsValue) -> bool {
     value.is_undefined() || value.is_null()
 }
 
-/// The message of something thrown, if it has one that can be read.
+/// The message of a thrown value, if it has a readable one.
 fn reason(thrown: &JsValue) -> String {
     let message = Reflect::get(thrown, &"message".into()).ok().and_then(|message| message.as_string());
     message.or_else(|| thrown.as_string()).unwrap_or_else(|| "not readable".to_owned())
-}
-
-/// How deep JSON is nested.
-fn depth(json: &str) -> usize {
-    let (mut depth, mut deepest, mut quoted, mut escaped) = (0_usize, 0, false, false);
-    for byte in json.bytes() {
-        match byte {
-            _ if escaped => escaped = false,
-            b'\\' => escaped = quoted,
-            b'"' => quoted = !quoted,
-            b'[' | b'{' if !quoted => {
-                depth += 1;
-                deepest = deepest.max(depth);
-            }
-            b']' | b'}' if !quoted => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-    }
-    deepest
 }

@@ -1,11 +1,12 @@
 //! Reads a history file in chunks, judges it and draws it.
 
 use super::answers::{Fallible, answer, row};
-use super::arguments::{Arguments, WHOLE_MAX, is_absent};
+use super::arguments::{Arguments, is_absent};
 use super::foreign::chunk;
 use super::lab_drawing::{Picture, view_options};
 use super::lab_history::{HistoryLook, model_of};
 use super::panic;
+use crate::base::json::SAFE_INTEGER_MAX;
 use crate::drawing::layout::Naming;
 use crate::drawing::svg::to_svg;
 use crate::import::histories::{Limits, Options, Reader, looks_like_history};
@@ -113,7 +114,7 @@ impl HistoryFile {
         answer(self.with(|state, read| {
             let model = model_of(read, &options, "options")?;
             let steps = read.property(&options, "steps", "options")?;
-            let steps = read.whole_or(&steps, "options.steps", WHOLE_MAX, Budget::default().steps)?;
+            let steps = read.whole_or(&steps, "options.steps", SAFE_INTEGER_MAX, Budget::default().steps)?;
             let (history, labels) = match std::mem::take(state) {
                 State::Read(history, labels) => (history, labels),
                 State::Judged(judged) => judged.into_parts(),

@@ -1,11 +1,12 @@
 //! Lab calls that compare two branches or show a branch other than the current one.
 
 use super::answers::{answer, row};
-use super::arguments::{WHOLE_MAX, is_absent};
+use super::arguments::is_absent;
 use super::lab::{Lab, packed, with};
 use super::lab_drawing::{Picture, view_options};
 use super::promises::promise;
 use crate::base::Level;
+use crate::base::json::SAFE_INTEGER_MAX;
 use crate::drawing::layout::Naming;
 use crate::share::Link;
 use crate::view::problem::Problem;
@@ -110,7 +111,7 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
     ) -> JsValue {
         answer(self.with(|opened, read| {
-            let branch = read.whole(&branch, "branch", WHOLE_MAX)?.min(u32::MAX.into()) as u32;
+            let branch = read.whole(&branch, "branch", SAFE_INTEGER_MAX)?.min(u32::MAX.into()) as u32;
             let (view, theme, dpr) = view_options(read, &options, Naming::None)?;
             let seen = opened.playback.glance(branch, |lab| (lab.scene("cluster", &view), lab.recent(Level::Story, 1).pop()));
             let (scene, latest) = seen.map_err(|error| opened.problem(&error))?;

@@ -1,9 +1,10 @@
 //! What can be read of the Lab as rows: nodes, messages, logs, events, marks, operations, verdicts.
 
 use super::answers::{Fallible, answer, row};
-use super::arguments::{Arguments, WHOLE_MAX};
+use super::arguments::Arguments;
 use super::lab::{Lab, OpenLab, empty_list, with};
 use super::promises::promise;
+use crate::base::json::SAFE_INTEGER_MAX;
 use crate::base::{Level, NodeId, RunSide};
 use crate::lab::playback::TimeBarRow;
 use crate::scenario::predicate::Shown;
@@ -42,7 +43,7 @@ impl Lab {
     ) -> Promise {
         let begun = self.with(|opened, read| {
             let id = NodeId(read.whole(&id, "id", u16::MAX.into())? as u16);
-            let n = read.whole(&n, "n", WHOLE_MAX)?;
+            let n = read.whole(&n, "n", SAFE_INTEGER_MAX)?;
             Ok(opened.playback.session().before(n).map(|before| (id, before)))
         });
         let (id, mut before) = match begun {
@@ -91,8 +92,8 @@ impl Lab {
     ) -> JsValue {
         self.list(|opened, read| {
             let node = NodeId(read.whole(&node, "node", u16::MAX.into())? as u16);
-            let first = read.whole(&first, "first", WHOLE_MAX)?;
-            let last = read.whole(&last, "last", WHOLE_MAX)?;
+            let first = read.whole(&first, "first", SAFE_INTEGER_MAX)?;
+            let last = read.whole(&last, "last", SAFE_INTEGER_MAX)?;
             Ok(row(&opened.playback.log(node, first, last)))
         })
     }
@@ -105,8 +106,8 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "number")] to: JsValue,
     ) -> JsValue {
         self.list(|opened, read| {
-            let from = read.whole(&from, "from", WHOLE_MAX)?;
-            let to = read.whole(&to, "to", WHOLE_MAX)?;
+            let from = read.whole(&from, "from", SAFE_INTEGER_MAX)?;
+            let to = read.whole(&to, "to", SAFE_INTEGER_MAX)?;
             Ok(row(&opened.playback.events(from..to)))
         })
     }

@@ -1,10 +1,11 @@
 //! Lab calls that search for a failure and minimize one.
 
 use super::answers::{Fallible, answer, row};
-use super::arguments::{Arguments, WHOLE_MAX, is_absent};
+use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, with};
 use super::lab_time::aborted;
 use super::promises::promise;
+use crate::base::json::SAFE_INTEGER_MAX;
 use crate::lab::failure::{Arriving, FailureRow, SearchRow, ShortestRow};
 use crate::search::{Limits, Outcome, RandomSearch, Shrinker};
 use crate::timeline::Error;
@@ -35,7 +36,7 @@ impl Lab {
         let begun = self.with(|opened, read| {
             let signal = read.signal(&options)?;
             let more = |name: &str, place: &str, default| {
-                read.whole_or(&read.property(&options, name, "options")?, place, WHOLE_MAX, default)
+                read.whole_or(&read.property(&options, name, "options")?, place, SAFE_INTEGER_MAX, default)
             };
             let (runs, events) = (more("runs", "options.runs", RUNS)?, more("events", "options.events", EVENTS)?);
             let wanted = wanted_property(opened, read, &options)?;

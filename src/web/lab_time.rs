@@ -1,9 +1,10 @@
 //! Lab calls that move through time: play, step, seek and run until a condition is true.
 
 use super::answers::{Fallible, answer, row};
-use super::arguments::{Arguments, WHOLE_MAX, is_absent};
+use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, with};
 use super::promises::{promise, stopwatch};
+use crate::base::json::SAFE_INTEGER_MAX;
 use crate::lab::playback::{JobId, JobState, PauseOn, StoryStepRow, TickRow};
 use crate::scenario;
 use crate::timeline::{StepKind, Stop};
@@ -140,7 +141,7 @@ impl Lab {
         #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue,
     ) -> Promise {
         self.job(&options, |opened, read| {
-            let at_us = read.whole(&at_us, "at_us", WHOLE_MAX)?;
+            let at_us = read.whole(&at_us, "at_us", SAFE_INTEGER_MAX)?;
             Ok(opened.playback.seek_time(at_us))
         })
     }
@@ -153,7 +154,7 @@ impl Lab {
         #[wasm_bindgen(unchecked_optional_param_type = "JobOptions")] options: JsValue,
     ) -> Promise {
         self.job(&options, |opened, read| {
-            let n = read.whole(&n, "n", WHOLE_MAX)?;
+            let n = read.whole(&n, "n", SAFE_INTEGER_MAX)?;
             Ok(opened.playback.seek_event(n))
         })
     }
@@ -213,7 +214,7 @@ impl OpenLab {
         let limit = read.property(options, "limit_us", "options")?;
         self.playback.settle();
         let now_us = self.playback.session().cursor().moment.at_us;
-        read.whole_or(&limit, "options.limit_us", WHOLE_MAX, now_us.saturating_add(far_us))
+        read.whole_or(&limit, "options.limit_us", SAFE_INTEGER_MAX, now_us.saturating_add(far_us))
     }
 }
 

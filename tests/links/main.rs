@@ -6,8 +6,7 @@ mod encodings;
 mod naming;
 
 use netsplit::base::NodeId;
-use netsplit::base::plain::{Plain, to_json};
-use netsplit::import::json::Json;
+use netsplit::base::json::to_json;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{compile, library};
 use netsplit::share::link::PACKED_MAX;
@@ -275,11 +274,6 @@ fn a_link_of_a_scenario_gives_its_run_whatever_the_scenario_became() {
     assert_eq!(count, 152);
 }
 
-/// JSON as the lab reads it.
-fn plain(json: &str) -> Plain {
-    Json::new(json).plain(64).expect("it is JSON")
-}
-
 /// What a plan gives after some seconds.
 fn played_plan(plan: Plan) -> (usize, String) {
     let mut lab = playback(plan);
@@ -290,13 +284,13 @@ fn played_plan(plan: Plan) -> (usize, String) {
 #[test]
 fn a_saved_run_opens_whole() {
     let file = include_str!("saved-run.json");
-    let plan = SavedRun::read(&plain(file)).and_then(SavedRun::today).expect("it opens");
+    let plan = SavedRun::from_json(file).and_then(SavedRun::today).expect("it opens");
     let (interventions, fingerprint) = played_plan(plan.clone());
     assert_eq!((interventions, fingerprint.as_str()), (1, "ee89f8dea46b99f974a78c44ec802822"));
     // Saved again it says with which rules, and is the same.
     let again = to_json(&SavedRun::new(plan.clone()));
     assert!(again.starts_with("{\"behaviour\":"), "{again}");
-    assert_eq!(SavedRun::read(&plain(&again)).and_then(SavedRun::today), Ok(plan));
+    assert_eq!(SavedRun::from_json(&again).and_then(SavedRun::today), Ok(plan));
 }
 
 #[test]
@@ -305,7 +299,7 @@ fn a_plan_says_which_rules_it_wants() {
     let read = |behaviour: &str| {
         let json = to_json(&SavedRun::new(Plan::new("raft", 3, 7)));
         let json = json.replacen(&format!("\"behaviour\":{latest},"), behaviour, 1);
-        SavedRun::read(&plain(&json))
+        SavedRun::from_json(&json)
     };
     assert_eq!(read("").expect("it reads").behaviour, 1, "those of the first release");
     assert_eq!(read("\"behaviour\":\"latest\",").expect("it reads").behaviour, latest);
@@ -366,6 +360,33 @@ fn a_link_of_a_newer_lab_says_so_instead_of_giving_another_run() {
         assert_eq!(error.code, "link-version", "{error}");
         assert!(error.to_string().contains(place) && error.diagnostic.hint.contains("newer"), "{error}");
     }
+}
+
+#[test]
+fn damaged_json_is_reported_at_its_byte() {
+    let deep = "[".repeat(100_000);
+    for (json, code, place) in [
+        ("", "link-truncated", "byte 4"),
+        (r#"{"a":"b,c"#, "link-truncated", "byte 13"),
+        (r#"{"a":[1,]}"#, "link-damaged", "byte 8"),
+        (r#"{"a":12x}"#, "link-damaged", "byte 5"),
+        (r#"{"a":12"}"#, "link-damaged", "byte 7"),
+        (r#"{"a":nul}"#, "link-damaged", "byte 5"),
+        (r#"{"a":"\q"}"#, "link-damaged", "byte 7"),
+        ("{} {}", "link-damaged", "byte 3"),
+        (&deep, "link-damaged", "byte 32"),
+    ] {
+        let error = Link::unpack(&[&[3, 0, 0, 0], json.as_bytes()].concat()).expect_err("it is no link");
+        assert_eq!((error.code, error.diagnostic.place.path.as_str()), (code, place), "{json:.40}");
+    }
+}
+
+#[test]
+fn a_link_keeps_integers_beyond_those_of_javascript() {
+    let mut link = links().remove(0);
+    link.plan.seed = u64::MAX;
+    link.plan.disk.fsync_us_max = (1 << 53) + 1;
+    assert_eq!(Link::unpack(&link.pack().expect("short enough")), Ok(link));
 }
 
 #[test]

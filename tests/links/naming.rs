@@ -1,9 +1,8 @@
 //! Nodes with names and settings of their own, from the scenario's text to the sentences, and through files and links.
 
-use netsplit::base::plain::to_json;
+use netsplit::base::json::to_json;
 use netsplit::base::{Fingerprint, NodeId};
 use netsplit::contract::inspect::{Scope, SystemInfo};
-use netsplit::import::json::Json;
 use netsplit::scenario::{compile, toml};
 use netsplit::share::{Link, Marks, SavedRun};
 use netsplit::sim::plan::{Moment, Plan};
@@ -89,8 +88,8 @@ fn names_change_no_event() {
 #[test]
 fn saved_runs_and_links_keep_them() {
     let plan = plan();
-    let saved = Json::new(&to_json(&SavedRun::new(plan.clone()))).plain(64).expect("JSON");
-    assert_eq!(SavedRun::read(&saved).expect("a saved run").plan, plan);
+    let saved = to_json(&SavedRun::new(plan.clone()));
+    assert_eq!(SavedRun::from_json(&saved).expect("a saved run").plan, plan);
     let cursor = Moment::default();
     let (fingerprint, marks) = (Fingerprint(0), Marks::default());
     let link = Link { scenario: None, plan, branch: None, cursor, behaviour: info().behaviour, fingerprint, marks };

@@ -111,3 +111,16 @@ fn a_saved_run_gives_its_run_with_and_without_its_version() {
         }
     }
 }
+
+#[test]
+fn the_released_json_tree_still_parses_converts_and_compares() {
+    use netsplit::base::plain::{Plain, Wrong};
+    let tree = |json: &str| Json::new(json).plain(2);
+    let items = vec![Plain::Number(1.0), Plain::Text("2".into()), Plain::Null, Plain::Bool(true)];
+    let object = tree(r#"{"a": [1, "2", null, true]}"#).expect("it is JSON");
+    assert_eq!(object.get("a"), Some(&Plain::List(items)));
+    let Wrong { place, why } = object.read::<std::collections::BTreeMap<String, Vec<u8>>>().expect_err("null is no number");
+    assert_eq!((place.as_str(), why.as_str()), (".a[2]", "expected u8, found nothing"));
+    assert_eq!(object.missing_in(&tree(r#"{"a": [1, 2, null, true]}"#).expect("it is JSON")).as_deref(), Some(".a[1]"));
+    assert_eq!(["[1,]", "[1 2]", "[[[]]]"].map(|json| tree(json).expect_err(json).at), [3, 3, 2]);
+}

@@ -14,6 +14,7 @@ pub(super) fn schema() -> Value {
     schema["definitions"] = definitions.into();
     schema["properties"]["system"]["enum"] = systems::systems().iter().map(|info| info.id).collect();
     schema["allOf"] = systems::systems().into_iter().map(of_system).collect();
+    schema.sort_all_objects();
     schema
 }
 

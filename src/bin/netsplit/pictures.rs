@@ -72,8 +72,9 @@ fn words(scenario: &Compiled, playback: &Playback, options: &ViewOptions) -> Str
         let ScenarioText { title, question, view, .. } = ScenarioText::new(lang, &scenario.lesson);
         let options = ViewOptions { lang, ..options.clone() };
         let picture = playback.whole_scene(&view, &options).map_or_else(String::new, |scene| scene.label);
-        by_lang.insert(lang.code().to_owned(), json!({ "title": title, "question": question, "picture": picture }));
+        by_lang.insert(lang.code().to_owned(), json!({ "picture": picture, "question": question, "title": title }));
     }
+    by_lang.sort_keys();
     serde_json::Value::Object(by_lang).to_string()
 }
 

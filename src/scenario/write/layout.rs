@@ -1,22 +1,18 @@
 //! Lays out a scenario as TOML: one line for each key, and for each step, fault or action.
 
-use crate::base::plain::{Plain, to_json};
-use crate::import::json::Json;
+use crate::base::json::to_json;
 use crate::scenario::recorded::Recorded;
 use crate::scenario::schema::Scenario;
 use serde::Serialize;
-
-/// Deeper than any value of the format.
-const DEPTH_MAX: usize = 16;
+use serde_json::Value;
 
 pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
     let root = tree(scenario);
-    let is_set = |(key, value): &&(String, Plain)| match value {
-        Plain::Text(text) => !text.is_empty(),
-        _ => key != "minutes" || scenario.minutes > 0,
+    let is_set = |(key, value): &(&String, &Value)| match value {
+        Value::String(text) => !text.is_empty(),
+        _ => *key != "minutes" || scenario.minutes > 0,
     };
-    let (tables, keys): (Vec<_>, Vec<_>) =
-        entries(&root).filter(is_set).partition(|(_, value)| matches!(value, Plain::Object(_)));
+    let (tables, keys): (Vec<_>, Vec<_>) = entries(&root).filter(is_set).partition(|(_, value)| value.is_object());
     let mut text: String = keys.into_iter().map(|(key, value)| line(key, value)).collect();
     for (name, table) in tables {
         text += &format!("\n[{name}]\n");
@@ -28,47 +24,46 @@ pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
     text
 }
 
-fn tree<T: Serialize + ?Sized>(value: &T) -> Plain {
-    Json::new(&to_json(value)).plain(DEPTH_MAX).unwrap_or(Plain::Null)
+fn tree<T: Serialize + ?Sized>(value: &T) -> Value {
+    serde_json::from_str(&to_json(value)).unwrap_or_default()
 }
 
 /// The entries of a table, without the empty ones that mean the same when they are left out.
-fn entries(table: &Plain) -> impl Iterator<Item = &(String, Plain)> {
-    let all = if let Plain::Object(all) = table { &all[..] } else { &[] };
-    all.iter().filter(|(key, value)| match value {
-        Plain::Null => false,
+fn entries(table: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    table.as_object().into_iter().flatten().filter(|(key, value)| match value {
+        Value::Null => false,
         _ if ["do", "heal", "second", "twin"].contains(&key.as_str()) => true,
         _ => !is_empty(value),
     })
 }
 
-fn is_empty(value: &Plain) -> bool {
+fn is_empty(value: &Value) -> bool {
     match value {
-        Plain::List(items) => items.is_empty(),
-        Plain::Object(_) => entries(value).next().is_none(),
+        Value::Array(items) => items.is_empty(),
+        Value::Object(_) => entries(value).next().is_none(),
         _ => false,
     }
 }
 
-fn line(key: &str, value: &Plain) -> String {
+fn line(key: &str, value: &Value) -> String {
     match value {
-        Plain::List(items) if matches!(items.first(), Some(Plain::Object(_))) => {
+        Value::Array(items) if items.first().is_some_and(Value::is_object) => {
             let rows: Vec<String> = items.iter().map(inline).collect();
             format!("{key} = [\n  {},\n]\n", rows.join(",\n  "))
         }
         // TOML has more integers than JSON.
-        Plain::Text(digits) if key == "seed" && digits.parse::<i64>().is_ok() => format!("{key} = {digits}\n"),
+        Value::String(digits) if key == "seed" && digits.parse::<i64>().is_ok() => format!("{key} = {digits}\n"),
         _ => format!("{key} = {}\n", inline(value)),
     }
 }
 
-fn inline(value: &Plain) -> String {
+fn inline(value: &Value) -> String {
     match value {
-        Plain::Bool(value) => value.to_string(),
-        Plain::Number(number) => (*number as i64).to_string(),
-        Plain::Text(text) => quoted(text),
-        Plain::List(items) => format!("[{}]", items.iter().map(inline).collect::<Vec<_>>().join(", ")),
-        Plain::Null | Plain::Object(_) => {
+        Value::Bool(value) => value.to_string(),
+        Value::Number(number) => number.to_string(),
+        Value::String(text) => quoted(text),
+        Value::Array(items) => format!("[{}]", items.iter().map(inline).collect::<Vec<_>>().join(", ")),
+        Value::Null | Value::Object(_) => {
             let pairs: Vec<String> = entries(value).map(|(key, value)| format!(" {key} = {}", inline(value))).collect();
             format!("{{{} }}", pairs.join(","))
         }

@@ -4,26 +4,25 @@
 //!
 //! | bytes | what |
 //! |---|---|
-//! | 1 | version of the format: 3 |
-//! | 3 | length of the link's text in characters, least byte first; 0 if it is not known. The text encoder fills it in, so that a reader can tell how much of a link is missing |
-//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario that tells its story, the branch's name, the cursor, its fingerprint, and [`Marks`] on the way there. A lesson that is not built in follows as `lesson`, in TOML. Phrases that many runs have are written as codes |
+//! | 1 | the format's version: 3 |
+//! | 3 | the length of the link's text in characters, little endian; 0 if unknown. The text encoder fills it in, so that a reader can tell how much of a link is missing |
+//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario's id, the branch's name, the cursor, its fingerprint, and the [`Marks`] before it. A lesson that is not built in follows as `lesson`, in TOML. Common phrases are replaced by codes |
 //!
-//! The text is `#v1.` and base64url(deflate-raw(packed)): that `1` is of the text, and the same for all versions. The page makes it with what the browser has
-//! (`www/app/link.ts`), the command line with [`link_text`](super::link_text).
+//! The text is `#v1.` and base64url(deflate-raw(packed)). That `1` is the version of the text encoding, which all formats share. The
+//! page encodes it in `www/app/link.ts`, the command line in [`link_text`](super::link_text).
 //!
-//! A link opens in every later version and gives the run that was sent: it holds the whole plan, and rules that were corrected since
-//! are [undone](crate::contract::corrections) in it. Links of versions 1 and 2 are read by `old`. A lab that does not know a field of
-//! a link says so, and does not open it.
+//! A link gives the same run in every later version, because it holds the whole plan and later corrections are
+//! [undone](crate::contract::corrections). The module `old` reads versions 1 and 2. A link with an unknown field is rejected.
 
 use super::saved::SavedRun;
 use crate::base::Fingerprint;
-use crate::base::plain::{Plain, Wrong, to_json};
-use crate::import::json::Json;
+use crate::base::json::{DecodeError, SAFE_INTEGER_MAX, decode, missing_in, outside_strings, to_json, too_deep};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::library;
 use crate::sim::plan::{Moment, Plan};
 use crate::systems::corrections::as_of;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use std::fmt;
 
 mod old;
@@ -31,22 +30,19 @@ mod phrases;
 
 /// Version of the format that is written.
 pub const VERSION: u8 = 3;
-/// Longest packed link, bytes: no longer one is made, and none is read. No value in it takes more than a hundred times its bytes
-/// in memory.
+/// The longest packed link that is written or read, bytes.
 pub const PACKED_MAX: usize = 1 << 18;
 /// Longest JSON of a link, bytes.
 const JSON_MAX: usize = 1 << 20;
-/// Deepest nesting of it.
+/// Deepest nesting of that JSON.
 const DEPTH_MAX: usize = 32;
-/// Bytes before the content: the version, and the length of the text.
+/// Length of the header (the version and the length of the text), bytes.
 const HEAD: usize = 4;
 /// Longest name of a branch, characters.
 const NAME_MAX: usize = 200;
-/// The furthest moment that a link may name, microseconds: what a number in JavaScript holds.
-const MOMENT_MAX_US: u64 = (1 << 53) - 1;
 const ASK_AGAIN: &str = "Ask for the link again, or open the scenario without the sender's actions.";
 
-/// What a link carries.
+/// A run and a position in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
     /// Id of the built-in scenario that the run belongs to, if any.
@@ -57,11 +53,11 @@ pub struct Link {
     pub branch: Option<String>,
     /// The position at which the link opens.
     pub cursor: Moment,
-    /// Version of the system's behavior with which it was made.
+    /// Version of the system's behavior that made the link.
     pub behaviour: u32,
     /// Fingerprint of everything up to the cursor.
     pub fingerprint: Fingerprint,
-    /// Fingerprints on the way there.
+    /// Fingerprints of earlier positions.
     pub marks: Marks,
 }
 
@@ -95,7 +91,7 @@ impl Marks {
         Marks::places(self.events).zip(self.prints.iter().copied())
     }
 
-    /// What a mark keeps of a fingerprint.
+    /// The 32 bits of a fingerprint that a mark keeps.
     pub fn print(fingerprint: Fingerprint) -> u32 {
         fingerprint.0 as u32
     }
@@ -104,10 +100,10 @@ impl Marks {
 /// Why a link cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkError {
-    /// For programs: `link-empty`, `link-version`, `link-truncated`, `link-damaged`, `link-too-long`, `link-scenario`,
+    /// The error code: `link-empty`, `link-version`, `link-truncated`, `link-damaged`, `link-too-long`, `link-scenario`,
     /// `link-value`, `link-text`.
     pub code: &'static str,
-    /// Where (`byte 17`, `character 812`), what, and what to do about it.
+    /// The position (`byte 17`, `character 812`), the message and a hint.
     pub diagnostic: Diagnostic,
 }
 
@@ -155,8 +151,9 @@ struct Position {
     branch: Option<String>,
     cursor: Moment,
     events: u64,
-    /// Hexadecimal digits, as the marks: 8 each.
+    /// The fingerprint at the cursor, in hexadecimal.
     fingerprint: String,
+    /// The marks, 8 hexadecimal digits each.
     prints: String,
 }
 
@@ -171,10 +168,10 @@ struct Content {
 }
 
 impl Content {
-    fn read(from: &Plain) -> Result<Content, Wrong> {
-        let place = from.get("link").unwrap_or(&Plain::Null).read().map_err(|wrong| wrong.below("link"))?;
-        let lesson = from.get("lesson").unwrap_or(&Plain::Null).read().map_err(|wrong| wrong.below("lesson"))?;
-        Ok(Content { link: place, run: SavedRun::read(from)?, lesson })
+    fn read(from: &Value) -> Result<Content, DecodeError> {
+        let link = decode(&from["link"]).map_err(|error| error.below("link"))?;
+        let lesson = decode(&from["lesson"]).map_err(|error| error.below("lesson"))?;
+        Ok(Content { link, run: SavedRun::from_value(from)?, lesson })
     }
 }
 
@@ -232,11 +229,11 @@ impl Link {
 
     fn checked(self) -> Result<Link, LinkError> {
         let Marks { events, prints } = &self.marks;
-        if *events > MOMENT_MAX_US || prints.len() as u64 > MARKS_MAX {
+        if *events > SAFE_INTEGER_MAX || prints.len() as u64 > MARKS_MAX {
             let message = format!("This link has {} fingerprints for {events} events, which is over the limit.", prints.len());
             return Err(LinkError::ask_again("link-value", "marks", message));
         }
-        if self.cursor.at_us > MOMENT_MAX_US {
+        if self.cursor.at_us > SAFE_INTEGER_MAX {
             let message = format!("This link points to {} us, later than any run can last.", self.cursor.at_us);
             return Err(LinkError::ask_again("link-value", "cursor", message));
         }
@@ -251,27 +248,18 @@ impl Link {
 
 /// Reads the packed form of this version.
 fn unpack(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
-    let damaged = |at: usize| LinkError::damaged(at, bytes.len());
     let json = phrases::unfold(bytes.get(HEAD..).unwrap_or_default(), JSON_MAX);
     if json.len() > JSON_MAX {
         return Err(too_long(format!("This link expands to more than {JSON_MAX} bytes.")));
     }
-    let json = String::from_utf8(json).map_err(|wrong| damaged(wrong.utf8_error().valid_up_to()))?;
-    let mut text = Json::new(&json);
-    let told = text.plain(DEPTH_MAX).map_err(|wrong| match wrong.at == json.len() {
-        true => LinkError::ends_early(bytes.len(), bytes.len()),
-        false => damaged(wrong.at),
-    })?;
-    if text.end().is_err() {
-        return Err(LinkError::goes_on(text.position(), json.len() - text.position()));
-    }
+    let json = String::from_utf8(json).map_err(|error| LinkError::damaged(error.utf8_error().valid_up_to(), bytes.len()))?;
+    let sent = parse(&json, bytes.len())?;
     // Ignoring an unknown field or value would replay a different run.
-    let unknown =
-        |wrong: Wrong| newer(&wrong.place, format!("This lab cannot read {} in this link: {}.", wrong.place, wrong.why));
-    let content = Content::read(&told).map_err(unknown)?;
-    let read = Json::new(&to_json(&content)).plain(DEPTH_MAX).unwrap_or(Plain::Null);
-    if let Some(place) = told.missing_in(&read) {
-        return Err(unknown(Wrong { place, why: "unknown field or value".into() }));
+    let unknown = |DecodeError { place, why }| newer(&place, format!("This lab cannot read {place} in this link: {why}."));
+    let content = Content::read(&sent).map_err(unknown)?;
+    let understood = serde_json::from_str(&to_json(&content)).unwrap_or_default();
+    if let Some(place) = missing_in(&sent, &understood) {
+        return Err(unknown(DecodeError { place, why: "unknown field or value".into() }));
     }
     let Content { link: Position { scenario, branch, cursor, events, fingerprint, prints }, run, lesson } = content;
     let digits = |digits: &str| u32::from_str_radix(digits, 16).ok();
@@ -282,6 +270,33 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
     let SavedRun { behaviour, plan } = run;
     let plan = as_of(plan, behaviour);
     Ok((Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints } }, lesson))
+}
+
+/// Parses the JSON of a link whose packed form has `length` bytes.
+fn parse(json: &str, length: usize) -> Result<Value, LinkError> {
+    let shallow = &json[..too_deep(json, DEPTH_MAX).unwrap_or(json.len())];
+    let mut reader = serde_json::Deserializer::from_str(shallow).into_iter();
+    let at = match reader.next() {
+        Some(Ok(value)) => {
+            let rest = json[reader.byte_offset()..].trim_start_matches([' ', '\t', '\n', '\r']).len();
+            return if rest == 0 { Ok(value) } else { Err(LinkError::goes_on(json.len() - rest, rest)) };
+        }
+        Some(Err(error)) if !error.is_eof() => {
+            let lines = json.split_inclusive('\n').take(error.line().saturating_sub(1));
+            (lines.map(str::len).sum::<usize>() + error.column()).saturating_sub(1)
+        }
+        _ => shallow.len(),
+    };
+    let at = bad_word(json, at).unwrap_or(at);
+    Err(if at == json.len() { LinkError::ends_early(length, length) } else { LinkError::damaged(at, length) })
+}
+
+/// The start of the malformed number or keyword that reaches up to the offset `at`, if there is one.
+fn bad_word(json: &str, at: usize) -> Option<usize> {
+    let is_word = |letter: char| letter.is_ascii_alphanumeric() || "+-.".contains(letter);
+    let start = json.get(..at)?.trim_end_matches(is_word).len();
+    let word = json[start..].split(|letter| !is_word(letter)).next()?;
+    (outside_strings(json).any(|(at, _)| at == start) && serde_json::from_str::<Value>(word).is_err()).then_some(start)
 }
 
 fn newer(place: &str, message: String) -> LinkError {

@@ -1,14 +1,13 @@
 //! Reads links of versions 1 and 2, which are no longer written.
 //!
-//! In postcard, after the head: the run, the branch's name, the cursor, the version of the system's behavior, in version 2
+//! In postcard, after the header: the run, the branch's name, the cursor, the version of the system's behavior, in version 2
 //! [`Marks`], and the fingerprint at the cursor. The run is a whole plan, or a scenario's id and what differs from its plan.
 //!
-//! `released.jsonl` holds the plans that the scenarios had when such links were made: a saved run a line, with the scenario's id,
-//! the oldest first. It never changes, whatever happens to the scenarios.
+//! `released.jsonl` holds the plans that the scenarios had when such links were made: one saved run per line, with the
+//! scenario's id, oldest first. The file never changes, even if the scenarios do.
 
-use super::{DEPTH_MAX, HEAD, Link, LinkError, Marks};
+use super::{HEAD, Link, LinkError, Marks};
 use crate::base::Fingerprint;
-use crate::import::json::Json;
 use crate::scenario::diagnostic::nearest;
 use crate::share::saved::SavedRun;
 use crate::sim::plan::{ClockPlan, Cluster, DiskSettings, Intervention, Moment, Network, Plan, PlannedAction, Setting, Workload};
@@ -18,7 +17,7 @@ use crate::timeline::{Config, Session};
 use serde::Deserialize;
 
 const RELEASED: &str = include_str!("released.jsonl");
-/// What a line of it begins with, before the scenario's id.
+/// The start of each line of that file, up to the scenario's id.
 const LINE: &str = "{\"scenario\":\"";
 /// Maximum number of events replayed to find out which plan a link belongs to.
 const LOOK_EVENTS: u64 = 200_000;
@@ -47,9 +46,9 @@ struct V2 {
 
 #[derive(Deserialize)]
 enum Run {
-    /// A scenario's plan, and what differs from it.
+    /// A scenario's id, and the changes to its plan.
     Scenario { id: String, seed: Option<u64>, mutants: Option<Vec<String>>, interventions: Vec<Intervention> },
-    /// A plan that is like no scenario's.
+    /// A whole plan, for a run that differs from its scenario in other ways.
     Plan { scenario: Option<String>, plan: Box<OldPlan> },
 }
 
@@ -104,7 +103,7 @@ pub(super) fn unpack(version: u8, bytes: &[u8]) -> Result<Link, LinkError> {
     Ok(Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks })
 }
 
-/// Reads what follows the head; says at which byte it stops making sense.
+/// Decodes the bytes after the header. An error names the first bad byte.
 fn content<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, LinkError> {
     let body = bytes.get(HEAD..).unwrap_or_default();
     let mut from = postcard::Deserializer::from_bytes(body);
@@ -122,7 +121,7 @@ fn content<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, LinkError> {
 /// The plans that a scenario has had, the oldest first.
 fn released(id: &str) -> impl Iterator<Item = Plan> {
     let lines = RELEASED.lines().filter(move |line| id_in(line) == Some(id));
-    lines.filter_map(|line| Some(SavedRun::read(&Json::new(line).plain(DEPTH_MAX).ok()?).ok()?.plan))
+    lines.filter_map(|line| Some(SavedRun::from_json(line).ok()?.plan))
 }
 
 fn id_in(line: &'static str) -> Option<&'static str> {

@@ -1,9 +1,9 @@
 //! Phrases common in the JSON of runs. A link replaces each with a short code, which keeps it short enough to paste.
 //!
-//! The table never changes, nor does its order: links that were made with it must open. What is not in it stays as it is.
+//! The table and its order never change, because existing links depend on them. Other text is copied unchanged.
 
-/// The first 30 are written as the control characters 1 to 30, all others as two bytes, 31 and their number from 32 on. JSON has
-/// no control characters of its own.
+/// The codes of the first 30 phrases are the bytes 1 to 30, which compact JSON never contains. Later phrases take two bytes: 31,
+/// then a number from 32 onward.
 const PHRASES: [&str; 100] = [
     r#"}},{"at":{"at_us":"#,
     r#","executed":0},"n":"#,
@@ -108,10 +108,10 @@ const PHRASES: [&str; 100] = [
 ];
 const SHORT: usize = 30;
 const LONG: u8 = 31;
-/// The second byte of the first long one.
+/// The second byte of the first two-byte code.
 const FIRST: u8 = 32;
 
-/// Appends JSON as [`to_json`](crate::base::plain::to_json) writes it.
+/// Appends compact JSON to `to`, with each phrase replaced by its code.
 pub(super) fn fold(json: &str, to: &mut Vec<u8>) {
     let mut rest = json.as_bytes();
     while let Some(letter) = rest.first() {
@@ -134,7 +134,7 @@ pub(super) fn fold(json: &str, to: &mut Vec<u8>) {
     }
 }
 
-/// The JSON, or what it begins with if that is longer than `most` bytes. A code that stands for nothing stays as it is.
+/// Replaces the codes with their phrases, and stops once the JSON is longer than `most` bytes. An unknown code stays a control byte.
 pub(super) fn unfold(folded: &[u8], most: usize) -> Vec<u8> {
     let mut json = Vec::new();
     let mut rest = folded.iter();
