@@ -58,4 +58,9 @@ pub mod view;
 pub mod web;
 pub mod words;
 
+/// `web` compiles only to wasm, but its TypeScript declarations are generated natively.
+#[cfg(test)]
+#[path = "web/tests.rs"]
+mod web_tests;
+
 released_names!(root);

@@ -1,5 +1,5 @@
-//! The declared types of the Lab handle against the rows of a real run: each value must fit its type, and each object must
-//! have exactly the declared keys.
+//! Checks the rows of real runs against `rows.d.ts`. The compiler does not check the parts of it that attributes spell out: the
+//! values of string fields, and whether such a field can be null.
 
 use netsplit::base::NodeId;
 use netsplit::drawing::layout::ViewOptions;
@@ -12,184 +12,61 @@ use netsplit::systems::open;
 use netsplit::timeline::{self, Session, Stop};
 use netsplit::view::notices::notices;
 use netsplit::words::Lang;
+use regex_lite::Regex;
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-const DECLARED: &str = include_str!("../src/web/types.d.ts");
+const DECLARED: &str = concat!(include_str!("../src/web/types.d.ts"), include_str!("../src/web/rows.d.ts"));
 
-/// A TypeScript type, as far as `types.d.ts` uses them.
-#[derive(Clone, Debug)]
-enum Type {
-    Name(String),
-    Literal(String),
-    List(Box<Type>),
-    Tuple(Vec<Type>),
-    Object(Vec<Key>),
-    Union(Vec<Type>),
+/// The text of each declaration without comments, by name.
+type Declarations = BTreeMap<String, String>;
+
+fn declarations() -> Declarations {
+    let code = Regex::new(r"(?s)/\*.*?\*/|//[^\n]*").expect("a pattern").replace_all(DECLARED, "");
+    let declaration = |text: &str| {
+        let (name, body) = text.split_once(' ')?.1.split_once(' ')?;
+        Some((name.to_owned(), body.to_owned()))
+    };
+    code.split("export ").filter_map(declaration).collect()
 }
 
-#[derive(Clone, Debug)]
-struct Key {
-    name: String,
-    optional: bool,
-    value: Type,
-}
-
-/// The declarations of a file by name. Generic ones and those that extend others are left out: no row has such a type.
-fn declarations(text: &str) -> BTreeMap<String, Type> {
-    let mut tokens = Tokens::of(text);
-    let mut found = BTreeMap::new();
-    while let Some(token) = tokens.next() {
-        if token != "interface" && token != "type" {
-            continue;
-        }
-        let name = tokens.next().expect("a name");
-        match tokens.peek() {
-            Some("{") => drop(found.insert(name, tokens.parse())),
-            Some("=") => {
-                tokens.next();
-                let value = tokens.parse();
-                found.insert(name, value);
-            }
-            _ => {}
-        }
-    }
-    found
-}
-
-struct Tokens {
-    list: Vec<String>,
-    at: usize,
-}
-
-impl Tokens {
-    fn of(text: &str) -> Tokens {
-        let mut list: Vec<String> = Vec::new();
-        let mut rest = text;
-        while let Some(first) = rest.chars().next() {
-            let length = match first {
-                _ if rest.starts_with("/*") => rest.find("*/").expect("comments end") + 2,
-                '"' => rest[1..].find('"').expect("texts end") + 2,
-                _ if first.is_alphanumeric() || first == '_' => {
-                    rest.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(rest.len())
-                }
-                _ => first.len_utf8(),
-            };
-            let (token, after) = rest.split_at(length);
-            if !token.trim().is_empty() && !token.starts_with("/*") {
-                list.push(token.to_owned());
-            }
-            rest = after;
-        }
-        Tokens { list, at: 0 }
-    }
-
-    fn peek(&self) -> Option<&str> {
-        self.list.get(self.at).map(String::as_str)
-    }
-
-    fn next(&mut self) -> Option<String> {
-        self.at += 1;
-        self.list.get(self.at - 1).cloned()
-    }
-
-    fn take(&mut self, token: &str) -> bool {
-        let is = self.peek() == Some(token);
-        self.at += usize::from(is);
-        is
-    }
-
-    fn parse(&mut self) -> Type {
-        self.take("|");
-        let mut all = vec![self.one()];
-        while self.take("|") {
-            all.push(self.one());
-        }
-        if all.len() == 1 { all.remove(0) } else { Type::Union(all) }
-    }
-
-    fn one(&mut self) -> Type {
-        let token = self.next().expect("a type");
-        let mut value = match token.as_str() {
-            "{" => Type::Object(self.keys()),
-            "[" => {
-                let mut items = Vec::new();
-                while !self.take("]") {
-                    items.push(self.parse());
-                    self.take(",");
-                }
-                Type::Tuple(items)
-            }
-            _ if token.starts_with('"') => Type::Literal(token.trim_matches('"').to_owned()),
-            _ => Type::Name(token),
-        };
-        while self.take("[") {
-            assert!(self.take("]"), "only lists are written X[]");
-            value = Type::List(Box::new(value));
-        }
-        value
-    }
-
-    fn keys(&mut self) -> Vec<Key> {
-        let mut keys = Vec::new();
-        while !self.take("}") {
-            let name = self.next().expect("a key").trim_matches('"').to_owned();
-            let optional = self.take("?");
-            assert!(self.take(":"), "{name} has a type");
-            keys.push(Key { name, optional, value: self.parse() });
-            let _ = self.take(";") || self.take(",");
-        }
-        keys
-    }
-}
-
-/// What does not fit, and where.
-fn misfit(value: &Value, declared: &Type, types: &BTreeMap<String, Type>, place: &str) -> Result<(), String> {
-    let wrong = || Err(format!("{place}: {value} is no {declared:?}"));
-    let fine = match (declared, value) {
-        (Type::Name(name), _) => match (name.as_str(), value) {
-            ("number", Value::Number(_)) | ("string", Value::String(_)) | ("boolean", Value::Bool(_)) | ("null", Value::Null) => {
-                true
-            }
-            ("object", Value::Object(_)) => true,
-            ("number" | "string" | "boolean" | "null" | "object", _) => false,
-            _ => return misfit(value, types.get(name).unwrap_or_else(|| panic!("{name} is declared")), types, place),
-        },
-        (Type::Literal(text), Value::String(value)) => value == text,
-        (Type::List(item), Value::Array(items)) => {
-            return items.iter().enumerate().try_for_each(|(i, value)| misfit(value, item, types, &format!("{place}[{i}]")));
-        }
-        (Type::Tuple(declared), Value::Array(items)) if declared.len() == items.len() => {
-            return items.iter().zip(declared).try_for_each(|(value, item)| misfit(value, item, types, place));
-        }
-        (Type::Union(any), _) => any.iter().any(|one| misfit(value, one, types, place).is_ok()),
-        (Type::Object(keys), Value::Object(object)) => {
-            if let Some(unknown) = object.keys().find(|name| !keys.iter().any(|key| &key.name == *name)) {
-                return Err(format!("{place}.{unknown} is not declared"));
-            }
-            return keys.iter().try_for_each(|key| match object.get(&key.name) {
-                Some(value) => misfit(value, &key.value, types, &format!("{place}.{}", key.name)),
-                None if key.optional => Ok(()),
-                None => Err(format!("{place}.{} is missing", key.name)),
+/// Checks the keys, strings and nulls of a value. `declared` is the first line of its type, and `outer` the declaration around it.
+fn fits(value: &Value, declared: &str, outer: &str, types: &Declarations) -> Result<(), String> {
+    let words = |text: &str| text.split(|letter: char| !letter.is_alphanumeric()).map(str::to_owned).collect::<Vec<_>>();
+    let has = |text: &str, word: &str| words(text).iter().any(|found| found == word);
+    let named = words(declared).iter().find_map(|word| types.get(word)).map(String::as_str);
+    let allows = |text: &str, word: &str| has(text, "string") || text.contains(&format!("\"{word}\""));
+    let is_fine = match value {
+        Value::String(word) => allows(declared, word) || named.is_some_and(|named| allows(named, word)),
+        Value::Null => has(declared, "null") || declared.ends_with('{'),
+        Value::Array(items) => return items.iter().try_for_each(|item| fits(item, declared, outer, types)),
+        Value::Object(fields) if !has(declared, "object") => {
+            let outer = named.unwrap_or(outer);
+            return fields.iter().try_for_each(|(key, value)| {
+                // Inline types may use the same key more than once.
+                let lines = outer.lines().filter_map(|line| line.split_once(": "));
+                let results = lines.filter(|(name, _)| name.trim_matches([' ', '"', '?']) == key);
+                let results = results.map(|(_, declared)| fits(value, declared, outer, types));
+                results.reduce(Result::or).unwrap_or(Err("it is not declared".to_owned())).map_err(|why| format!("{key}: {why}"))
             });
         }
-        _ => false,
+        _ => true,
     };
-    if fine { Ok(()) } else { wrong() }
+    if is_fine { Ok(()) } else { Err(format!("{value} is no {declared}")) }
 }
 
 /// Rows of one kind from a whole run.
 struct Seen {
-    types: BTreeMap<String, Type>,
+    types: Declarations,
     count: BTreeMap<&'static str, usize>,
 }
 
 impl Seen {
     fn check<T: Serialize>(&mut self, name: &'static str, row: &T) {
         let value = serde_json::to_value(row).expect("rows are plain data");
-        if let Err(why) = misfit(&value, &Type::Name(name.to_owned()), &self.types, name) {
-            panic!("{why}");
+        if let Err(why) = fits(&value, name, "", &self.types) {
+            panic!("{name}: {why}");
         }
         *self.count.entry(name).or_default() += 1;
     }
@@ -242,7 +119,7 @@ fn interventions() -> Vec<Action> {
 fn every_row_of_an_eventful_run_fits_its_declared_type() {
     let session = Session::open(eventful(), timeline::Config::default(), open).expect("the plan is fine");
     let mut lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
-    let mut seen = Seen { types: declarations(DECLARED), count: BTreeMap::new() };
+    let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
     seen.check("SystemText", &lab.system());
     seen.check("RulesText", &lab.rules());
     let skewed = vec![ClockPlan { node: NodeId(0), wall_offset_us: 1, rate_ppm: 0 }];
@@ -310,7 +187,7 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
 
 #[test]
 fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
-    let mut seen = Seen { types: declarations(DECLARED), count: BTreeMap::new() };
+    let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
     seen.all("ScenarioCard", &netsplit::view::rows::cards(Lang::En));
     seen.all("Shelf", &netsplit::view::rows::shelves(Lang::En));
     for scenario in netsplit::scenario::library::all() {
@@ -341,7 +218,7 @@ fn rows_of_foreign_traces_fit_their_declared_types() {
     use netsplit::import::traces::{Format, Importer, Options};
     use netsplit::view::trace_diff::{Sentences, TraceDiffRow};
     use netsplit::view::trace_report::{FileRow, TraceEventRow};
-    let mut seen = Seen { types: declarations(DECLARED), count: BTreeMap::new() };
+    let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
     let lines = concat!(
         r#"{"host":"a","clock":{"a":1},"event":"x","at_us":1,"size":2}"#,
         "\n",
@@ -366,13 +243,13 @@ fn rows_of_foreign_traces_fit_their_declared_types() {
 
 #[test]
 fn what_does_not_fit_is_found() {
-    let types = declarations(DECLARED);
-    let check = |name: &str, json: &str| {
-        misfit(&serde_json::from_str(json).expect("JSON"), &Type::Name(name.to_owned()), &types, "x").is_ok()
-    };
-    assert!(check("Target", r#"{"id":"a","label":"","x":0,"y":0,"width":1.5,"height":2}"#));
-    assert!(!check("Target", r#"{"id":"a","label":"","x":0,"y":0,"width":1.5}"#));
-    assert!(!check("Target", r#"{"id":"a","label":"","x":0,"y":0,"width":1.5,"height":2,"z":0}"#));
+    let types = declarations();
+    let check = |name: &str, json: &str| fits(&serde_json::from_str(json).expect("JSON"), name, "", &types).is_ok();
+    assert!(check("TickResult", r#"{"story":{"kind":"lost","rule":null}}"#));
+    for bad in [r#"{"story":{"kind":"found"}}"#, r#"{"story":{"kind":null}}"#, r#"{"z":0}"#] {
+        assert!(!check("TickResult", bad), "{bad}");
+    }
+    assert!(check("TimeBar", r#"{"marks":[{"shape":"fault"}]}"#) && !check("TimeBar", r#"{"marks":[{"shape":"epoch"}]}"#));
     assert!(check("Action", r#"{"cut":{"one-way":{"from":[0],"to":[1]}}}"#) && check("Action", r#""reset-channels""#));
     assert!(!check("Action", r#"{"explode":0}"#));
 }

@@ -5,8 +5,9 @@
 
 use super::NodeId;
 
-/// The level of detail at which a note is shown.
+/// The level of detail at which a note is shown. Each level includes those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Level {
     /// Key events: a new leader, a crash, a committed write.

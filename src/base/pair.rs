@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// One of the two runs of a plan. A plan's only run is the first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Which"))]
 #[serde(rename_all = "lowercase")]
 pub enum RunSide {
     /// The run with the plan's own settings.

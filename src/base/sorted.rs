@@ -1,4 +1,4 @@
-//! Sorts and sorted sets for values that map to a `u64`.
+//! Sorts and sorted sets that are compiled once for many types.
 //!
 //! The standard library compiles its sort and its B-tree once for every element type, which makes the wasm larger. The users of
 //! this module share one copy of each.

@@ -3,42 +3,46 @@
 use super::inspect::Mutant;
 use serde::Serialize;
 
-/// Everything that is shown of a core's rules.
+/// The rules of a core, cut out of the source that runs.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Excerpts {
-    /// The file.
+    /// The source file.
     pub source: String,
-    /// The rules, in its order.
+    /// The rules, in the order of the file.
     pub rules: Vec<Rule>,
 }
 
-/// One rule.
+/// A rule in words and code.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RuleSource"))]
 pub struct Rule {
     /// The name of the function.
     pub name: String,
     /// The heading of its group: `Elections`.
     pub topic: String,
-    /// In words, one string a paragraph, without the sources.
+    /// The description, one string per paragraph. Backticks mark code, and asterisks mark emphasis.
     pub about: Vec<String>,
-    /// In the order in which they are named: `Ongaro and Ousterhout 2014, section 5.4.1`.
+    /// The cited sources, such as `Ongaro and Ousterhout 2014, section 5.4.1`.
     pub sources: Vec<String>,
     /// Line of `pub fn`, from 1.
     pub line: usize,
     /// The signature, to the opening brace.
     pub head: Vec<String>,
-    /// The body without its mutants.
+    /// The correct body.
     pub right: Vec<String>,
     /// The body of each mutant, in the order in which they take effect.
+    #[cfg_attr(test, ts(inline))]
     pub wrong: Vec<Wrong>,
 }
 
 /// What a mutant does instead.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Wrong {
     /// The mutant's id, e.g. `even_majority`.
     pub mutant: &'static str,
-    /// The body: what it shares with the right one, and then its own lines.
+    /// The body: the lines that it shares with the correct one, then its own.
     pub lines: Vec<String>,
 }
 

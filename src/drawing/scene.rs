@@ -386,6 +386,7 @@ impl Shape {
 
 /// An interactive shape and its bounding box, mirrored in the DOM for keyboards and screen readers.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Target {
     /// The shape's id, such as `node:0`.
     pub id: String,

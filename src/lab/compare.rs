@@ -16,6 +16,7 @@ const SENTENCE_MAX: usize = 110;
 
 /// The compared branch at its own cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Compared"))]
 pub struct ComparedRow {
     /// The branch's id.
     pub branch: u32,
@@ -33,6 +34,7 @@ pub struct ComparedRow {
 
 /// The point at which two branches first differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Divergence"))]
 pub struct DivergenceRow {
     /// Number of events that they share.
     pub position: u64,

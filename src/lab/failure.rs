@@ -11,12 +11,14 @@ use serde::Serialize;
 
 /// The progress of a random search.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Searched"))]
 pub struct SearchRow {
     /// The number of finished trials.
     pub runs: u64,
     /// The number of events executed in all trials.
     pub events: u64,
     /// The faults that were injected.
+    #[cfg_attr(test, ts(inline))]
     pub tried: Tried,
     /// The violation, once one is found.
     pub found: Option<FailureRow>,
@@ -24,6 +26,7 @@ pub struct SearchRow {
 
 /// A property violation and its place in the session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Failure"))]
 pub struct FailureRow {
     /// The id of the branch with the violation.
     pub branch: u32,
@@ -39,6 +42,7 @@ pub struct FailureRow {
 
 /// The result of shrinking a failure.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Shortest"))]
 pub struct ShortestRow {
     /// The violation in the shrunk run.
     pub failure: FailureRow,

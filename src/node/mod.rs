@@ -123,6 +123,7 @@ impl TimerName for Infallible {
 
 /// Whether a message is a request, a reply or one-way. Faults can target each class.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[repr(u8)]
 pub enum Class {

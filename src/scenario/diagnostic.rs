@@ -8,8 +8,10 @@ released_names!(diagnostic);
 
 /// One error.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Diagnostic {
     /// The location of the error.
+    #[cfg_attr(test, ts(inline))]
     pub place: Location,
     /// The error message.
     pub message: String,
@@ -19,6 +21,7 @@ pub struct Diagnostic {
 
 /// A location in a text or a data structure.
 #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Location {
     /// The file's name, or empty.
     pub file: String,

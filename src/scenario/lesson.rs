@@ -76,12 +76,13 @@ pub struct LessonStep {
 
 /// A prediction that the reader makes before the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Prediction {
     /// The question that the reader is asked.
     pub question: String,
     /// At least two answers.
     pub answers: Vec<String>,
-    /// The position of the right one, from 0.
+    /// The position of the right answer, from 0.
     pub right: u32,
 }
 

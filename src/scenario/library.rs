@@ -61,8 +61,9 @@ pub fn of_mutant(system: &str, mutant: &str) -> Option<&'static Scenario> {
     all().iter().find(alone).or_else(|| find(beside_others()?.1))
 }
 
-/// What lists show of a scenario.
+/// A scenario's entry in the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ScenarioCard"))]
 pub struct Card {
     /// The scenario's id, e.g. `raft/leader-crash`.
     pub id: &'static str,
@@ -70,7 +71,7 @@ pub struct Card {
     pub system: &'static str,
     /// The system's name.
     pub system_name: &'static str,
-    /// At most 40 characters.
+    /// The title, at most 40 characters.
     pub title: &'static str,
     /// The one question that it asks.
     pub question: &'static str,
@@ -79,18 +80,20 @@ pub struct Card {
     /// Phrases that people type to find it, in English.
     pub keywords: &'static [String],
     /// The difficulty: beginner, intermediate or advanced.
+    #[cfg_attr(test, ts(inline))]
     pub level: Level,
-    /// How long it takes a newcomer.
+    /// The time that a newcomer needs.
     pub minutes: u32,
     /// Its position among the scenarios recommended to newcomers, from 1.
     pub start: Option<u32>,
-    /// Broken rules.
+    /// Ids of its broken rules.
     pub mutants: &'static [String],
     /// Ids of the properties that the broken rules violate.
     pub falls: Vec<&'static str>,
     /// The display names of those properties, in the same order.
     pub falls_names: Vec<&'static str>,
-    /// What goes wrong in it, or can be made to by its steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`.
+    /// The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`.
+    #[cfg_attr(test, ts(type = "Array<FaultKind>"))]
     pub faults: Vec<&'static str>,
 }
 

@@ -85,6 +85,7 @@ pub struct Scenario {
 
 /// The difficulty: beginner, intermediate or advanced.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Level {
     /// Beginner: needs no prior knowledge.

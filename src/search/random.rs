@@ -63,6 +63,7 @@ pub enum Outcome {
 
 /// The faults that a search has injected, summed over its trials, and how far ahead it has looked.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Tried {
     /// Nodes crashed.
     pub crashes: u64,

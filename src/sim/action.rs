@@ -5,8 +5,9 @@ use crate::base::{EventId, NodeId};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// Everything that the plan, the nemesis or the user can do to a world.
+/// Everything that the plan, the nemesis or the user can do to a world. `redraw` takes a new seed below 2^32.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {
     /// The process stops; volatile state is lost.
@@ -65,6 +66,7 @@ pub enum Action {
         /// The message's id: its link and sequence number.
         message: EventId,
         /// What to do with it.
+        #[cfg_attr(test, ts(inline))]
         act: MessageAct,
     },
     /// Change a node's clocks.
@@ -72,6 +74,7 @@ pub enum Action {
         /// The node that owns the clocks.
         node: NodeId,
         /// The jump or drift to apply.
+        #[cfg_attr(test, ts(inline))]
         act: ClockAct,
     },
     /// Apply a fault or a setting to a node's disk.
@@ -79,6 +82,7 @@ pub enum Action {
         /// The node that owns the disk.
         node: NodeId,
         /// The disk fault to apply.
+        #[cfg_attr(test, ts(inline))]
         act: DiskAct,
     },
     /// A client invokes an operation now.
@@ -146,6 +150,7 @@ impl Action {
 
 /// The shape of a partition: which directed links are cut.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Cut {
     /// Sides with no links between them. Unlisted nodes form one more side.
@@ -176,6 +181,7 @@ pub enum Cut {
 
 /// An action on one message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum MessageAct {
     /// Deliver it now.
@@ -192,6 +198,7 @@ pub enum MessageAct {
 
 /// An action on a node's clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum ClockAct {
     /// The wall clock jumps by this many microseconds.
@@ -202,6 +209,7 @@ pub enum ClockAct {
 
 /// An action on a node's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum DiskAct {
     /// Sets the minimum and maximum write latency, microseconds.

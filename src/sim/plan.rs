@@ -288,6 +288,7 @@ impl Default for Channel {
 
 /// Overrides for a [`Channel`]. A field that is `None` stays unchanged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields = nullable))]
 #[serde(default)]
 pub struct ChannelPatch {
     /// Minimum and maximum delay, microseconds.
@@ -304,24 +305,32 @@ pub struct ChannelPatch {
 
 /// The messages that a channel rule applies to. Empty lists and `None` mean *all*.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct Selector {
     /// Senders to match; empty means all.
+    #[cfg_attr(test, ts(as = "Option<_>", optional))]
     pub from: Vec<NodeId>,
     /// Receivers to match; empty means all.
+    #[cfg_attr(test, ts(as = "Option<_>", optional))]
     pub to: Vec<NodeId>,
     /// Requests, replies or one-way messages only.
+    #[cfg_attr(test, ts(inline, optional = nullable))]
     pub class: Option<Class>,
     /// Number of one message kind in the system's table.
+    #[cfg_attr(test, ts(optional = nullable))]
     pub kind: Option<u8>,
 }
 
 /// A channel setting for some messages. Later rules win, field by field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ChannelRule {
     /// The messages that the rule applies to.
+    #[cfg_attr(test, ts(inline))]
     pub select: Selector,
     /// The channel settings that it overrides.
+    #[cfg_attr(test, ts(inline))]
     pub set: ChannelPatch,
 }
 
@@ -387,6 +396,7 @@ pub struct PlannedOperation {
 
 /// A client operation in a generic form, which each system parses into its own request type.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Operation {
     /// The kind of operation: `get`, `put`, `delete`, `cas`, `append`, ...
     pub verb: String,
@@ -396,6 +406,7 @@ pub struct Operation {
     pub args: Vec<u64>,
     /// The server to try first, even if it is not the leader.
     #[serde(default)]
+    #[cfg_attr(test, ts(optional = nullable))]
     pub target: Option<NodeId>,
 }
 

@@ -54,6 +54,7 @@ pub struct Board {
 
 /// One row of a board.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SwitchGroup {
     /// The row's heading, such as a node's name.
     pub name: String,
@@ -65,6 +66,7 @@ pub struct SwitchGroup {
 
 /// A toggle that one click turns on or off.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Switch {
     /// Its name within the group: `Down`.
     pub label: String,
@@ -74,16 +76,18 @@ pub struct Switch {
     pub on: bool,
     /// The nodes whose menus offer it.
     pub nodes: Vec<NodeId>,
-    /// The effect of a click; `None` while it cannot be switched.
+    /// An action for `act`, or the plan of a new run; `None` while it cannot be switched.
+    #[cfg_attr(test, ts(inline))]
     pub change: Option<Change>,
 }
 
 /// The effect of a switch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Change {
     /// An action at the cursor.
     Action(Action),
     /// A restart with this plan, in which nodes may have other numbers.
-    Plan(Box<Plan>),
+    Plan(#[cfg_attr(test, ts(type = "object"))] Box<Plan>),
 }

@@ -87,6 +87,7 @@ pub struct Number {
 
 /// The default value of a numeric argument in the request form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum DefaultValue {
     /// A value that no request has written yet.

@@ -6,6 +6,7 @@ use serde::Serialize;
 
 /// What Help explains about a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct HelpText {
     /// The symbols of all views except the cluster, whose legend depends on the run.
@@ -14,10 +15,12 @@ pub struct HelpText {
     pub glossary: Vec<GlossaryRow>,
 }
 
-/// The text with the key `legend.<view>.<symbol>`.
+/// A symbol of a view, from the text with the key `legend.<view>.<symbol>`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LegendRow {
     /// The id of the view.
+    #[cfg_attr(test, ts(type = "ViewName"))]
     pub view: &'static str,
     /// A shape that the page can draw, such as `dashed-bar`.
     pub symbol: &'static str,
@@ -25,10 +28,11 @@ pub struct LegendRow {
     pub text: &'static str,
 }
 
-/// The text with the key `glossary.<system>.<id>`, which reads `Term: Definition.`
+/// A term of a system, from the text `glossary.<system>.<id>`, which reads `Term: Definition.`
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct GlossaryRow {
-    /// The part before the colon.
+    /// The term.
     pub term: &'static str,
     /// The definition.
     pub text: &'static str,

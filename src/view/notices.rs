@@ -13,6 +13,7 @@ use serde::Serialize;
 
 /// A part of a plan that has no effect, or its setting `behaviour`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct NoticeRow {
     /// Its path in a scenario file, such as `plan.faults[2]`.

@@ -10,10 +10,11 @@ use serde::Serialize;
 
 /// An error as a value. A call that returns one has changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LabError"))]
 pub struct Problem {
     /// The kind of error: does not change with the language.
     pub code: &'static str,
-    /// Where: the name of an argument, the way to a value (`plan.faults[2].at`), or empty.
+    /// The name of an argument or the path to a value (`plan.faults[2].at`); may be empty.
     pub place: String,
     /// The error message.
     pub message: String,

@@ -11,11 +11,13 @@ use serde::Serialize;
 
 /// What the lines of a log show about one property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TraceCheckRow {
     /// The property's id, such as `election-safety`.
     pub property: &'static str,
     /// `passes`, `violated` or `unknown`.
+    #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
     pub status: &'static str,
     /// The property and its status in words.
     pub title: String,

@@ -20,6 +20,7 @@ pub struct Sentences<'a> {
 
 /// A summary of the comparison of two executions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TraceDiff"))]
 pub struct TraceDiffRow {
     /// The names of both executions.
     pub names: [String; 2],
@@ -39,8 +40,9 @@ pub struct TraceDiffRow {
     pub rough: bool,
 }
 
-/// One difference.
+/// A stretch of a host in which two executions differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DifferenceRow {
     /// Its number, from 0.
     pub n: usize,

@@ -7,6 +7,10 @@ use super::foreign_diagram::TraceDiagram;
 use super::lab::Lab;
 use super::lab_drawing::SIDE_MAX;
 use super::promises::stopwatch;
+use super::rows::{
+    SpaceTimeBetween, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane, SpaceTimePainted, SpaceTimeSearch,
+    SpaceTimeWhere,
+};
 use crate::base::Level;
 use crate::base::sorted;
 use crate::drawing::palette::Theme;
@@ -15,7 +19,7 @@ use crate::timeline::causal_graph::cone::{Cones, Relation};
 use crate::timeline::causal_graph::motif::Motif;
 use crate::timeline::causal_graph::{Axis, LaneKind, NONE, chain};
 use crate::view::space_time::{Detail, DiagramOptions, Hit, SearchState, Way};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -62,91 +66,6 @@ struct LookRow {
     chips: Option<bool>,
 }
 
-/// A summary of the painted diagram.
-#[derive(Serialize)]
-struct PaintedRow {
-    from: f64,
-    to: f64,
-    /// Where they lie in the picture, pixels.
-    left: f64,
-    right: f64,
-    by_time: bool,
-    detail: &'static str,
-    /// All that went through hidden lanes is in it.
-    whole: bool,
-}
-
-#[derive(Serialize)]
-pub(super) struct ReadRow {
-    pub(super) read: u64,
-    pub(super) all: u64,
-    /// Events that can be drawn so far.
-    pub(super) drawn: u64,
-    /// How far the run is compared with another branch, in thousandths.
-    pub(super) compared: u32,
-}
-
-#[derive(Serialize)]
-struct LaneRow<'a> {
-    name: &'a str,
-    kind: &'static str,
-    events: usize,
-}
-
-#[derive(Serialize)]
-struct HitRow {
-    kind: &'static str,
-    event: Option<u32>,
-    lane: Option<u16>,
-    place: Option<f64>,
-    n: Option<u32>,
-    text: String,
-}
-
-#[derive(Serialize)]
-struct EventRow {
-    n: u32,
-    lane: Option<u16>,
-    text: String,
-    place: f64,
-    stamp: Vec<u32>,
-    past: u64,
-    future: u64,
-    heard: Vec<u32>,
-    sent: Vec<u32>,
-}
-
-#[derive(Serialize)]
-struct WhereRow {
-    place: f64,
-    x: Option<f64>,
-    y: Option<f64>,
-}
-
-#[derive(Serialize)]
-struct BetweenRow {
-    relation: &'static str,
-    chain: Vec<u32>,
-    messages: usize,
-    text: String,
-}
-
-#[derive(Serialize)]
-struct SearchRow {
-    read: u32,
-    all: u32,
-    found: usize,
-    undecided: usize,
-    done: bool,
-}
-
-#[derive(Serialize)]
-struct FoundRow {
-    index: u64,
-    events: Vec<u32>,
-    text: String,
-}
-
 /// What to search for.
 #[derive(Deserialize)]
 struct SoughtRow {
@@ -175,7 +94,7 @@ macro_rules! diagram_calls {
                                 LaneKind::Client => "client",
                                 LaneKind::Process => "process",
                             };
-                            row(&LaneRow { name: &lane.name, kind, events: lane.events().len() })
+                            row(&SpaceTimeLane { name: &lane.name, kind, events: lane.events().len() })
                         };
                         graph.lanes().iter().map(lane).collect::<js_sys::Array>().into()
                     })
@@ -212,7 +131,7 @@ macro_rules! diagram_calls {
                         };
                         let by_time = look.axis == Axis::Time && graph.has_times();
                         let (left, right) = diagram.plot(graph, &look);
-                        (scene, PaintedRow { from, to, left, right, by_time, detail, whole })
+                        (scene, SpaceTimePainted { from, to, left, right, by_time, detail, whole })
                     };
                     canvas::paint(context, &scene, theme.palette(), dpr).map_err(|_| wrong())?;
                     Ok(row(&painted))
@@ -257,9 +176,9 @@ macro_rules! diagram_calls {
                     let (x, y) = (finite(&x), finite(&y));
                     Ok({
                         let nothing =
-                            HitRow { kind: "place", event: None, lane: None, place: None, n: None, text: String::new() };
+                            SpaceTimeHit { kind: "place", event: None, lane: None, place: None, n: None, text: String::new() };
                         row(&match diagram.hit(graph, &look, x, y) {
-                            Hit::Event(event) => HitRow {
+                            Hit::Event(event) => SpaceTimeHit {
                                 kind: "event",
                                 event: Some(event),
                                 lane: graph.lane_of(event),
@@ -267,7 +186,7 @@ macro_rules! diagram_calls {
                                 ..nothing
                             },
                             Hit::Message(number) => match graph.edges().get(number) {
-                                Some(edge) => HitRow {
+                                Some(edge) => SpaceTimeHit {
                                     kind: "message",
                                     event: Some(edge.to),
                                     text: [texts.message(edge.label), texts.event(edge.to)].join(": "),
@@ -275,14 +194,14 @@ macro_rules! diagram_calls {
                                 },
                                 None => nothing,
                             },
-                            Hit::Lane(lane) => HitRow {
+                            Hit::Lane(lane) => SpaceTimeHit {
                                 kind: "lane",
                                 lane: Some(lane),
                                 text: graph.lanes().get(lane as usize).map(|lane| lane.name.clone()).unwrap_or_default(),
                                 ..nothing
                             },
-                            Hit::Minimap(place) => HitRow { kind: "minimap", place: Some(place), ..nothing },
-                            Hit::Place(place, n) => HitRow { place: Some(place), n: Some(n), ..nothing },
+                            Hit::Minimap(place) => SpaceTimeHit { kind: "minimap", place: Some(place), ..nothing },
+                            Hit::Place(place, n) => SpaceTimeHit { place: Some(place), n: Some(n), ..nothing },
                         })
                     })
                 }))
@@ -330,7 +249,7 @@ macro_rules! diagram_calls {
                     }
                     let point = diagram.point(graph, &look, event);
                     let place = diagram.place(graph, &look, event);
-                    Ok(row(&WhereRow { place, x: point.map(|point| point.x), y: point.map(|point| point.y) }))
+                    Ok(row(&SpaceTimeWhere { place, x: point.map(|point| point.x), y: point.map(|point| point.y) }))
                 });
                 found.unwrap_or(JsValue::NULL)
             }
@@ -355,7 +274,7 @@ macro_rules! diagram_calls {
                         let edge = |number: usize| graph.edges().get(number);
                         let mut sent: Vec<u32> = graph.edges().outgoing(event).filter_map(edge).map(|edge| edge.to).collect();
                         sorted::sort_by(&mut sent, Ord::cmp);
-                        row(&EventRow {
+                        row(&SpaceTimeEvent {
                             n: event,
                             lane: graph.lane_of(event),
                             text: texts.event(event),
@@ -392,7 +311,7 @@ macro_rules! diagram_calls {
                         let chain = chain::shortest(graph, a.min(b), a.max(b)).unwrap_or_default();
                         let messages = chain.iter().filter(|link| link.message.is_some()).count();
                         let text = diagram.order(graph, [a, b], texts, read.lang);
-                        row(&BetweenRow { relation, chain: chain.iter().map(|link| link.event).collect(), messages, text })
+                        row(&SpaceTimeBetween { relation, chain: chain.iter().map(|link| link.event).collect(), messages, text })
                     })
                 }))
             }
@@ -419,7 +338,7 @@ macro_rules! diagram_calls {
                         let done = diagram.sought.look_on(graph, texts, &mut spent);
                         let (read, found) = (diagram.sought.read(), diagram.sought.hits().len());
                         let undecided = diagram.sought.undecided();
-                        row(&SearchRow { read, all: graph.len(), found, undecided, done })
+                        row(&SpaceTimeSearch { read, all: graph.len(), found, undecided, done })
                     })
                 }))
             }
@@ -438,7 +357,7 @@ macro_rules! diagram_calls {
                         let found = diagram.sought.step(graph, from, back);
                         found.map_or(JsValue::NULL, |found| {
                             let text = found.events.first().map(|event| texts.event(*event)).unwrap_or_default();
-                            row(&FoundRow { index: found.index, events: found.events, text })
+                            row(&SpaceTimeFound { index: found.index, events: found.events, text })
                         })
                     })
                 });

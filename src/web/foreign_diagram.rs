@@ -2,9 +2,10 @@
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
-use super::diagram_calls::{ReadRow, SLICE_MS};
+use super::diagram_calls::SLICE_MS;
 use super::foreign::TraceFile;
 use super::promises::stopwatch;
+use super::rows::{SpaceTimeRead, TraceDifference, TraceOrigin};
 use crate::import::traces::Trace;
 use crate::import::traces::compare::Side;
 use crate::timeline::causal_graph::CausalGraph;
@@ -14,7 +15,6 @@ use crate::view::space_time::foreign::{NoGraph, TraceGraph, TraceTexts};
 use crate::view::space_time::{Diagram, Now, Texts};
 use crate::view::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
 use crate::words::Lang;
-use serde::Serialize;
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::convert::TryFromJsValue;
@@ -46,23 +46,6 @@ struct Pair {
     graph: BesideGraph,
     /// Before anything is built.
     empty: CausalGraph,
-}
-
-/// One difference, and where it is drawn.
-#[derive(Serialize)]
-struct PlacedRow {
-    #[serde(flatten)]
-    difference: DifferenceRow,
-    /// Its first event in the diagram.
-    event: Option<u32>,
-}
-
-#[derive(Serialize)]
-struct OriginRow {
-    /// 0 or 1: the execution, or the one beside it.
-    side: usize,
-    /// Its place in that trace.
-    n: u32,
 }
 
 #[wasm_bindgen]
@@ -171,7 +154,7 @@ impl TraceDiagram {
         let mut go_on = || match &mut *self.drawn.try_borrow_mut().map_err(|_| busy())? {
             Drawn::One(graph) => self.file.trace(&self.execution.into(), |trace: &Trace, _| {
                 while !graph.work(trace, SLICE).map_err(|why| no_graph(read, why))? && !spent() {}
-                Ok(ReadRow {
+                Ok(SpaceTimeRead {
                     read: graph.read(trace),
                     all: trace.events.len() as u64,
                     drawn: graph.graph().len().into(),
@@ -190,7 +173,7 @@ impl TraceDiagram {
                     let all = traces.iter().map(|trace| trace.events.len() as u64).sum::<u64>();
                     let drawn = graph.graph().map_or(0, |graph| graph.len().into());
                     let part = (all * u64::from(graph.permille()) / 1_000).min(all.saturating_sub(1));
-                    Ok(ReadRow { read: if whole { all } else { part }, all, drawn, compared: 1_000 })
+                    Ok(SpaceTimeRead { read: if whole { all } else { part }, all, drawn, compared: 1_000 })
                 })
             }
         };
@@ -203,8 +186,8 @@ impl TraceDiagram {
         let origin = || {
             let event = event.as_f64()? as u32;
             match &*self.drawn.try_borrow().ok()? {
-                Drawn::One(graph) => graph.origin(event).map(|n| OriginRow { side: 0, n }),
-                Drawn::Two(pair) => pair.graph.origin(event).map(|(side, n)| OriginRow { side: side as usize, n }),
+                Drawn::One(graph) => graph.origin(event).map(|n| TraceOrigin { side: 0, n }),
+                Drawn::Two(pair) => pair.graph.origin(event).map(|(side, n)| TraceOrigin { side: side as usize, n }),
             }
         };
         origin().map_or(JsValue::NULL, |origin| row(&origin))
@@ -240,7 +223,7 @@ impl TraceDiagram {
         self.compared(|pair, traces, sentences| {
             let difference = DifferenceRow::new(pair.graph.comparison(), traces, sentences, number);
             let event = pair.graph.difference(number);
-            difference.map_or(JsValue::NULL, |difference| row(&PlacedRow { difference, event }))
+            difference.map_or(JsValue::NULL, |difference| row(&TraceDifference { difference, event }))
         })
     }
 }

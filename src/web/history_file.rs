@@ -6,6 +6,7 @@ use super::foreign::chunk;
 use super::lab_drawing::{Picture, view_options};
 use super::lab_history::{HistoryLook, model_of};
 use super::panic;
+use super::rows::HistoryContents;
 use crate::base::json::SAFE_INTEGER_MAX;
 use crate::drawing::layout::Naming;
 use crate::drawing::svg::to_svg;
@@ -16,7 +17,6 @@ use crate::view::history::{HistoryView, Judged};
 use crate::view::problem::Problem;
 use crate::view::trace_report::FindingRow;
 use crate::words::Lang;
-use serde::Serialize;
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -36,12 +36,6 @@ enum State {
     Judged(Judged),
     #[default]
     Freed,
-}
-
-#[derive(Serialize)]
-struct Contents {
-    data_type: Option<&'static str>,
-    findings: Vec<FindingRow>,
 }
 
 /// The error for a call at the wrong step.
@@ -101,7 +95,10 @@ impl HistoryFile {
                     (None, vec![finding])
                 }
             };
-            Ok(row(&Contents { data_type, findings: findings.iter().map(|each| FindingRow::new(read.lang, each)).collect() }))
+            Ok(row(&HistoryContents {
+                data_type,
+                findings: findings.iter().map(|each| FindingRow::new(read.lang, each)).collect(),
+            }))
         }))
     }
 

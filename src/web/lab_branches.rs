@@ -2,31 +2,12 @@
 
 use super::answers::{Fallible, answer, row};
 use super::lab::{Lab, OpenLab, empty_list, lesson_for};
+use super::rows::{Acted, ActedThere};
 use crate::base::NodeId;
 use crate::lab::compare::ActedInBoth;
 use crate::sim::plan::{Action, Operation};
-use crate::view::rows::EventRow;
-use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-
-/// The result of an action.
-#[derive(Serialize)]
-pub(super) struct ActedRow {
-    done: usize,
-    branched: bool,
-    branch: u32,
-    event: Option<EventRow>,
-    refused: Option<String>,
-    there: Option<ThereRow>,
-}
-
-/// The result of the same action on the compared branch.
-#[derive(Serialize)]
-struct ThereRow {
-    branched: bool,
-    refused: Option<String>,
-}
 
 #[wasm_bindgen]
 impl Lab {
@@ -147,7 +128,7 @@ impl Lab {
 
 impl OpenLab {
     /// Acts on the current and the compared branch. Success on either one counts as success.
-    pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Fallible<ActedRow> {
+    pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Fallible<Acted> {
         let (here, there) = if self.playback.session().compared().is_some() {
             let acted = self.playback.act_in_both(actions);
             let ActedInBoth { here, there } = acted.map_err(|error| self.problem(&error))?;
@@ -164,14 +145,14 @@ impl OpenLab {
         }
         let here = here.map_err(|error| self.problem(&error).message);
         let there = there.map(|there| match there {
-            Ok(acted) => ThereRow { branched: acted.iter().any(|acted| acted.branched), refused: None },
-            Err(error) => ThereRow { branched: false, refused: Some(self.problem(&error).message) },
+            Ok(acted) => ActedThere { branched: acted.iter().any(|acted| acted.branched), refused: None },
+            Err(error) => ActedThere { branched: false, refused: Some(self.problem(&error).message) },
         });
         let (done, refused) = match here {
             Ok(done) => (done, None),
             Err(why) => (Vec::new(), Some(why)),
         };
-        Ok(ActedRow {
+        Ok(Acted {
             done: done.len(),
             branched: done.iter().any(|acted| acted.branched),
             branch: self.playback.session().cursor().branch.0,

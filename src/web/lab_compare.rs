@@ -5,30 +5,16 @@ use super::arguments::is_absent;
 use super::lab::{Lab, packed, with};
 use super::lab_drawing::{Picture, view_options};
 use super::promises::promise;
+use super::rows::{Glance, Grafted};
 use crate::base::Level;
 use crate::base::json::SAFE_INTEGER_MAX;
 use crate::drawing::layout::Naming;
 use crate::share::Link;
 use crate::view::problem::Problem;
-use crate::view::rows::EventRow;
 use js_sys::Promise;
-use serde::Serialize;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-
-#[derive(Serialize)]
-struct GlanceRow {
-    /// The newest story event there.
-    latest: Option<EventRow>,
-}
-
-#[derive(Clone, Copy, Serialize)]
-struct GraftedRow {
-    branch: u32,
-    /// Number of events before the cursor of its link.
-    event: u64,
-}
 
 #[wasm_bindgen]
 impl Lab {
@@ -84,7 +70,7 @@ impl Lab {
             let worked = with(&opened, |opened, _| {
                 opened.playback.graft_work(&mut graft, &mut |_| spent()).map_err(|error| opened.problem(&error))
             });
-            worked.map(|branch| branch.map(|branch| row(&GraftedRow { branch, event }))).transpose().map(answer)
+            worked.map(|branch| branch.map(|branch| row(&Grafted { branch, event }))).transpose().map(answer)
         })
     }
 
@@ -118,7 +104,7 @@ impl Lab {
             if let Some(scene) = scene {
                 Picture { scene, theme, dpr }.paint(read, &canvas)?;
             }
-            Ok(row(&GlanceRow { latest }))
+            Ok(row(&Glance { latest }))
         }))
     }
 }

@@ -3,13 +3,13 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::lab::{Lab, OpenLab};
+use super::rows::{RunWithLesson, ScenarioFile};
 use crate::scenario::schema::Scenario;
 use crate::scenario::{Compiled, Diagnostic, file, library, write};
 use crate::share::SavedRun;
 use crate::sim::plan::Plan;
 use crate::view::problem::Problem;
 use crate::words::Lang;
-use serde::Serialize;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -31,21 +31,6 @@ impl OwnLesson {
         compiled.lesson.id.clear();
         Ok(Rc::new(OwnLesson { text, scenario, compiled }))
     }
-}
-
-/// A saved run with the text of its lesson, unless that is built in.
-#[derive(Serialize)]
-pub(super) struct RunWithLesson {
-    #[serde(flatten)]
-    run: SavedRun,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    lesson: Option<String>,
-}
-
-#[derive(Serialize)]
-struct ScenarioFile {
-    plan: Option<RunWithLesson>,
-    diagnostics: Vec<Diagnostic>,
 }
 
 /// Reads a scenario file (TOML). Returns either a plan with its lesson for `Lab.open({plan})`, or all errors in the file.

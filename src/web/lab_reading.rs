@@ -4,27 +4,16 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::lab::{Lab, OpenLab, empty_list, with};
 use super::promises::promise;
+use super::rows::StepState;
 use crate::base::json::SAFE_INTEGER_MAX;
 use crate::base::{Level, NodeId, RunSide};
 use crate::lab::playback::TimeBarRow;
 use crate::scenario::predicate::Shown;
-use crate::sim::plan::Action;
 use crate::view::rows;
 use js_sys::Promise;
-use serde::Serialize;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-
-#[derive(Serialize)]
-struct StepRow {
-    done: bool,
-    text: String,
-    until: String,
-    action: Option<Action>,
-    due: bool,
-    missed_us: Option<u64>,
-}
 
 #[wasm_bindgen]
 impl Lab {
@@ -179,7 +168,7 @@ impl Lab {
             let cluster = &opened.playback.row_context().names.nodes;
             let done = opened.playback.steps_done();
             let (open, ends) = (done.iter().position(|done| !done), opened.playback.step_ends());
-            let step = |(i, done): (usize, bool)| StepRow {
+            let step = |(i, done): (usize, bool)| StepState {
                 done,
                 text: rows::step_text(opened.read().lang, lesson, i),
                 until: lesson.steps.get(i).map(|step| Shown { predicate: &step.until, cluster }.to_string()).unwrap_or_default(),

@@ -2,26 +2,19 @@
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
-use super::diagram_calls::{ReadRow, SLICE_MS};
+use super::diagram_calls::SLICE_MS;
 use super::lab::Lab;
 use super::promises::stopwatch;
+use super::rows::{SpaceTimeDiff, SpaceTimeRead};
 use crate::lab::diagram::Read;
 use crate::timeline::causal_graph::CausalGraph;
 use crate::timeline::causal_graph::diff::Side;
 use crate::view::space_time::{Diagram, Now, Texts};
-use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Events processed between checks of the time budget.
 const SLICE: u32 = 256;
-
-#[derive(Serialize)]
-struct DiffRow {
-    first: Option<u32>,
-    only_here: usize,
-    only_there: usize,
-}
 
 impl Lab {
     pub(super) fn diagram<T>(
@@ -45,7 +38,7 @@ impl Lab {
                 let read = opened.playback.space_time_follow(SLICE);
                 if read.is_whole() || spent() {
                     let Read { read, all, compared } = read;
-                    return Ok(row(&ReadRow { read, all, drawn: read, compared }));
+                    return Ok(row(&SpaceTimeRead { read, all, drawn: read, compared }));
                 }
             }
         }))
@@ -74,7 +67,7 @@ impl Lab {
                 let known = diagram.compared.as_ref().map(|compared| &compared.differences).filter(|known| known.is_known());
                 known.map_or(JsValue::NULL, |known| {
                     let [only_here, only_there] = Side::BOTH.map(|side| known.only(side).len());
-                    row(&DiffRow { first: known.first(), only_here, only_there })
+                    row(&SpaceTimeDiff { first: known.first(), only_here, only_there })
                 })
             }))
         });

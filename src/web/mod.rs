@@ -2,7 +2,7 @@
 //! The public JavaScript API, and the only place that knows wasm-bindgen, web-sys, js-sys and getrandom.
 //!
 //! [`lab::Lab`] is the handle. Its logic is in [`view::playback`](crate::lab::playback), which is tested natively; this module
-//! only converts values. The types that JavaScript sees are in `types.d.ts`.
+//! only converts values. `rows.d.ts` (generated) declares the results for TypeScript, and `types.d.ts` the options.
 //!
 //! - **Every call is total.** Arguments arrive as bare JavaScript values and are read by [`arguments`]; what cannot be read
 //!   is an error as a value, and nothing has changed. All of an argument is read before the lab is touched.
@@ -33,5 +33,6 @@ mod lab_time;
 pub mod panic;
 mod promises;
 mod record;
+mod rows;
 pub mod stage;
 mod types;

@@ -64,7 +64,7 @@ fn types(declarations: &str) -> Lists {
 
 /// The types that JavaScript sees, and the names of all calls.
 fn lab() -> Lists {
-    let mut lists = types(include_str!("../../src/web/types.d.ts"));
+    let mut lists = types(concat!(include_str!("../../src/web/types.d.ts"), include_str!("../../src/web/rows.d.ts")));
     let call = Regex::new(r"js_name = (\w+)|pub fn (\w+)").unwrap();
     let mut calls = BTreeSet::new();
     for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/web")).expect("the web's sources") {

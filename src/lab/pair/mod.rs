@@ -12,6 +12,7 @@ use serde::Serialize;
 
 /// One run at the cursor.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct RunSummary {
     /// Whether this is the first or the second run.
@@ -27,8 +28,9 @@ pub struct RunSummary {
     pub featured: Vec<FeaturedSetting>,
 }
 
-/// A setting with named values.
+/// A setting with named values that the system offers beside the run's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct FeaturedSetting {
     /// The setting's name in plans.

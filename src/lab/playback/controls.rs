@@ -12,10 +12,12 @@ use serde::Serialize;
 
 /// A panel of switches that a toolbar button opens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Board"))]
 pub struct BoardRow {
     /// The argument for [`Playback::switches`].
     pub id: &'static str,
     /// The view whose toolbar offers it.
+    #[cfg_attr(test, ts(type = "ViewName"))]
     pub view: &'static str,
     /// The label of its button.
     pub title: &'static str,
@@ -25,6 +27,7 @@ pub struct BoardRow {
 
 /// An active fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct FaultRow {
     /// A sentence that describes the fault.
     pub spoken: String,

@@ -27,6 +27,7 @@ pub struct EndRow {
 
 /// A setting or rule in which a run differs from its scenario.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Change"))]
 #[non_exhaustive]
 pub struct ChangeRow {
     /// True for a broken or corrected rule, false for a setting.

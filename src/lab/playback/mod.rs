@@ -52,6 +52,7 @@ pub enum JobState {
 
 /// The reason that playback paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum PausedBy {
     /// A property was violated.

@@ -26,6 +26,7 @@ pub struct PairRow {
 
 /// One run of a pair.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RunRow {
     /// Such as `CP` or `Run 1`.
     pub name: String,
@@ -34,11 +35,13 @@ pub struct RunRow {
     /// The number of violated properties.
     pub violated: u32,
     /// The results of its requests.
+    #[cfg_attr(test, ts(inline))]
     pub tally: Vec<FigureRow>,
 }
 
 /// One figure of a [`Tally`](crate::contract::tally::Tally).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct FigureRow {
     /// `served`, `refused`, `unknown`, `stale-reads`, `conflicts` or `median`.
     pub id: &'static str,
@@ -52,6 +55,7 @@ pub struct FigureRow {
 
 /// The first request with different results in the two runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Difference"))]
 pub struct DifferenceRow {
     /// The time of the later of the two results, microseconds.
     pub at_us: u64,

@@ -15,6 +15,7 @@ const CHANGE_SEARCH_MAX: usize = 64;
 
 /// The route from a client to the server that a request names.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Route"))]
 #[non_exhaustive]
 pub struct RouteRow {
     /// Why the server will not respond now, and what the client does then. `None` if nothing is in the way.

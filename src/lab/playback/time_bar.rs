@@ -12,19 +12,23 @@ use serde::Serialize;
 
 /// The time bar of the current branch, as far as it has been played.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TimeBar"))]
 pub struct TimeBarRow {
     /// Leaders and lock holders, in the order of their starts.
+    #[cfg_attr(test, ts(inline))]
     pub roles: Vec<RoleSpanRow>,
     /// Start and end of each partition, microseconds. The last one may not have ended.
     pub partitions: Vec<(u64, Option<u64>)>,
     /// Times of commits.
     pub commits_us: Vec<u64>,
     /// Faults, user actions and violations, except for the starts and ends of partitions.
+    #[cfg_attr(test, ts(inline))]
     pub marks: Vec<ShortMarkRow>,
 }
 
 /// A period in which a node believes that it leads or holds a lock.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RoleSpanRow {
     /// Virtual time of the start.
     pub from_us: u64,
@@ -38,10 +42,12 @@ pub struct RoleSpanRow {
 
 /// A mark with a label of a few words.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ShortMarkRow {
     /// Virtual time of the event.
     pub at_us: u64,
     /// `fault`, `violation`, `intervention` or `difference`.
+    #[cfg_attr(test, ts(type = "'fault' | 'violation' | 'intervention' | 'difference'"))]
     pub shape: &'static str,
     /// Such as `Crash S2`.
     pub label: String,

@@ -10,15 +10,18 @@ use serde::Serialize;
 /// A report lists this many operations of the evidence, and as many sources.
 const LISTED: usize = 50;
 
-/// How a history stands with one model.
+/// A history's verdict for one consistency model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct StandingRow {
-    /// See [`Model::name`].
+    /// The [name](Model::name) of the consistency model.
+    #[cfg_attr(test, ts(type = "ConsistencyModel"))]
     pub model: &'static str,
     /// `passes`, `violated` or `unknown`.
+    #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
     pub status: &'static str,
-    /// False if the model is only measured.
+    /// Whether the system promises this model or one that implies it. Otherwise it is only measured.
     pub promised: bool,
     /// `not linearizable; the AP store does not promise it`.
     pub verdict: String,
@@ -28,11 +31,14 @@ pub struct StandingRow {
 
 /// A verdict with its evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryReport"))]
 #[non_exhaustive]
 pub struct Report {
-    /// See [`Model::name`].
+    /// The [name](Model::name) of the consistency model.
+    #[cfg_attr(test, ts(type = "ConsistencyModel"))]
     pub model: &'static str,
     /// `passes`, `violated` or `unknown`.
+    #[cfg_attr(test, ts(type = "'passes' | 'violated' | 'unknown'"))]
     pub status: &'static str,
     /// `not linearizable`.
     pub verdict: String,
@@ -54,6 +60,7 @@ pub struct Report {
 
 /// An operation of a history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryOperation"))]
 #[non_exhaustive]
 pub struct OperationRow {
     /// Its place in the order of calls, from 0.
@@ -63,6 +70,7 @@ pub struct OperationRow {
     /// `write x = 1`.
     pub label: String,
     /// `ok`, `fail` or `unknown`.
+    #[cfg_attr(test, ts(type = "'ok' | 'fail' | 'unknown'"))]
     pub outcome: &'static str,
     /// The line of the call in the file.
     pub line: Option<u32>,
@@ -72,13 +80,14 @@ pub struct OperationRow {
 
 /// The content of one picture of the lanes.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryPage"))]
 #[non_exhaustive]
 pub struct Page {
     /// The length of the history.
     pub operations: u32,
     /// `Operations 1 to 12 of 480`.
     pub caption: String,
-    /// In the order of their calls.
+    /// The visible operations, in the order of their calls.
     pub shown: Vec<OperationRow>,
     /// Left, top, width and height of each one's bar.
     pub boxes: Vec<[f64; 4]>,

@@ -8,8 +8,9 @@ use serde::Serialize;
 
 /// A scenario's texts and presentation settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ScenarioText {
-    /// The scenario's id, as used in URLs.
+    /// The scenario's id, as used in URLs; empty for a lesson from a file.
     pub id: String,
     /// The id of the scenario's system.
     pub system: String,
@@ -25,7 +26,8 @@ pub struct ScenarioText {
     pub looks_for: String,
     /// The instructions for the reader, in order.
     pub steps: Vec<String>,
-    /// A prediction question; `right` is the index of the correct answer, from 0.
+    /// A question that the reader answers before the run.
+    #[cfg_attr(test, ts(inline))]
     pub prediction: Option<Prediction>,
     /// The explanation of what happened.
     pub happened: String,
@@ -34,10 +36,12 @@ pub struct ScenarioText {
     /// The cited sources.
     pub sources: Vec<String>,
     /// The difficulty: beginner, intermediate or advanced.
+    #[cfg_attr(test, ts(inline))]
     pub level: schema::Level,
     /// The minutes that a newcomer needs.
     pub minutes: u32,
     /// The view that the stage opens with.
+    #[cfg_attr(test, ts(type = "ViewName"))]
     pub view: String,
     /// Speed of playback: virtual microseconds for each real millisecond.
     pub pace: u64,
@@ -67,6 +71,7 @@ pub fn cards(lang: Lang) -> Vec<Card> {
 
 /// A category of the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Shelf"))]
 pub struct ShelfRow {
     /// The category's id, as used in URLs.
     pub id: &'static str,

@@ -12,6 +12,7 @@ use serde::Serialize;
 
 /// An executed event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EventRow {
     /// The event's index on the branch, from 0.
     pub n: u64,
@@ -24,6 +25,7 @@ pub struct EventRow {
     /// The node at which the event happened, if any.
     pub node: Option<NodeId>,
     /// The kind of event, e.g. `delivered`.
+    #[cfg_attr(test, ts(type = "EventKind"))]
     pub kind: &'static str,
     /// Key of the headline in the catalog, e.g. `raft.becomes-leader`.
     pub key: &'static str,
@@ -38,6 +40,7 @@ pub struct EventRow {
     /// Whether the event is part of a leader election.
     pub elects: bool,
     /// The notes made during the event.
+    #[cfg_attr(test, ts(inline))]
     pub notes: Vec<NoteRow>,
     /// Index of the event that caused it, where that is known.
     pub cause_n: Option<u64>,
@@ -45,6 +48,7 @@ pub struct EventRow {
 
 /// The outcome of a message that is no longer in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Fate"))]
 pub struct FateRow {
     /// A sentence that says where and when the message was delivered or lost.
     pub text: String,
@@ -54,6 +58,7 @@ pub struct FateRow {
 
 /// A note that a core or checker made during an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NoteRow {
     /// Key in the catalog.
     pub key: &'static str,
@@ -67,6 +72,7 @@ pub struct NoteRow {
 
 /// An operation of the history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OperationRow {
     /// The client.
     pub client: NodeId,
@@ -83,6 +89,7 @@ pub struct OperationRow {
     /// The operation's return time in microseconds.
     pub returned_us: Option<u64>,
     /// `ok`, `fail`, `unknown`, `pending`.
+    #[cfg_attr(test, ts(type = "'ok' | 'fail' | 'unknown' | 'pending'"))]
     pub outcome: &'static str,
     /// The response as text, if there is one.
     pub response: Option<String>,
@@ -90,21 +97,25 @@ pub struct OperationRow {
 
 /// A property and its verdict at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct VerdictRow {
     /// Id of the property.
     pub property: &'static str,
     /// The property's display name.
     pub name: String,
     /// `holds`, `violated`, `unknown`.
+    #[cfg_attr(test, ts(type = "'holds' | 'violated' | 'unknown'"))]
     pub status: &'static str,
     /// The rendered, translated sentence.
     pub text: String,
     /// The evidence, if the property is violated.
+    #[cfg_attr(test, ts(inline))]
     pub witness: Option<WitnessRow>,
 }
 
 /// The evidence for a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct WitnessRow {
     /// Time of the violation, microseconds.
     pub at_us: u64,
@@ -120,12 +131,14 @@ pub struct WitnessRow {
 
 /// A pending event that can be triggered now.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EnabledRow {
     /// The id to pass in the action `{choose: item}`.
     pub item: EventId,
     /// The time at which it is due, microseconds.
     pub due_us: u64,
     /// The kind of event it will be.
+    #[cfg_attr(test, ts(type = "EventKind"))]
     pub kind: &'static str,
     /// The node at which it happens.
     pub node: NodeId,

@@ -10,6 +10,7 @@ use serde::Serialize;
 
 /// A node at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NodeRow {
     /// Node number, from 0.
     pub id: NodeId,
@@ -18,10 +19,12 @@ pub struct NodeRow {
     /// True for clients.
     pub client: bool,
     /// A node's role in the protocol.
+    #[cfg_attr(test, ts(inline))]
     pub role: RoleRow,
     /// The node's term, ballot or view number, if the system has one.
     pub epoch: Option<u64>,
     /// `running`, `crashed`, `paused`, `halted` or `not-started`.
+    #[cfg_attr(test, ts(type = "'running' | 'crashed' | 'paused' | 'halted' | 'not-started'"))]
     pub status: &'static str,
     /// A slow node's queue length and capacity; `None` if the node is not slow.
     pub queue: Option<(u32, u32)>,
@@ -32,14 +35,18 @@ pub struct NodeRow {
     /// Protocol state, as panels show it.
     pub fields: Vec<FieldRow>,
     /// The node's armed timers.
+    #[cfg_attr(test, ts(inline))]
     pub timers: Vec<TimerRow>,
     /// A summary of the node's log, if it keeps one.
+    #[cfg_attr(test, ts(inline))]
     pub log: Option<LogRow>,
     /// A leader's replication progress for each follower; empty for other nodes.
+    #[cfg_attr(test, ts(inline))]
     pub peers: Vec<PeerRow>,
     /// The nodes that voted for it while it is a candidate.
     pub votes: Vec<NodeId>,
     /// Counts of the records on its disk.
+    #[cfg_attr(test, ts(inline))]
     pub disk: DiskRow,
     /// The accessible label.
     pub spoken: String,
@@ -47,6 +54,7 @@ pub struct NodeRow {
 
 /// A node's role in the protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RoleRow {
     /// Key in the catalog.
     pub key: &'static str,
@@ -58,6 +66,7 @@ pub struct RoleRow {
 
 /// A labeled value of a node or a message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Field"))]
 pub struct FieldRow {
     /// Key in the catalog.
     pub key: &'static str,
@@ -69,6 +78,7 @@ pub struct FieldRow {
 
 /// An armed timer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TimerRow {
     /// The display name.
     pub name: &'static str,
@@ -84,6 +94,7 @@ pub struct TimerRow {
 
 /// Summary of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LogRow {
     /// The index of the first entry.
     pub first: u64,
@@ -99,6 +110,7 @@ pub struct LogRow {
 
 /// A leader's replication progress for one follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct PeerRow {
     /// The follower.
     pub node: NodeId,
@@ -112,6 +124,7 @@ pub struct PeerRow {
 
 /// Summary of a disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DiskRow {
     /// The number of undamaged records.
     pub intact: u32,
@@ -123,6 +136,7 @@ pub struct DiskRow {
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageRow {
     /// The id by which actions refer to the message.
     pub id: EventId,
@@ -164,6 +178,7 @@ pub struct MessageRow {
 
 /// A directed link with an active fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LinkRow {
     /// Sender.
     pub from: NodeId,
@@ -189,6 +204,7 @@ pub struct LinkRow {
 
 /// An active partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CutRow {
     /// The partition in the form that actions take.
     pub cut: Cut,
@@ -198,6 +214,7 @@ pub struct CutRow {
 
 /// An entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EntryRow {
     /// The log index, from 1.
     pub index: u64,
@@ -206,6 +223,7 @@ pub struct EntryRow {
     /// A short form of the command.
     pub label: String,
     /// `appended`, `committed`, `applied`.
+    #[cfg_attr(test, ts(type = "'appended' | 'committed' | 'applied'"))]
     pub state: &'static str,
     /// True if another running node holds a different entry at this index.
     pub conflict: bool,

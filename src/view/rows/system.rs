@@ -12,6 +12,7 @@ use serde::Serialize;
 
 /// The system's description.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SystemText {
     /// The system's id in plans.
     pub id: &'static str,
@@ -24,6 +25,7 @@ pub struct SystemText {
     /// The version of the system's behavior.
     pub behaviour: u32,
     /// Message kinds by number.
+    #[cfg_attr(test, ts(inline))]
     pub messages: Vec<MessageKindRow>,
     /// Timer names by number.
     pub timers: &'static [&'static str],
@@ -32,22 +34,27 @@ pub struct SystemText {
     /// The operations that its clients accept, such as `put`.
     pub verbs: &'static [&'static str],
     /// Views of the stage, by id.
+    #[cfg_attr(test, ts(type = "Array<ViewName>"))]
     pub views: &'static [&'static str],
     /// Descriptions of those views, in the same order.
     pub view_texts: Vec<ViewText>,
     /// The nodes of this run.
+    #[cfg_attr(test, ts(inline))]
     pub nodes: Vec<NameRow>,
 }
 
 /// A view of the stage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ViewText {
     /// Such as `cluster` or `log`.
+    #[cfg_attr(test, ts(type = "ViewName"))]
     pub id: &'static str,
     /// The display name.
     pub name: &'static str,
     /// The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the
     /// span after the cursor). `None` if the whole view is always visible.
+    #[cfg_attr(test, ts(type = "'stage' | 'positions' | 'time' | 'ahead' | null"))]
     pub axis: Option<&'static str>,
     /// The minimum time span that the view shows, microseconds.
     pub least_us: u64,
@@ -55,28 +62,35 @@ pub struct ViewText {
 
 /// The system's broken rules, settings and properties.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RulesText {
     /// The properties checked for this system.
+    #[cfg_attr(test, ts(inline))]
     pub properties: Vec<PropertyRow>,
     /// The rules that can be broken.
     pub mutants: Vec<MutantRow>,
     /// The settings that the system accepts.
+    #[cfg_attr(test, ts(inline))]
     pub settings: Vec<SettingRow>,
 }
 
 /// A kind of message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageKindRow {
     /// The protocol's name for this kind of message.
     pub name: &'static str,
     /// `request`, `reply`, `oneway`.
+    #[cfg_attr(test, ts(inline))]
     pub class: Class,
     /// `data`, `control`, `election`.
+    #[cfg_attr(test, ts(type = "'data' | 'control' | 'election'"))]
     pub shape: &'static str,
 }
 
 /// A property of a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct PropertyRow {
     /// The id that predicates and verdicts use.
     pub id: &'static str,
@@ -88,16 +102,17 @@ pub struct PropertyRow {
 
 /// A broken rule (mutant).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MutantRow {
     /// The id that plans use to enable it.
     pub id: &'static str,
-    /// The rule that it replaces.
+    /// The function that it replaces.
     pub rule: &'static str,
     /// Id of the property that it violates.
     pub falls: &'static str,
     /// Whether a checker reports that violation during the run.
     pub checked: bool,
-    /// What is broken, in a few words.
+    /// A short label.
     pub name: &'static str,
     /// One sentence on what the node does instead.
     pub about: &'static str,
@@ -109,6 +124,7 @@ pub struct MutantRow {
 
 /// A setting of a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SettingRow {
     /// The setting's name, ending in its unit.
     pub name: &'static str,
@@ -116,13 +132,14 @@ pub struct SettingRow {
     pub default: i64,
     /// The minimum value.
     pub min: i64,
-    /// The maximum value.
+    /// The maximum value. A range of 0 to 1 is a switch.
     pub max: i64,
     /// The display name.
     pub label: &'static str,
     /// An explanation; empty if the label is enough.
     pub about: &'static str,
     /// The scope: `all`, or overridable per `node` or per `pair` of nodes.
+    #[cfg_attr(test, ts(type = "'all' | 'node' | 'pair'"))]
     pub scope: &'static str,
     /// The names of the values 0, 1, …; empty for a numeric setting.
     pub choices: Vec<&'static str>,
@@ -130,6 +147,7 @@ pub struct SettingRow {
 
 /// A kind of request that clients accept.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Ask"))]
 pub struct AskRow {
     /// The operation, such as `put`.
     pub verb: &'static str,
@@ -149,15 +167,18 @@ pub struct AskRow {
 
 /// A numeric argument of a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AskedNumber"))]
 pub struct NumberRow {
     /// The label in the request form.
     pub name: String,
-    /// The default value.
+    /// The initial value: a number, `new` (a value that no request has written yet) or `last` (the last value sent).
+    #[cfg_attr(test, ts(inline))]
     pub usual: DefaultValue,
 }
 
 /// A node's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NameRow {
     /// Node number, from 0.
     pub id: NodeId,

@@ -1,0 +1,1540 @@
+// Generated from the Rust types: NETSPLIT_REWRITE=1 cargo test --lib web_tests
+
+/** The result of the user's actions. */
+export interface Acted {
+  /** The number of actions applied. */
+  done: number;
+  branched: boolean;
+  branch: number;
+  /** The event of the last action. */
+  event: EventRow | null;
+  /** During a comparison, the reason why nothing was done on the current branch. */
+  refused: string | null;
+  /** The result on the compared branch. */
+  there: {
+    branched: boolean;
+    refused: string | null;
+  } | null;
+}
+
+/** Everything that the plan, the nemesis or the user can do to a world. */
+export type Action = {
+  "crash": NodeId;
+} | {
+  "restart": {
+    /** The node to restart. */
+    node: NodeId;
+    /** Whether the node loses its disk. */
+    empty: boolean;
+  };
+} | {
+  "pause": NodeId;
+} | {
+  "resume": NodeId;
+} | {
+  "slow": {
+    /** The node to slow down. */
+    node: NodeId;
+    /** Time per message, microseconds. */
+    service_us: Microseconds;
+    /** How many messages may wait. */
+    queue: number;
+  };
+} | {
+  "cut": Cut;
+} | {
+  "heal": Array<[NodeId, NodeId]>;
+} | {
+  "channel": ChannelRule;
+} | "reset-channels" | {
+  "clog": {
+    /** The directed links to stall. */
+    links: Array<[NodeId, NodeId]>;
+    /** Duration of the stall, microseconds. */
+    for_us: Microseconds;
+  };
+} | {
+  "swizzle-clog": {
+    /** The nodes, in the order in which they stall. */
+    nodes: Array<NodeId>;
+    /** Time between two steps, microseconds. */
+    step_us: Microseconds;
+    /** The order of freeing, as positions in `nodes`. */
+    free_order: Array<number>;
+  };
+} | {
+  "hold": Array<[NodeId, NodeId]>;
+} | {
+  "release": Array<[NodeId, NodeId]>;
+} | {
+  "message": {
+    /** The message's id: its link and sequence number. */
+    message: Id;
+    /** What to do with it. */
+    act: "deliver" | "drop" | "duplicate" | {
+      "delay": number;
+    } | {
+      "swap": Id;
+    };
+  };
+} | {
+  "clock": {
+    /** The node that owns the clocks. */
+    node: NodeId;
+    /** The jump or drift to apply. */
+    act: {
+      "jump": number;
+    } | {
+      "rate": number;
+    };
+  };
+} | {
+  "disk": {
+    /** The node that owns the disk. */
+    node: NodeId;
+    /** The disk fault to apply. */
+    act: {
+      "fsync": [number, number];
+    } | {
+      "lose-unsynced": number;
+    } | {
+      "torn-tail": number;
+    } | {
+      "corrupt": number;
+    } | {
+      "misdirect": number;
+    } | {
+      "full": boolean;
+    };
+  };
+} | {
+  "request": {
+    /** The client that sends the request. */
+    client: NodeId;
+    /** The operation to perform. */
+    operation: Operation;
+  };
+} | {
+  "choose": Id;
+} | {
+  "redraw": number;
+};
+
+/** A kind of request that clients accept. */
+export interface Ask {
+  /** The operation, such as `put`. */
+  verb: string;
+  /** Minimum number of numeric arguments. */
+  least: number;
+  /** Maximum number of numeric arguments. */
+  most: number;
+  /** Whether its key names a server. */
+  names_server: boolean;
+  /** Whether the user can choose the target server. */
+  target: boolean;
+  /** Whether the request form preselects it. */
+  usual: boolean;
+  /** The numeric arguments that the request form asks for. */
+  numbers: Array<AskedNumber>;
+}
+
+/** A numeric argument of a request. */
+export interface AskedNumber {
+  /** The label in the request form. */
+  name: string;
+  /** The initial value: a number, `new` (a value that no request has written yet) or `last` (the last value sent). */
+  usual: "new" | "last" | number;
+}
+
+/** A panel of switches that a toolbar button opens. */
+export interface Board {
+  /** The argument for switches. */
+  id: string;
+  /** The view whose toolbar offers it. */
+  view: ViewName;
+  /** The label of its button. */
+  title: string;
+  /** A description of what its switches do. */
+  about: string;
+}
+
+/** A branch. */
+export interface Branch {
+  /** Unique within the session; 0 is the original. */
+  id: number;
+  /** The display name. */
+  name: string;
+  /** The id of the branch that it forked from. */
+  parent: number | null;
+  /** Index of its first own event. */
+  from_event: number;
+  /** The time of the fork, microseconds. */
+  from_us: Microseconds;
+  /** Number of events executed on it, the parent's included. */
+  events: number;
+  /** The furthest time played on it. */
+  end_us: Microseconds;
+  /** True for the branch with the cursor. */
+  current: boolean;
+  /** The user's actions on the branch, in order. */
+  interventions: Array<{
+    /** Identifies the action on its branch. */
+    n: number;
+    /** Virtual time, microseconds. */
+    at_us: Microseconds;
+    /** The action in the form that `act` takes. */
+    action: Action;
+    /** The action's display text. */
+    text: string;
+    /** True if the action had no effect because its target was missing. */
+    missed: boolean;
+  }>;
+}
+
+/** Node counts by status, and whether the network is partitioned. */
+export interface Census {
+  /** Number of running nodes. */
+  running: number;
+  /** Number of paused nodes. */
+  paused: number;
+  /** Number of crashed or halted nodes. */
+  down: number;
+  /** Number of nodes that have never started. */
+  not_started: number;
+  /** Whether a partition is in effect. */
+  cut: boolean;
+}
+
+/** A setting or rule in which a run differs from its scenario. */
+export interface Change {
+  /** True for a broken or corrected rule, false for a setting. */
+  rule: boolean;
+  /** True for a setting that the page offers beside the run's name. */
+  featured: boolean;
+  /** Its name and its value in this run. */
+  text: string;
+}
+
+/** A channel setting for some messages. Later rules win, field by field. */
+export interface ChannelRule {
+  /** The messages that the rule applies to. */
+  select: {
+    /** Senders to match; empty means all. */
+    from?: Array<NodeId>;
+    /** Receivers to match; empty means all. */
+    to?: Array<NodeId>;
+    /** Requests, replies or one-way messages only. */
+    class?: "request" | "reply" | "oneway" | null;
+    /** Number of one message kind in the system's table. */
+    kind?: number | null;
+  };
+  /** The channel settings that it overrides. */
+  set: {
+    /** Minimum and maximum delay, microseconds. */
+    delay_us?: [number, number] | null;
+    /** Loss probability, parts per million. */
+    loss_ppm?: number | null;
+    /** Duplication probability, parts per million. */
+    duplicate_ppm?: number | null;
+    /** Reordering probability, parts per million. */
+    reorder_ppm?: number | null;
+    /** Maximum extra delay of a reordered message, microseconds. */
+    reorder_us_max?: number | null;
+  };
+}
+
+/** The compared branch at its own cursor. */
+export interface Compared {
+  /** The branch's id. */
+  branch: number;
+  /** The display name. */
+  name: string;
+  /** True if the branch has caught up with the main cursor's time. */
+  there: boolean;
+  /** The time that the branch has reached, microseconds. */
+  at_us: Microseconds;
+  /** Number of executed events before that time. */
+  event: number;
+  /** The newest story event before that time. */
+  latest: EventRow | null;
+}
+
+/** The cursor's position. */
+export interface Cursor {
+  /** Virtual time, microseconds. */
+  at_us: Microseconds;
+  /** Number of executed events before the cursor. */
+  event: number;
+  /** Number of events executed on this branch. */
+  events: number;
+  /** The furthest time played on this branch, microseconds. */
+  end_us: Microseconds;
+  /** Id of the current branch. */
+  branch: number;
+  /** Whether `tick` moves the cursor. */
+  playing: boolean;
+  /** Virtual microseconds for each real millisecond. */
+  speed: number;
+  /** True while playing one event at a time; `speed` is then ignored. */
+  by_event: boolean;
+  /** True if the cursor is at the end of the branch, so that an action does not fork it. */
+  at_end: boolean;
+  /** The fraction of a microsecond past `at_us`, 0 to 1; for drawing only. */
+  fraction: number;
+  /** True while a seek or a *run until* is in progress, or the compared branch is catching up. */
+  busy: boolean;
+}
+
+/** The shape of a partition: which directed links are cut. */
+export type Cut = {
+  "islands": Array<Array<NodeId>>;
+} | {
+  "bridge": {
+    /** The node in the middle. */
+    bridge: NodeId;
+    /** The nodes on side A. */
+    left: Array<NodeId>;
+    /** The nodes on side B. */
+    right: Array<NodeId>;
+  };
+} | {
+  "ring": Array<NodeId>;
+} | {
+  "one-way": {
+    /** The nodes whose messages are dropped. */
+    from: Array<NodeId>;
+    /** The nodes that no longer receive their messages. */
+    to: Array<NodeId>;
+  };
+} | {
+  "isolate": NodeId;
+} | {
+  "links": Array<[NodeId, NodeId]>;
+};
+
+/** An active partition. */
+export interface CutRow {
+  /** The partition in the form that actions take. */
+  cut: Cut;
+  /** The accessible label. */
+  spoken: string;
+}
+
+/** The first request with different results in the two runs. */
+export interface Difference {
+  /** The time of the later of the two results, microseconds. */
+  at_us: Microseconds;
+  /** Index of that event. */
+  event: number;
+  /** One sentence with both results. */
+  text: string;
+}
+
+/** The point at which two branches first differ. */
+export interface Divergence {
+  /** Number of events that they share. */
+  position: number;
+  /** The first branch's event at that position, if it has been played. */
+  event_a: EventRow | null;
+  /** The second branch's event at that position, if it has been played. */
+  event_b: EventRow | null;
+  /** The time of the earlier of the two events, microseconds. */
+  at_us: Microseconds;
+  /** A sentence about the difference, which names the branches by their letters. */
+  text: string;
+}
+
+/** A pending event that can be triggered now. */
+export interface EnabledRow {
+  /** The id to pass in the action `{choose: item}`. */
+  item: Id;
+  /** The time at which it is due, microseconds. */
+  due_us: Microseconds;
+  /** The kind of event it will be. */
+  kind: EventKind;
+  /** The node at which it happens. */
+  node: NodeId;
+  /** Describes the pending event. */
+  text: string;
+}
+
+/** An entry of a log. */
+export interface EntryRow {
+  /** The log index, from 1. */
+  index: number;
+  /** The term, ballot or view in which the entry was created. */
+  epoch: number;
+  /** A short form of the command. */
+  label: string;
+  /** `appended`, `committed`, `applied`. */
+  state: "appended" | "committed" | "applied";
+  /** True if another running node holds a different entry at this index. */
+  conflict: boolean;
+  /** The accessible label. */
+  spoken: string;
+}
+
+/** An executed event. */
+export interface EventRow {
+  /** The event's index on the branch, from 0. */
+  n: number;
+  /** The event's id, serialized as text. */
+  id: Id;
+  /** Virtual time, microseconds. */
+  at_us: Microseconds;
+  /** The id of the message, timer, write, operation or action that was executed, if there is one. */
+  item: Id | null;
+  /** The node at which the event happened, if any. */
+  node: NodeId | null;
+  /** The kind of event, e.g. `delivered`. */
+  kind: EventKind;
+  /** Key of the headline in the catalog, e.g. `raft.becomes-leader`. */
+  key: string;
+  /** The level of detail at which the text is shown. */
+  level: Level;
+  /** The headline. */
+  text: string;
+  /** The protocol rule that made the decision, if any. */
+  rule: string | null;
+  /** A key event, which captions prefer to others of the same level. */
+  weighty: boolean;
+  /** Whether the event is part of a leader election. */
+  elects: boolean;
+  /** The notes made during the event. */
+  notes: Array<{
+    /** Key in the catalog. */
+    key: string;
+    /** The level of detail at which the text is shown. */
+    level: Level;
+    /** The rendered, translated sentence. */
+    text: string;
+    /** The protocol rule that made the decision, if any. */
+    rule: string | null;
+  }>;
+  /** Index of the event that caused it, where that is known. */
+  cause_n: number | null;
+}
+
+/** The rules of a core, cut out of the source that runs. */
+export interface Excerpts {
+  /** The source file. */
+  source: string;
+  /** The rules, in the order of the file. */
+  rules: Array<RuleSource>;
+}
+
+/** A property violation and its place in the session. */
+export interface Failure {
+  /** The id of the branch with the violation. */
+  branch: number;
+  /** Number of events up to and including the violating event. Seek here to show it. */
+  event: number;
+  /** Virtual time, microseconds. */
+  at_us: Microseconds;
+  /** The property's id. */
+  property: string;
+  /** The property's name. */
+  name: string;
+}
+
+/** The outcome of a message that is no longer in flight. */
+export interface Fate {
+  /** A sentence that says where and when the message was delivered or lost. */
+  text: string;
+  /** The event that delivered or lost the message. */
+  event: EventRow;
+}
+
+/** An active fault. */
+export interface FaultRow {
+  /** A sentence that describes the fault. */
+  spoken: string;
+  /** True if healing all links ends the fault. */
+  cut: boolean;
+}
+
+/** A setting with named values that the system offers beside the run's name. */
+export interface FeaturedSetting {
+  /** The setting's name in plans. */
+  name: string;
+  /** The display name. */
+  label: string;
+  /** The current value, as an index into `choices`. */
+  value: number;
+  /** The names of its values, from 0. */
+  choices: Array<string>;
+}
+
+/** A labeled value of a node or a message. */
+export interface Field {
+  /** Key in the catalog. */
+  key: string;
+  /** The label. */
+  label: string;
+  /** The value as shown. */
+  value: string;
+}
+
+/** An error or notice about a file. */
+export interface FindingRow {
+  /** A code for programs, such as `clock-gap`. */
+  code: string;
+  /** `error` or `notice`. */
+  weight: "error" | "notice";
+  /** The name of its file, if several were read. */
+  file?: string;
+  /** Line from 1; 0 if the finding concerns the whole file or a pattern that was passed separately. */
+  line: number;
+  /** Character from 1; 0 if it concerns the whole line. */
+  column: number;
+  /** The line, or the part of it around the column. */
+  excerpt: string;
+  /** The error message. */
+  message: string;
+  /** A hint about the expected input. */
+  hint: string;
+}
+
+/** The state of another branch at the time of the cursor. */
+export interface Glance {
+  /** The newest story event there. */
+  latest: EventRow | null;
+}
+
+/** A term of a system, from the text `glossary.<system>.<id>`, which reads `Term: Definition.` */
+export interface GlossaryRow {
+  /** The term. */
+  term: string;
+  /** The definition. */
+  text: string;
+}
+
+/** A branch created from a link. */
+export interface Grafted {
+  branch: number;
+  /** The number of events before the link's cursor. */
+  event: number;
+}
+
+/** What Help explains about a system. */
+export interface HelpText {
+  /** The symbols of all views except the cluster, whose legend depends on the run. */
+  legend: Array<LegendRow>;
+  /** The system's terms, basic ones first. */
+  glossary: Array<GlossaryRow>;
+}
+
+/** The result of reading a history file. */
+export interface HistoryContents {
+  /** null if the file is unusable. */
+  data_type: DataType | null;
+  /** The error that makes the file unusable, or else notices about what was assumed. */
+  findings: Array<FindingRow>;
+}
+
+/** An operation of a history. */
+export interface HistoryOperation {
+  /** Its place in the order of calls, from 0. */
+  index: number;
+  /** The client's name. */
+  client: string;
+  /** `write x = 1`. */
+  label: string;
+  /** `ok`, `fail` or `unknown`. */
+  outcome: "ok" | "fail" | "unknown";
+  /** The line of the call in the file. */
+  line: number | null;
+  /** Client, label, times, lines and part in the verdict, on one line. */
+  text: string;
+}
+
+/** The content of one picture of the lanes. */
+export interface HistoryPage {
+  /** The length of the history. */
+  operations: number;
+  /** `Operations 1 to 12 of 480`. */
+  caption: string;
+  /** The visible operations, in the order of their calls. */
+  shown: Array<HistoryOperation>;
+  /** Left, top, width and height of each one's bar. */
+  boxes: Array<[number, number, number, number]>;
+}
+
+/** A verdict with its evidence. */
+export interface HistoryReport {
+  /** The name of the consistency model. */
+  model: ConsistencyModel;
+  /** `passes`, `violated` or `unknown`. */
+  status: "passes" | "violated" | "unknown";
+  /** `not linearizable`. */
+  verdict: string;
+  /** The reason for the verdict. */
+  sentence: string;
+  /** The length of the history. */
+  operations: number;
+  /** The operations that contradict each other, in the order of their answers; at most the last 50. */
+  evidence: Array<HistoryOperation>;
+  /** The operations that wrote what those returned; at most the last 50. */
+  sources: Array<HistoryOperation>;
+  /** How many operations the two lists leave out. */
+  unlisted: number;
+  /** False if the evidence may contain operations that it does not need. */
+  minimal: boolean;
+  /** The search reached its limit, so a larger budget may decide. */
+  exhausted: boolean;
+}
+
+/** An event, a message in flight or an armed item: (place, n). Ordered by place, then n: the order in which simultaneous items run. As text it names nodes by number: `n0#12` (at a node), `n0>n1#3` (on a link), `n0.timer#1`, `n3.work.1#0` (the other part of a client's workload), `plan#0`. Formats for people (JSON, the page) write that text; packed ones write the 64 bits. */
+export type Id = string;
+
+/** An error as a value. A call that returns one has changed nothing. */
+export interface LabError {
+  /** The kind of error: does not change with the language. */
+  code: string;
+  /** The name of an argument or the path to a value (`plan.faults[2].at`); may be empty. */
+  place: string;
+  /** The error message. */
+  message: string;
+  /** A suggested fix; may be empty. */
+  hint: string;
+}
+
+/** A symbol of a view, from the text with the key `legend.<view>.<symbol>`. */
+export interface LegendRow {
+  /** The id of the view. */
+  view: ViewName;
+  /** A shape that the page can draw, such as `dashed-bar`. */
+  symbol: string;
+  /** What the shape means in this view. */
+  text: string;
+}
+
+/** The level of detail at which a note is shown. Each level includes those before it. */
+export type Level = "story" | "protocol" | "everything";
+
+/** A directed link with an active fault. */
+export interface LinkRow {
+  /** Sender. */
+  from: NodeId;
+  /** Receiver. */
+  to: NodeId;
+  /** True if the link drops all messages. */
+  cut: boolean;
+  /** The link is stalled until this time. */
+  clogged_until_us: Microseconds | null;
+  /** True if the link holds all messages until it is released. */
+  held: boolean;
+  /** Probability of loss for requests, replies and one-way messages, parts per million. */
+  loss_ppm: [number, number, number];
+  /** Probability of duplication, parts per million. */
+  duplicate_ppm: number;
+  /** Probability of reordering, parts per million. */
+  reorder_ppm: number;
+  /** The minimum and maximum delay in microseconds, if they differ from the plan's. */
+  delay_us: [number, number] | null;
+  /** The accessible label. */
+  spoken: string;
+}
+
+/** The visible part of the log grid. */
+export interface LogPart {
+  /** The first visible log index. */
+  first: number;
+  /** The last visible log index. */
+  last: number;
+  /** The value of `first` when the view shows the newest entries. */
+  newest: number;
+  /** The number of rows scrolled out at the top. */
+  row: number;
+  /** The number of visible rows. */
+  rows: number;
+  /** The total number of rows. */
+  of: number;
+}
+
+/** A mark on the time bar. */
+export interface Mark {
+  /** Virtual time, microseconds. */
+  at_us: Microseconds;
+  /** Index of its event. */
+  event: number;
+  /** `epoch`, `commit`, `fault`, `violation`, `intervention`, `difference`. */
+  shape: "epoch" | "commit" | "fault" | "violation" | "intervention" | "difference";
+  /** A description of what happened. */
+  label: string;
+}
+
+/** A message in flight. */
+export interface MessageRow {
+  /** The id by which actions refer to the message. */
+  id: Id;
+  /** Sender. */
+  from: NodeId;
+  /** Receiver. */
+  to: NodeId;
+  /** Number of its kind in the system's table. */
+  kind: number;
+  /** The protocol's name for this kind of message. */
+  kind_name: string;
+  /** The send time, microseconds. */
+  sent_us: Microseconds;
+  /** The time at which it arrives or is lost, microseconds; null while it is held or queued. */
+  due_us: Microseconds | null;
+  /** True if the link will lose the message. */
+  lost: boolean;
+  /** True for a duplicate of another message. */
+  copy: boolean;
+  /** True if the message is held, stalled, or in a slow node's queue. */
+  waiting: boolean;
+  /** True if the message is delayed beyond its link's normal delay. */
+  delayed: boolean;
+  /** The number of identical requests that the message represents. */
+  count: number;
+  /** Size on the wire. */
+  size_bytes: number;
+  /** The term, ballot or view number that the message carries. */
+  epoch: number | null;
+  /** True for routine traffic, which is drawn faint. */
+  faint: boolean;
+  /** For a reply: whether it says yes or no. */
+  answer: boolean | null;
+  /** The payload fields. */
+  fields: Array<Field>;
+  /** The accessible label. */
+  spoken: string;
+}
+
+/** A broken rule (mutant). */
+export interface MutantRow {
+  /** The id that plans use to enable it. */
+  id: string;
+  /** The function that it replaces. */
+  rule: string;
+  /** Id of the property that it violates. */
+  falls: string;
+  /** Whether a checker reports that violation during the run. */
+  checked: boolean;
+  /** A short label. */
+  name: string;
+  /** One sentence on what the node does instead. */
+  about: string;
+  /** The scenario that shows the violation; empty if there is none. */
+  scenario: string;
+  /** Whether it is on in this run. */
+  on: boolean;
+}
+
+/** A node of the cluster: server, client or resource, counted from 0 in the order of the plan. */
+export type NodeId = number;
+
+/** A node at the cursor. */
+export interface NodeRow {
+  /** Node number, from 0. */
+  id: NodeId;
+  /** Display name, such as `S1`. */
+  name: string;
+  /** True for clients. */
+  client: boolean;
+  /** A node's role in the protocol. */
+  role: {
+    /** Key in the catalog. */
+    key: string;
+    /** The translated role name. */
+    name: string;
+    /** The letter that replaces the name on small nodes. */
+    letter: string;
+  };
+  /** The node's term, ballot or view number, if the system has one. */
+  epoch: number | null;
+  /** `running`, `crashed`, `paused`, `halted` or `not-started`. */
+  status: "running" | "crashed" | "paused" | "halted" | "not-started";
+  /** A slow node's queue length and capacity; null if the node is not slow. */
+  queue: [number, number] | null;
+  /** Clock skew: wall clock minus true time, microseconds. */
+  wall_skew_us: Microseconds;
+  /** Clock drift, parts per million; positive is fast. */
+  rate_ppm: number;
+  /** Protocol state, as panels show it. */
+  fields: Array<Field>;
+  /** The node's armed timers. */
+  timers: Array<{
+    /** The display name. */
+    name: string;
+    /** The id to pass in the action `{choose: item}`, which fires the timer now. */
+    item: Id;
+    /** The expiry time, microseconds. */
+    due_us: Microseconds;
+    /** The time at which the timer was set, microseconds. */
+    set_us: Microseconds;
+    /** True for the timer that is drawn as a ring around the node. */
+    main: boolean;
+  }>;
+  /** A summary of the node's log, if it keeps one. */
+  log: {
+    /** The index of the first entry. */
+    first: number;
+    /** The index of the last entry; `first - 1` if the log is empty. */
+    last: number;
+    /** The highest index that the node knows to be committed. */
+    committed: number;
+    /** The highest index applied to the state machine. */
+    applied: number;
+    /** The first index at which another running node holds a different entry. */
+    conflict: number | null;
+  } | null;
+  /** A leader's replication progress for each follower; empty for other nodes. */
+  peers: Array<{
+    /** The follower. */
+    node: NodeId;
+    /** The next log index to send. */
+    next: number;
+    /** The highest log index known to match the leader's. */
+    matched: number;
+    /** Unacknowledged messages in flight to the follower. */
+    inflight: number;
+  }>;
+  /** The nodes that voted for it while it is a candidate. */
+  votes: Array<NodeId>;
+  /** Counts of the records on its disk. */
+  disk: {
+    /** The number of undamaged records. */
+    intact: number;
+    /** The number of torn or corrupt records. */
+    damaged: number;
+    /** The number of records that a crash may still lose. */
+    unsynced: number;
+  };
+  /** The accessible label. */
+  spoken: string;
+}
+
+/** A part of a plan that has no effect, or its setting `behaviour`. */
+export interface NoticeRow {
+  /** Its path in a scenario file, such as `plan.faults[2]`. */
+  path: string;
+  /** The name of the setting or the id of the broken rule; null for a fault. */
+  name: string | null;
+  /** Says that it has no effect, and what it would need. */
+  text: string;
+  /** The change that it would need in a scenario file, in English; empty if none would help. */
+  hint: string;
+}
+
+/** A client operation in a generic form, which each system parses into its own request type. */
+export interface Operation {
+  /** The kind of operation: `get`, `put`, `delete`, `cas`, `append`, ... */
+  verb: string;
+  /** The key's name. `x` is key number 0, `y` is 1, `z` is 2, `k3` is 3, and so on. */
+  key: string;
+  /** Numeric arguments, such as the value to put, or the expected and new values. */
+  args: Array<number>;
+  /** The server to try first, even if it is not the leader. */
+  target?: NodeId | null;
+}
+
+/** An operation of the history. */
+export interface OperationRow {
+  /** The client. */
+  client: NodeId;
+  /** The client's display name. */
+  name: string;
+  /** The operation's number among those of its client. */
+  n: number;
+  /** The process number in the history. A client gets a new one after an unknown outcome. */
+  process: number;
+  /** The request as text. */
+  request: string;
+  /** Invocation time, microseconds. */
+  invoked_us: Microseconds;
+  /** The operation's return time in microseconds. */
+  returned_us: Microseconds | null;
+  /** `ok`, `fail`, `unknown`, `pending`. */
+  outcome: "ok" | "fail" | "unknown" | "pending";
+  /** The response as text, if there is one. */
+  response: string | null;
+}
+
+/** The comparison of a run with the link that it was opened from. */
+export interface Provenance {
+  /** Version of the system's behavior with which the link was made. */
+  behaviour: number;
+  /** Version of the system's behavior in this build. */
+  behaviour_here: number;
+  /** The fingerprint that the link records for its cursor. */
+  expected: string;
+  /** The run's fingerprint at that cursor; null until the run reaches it. */
+  actual: string | null;
+  /** Whether the two fingerprints are equal. */
+  matches: boolean | null;
+  /** On a mismatch: the number of events for which the runs are known to be equal; null if the link has no marks. */
+  same_until: number | null;
+  /** On a mismatch: the number of events within which the runs are known to differ. */
+  differs_before: number | null;
+  /** Describes the mismatch, if there is one. */
+  text: string | null;
+  /** A sentence that lists the rules corrected since the link was made, which this run keeps in their old form; null if there are none. */
+  keeps: string | null;
+}
+
+/** The route from a client to the server that a request names. */
+export interface Route {
+  /** Why the server will not respond now, and what the client does then. null if nothing is in the way. */
+  warning: string | null;
+  /** If a partition is in the way: a running client that it does not affect. */
+  other_client: NodeId | null;
+  /** If the server is on another side of a partition: the actions that move the client to that side. */
+  moves: Array<Action>;
+}
+
+/** A rule in words and code. */
+export interface RuleSource {
+  /** The name of the function. */
+  name: string;
+  /** The heading of its group: `Elections`. */
+  topic: string;
+  /** The description, one string per paragraph. Backticks mark code, and asterisks mark emphasis. */
+  about: Array<string>;
+  /** The cited sources, such as `Ongaro and Ousterhout 2014, section 5.4.1`. */
+  sources: Array<string>;
+  /** Line of `pub fn`, from 1. */
+  line: number;
+  /** The signature, to the opening brace. */
+  head: Array<string>;
+  /** The correct body. */
+  right: Array<string>;
+  /** The body of each mutant, in the order in which they take effect. */
+  wrong: Array<{
+    /** The mutant's id, e.g. `even_majority`. */
+    mutant: string;
+    /** The body: the lines that it shares with the correct one, then its own. */
+    lines: Array<string>;
+  }>;
+}
+
+/** The system's broken rules, settings and properties. */
+export interface RulesText {
+  /** The properties checked for this system. */
+  properties: Array<{
+    /** The id that predicates and verdicts use. */
+    id: string;
+    /** The property's display name. */
+    name: string;
+    /** A one-sentence definition. */
+    about: string;
+  }>;
+  /** The rules that can be broken. */
+  mutants: Array<MutantRow>;
+  /** The settings that the system accepts. */
+  settings: Array<{
+    /** The setting's name, ending in its unit. */
+    name: string;
+    /** The value that applies if the plan does not set one. */
+    default: number;
+    /** The minimum value. */
+    min: number;
+    /** The maximum value. */
+    max: number;
+    /** The display name. */
+    label: string;
+    /** An explanation; empty if the label is enough. */
+    about: string;
+    /** The scope: `all`, or overridable per `node` or per `pair` of nodes. */
+    scope: "all" | "node" | "pair";
+    /** The names of the values 0, 1, …; empty for a numeric setting. */
+    choices: Array<string>;
+  }>;
+}
+
+/** One run at the cursor. */
+export interface RunSummary {
+  /** Whether this is the first or the second run. */
+  run: Which;
+  /** The broken rules that are on. */
+  broken: Array<MutantRow>;
+  /** Whether its history is linearizable; null if the system has no History view. */
+  standing: StandingRow | null;
+  /** The settings to offer beside its name. */
+  featured: Array<FeaturedSetting>;
+  /** Such as `CP` or `Run 1`. */
+  name: string;
+  /** One line that sets it apart from the other run. */
+  about: string;
+  /** The number of violated properties. */
+  violated: number;
+  /** The results of its requests. */
+  tally: Array<{
+    /** `served`, `refused`, `unknown`, `stale-reads`, `conflicts` or `median`. */
+    id: string;
+    /** The heading of its column. */
+    label: string;
+    /** A count, or microseconds. There is no median without a served request. */
+    value: number | null;
+    /** The value with its unit, or a dash. */
+    text: string;
+  }>;
+}
+
+/** A scenario's entry in the catalog. */
+export interface ScenarioCard {
+  /** The scenario's id, e.g. `raft/leader-crash`. */
+  id: string;
+  /** The system it runs. */
+  system: string;
+  /** The system's name. */
+  system_name: string;
+  /** The title, at most 40 characters. */
+  title: string;
+  /** The one question that it asks. */
+  question: string;
+  /** What to look for: one line. */
+  looks_for: string;
+  /** Phrases that people type to find it, in English. */
+  keywords: Array<string>;
+  /** The difficulty: beginner, intermediate or advanced. */
+  level: "first" | "second" | "deep";
+  /** The time that a newcomer needs. */
+  minutes: number;
+  /** Its position among the scenarios recommended to newcomers, from 1. */
+  start: number | null;
+  /** Ids of its broken rules. */
+  mutants: Array<string>;
+  /** Ids of the properties that its broken rules violate. */
+  falls: Array<string>;
+  /** Their names, in the same order. */
+  falls_names: Array<string>;
+  /** The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`. */
+  faults: Array<FaultKind>;
+}
+
+/** The result of reading a scenario file. */
+export interface ScenarioFile {
+  /** null if the file has errors. */
+  plan: object | null;
+  diagnostics: Array<{
+    /** The location of the error. */
+    place: {
+      /** The file's name, or empty. */
+      file: string;
+      /** The path to the value, e.g. `plan.faults[2].at`; empty if unknown. */
+      path: string;
+      /** Line from 1; 0 if it is not known. */
+      line: number;
+      /** Column from 1, in characters: of the line, or of the value itself while the line is not known. 0 if it is not known. */
+      column: number;
+    };
+    /** The error message. */
+    message: string;
+    /** A suggested fix; may be empty. */
+    hint: string;
+  }>;
+}
+
+/** A scenario's texts and presentation settings. */
+export interface ScenarioText {
+  /** The scenario's id, as used in URLs; empty for a lesson from a file. */
+  id: string;
+  /** The id of the scenario's system. */
+  system: string;
+  /** The system's name. */
+  system_name: string;
+  /** The title; at most 40 characters in a built-in scenario. */
+  title: string;
+  /** The question that the scenario answers. */
+  question: string;
+  /** Two sentences that describe what the reader sees. */
+  sentences: string;
+  /** A one-line summary for lists. */
+  looks_for: string;
+  /** The instructions for the reader, in order. */
+  steps: Array<string>;
+  /** A question that the reader answers before the run. */
+  prediction: {
+    /** The question that the reader is asked. */
+    question: string;
+    /** At least two answers. */
+    answers: Array<string>;
+    /** The position of the right answer, from 0. */
+    right: number;
+  } | null;
+  /** The explanation of what happened. */
+  happened: string;
+  /** Ids of scenarios to try next. */
+  next: Array<string>;
+  /** The cited sources. */
+  sources: Array<string>;
+  /** The difficulty: beginner, intermediate or advanced. */
+  level: "first" | "second" | "deep";
+  /** The minutes that a newcomer needs. */
+  minutes: number;
+  /** The view that the stage opens with. */
+  view: ViewName;
+  /** Speed of playback: virtual microseconds for each real millisecond. */
+  pace: number;
+  /** Initial cursor time, microseconds. */
+  start_us: Microseconds;
+  /** The length of the run without a viewer, microseconds. */
+  end_us: Microseconds;
+  /** True if the run's broken rules differ from the scenario's, so that `happened` does not describe it. */
+  other_rules: boolean;
+}
+
+/** The progress of a random search. */
+export interface Searched {
+  /** The number of finished trials. */
+  runs: number;
+  /** The number of events executed in all trials. */
+  events: number;
+  /** The faults that were injected. */
+  tried: {
+    /** Nodes crashed. */
+    crashes: number;
+    /** Nodes paused or slowed down. */
+    pauses: number;
+    /** Partitions of any shape. */
+    partitions: number;
+    /** Changes that make links lose, delay, duplicate, reorder or hold messages. */
+    link_faults: number;
+    /** Disk faults; zero unless the run has some of its own. */
+    disk_faults: number;
+    /** The length of the longest trial in virtual time, microseconds. */
+    ahead_us: Microseconds;
+  };
+  /** The violation, once one is found. */
+  found: Failure | null;
+}
+
+/** A category of the catalog. */
+export interface Shelf {
+  /** The category's id, as used in URLs. */
+  id: string;
+  /** The display name. */
+  name: string;
+  /** Ids of the category's scenarios, in display order. */
+  scenarios: Array<string>;
+}
+
+/** The result of shrinking a failure. */
+export interface Shortest {
+  /** The violation in the shrunk run. */
+  failure: Failure;
+  /** The titles of the actions that remain. */
+  kept: Array<string>;
+  /** The titles of the actions that were removed. */
+  left_out: Array<string>;
+  /** The number of finished trials. */
+  runs: number;
+  /** The number of events executed in all trials. */
+  events: number;
+}
+
+/** The causal relation of one event to another. */
+export interface SpaceTimeBetween {
+  relation: "same" | "before" | "after" | "concurrent";
+  chain: Array<number>;
+  messages: number;
+  /** The relation in a sentence. */
+  text: string;
+}
+
+export interface SpaceTimeDiff {
+  first: number | null;
+  only_here: number;
+  only_there: number;
+}
+
+export interface SpaceTimeEvent {
+  n: number;
+  lane: number | null;
+  text: string;
+  place: number;
+  /** The vector timestamp: per lane, how many events happened before this one, counting itself. Empty if it is on no lane. */
+  stamp: Array<number>;
+  past: number;
+  future: number;
+  heard: Array<number>;
+  sent: Array<number>;
+}
+
+export interface SpaceTimeFound {
+  index: number;
+  events: Array<number>;
+  text: string;
+}
+
+/** The part of a diagram under a point. */
+export interface SpaceTimeHit {
+  kind: "event" | "message" | "lane" | "minimap" | "place";
+  /** For a message, the event in which it ends. */
+  event: number | null;
+  lane: number | null;
+  /** The position along the axis. */
+  place: number | null;
+  /** The number of events before that position. */
+  n: number | null;
+  text: string;
+}
+
+export interface SpaceTimeLane {
+  name: string;
+  kind: "server" | "client" | "process";
+  events: number;
+}
+
+/** A summary of the painted diagram. */
+export interface SpaceTimePainted {
+  /** The start of the axis. */
+  from: number;
+  /** The end of the axis. */
+  to: number;
+  /** The left edge of the window in the picture, pixels. */
+  left: number;
+  right: number;
+  by_time: boolean;
+  detail: "single" | "marks" | "density";
+  /** False while paths through hidden lanes are still being computed; paint again. */
+  whole: boolean;
+}
+
+/** The progress of reading events into a diagram. */
+export interface SpaceTimeRead {
+  read: number;
+  all: number;
+  /** The number of events that can be drawn so far. */
+  drawn: number;
+  /** The progress of the branch comparison in thousandths; 1000 if there is none. */
+  compared: number;
+}
+
+/** The progress of a search in a diagram. */
+export interface SpaceTimeSearch {
+  read: number;
+  all: number;
+  found: number;
+  /** The number of events at which the pattern search gave up because it was too expensive. */
+  undecided: number;
+  done: boolean;
+}
+
+/** An event's position along the axis and in the picture; `x` and `y` are null if its lane is not drawn. */
+export interface SpaceTimeWhere {
+  place: number;
+  x: number | null;
+  y: number | null;
+}
+
+/** A history's verdict for one consistency model. */
+export interface StandingRow {
+  /** The name of the consistency model. */
+  model: ConsistencyModel;
+  /** `passes`, `violated` or `unknown`. */
+  status: "passes" | "violated" | "unknown";
+  /** Whether the system promises this model or one that implies it. Otherwise it is only measured. */
+  promised: boolean;
+  /** `not linearizable; the AP store does not promise it`. */
+  verdict: string;
+  /** The reason for the verdict. */
+  sentence: string;
+}
+
+/** A step of the lesson at the cursor. */
+export interface StepState {
+  done: boolean;
+  text: string;
+  /** The predicate that completes the step, as `runUntil` takes it. */
+  until: string;
+  /** The action that performs the step now; null if no action can, or if the step is only to watch. */
+  action: Action | null;
+  /** It is this step's turn, and its action has yet to be taken. */
+  due: boolean;
+  /** When the step was given up, if `until` did not come true in time. This happens only with a modified plan. */
+  missed_us: Microseconds | null;
+}
+
+/** How a step to the next story event ended. */
+export interface StoryStep {
+  /** `reached`: at a story event; `quiet`: no more events are pending; `limit`: the time limit came first. */
+  ended: "reached" | "quiet" | "limit";
+  /** The event that was reached. */
+  event: EventRow | null;
+}
+
+/** A toggle that one click turns on or off. */
+export interface Switch {
+  /** Its name within the group: `Down`. */
+  label: string;
+  /** What a click does now, as a menu item: `Take Virginia down`. */
+  command: string;
+  /** The state at the cursor. */
+  on: boolean;
+  /** The nodes whose menus offer it. */
+  nodes: Array<NodeId>;
+  /** An action for `act`, or the plan of a new run; null while it cannot be switched. */
+  change: {
+    "action": Action;
+  } | {
+    "plan": object;
+  } | null;
+}
+
+/** One row of a board. */
+export interface SwitchGroup {
+  /** The row's heading, such as a node's name. */
+  name: string;
+  /** The current state in a few words; may be empty. */
+  status: string;
+  /** The switches, in display order. */
+  switches: Array<Switch>;
+}
+
+/** The system's description. */
+export interface SystemText {
+  /** The system's id in plans. */
+  id: string;
+  /** The display name. */
+  name: string;
+  /** The system's word for an epoch, such as `term`. */
+  epoch_name: string;
+  /** The recipient of a request for which no server is named. */
+  asked: string;
+  /** The version of the system's behavior. */
+  behaviour: number;
+  /** Message kinds by number. */
+  messages: Array<{
+    /** The protocol's name for this kind of message. */
+    name: string;
+    /** `request`, `reply`, `oneway`. */
+    class: "request" | "reply" | "oneway";
+    /** `data`, `control`, `election`. */
+    shape: "data" | "control" | "election";
+  }>;
+  /** Timer names by number. */
+  timers: Array<string>;
+  /** The broken rules that are on in this run. */
+  broken: Array<MutantRow>;
+  /** The operations that its clients accept, such as `put`. */
+  verbs: Array<string>;
+  /** Views of the stage, by id. */
+  views: Array<ViewName>;
+  /** Descriptions of those views, in the same order. */
+  view_texts: Array<ViewText>;
+  /** The nodes of this run. */
+  nodes: Array<{
+    /** Node number, from 0. */
+    id: NodeId;
+    /** Display name, such as `S1`. */
+    name: string;
+    /** The name that requests and predicates use, in every language. */
+    key: string;
+    /** True for clients. */
+    client: boolean;
+  }>;
+}
+
+/** An interactive shape and its bounding box, mirrored in the DOM for keyboards and screen readers. */
+export interface Target {
+  /** The shape's id, such as `node:0`. */
+  id: string;
+  /** The accessible label. */
+  label: string;
+  /** Left edge. */
+  x: number;
+  /** Upper edge. */
+  y: number;
+  /** In logical pixels. */
+  width: number;
+  /** In logical pixels. */
+  height: number;
+}
+
+/** The result of one tick. */
+export interface TickResult {
+  /** True if the picture may have changed. */
+  moved: boolean;
+  /** Number of events executed. */
+  events: number;
+  /** The reason, if playback paused by itself. */
+  paused_by: "violation" | "step" | "goal" | "quiet" | null;
+  /** True if the reason for the pause is on the compared branch. */
+  paused_there: boolean;
+  /** True if the time budget ran out before the cursor reached its target. */
+  behind: boolean;
+  /** The newest story event before the cursor, if it changed since the last tick. The end of a user's request takes priority, and so does a change of its server. */
+  story: EventRow | null;
+}
+
+/** The time bar of the current branch, as far as it has been played. */
+export interface TimeBar {
+  /** Leaders and lock holders, in the order of their starts. */
+  roles: Array<{
+    /** Virtual time of the start. */
+    from_us: Microseconds;
+    /** Virtual time of the end; null if the period has not ended. */
+    to_us: Microseconds | null;
+    /** One of the four epoch hues, from 1. Lock holders have the hue of their leases. */
+    hue: number;
+    /** Alternative labels, longest first. */
+    labels: Array<string>;
+  }>;
+  /** Start and end of each partition, microseconds. The last one may not have ended. */
+  partitions: Array<[number, number | null]>;
+  /** Times of commits. */
+  commits_us: Array<number>;
+  /** Faults, user actions and violations, except for the starts and ends of partitions. */
+  marks: Array<{
+    /** Virtual time of the event. */
+    at_us: Microseconds;
+    /** `fault`, `violation`, `intervention` or `difference`. */
+    shape: "fault" | "violation" | "intervention" | "difference";
+    /** Such as `Crash S2`. */
+    label: string;
+  }>;
+}
+
+/** What the lines of a log show about one property. */
+export interface TraceCheckRow {
+  /** The property's id, such as `election-safety`. */
+  property: string;
+  /** `passes`, `violated` or `unknown`. */
+  status: "passes" | "violated" | "unknown";
+  /** The property and its status in words. */
+  title: string;
+  /** The reason for the status. */
+  text: string;
+  /** The events that violate the property or leave it in doubt. */
+  evidence: Array<TraceEventRow>;
+}
+
+/** A summary of how two executions differ. */
+export interface TraceDiff {
+  /** The names of both executions. */
+  names: [string, string];
+  /** In a sentence: where they differ first, or that they do not. */
+  text: string;
+  /** Number of differences. */
+  differences: number;
+  /** The number of events in both. */
+  same: number;
+  /** The number of events that only one has, by side. */
+  only: [number, number];
+  /** The number of events in both that have different causes. */
+  otherwise: number;
+  /** Hosts with events in one only, by side. */
+  hosts: [Array<string>, Array<string>];
+  /** A host differs so much that some matching events may have been missed. */
+  rough: boolean;
+}
+
+/** A stretch of a host in which two executions differ. */
+export interface TraceDifference {
+  /** Its first event in the diagram. */
+  event: number | null;
+  /** Its number, from 0. */
+  n: number;
+  /** A one-sentence description. */
+  text: string;
+  /** The host at which the executions differ. */
+  host: string;
+  /** The event is in both executions, but has different causes. */
+  otherwise: boolean;
+  /** The event indexes in each trace. */
+  events: [Array<number>, Array<number>];
+}
+
+/** An event of a trace. */
+export interface TraceEventRow {
+  /** Its place in the trace, from 0. */
+  n: number;
+  /** Name of the host that logged the event. */
+  host: string;
+  /** Its number among its host's events, from 1. */
+  host_n: number;
+  /** The name of its file, if several were read. */
+  file?: string;
+  /** Line in the file, from 1. */
+  line: number;
+  /** Its time in microseconds, if the file has one. */
+  at_us: Microseconds | null;
+  /** Microseconds since the first event; negative if the hosts' clocks disagree. */
+  since_us: Microseconds | null;
+  /** The event's text in the file. */
+  text: string;
+  /** Its vector clock, by host name. */
+  clock: Array<[string, number]>;
+  /** Its other fields in the file. */
+  fields: Array<[string, string]>;
+  /** Its direct causes on other hosts. */
+  parents: Array<number>;
+  /** The event before it at its host. */
+  before: number | null;
+}
+
+/** The source of an event in the diagram of two executions. */
+export interface TraceOrigin {
+  /** 0 is the first execution, 1 the compared one. */
+  side: 0 | 1;
+  /** The event's index in that trace. */
+  n: number;
+}
+
+/** A summary of an imported trace file. */
+export interface TraceText {
+  /** Some of the data is missing or inconsistent. */
+  partial: boolean;
+  /** Its executions, those with most events first. */
+  executions: Array<{
+    /** The name from its delimiter; may be empty. */
+    name: string;
+    /** Number of events. */
+    events: number;
+    /** Events that could not be used. */
+    left_out: number;
+    /** Its hosts: names and numbers of events. */
+    hosts: Array<[string, number]>;
+    /** Some of the data is missing or inconsistent. */
+    partial: boolean;
+  }>;
+  /** Errors and notices. */
+  findings: Array<FindingRow>;
+  /** The number of findings that are not listed. */
+  unlisted: number;
+}
+
+/** A property and its verdict at the cursor. */
+export interface VerdictRow {
+  /** Id of the property. */
+  property: string;
+  /** The property's display name. */
+  name: string;
+  /** `holds`, `violated`, `unknown`. */
+  status: "holds" | "violated" | "unknown";
+  /** The rendered, translated sentence. */
+  text: string;
+  /** The evidence, if the property is violated. */
+  witness: {
+    /** Time of the violation, microseconds. */
+    at_us: Microseconds;
+    /** Index of the violating event. */
+    event_n: number | null;
+    /** Indexes of the events that show the violation. */
+    events: Array<number>;
+    /** The nodes involved. */
+    nodes: Array<NodeId>;
+    /** The log indexes involved. */
+    indexes: Array<number>;
+  } | null;
+}
+
+/** A view of the stage. */
+export interface ViewText {
+  /** Such as `cluster` or `log`. */
+  id: ViewName;
+  /** The display name. */
+  name: string;
+  /** The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the span after the cursor). null if the whole view is always visible. */
+  axis: "stage" | "positions" | "time" | "ahead" | null;
+  /** The minimum time span that the view shows, microseconds. */
+  least_us: Microseconds;
+}
+
+/** One of the two runs of a plan. A plan's only run is the first. */
+export type Which = "first" | "second";
