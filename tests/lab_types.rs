@@ -33,9 +33,9 @@ fn declarations() -> Declarations {
 
 /// Checks the keys, strings and nulls of a value. `declared` is the first line of its type, and `outer` the declaration around it.
 fn fits(value: &Value, declared: &str, outer: &str, types: &Declarations) -> Result<(), String> {
-    let words = |text: &str| text.split(|letter: char| !letter.is_alphanumeric()).map(str::to_owned).collect::<Vec<_>>();
-    let has = |text: &str, word: &str| words(text).iter().any(|found| found == word);
-    let named = words(declared).iter().find_map(|word| types.get(word)).map(String::as_str);
+    let is_gap = |letter: char| !letter.is_ascii_alphanumeric();
+    let has = |text: &str, word: &str| text.split(is_gap).any(|found| found == word);
+    let named = declared.split(is_gap).find_map(|word| types.get(word)).map(String::as_str);
     let allows = |text: &str, word: &str| has(text, "string") || text.contains(&format!("\"{word}\""));
     let is_fine = match value {
         Value::String(word) => allows(declared, word) || named.is_some_and(|named| allows(named, word)),
@@ -45,7 +45,7 @@ fn fits(value: &Value, declared: &str, outer: &str, types: &Declarations) -> Res
             let outer = named.unwrap_or(outer);
             return fields.iter().try_for_each(|(key, value)| {
                 // Inline types may use the same key more than once.
-                let lines = outer.lines().filter_map(|line| line.split_once(": "));
+                let lines = outer.lines().filter_map(|line| line.split_once(':'));
                 let results = lines.filter(|(name, _)| name.trim_matches([' ', '"', '?']) == key);
                 let results = results.map(|(_, declared)| fits(value, declared, outer, types));
                 results.reduce(Result::or).unwrap_or(Err("it is not declared".to_owned())).map_err(|why| format!("{key}: {why}"))

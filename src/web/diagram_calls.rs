@@ -66,7 +66,7 @@ struct LookRow {
     chips: Option<bool>,
 }
 
-/// What to search for.
+/// A search for words or for a pattern.
 #[derive(Deserialize)]
 struct SoughtRow {
     #[serde(default)]
@@ -77,8 +77,8 @@ struct SoughtRow {
     messages: Vec<(usize, usize)>,
 }
 
-/// The calls that show a diagram, for every handle that has one: a run, a trace of another program. The handle has a method
-/// `diagram` that calls with the arguments' reader, graph, diagram, cursor and sentences.
+/// Defines the diagram calls for a handle. Its method `diagram` must pass the argument reader, the graph, the diagram, the cursor
+/// and the texts to a closure.
 macro_rules! diagram_calls {
     ($handle:ident) => {
         #[wasm_bindgen]
@@ -102,7 +102,7 @@ macro_rules! diagram_calls {
                 .unwrap_or_else(|_| js_sys::Array::new().into())
             }
 
-            /// Paints what has been read onto a canvas.
+            /// Paints the events read so far onto a canvas.
             #[wasm_bindgen(js_name = spaceTimePaint, unchecked_return_type = "Result<SpaceTimePainted>")]
             pub fn space_time_paint(
                 &self,
@@ -138,7 +138,7 @@ macro_rules! diagram_calls {
                 }))
             }
 
-            /// What is shown, as SVG.
+            /// The visible part of the diagram as SVG.
             #[wasm_bindgen(js_name = spaceTimeSvg, unchecked_return_type = "Result<string>")]
             pub fn space_time_svg(&self, #[wasm_bindgen(unchecked_param_type = "SpaceTimeLook")] look: JsValue) -> JsValue {
                 answer(self.diagram(|read, graph, diagram, now, texts| {
@@ -150,7 +150,7 @@ macro_rules! diagram_calls {
                 }))
             }
 
-            /// Everything in the window that can be pointed at, with its sentence and box.
+            /// The interactive shapes in the window, each with its label and bounding box.
             #[wasm_bindgen(js_name = spaceTimeTargets, unchecked_return_type = "Target[]")]
             pub fn space_time_targets(&self, #[wasm_bindgen(unchecked_param_type = "SpaceTimeLook")] look: JsValue) -> JsValue {
                 self.diagram(|read, graph, diagram, now, texts| {
@@ -162,7 +162,7 @@ macro_rules! diagram_calls {
                 .unwrap_or_else(|_| js_sys::Array::new().into())
             }
 
-            /// What is at a point of the diagram.
+            /// The event, message, lane or position under a point of the diagram.
             #[wasm_bindgen(js_name = spaceTimeHit, unchecked_return_type = "Result<SpaceTimeHit>")]
             pub fn space_time_hit(
                 &self,
@@ -233,8 +233,7 @@ macro_rules! diagram_calls {
                 to.ok().flatten().map_or(JsValue::NULL, |event| f64::from(event).into())
             }
 
-            /// Where an event stands: along the axis, and in the picture (null if its lane is not drawn); null if there is none with
-            /// this index.
+            /// An event's position along the axis and in the picture; null if there is no such event.
             #[wasm_bindgen(js_name = spaceTimeWhere, unchecked_return_type = "SpaceTimeWhere | null")]
             pub fn space_time_where(
                 &self,
@@ -254,8 +253,8 @@ macro_rules! diagram_calls {
                 found.unwrap_or(JsValue::NULL)
             }
 
-            /// An event with its vector stamp (events known of each lane), how many happened before and after it, and whom it heard
-            /// from and sent to; null if there is none with this index.
+            /// An event with its vector timestamp, the sizes of its causal past and future, and the events that it received from
+            /// and sent to; null if there is no such event.
             #[wasm_bindgen(js_name = spaceTimeEvent, unchecked_return_type = "SpaceTimeEvent | null")]
             pub fn space_time_event(
                 &self,
@@ -316,7 +315,8 @@ macro_rules! diagram_calls {
                 }))
             }
 
-            /// Begins to search: `{words}` in the events' sentences, or a pattern `{lanes, messages}`; null ends the search.
+            /// Starts a search for `{words}` in the events' sentences, or for a pattern `{lanes, messages}`; null ends the
+            /// search.
             #[wasm_bindgen(js_name = spaceTimeSearch, unchecked_return_type = "Result<null>")]
             pub fn space_time_search(
                 &self,

@@ -23,7 +23,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Steps between checks of the time budget.
 const SLICE: u32 = 2_048;
 
-/// The diagram of one execution of a file, or of two. It ends with the file.
+/// The diagram of one or two executions. It is usable until its file is freed.
 #[wasm_bindgen]
 pub struct TraceDiagram {
     file: TraceFile,
@@ -44,7 +44,7 @@ struct Pair {
     execution: u32,
     names: [String; 2],
     graph: BesideGraph,
-    /// Before anything is built.
+    /// A placeholder until the graph is built.
     empty: CausalGraph,
 }
 
@@ -64,8 +64,8 @@ impl TraceFile {
         }))
     }
 
-    /// The diagram of an execution and another one beside it, of this file or of one that `share` gave a handle of; `names` are
-    /// what both are called. `spaceTimeRead` compares and reads them.
+    /// The diagram of two executions side by side. `other` is a handle from `share`, of this file or another one, and `names`
+    /// labels the two. `spaceTimeRead` compares and reads them.
     #[wasm_bindgen(unchecked_return_type = "Result<TraceDiagram>")]
     pub fn beside(
         &self,
@@ -131,7 +131,7 @@ impl TraceDiagram {
         self.file.traces(of, |traces, _| work(traces))
     }
 
-    /// What is said of two executions, once they are compared.
+    /// Builds a row about the two executions, once they are compared.
     fn compared(&self, say: impl FnOnce(&Pair, [&Trace; 2], Sentences<'_>) -> JsValue) -> JsValue {
         let said = || match &*self.drawn.try_borrow().ok()? {
             Drawn::Two(pair) if pair.graph.is_done() => {
@@ -193,7 +193,7 @@ impl TraceDiagram {
         origin().map_or(JsValue::NULL, |origin| row(&origin))
     }
 
-    /// The event of the diagram for a place in the trace, or in the one beside it (`side` 1); null if there is none.
+    /// The diagram's event for an index in the first trace, or in the compared one (`side` 1); null if there is none.
     #[wasm_bindgen(js_name = diagramEvent, unchecked_return_type = "number | null")]
     pub fn diagram_event(
         &self,
@@ -210,7 +210,7 @@ impl TraceDiagram {
         event().map_or(JsValue::NULL, |event| f64::from(event).into())
     }
 
-    /// How two executions differ, in figures; null until they are compared, or if there is one only.
+    /// A summary of how two executions differ; null until they are compared, or if there is only one.
     #[wasm_bindgen(js_name = traceDiff, unchecked_return_type = "TraceDiff | null")]
     pub fn trace_diff(&self) -> JsValue {
         self.compared(|pair, traces, sentences| row(&TraceDiffRow::new(pair.graph.comparison(), traces, sentences)))

@@ -73,7 +73,7 @@ impl HistoryFile {
         }))
     }
 
-    /// The file ends here.
+    /// Marks the end of the file, and returns its data type and findings.
     #[wasm_bindgen(unchecked_return_type = "Result<HistoryContents>")]
     pub fn finish(&self) -> JsValue {
         answer(self.with(|state, read| {
@@ -128,7 +128,7 @@ impl HistoryFile {
         }))
     }
 
-    /// Paints the last judgment onto a canvas, whose bitmap is made to fit.
+    /// Paints the last judgment onto a canvas, and resizes its bitmap to fit.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn paint(
         &self,

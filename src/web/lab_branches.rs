@@ -66,9 +66,9 @@ impl Lab {
         }))
     }
 
-    /// Does something to the world at the cursor: `{crash: 0}`, `{cut: {isolate: 2}}`, `{message: {message: "n0>n1#3", act: "drop"}}`.
-    /// At the end of a branch it continues the run, in the past it makes a new branch. While branches are compared, on both; an
-    /// error while the other one has not come to this moment (`compared().there`).
+    /// Applies an action at the cursor: `{crash: 0}`, `{cut: {isolate: 2}}`, `{message: {message: "n0>n1#3", act: "drop"}}`. At
+    /// the end of a branch it continues the run; in the past it creates a new branch. During a comparison it applies to both
+    /// branches, and fails until the other one has caught up (`compared().there`).
     #[wasm_bindgen(unchecked_return_type = "Result<Acted>")]
     pub fn act(&self, #[wasm_bindgen(unchecked_param_type = "Action")] action: JsValue) -> JsValue {
         answer(self.with(|opened, read| {

@@ -88,7 +88,7 @@ impl Lab {
         }))
     }
 
-    /// Paints a branch as it is at its end onto a canvas, whose bitmap is made to fit; the cursor stays where it is.
+    /// Paints the final state of a branch onto a canvas, and resizes its bitmap to fit. The cursor does not move.
     #[wasm_bindgen(unchecked_return_type = "Result<Glance>")]
     pub fn glance(
         &self,

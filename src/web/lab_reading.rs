@@ -1,4 +1,4 @@
-//! What can be read of the Lab as rows: nodes, messages, logs, events, marks, operations, verdicts.
+//! Lab calls that return rows: nodes, messages, logs, events, marks, operations, verdicts.
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
@@ -202,13 +202,13 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.measured())
     }
 
-    /// Everything that can happen next: `act({choose: item})` lets it happen now.
+    /// The pending events. `act({choose: item})` triggers one now.
     #[wasm_bindgen(unchecked_return_type = "EnabledRow[]")]
     pub fn enabled(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.enabled())
     }
 
-    /// A list, empty where the arguments name none.
+    /// The list that a call returns, or an empty one after an error.
     pub(super) fn list(&self, read: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<JsValue>) -> JsValue {
         self.with(read).unwrap_or_else(|_| empty_list())
     }

@@ -71,7 +71,7 @@ impl Lab {
         })
     }
 
-    /// How far the last search has got; null if there was none.
+    /// The progress of the last search; null if there was none.
     #[wasm_bindgen(unchecked_return_type = "Searched | null")]
     pub fn searched(&self) -> JsValue {
         let futures = self.searching.try_borrow().ok();
@@ -164,7 +164,7 @@ fn shortest_slice(
     Ok(found.map(|found| opened.playback.shortest_row(shortest, found)))
 }
 
-/// Goes on to the branch of a failure.
+/// Creates the branch of a failure.
 fn arrive(
     opened: &mut OpenLab,
     arriving: &mut Option<Arriving>,
@@ -179,7 +179,7 @@ fn told<T>(opened: &mut OpenLab, work: impl FnOnce(&mut OpenLab) -> Result<T, Er
 }
 
 impl Arguments {
-    /// The option `signal`, which has not stopped it yet.
+    /// The option `signal`. Fails if it is already aborted.
     pub(super) fn signal(self, options: &JsValue) -> Fallible<JsValue> {
         let signal = self.property(options, "signal", "options")?;
         if !is_absent(&signal) && !signal.is_object() {

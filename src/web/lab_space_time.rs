@@ -44,7 +44,7 @@ impl Lab {
         }))
     }
 
-    /// Compares with another branch, or with none any more; `spaceTimeRead` reads it.
+    /// Starts comparing with another branch, or stops with null. `spaceTimeRead` then reads that branch.
     #[wasm_bindgen(js_name = spaceTimeCompare, unchecked_return_type = "Result<null>")]
     pub fn space_time_compare(&self, #[wasm_bindgen(unchecked_param_type = "number | null")] branch: JsValue) -> JsValue {
         answer(self.with(|opened, read| {

@@ -65,7 +65,7 @@ impl Lab {
         }))
     }
 
-    /// Plays event by event, each at a pace to read it, however far apart they are, until a speed is set.
+    /// Plays one event at a time, at a readable pace, until a speed is set.
     #[wasm_bindgen(js_name = playByEvent, unchecked_return_type = "Result<null>")]
     pub fn play_by_event(&self) -> JsValue {
         answer(self.with(|opened, _| {
@@ -105,14 +105,14 @@ impl Lab {
         })
     }
 
-    /// One event forward. The value is null if nothing will ever happen again by itself.
+    /// Steps one event forward. The value is null if no more events are pending.
     #[wasm_bindgen(unchecked_return_type = "Result<EventRow | null>")]
     pub fn step(&self) -> JsValue {
         answer(self.with(|opened, _| Ok(row(&opened.playback.step()))))
     }
 
-    /// Goes on to just after the next story event; beyond what was played, as far as `limit_us` of virtual time (a minute from the
-    /// cursor if it is left out). Tells how that ended.
+    /// Advances to just after the next story event, simulating up to the virtual time `limit_us` (by default a minute after the
+    /// cursor). The value says why it stopped.
     #[wasm_bindgen(js_name = stepStory, unchecked_return_type = "Promise<Result<StoryStep>>")]
     pub fn step_story(&self, #[wasm_bindgen(unchecked_optional_param_type = "RunUntilOptions")] options: JsValue) -> Promise {
         let limit = options.clone();
@@ -123,7 +123,7 @@ impl Lab {
         self.job_with(&options, begin, |opened, stop| row(&StoryStepRow::new(&mut opened.playback, stop)))
     }
 
-    /// One event back, or to just after the story event before. At the beginning nothing happens.
+    /// Steps back one event, or to just after the previous story event. Does nothing at the start.
     #[wasm_bindgen(js_name = stepBack, unchecked_return_type = "Result<null>")]
     pub fn step_back(&self, #[wasm_bindgen(unchecked_optional_param_type = "StepKind")] kind: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
@@ -183,7 +183,7 @@ impl Lab {
         })
     }
 
-    /// A promise of a job's end.
+    /// Starts a job, and returns a promise that resolves when it ends.
     pub(super) fn job(&self, options: &JsValue, begin: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<JobId>) -> Promise {
         self.job_with(options, begin, |_, stop| row(&ReachedRow { reached: stop == Stop::Reached }))
     }
@@ -218,7 +218,7 @@ impl OpenLab {
     }
 }
 
-/// One slice of a job; its answer when it has ended.
+/// Runs one slice of a job, and returns the result once it has ended.
 fn job_slice(
     opened: &RefCell<Option<OpenLab>>,
     id: JobId,
@@ -247,7 +247,7 @@ fn job_slice(
     result.transpose()
 }
 
-/// Whether a signal says that work is to stop.
+/// Whether an `AbortSignal` has been aborted.
 pub(super) fn aborted(signal: &JsValue) -> bool {
     signal.is_object() && js_sys::Reflect::get(signal, &"aborted".into()).is_ok_and(|aborted| aborted.is_truthy())
 }

@@ -17,7 +17,7 @@ export interface Acted {
   } | null;
 }
 
-/** Everything that the plan, the nemesis or the user can do to a world. */
+/** Everything that the plan, the nemesis or the user can do to a world. `redraw` takes a new seed below 2^32. */
 export type Action = {
   "crash": NodeId;
 } | {
@@ -148,7 +148,7 @@ export interface AskedNumber {
 
 /** A panel of switches that a toolbar button opens. */
 export interface Board {
-  /** The argument for switches. */
+  /** The argument for `switches`. */
   id: string;
   /** The view whose toolbar offers it. */
   view: ViewName;
@@ -932,7 +932,7 @@ export interface RulesText {
     default: number;
     /** The minimum value. */
     min: number;
-    /** The maximum value. */
+    /** The maximum value. A range of 0 to 1 is a switch. */
     max: number;
     /** The display name. */
     label: string;
