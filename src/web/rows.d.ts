@@ -477,13 +477,13 @@ export interface Field {
 
 /** An error or notice about a file. */
 export interface FindingRow {
-  /** A code for programs, such as `clock-gap`. */
+  /** A stable code, such as `clock-gap`. */
   code: string;
   /** `error` or `notice`. */
   weight: "error" | "notice";
   /** The name of its file, if several were read. */
   file?: string;
-  /** Line from 1; 0 if the finding concerns the whole file or a pattern that was passed separately. */
+  /** Line from 1; 0 if it concerns the whole file, or a pattern that was given separately. */
   line: number;
   /** Character from 1; 0 if it concerns the whole line. */
   column: number;
@@ -986,7 +986,7 @@ export interface ScenarioCard {
   title: string;
   /** The one question that it asks. */
   question: string;
-  /** What to look for: one line. */
+  /** A one-line summary for lists. */
   looks_for: string;
   /** Phrases that people type to find it, in English. */
   keywords: Array<string>;
@@ -998,9 +998,9 @@ export interface ScenarioCard {
   start: number | null;
   /** Ids of its broken rules. */
   mutants: Array<string>;
-  /** Ids of the properties that its broken rules violate. */
+  /** Ids of the properties that the broken rules violate. */
   falls: Array<string>;
-  /** Their names, in the same order. */
+  /** The display names of those properties, in the same order. */
   falls_names: Array<string>;
   /** The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`. */
   faults: Array<FaultKind>;
@@ -1404,23 +1404,23 @@ export interface TraceCheckRow {
   evidence: Array<TraceEventRow>;
 }
 
-/** A summary of how two executions differ. */
+/** A summary of the comparison of two executions. */
 export interface TraceDiff {
   /** The names of both executions. */
   names: [string, string];
-  /** In a sentence: where they differ first, or that they do not. */
+  /** A sentence about the first difference, or that there is none. */
   text: string;
   /** Number of differences. */
   differences: number;
-  /** The number of events in both. */
+  /** The number of events that are in both executions. */
   same: number;
-  /** The number of events that only one has, by side. */
+  /** For each side, the number of events that only it has. */
   only: [number, number];
-  /** The number of events in both that have different causes. */
+  /** The number of events that are in both but depend on different events. */
   otherwise: number;
-  /** Hosts with events in one only, by side. */
+  /** For each side, the hosts that have events only there. */
   hosts: [Array<string>, Array<string>];
-  /** A host differs so much that some matching events may have been missed. */
+  /** True if a host differs so much that some matching events may have been missed. */
   rough: boolean;
 }
 
@@ -1434,15 +1434,15 @@ export interface TraceDifference {
   text: string;
   /** The host at which the executions differ. */
   host: string;
-  /** The event is in both executions, but has different causes. */
+  /** True if the event is in both executions but depends on different events. */
   otherwise: boolean;
-  /** The event indexes in each trace. */
+  /** The trace indexes of the difference's events on each side. */
   events: [Array<number>, Array<number>];
 }
 
 /** An event of a trace. */
 export interface TraceEventRow {
-  /** Its place in the trace, from 0. */
+  /** The event's index in the trace, from 0. */
   n: number;
   /** Name of the host that logged the event. */
   host: string;
@@ -1452,19 +1452,19 @@ export interface TraceEventRow {
   file?: string;
   /** Line in the file, from 1. */
   line: number;
-  /** Its time in microseconds, if the file has one. */
+  /** The event's time in microseconds, if the file gives one. */
   at_us: Microseconds | null;
   /** Microseconds since the first event; negative if the hosts' clocks disagree. */
   since_us: Microseconds | null;
-  /** The event's text in the file. */
+  /** The event's text. */
   text: string;
-  /** Its vector clock, by host name. */
+  /** The vector clock, as host names and counts. */
   clock: Array<[string, number]>;
-  /** Its other fields in the file. */
+  /** The event's other fields, as names and values. */
   fields: Array<[string, string]>;
-  /** Its direct causes on other hosts. */
+  /** The indexes of its direct causes on other hosts. */
   parents: Array<number>;
-  /** The event before it at its host. */
+  /** The index of the previous event on its host. */
   before: number | null;
 }
 
@@ -1476,24 +1476,24 @@ export interface TraceOrigin {
   n: number;
 }
 
-/** A summary of an imported trace file. */
+/** A summary of an imported file. */
 export interface TraceText {
-  /** Some of the data is missing or inconsistent. */
+  /** True if some of the data is missing or inconsistent. */
   partial: boolean;
-  /** Its executions, those with most events first. */
+  /** The executions, by descending number of events. */
   executions: Array<{
-    /** The name from its delimiter; may be empty. */
+    /** The name that the delimiter captured; may be empty. */
     name: string;
     /** Number of events. */
     events: number;
-    /** Events that could not be used. */
+    /** The number of events that were dropped. */
     left_out: number;
     /** Its hosts: names and numbers of events. */
     hosts: Array<[string, number]>;
-    /** Some of the data is missing or inconsistent. */
+    /** True if some of the data is missing or inconsistent. */
     partial: boolean;
   }>;
-  /** Errors and notices. */
+  /** The errors and notices. */
   findings: Array<FindingRow>;
   /** The number of findings that are not listed. */
   unlisted: number;
