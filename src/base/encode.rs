@@ -3,11 +3,15 @@
 //! Fixed width, little endian, lengths as u64: never Rust's in-memory layout and never `derive(Hash)`, which differ
 //! between 32 and 64 bits. The same bytes natively and in wasm give the same XXH3-128 fingerprint.
 
+use super::{Chunked, LocalTime, NodeId, OpId};
 use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt;
+use std::sync::Arc;
 use xxhash_rust::xxh3::{Xxh3, xxh3_128};
 
-/// Something with a canonical encoding. Equal encodings mean equal things, within one type.
+/// A value with a canonical encoding. Within one type, equal encodings mean equal values. [`encode_fields!`](crate::encode_fields)
+/// implements it.
 pub trait Encode {
     /// Appends the canonical bytes.
     fn encode(&self, to: &mut Encoder);
@@ -125,17 +129,137 @@ macro_rules! encode_as {
         }
     )*};
 }
-encode_as!(u8 => u8, u16 => u16, u32 => u32, u64 => u64, i64 => i64, u128 => u128, bool => bool);
+encode_as!(u8 => u8, u16 => u16, u32 => u32, u64 => u64, i64 => i64, u128 => u128, bool => bool, usize => len);
 
 /// For requests and records without content.
 impl Encode for () {
     fn encode(&self, _: &mut Encoder) {}
 }
 
-impl Encode for super::NodeId {
-    fn encode(&self, to: &mut Encoder) {
-        to.u16(self.0);
-    }
+/// Implements [`Encode`] from a list of all fields of a type. The fields are encoded in the order of the list.
+///
+/// - `field => value` encodes another value in the field's place. The expression sees all fields, as references.
+/// - `; skip a, b` names the fields that have no bytes of their own: settings, statistics, caches.
+/// - `3 => Variant` puts the byte 3 before a variant's fields. `enum Message by path::to::kind { .. }` takes that byte from a
+///   function instead. Without either, other bytes must tell the variants apart.
+///
+/// ```
+/// use netsplit::base::{Encoder, NodeId, encode_fields};
+///
+/// enum Role { Follower(NodeId), Leader { acks: u8 } }
+/// encode_fields!(enum Role { 0 => Follower(leader), 1 => Leader { acks } });
+///
+/// struct Server { term: u16, role: Role, deadline_us: Option<u64>, elections: u64 }
+/// encode_fields!(Server { term, role, deadline_us => deadline_us.is_some(); skip elections });
+///
+/// let mut to = Encoder::new();
+/// to.put(&Server { term: 7, role: Role::Leader { acks: 2 }, deadline_us: None, elections: 9 });
+/// assert_eq!(to.bytes(), [7, 0, 1, 2, 0]);
+/// ```
+///
+/// A forgotten field would give two different states the same fingerprint, so it does not compile:
+///
+/// ```compile_fail
+/// struct Server { term: u64, voted: bool }
+/// netsplit::base::encode_fields!(Server { term });
+/// ```
+///
+/// It must be encoded or skipped:
+///
+/// ```
+/// struct Server { term: u64, voted: bool }
+/// netsplit::base::encode_fields!(Server { term, voted });
+/// ```
+#[macro_export]
+macro_rules! encode_fields {
+    (enum $type:ident $(<$($generic:ident),+>)? $(by $tag_of:path)? {$(
+        $($tag:literal =>)? $variant:ident
+        $(($($item:ident $(=> $item_value:expr)?),+))?
+        $({ $($field:ident $(=> $value:expr)?),+ $(; skip $($skipped:ident),+)? })?
+    ),+ $(,)?}) => {
+        impl $(<$($generic: $crate::base::Encode),+>)? $crate::base::Encode for $type $(<$($generic),+>)? {
+            fn encode(&self, to: &mut $crate::base::Encoder) {
+                $(to.u8($tag_of(self));)?
+                match self {$(
+                    Self::$variant $(($($item),+))? $({ $($field,)+ $($($skipped: _),+)? })? => {
+                        $(to.u8($tag);)?
+                        $($($crate::encode_fields!(@value $item $($item_value)?).encode(to);)+)?
+                        $($($crate::encode_fields!(@value $field $($value)?).encode(to);)+)?
+                    }
+                )+}
+            }
+        }
+    };
+    ($type:ident $(<$($generic:ident),+>)?
+        $(($($item:ident $(=> $item_value:expr)?),+))?
+        $({ $($field:ident $(=> $value:expr)?),+ $(,)? $(; skip $($skipped:ident),+)? })?
+    ) => {
+        impl $(<$($generic: $crate::base::Encode),+>)? $crate::base::Encode for $type $(<$($generic),+>)? {
+            #[inline]
+            fn encode(&self, to: &mut $crate::base::Encoder) {
+                let Self $(($($item),+))? $({ $($field,)+ $($($skipped),+)? })? = self;
+                $($($(let _ = $skipped;)+)?)?
+                $($($crate::encode_fields!(@value $item $($item_value)?).encode(to);)+)?
+                $($($crate::encode_fields!(@value $field $($value)?).encode(to);)+)?
+            }
+        }
+    };
+    (@value $field:ident) => { $field };
+    (@value $field:ident $value:expr) => { $value };
+}
+pub use encode_fields;
+
+encode_fields!(NodeId(number));
+encode_fields!(OpId { client, n });
+encode_fields!(LocalTime { monotonic_us, wall_us });
+
+/// Implements [`Encode`] for containers. Each row has the type parameters, the type and the body.
+macro_rules! encode_containers {
+    ($([$($generics:tt)*] $type:ty, |$value:pat_param, $to:ident| $body:expr;)*) => {$(
+        impl<$($generics)*> Encode for $type {
+            #[inline]
+            fn encode(&self, $to: &mut Encoder) {
+                let $value = self;
+                $body;
+            }
+        }
+    )*};
+}
+encode_containers! {
+    [T: Encode + ?Sized] &T, |value, to| T::encode(value, to);
+    [T: Encode + ?Sized] Arc<T>, |value, to| T::encode(value, to);
+    [T: Encode] Option<T>, |value, to| to.option(value.as_ref());
+    [T: Encode] [T], |values, to| to.list(values.iter());
+    [T: Encode] Vec<T>, |values, to| to.list(values.iter());
+    [T: Encode] VecDeque<T>, |values, to| to.list(values.iter());
+    [T: Encode] BTreeSet<T>, |values, to| to.list(values.iter());
+    [T: Encode + Clone, const N: usize] Chunked<T, N>, |values, to| {
+        to.len(values.len());
+        values.iter().for_each(|value| to.put(value))
+    };
+    [K: Encode, V: Encode] BTreeMap<K, V>, |map, to| list(map.iter()).encode(to);
+    [A: Encode, B: Encode] (A, B), |(a, b), to| { to.put(a); to.put(b) };
+    [A: Encode, B: Encode, C: Encode] (A, B, C), |(a, b, c), to| { to.put(a); to.put(b); to.put(c) };
+    [A: Encode, B: Encode, C: Encode, D: Encode] (A, B, C, D), |(a, b, c, d), to| { to.put(a); to.put(b); to.put(c); to.put(d) };
+    [F: Fn(&mut Encoder)] EncodeWith<F>, |with, to| with.0(to);
+}
+
+/// A value that a closure encodes.
+struct EncodeWith<F>(F);
+
+/// Encodes the number of the values, then the values.
+pub(crate) fn list(values: impl ExactSizeIterator<Item: Encode> + Clone) -> impl Encode {
+    (values.len(), items(values))
+}
+
+/// Encodes the values without their number, which the settings or other bytes must imply.
+pub(crate) fn items(values: impl IntoIterator<Item: Encode> + Clone) -> impl Encode {
+    EncodeWith(move |to: &mut Encoder| values.clone().into_iter().for_each(|value| to.put(&value)))
+}
+
+/// Encodes the value if the condition is true, and otherwise nothing.
+pub(crate) fn when(condition: bool, value: impl Encode) -> impl Encode {
+    EncodeWith(move |to: &mut Encoder| condition.then_some(&value).into_iter().for_each(|value| to.put(value)))
 }
 
 /// A 128-bit hash of a run or a state, shown as 32 hexadecimal digits.
@@ -207,6 +331,13 @@ mod tests {
         to.option(None::<&u32>);
         to.text("é");
         assert_eq!(to.bytes(), [2, 1, 1, 3, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 0xC3, 0xA9]);
+    }
+
+    #[test]
+    fn containers_have_a_length_or_a_tag_and_tuples_have_neither() {
+        let mut to = Encoder::new();
+        to.put(&(BTreeMap::from([(4u8, Some(5u8))]), items([6u8, 7]), when(false, 8u8), when(true, Arc::new(9u8))));
+        assert_eq!(to.bytes(), [1, 0, 0, 0, 0, 0, 0, 0, 4, 1, 5, 6, 7, 9]);
     }
 
     #[test]

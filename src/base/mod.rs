@@ -14,7 +14,7 @@ pub mod sorted;
 pub mod time;
 
 pub use chunked::Chunked;
-pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest};
+pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest, encode_fields};
 pub use ids::{EventId, NoSuchId, NodeId, OpId, Place, WriteId};
 pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind, note_kinds};
 pub use pair::RunSide;

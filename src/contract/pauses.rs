@@ -1,6 +1,6 @@
 //! Tracks when nodes were paused. Work that came due during a pause may be late until the node resumes, but no longer.
 
-use crate::base::{Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 use crate::sim::trace::EventKind;
 use std::collections::BTreeMap;
 
@@ -10,6 +10,8 @@ pub(crate) const ROUNDING_US: u64 = 1_000;
 /// The last pause of each node, by its monotonic clock: from, to, microseconds.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Pauses(BTreeMap<NodeId, (u64, u64)>);
+
+encode_fields!(Pauses(spans));
 
 impl Pauses {
     /// Something happened at a node whose monotonic clock shows `now_us`.
@@ -38,15 +40,6 @@ impl Pauses {
             meanwhile.contains(&due_us) || meanwhile.contains(&due_us.saturating_add(ROUNDING_US))
         });
         paused.map_or(due_us, |(_, to_us)| *to_us).saturating_add(ROUNDING_US)
-    }
-
-    pub(crate) fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        for (node, (from_us, to_us)) in &self.0 {
-            to.put(node);
-            to.u64(*from_us);
-            to.u64(*to_us);
-        }
     }
 }
 

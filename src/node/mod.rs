@@ -9,7 +9,10 @@
 //! - Timers are named by a small enum, run on the node's monotonic clock and have a *range*: the world draws the moment.
 //! - What must never happen is not a panic but a [`Effect::Violation`]: the node halts, the check fails, the lab keeps running.
 
+mod macros;
 pub mod mutants;
+
+pub use macros::{messages, timers};
 
 use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
 use std::convert::Infallible;

@@ -11,7 +11,7 @@ use super::plan::{Action, MessageAct, Refusal};
 use super::trace::{Event, Sink};
 use super::world::{Deployment, World};
 use crate::base::ids::PlaceKind;
-use crate::base::{Encode, Encoder, EventId, NodeId};
+use crate::base::{EventId, NodeId, encode_fields};
 
 /// How many faults of each kind a search may still choose.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -26,11 +26,7 @@ pub struct Budgets {
     pub torn_tails: u32,
 }
 
-impl Encode for Budgets {
-    fn encode(&self, to: &mut Encoder) {
-        [self.losses, self.duplicates, self.crashes, self.torn_tails].iter().for_each(|budget| to.u32(*budget));
-    }
-}
+encode_fields!(Budgets { losses, duplicates, crashes, torn_tails });
 
 /// One possible next step of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,7 +3,7 @@
 use super::kv;
 use super::locks::command;
 use super::machine::Op;
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 
 /// An entry's command: a [state machine operation](Op), flattened so that supporting both kinds does not make entries larger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,6 +29,9 @@ pub enum Command {
         command: command::Command,
     },
 }
+
+// `Client` and `Lock` share a tag: the first byte of the operation tells them apart.
+encode_fields!(enum Command { 0 => Noop, 1 => Client { client, seq, op }, 1 => Lock { client, seq, command } });
 
 impl Command {
     /// The command for a requested operation.
@@ -60,15 +63,5 @@ impl Command {
             Command::Client { op, .. } => !op.is_read(),
             Command::Lock { command, .. } => !command.is_read(),
         }
-    }
-}
-
-impl Encode for Command {
-    fn encode(&self, to: &mut Encoder) {
-        let Some((client, seq, op)) = self.asked() else { return to.u8(0) };
-        to.u8(1);
-        to.put(&client);
-        to.u32(seq);
-        to.put(&op);
     }
 }

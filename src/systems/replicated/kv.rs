@@ -4,13 +4,15 @@
 //! to the end. Workloads write unique values, so that histories stay cheap to check. A key can also serve as a counter (a list of
 //! one), a queue (oldest first) or a set (in order of insertion).
 
-use crate::base::{Encode, Encoder};
+use crate::base::{Encode, Encoder, encode_fields};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// A key: its number in the plan's list of key names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Key(pub u32);
+
+encode_fields!(Key(number));
 
 /// An operation on one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -121,28 +123,7 @@ pub enum KvResult {
     Swapped(bool),
 }
 
-impl Encode for KvResult {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            KvResult::Done => to.u8(0),
-            KvResult::Value(value) => {
-                to.u8(1);
-                encode_value(value, to);
-            }
-            KvResult::Swapped(swapped) => {
-                to.u8(2);
-                to.bool(*swapped);
-            }
-        }
-    }
-}
-
-fn encode_value(value: &Value, to: &mut Encoder) {
-    to.bool(value.is_some());
-    if let Some(items) = value {
-        to.list(items.iter());
-    }
-}
+encode_fields!(enum KvResult { 0 => Done, 1 => Value(value), 2 => Swapped(swapped) });
 
 /// The state machine: a deterministic function of the operations applied to it, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -150,6 +131,8 @@ pub struct Store {
     /// Sorted by key.
     values: Arc<Vec<(Key, Arc<Vec<u64>>)>>,
 }
+
+encode_fields!(Store { values });
 
 impl Store {
     /// Applies one operation and answers it.
@@ -222,16 +205,6 @@ impl Store {
             at
         });
         &mut values[at].1
-    }
-}
-
-impl Encode for Store {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.values.len());
-        for (key, value) in self.iter() {
-            to.u32(key.0);
-            to.list(value.iter());
-        }
     }
 }
 

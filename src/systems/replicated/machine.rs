@@ -2,7 +2,7 @@
 //! operations into results, in log order.
 
 use super::kv;
-use crate::base::{Encode, Encoder};
+use crate::base::encode_fields;
 use crate::systems::replicated::locks::{command, table};
 
 /// The operation in a log entry.
@@ -13,6 +13,13 @@ pub enum Op {
     /// A command to the lock table.
     Lock(command::Command),
 }
+
+encode_fields!(
+    enum Op {
+        Kv(op),
+        Lock(command),
+    }
+);
 
 impl Op {
     /// The key that the operation reads or writes, if any.
@@ -57,15 +64,6 @@ impl From<command::Command> for Op {
     }
 }
 
-impl Encode for Op {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Op::Kv(op) => to.put(op),
-            Op::Lock(command) => to.put(command),
-        }
-    }
-}
-
 /// The result of applying an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ApplyResult {
@@ -74,6 +72,13 @@ pub enum ApplyResult {
     /// A result from the lock table.
     Lock(command::CommandResult),
 }
+
+encode_fields!(
+    enum ApplyResult {
+        Kv(result),
+        Lock(result),
+    }
+);
 
 impl ApplyResult {
     /// Size on the wire in bytes.
@@ -90,15 +95,6 @@ impl ApplyResult {
 impl From<kv::KvResult> for ApplyResult {
     fn from(answer: kv::KvResult) -> ApplyResult {
         ApplyResult::Kv(answer)
-    }
-}
-
-impl Encode for ApplyResult {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            ApplyResult::Kv(answer) => to.put(answer),
-            ApplyResult::Lock(answer) => to.put(answer),
-        }
     }
 }
 

@@ -12,7 +12,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
+use crate::base::encode::{items, list};
+use crate::base::{Chunked, EventId, NodeId, Note, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::clock::core::broadcaster::{Broadcaster, Delivered};
 use std::collections::BTreeMap;
@@ -36,6 +37,13 @@ pub(super) struct Broadcasts {
     pub(super) lost: bool,
 }
 
+encode_fields!(Broadcasts {
+    lost,
+    sent => list(sent.iter().map(|(id, (before, _))| (id, before))),
+    known => items(known);
+    skip values
+});
+
 #[derive(Clone, Debug)]
 struct Known {
     /// Length of its log.
@@ -50,6 +58,8 @@ struct Known {
     out: u64,
     copies: usize,
 }
+
+encode_fields!(Known { delivered, had; skip length, told, out, copies });
 
 impl Known {
     fn new(servers: usize) -> Known {
@@ -236,20 +246,6 @@ impl Broadcasts {
                 let message = *message;
                 self.sent.remove(&message);
             }
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.bool(self.lost);
-        to.len(self.sent.len());
-        for ((origin, n), (before, _)) in &self.sent {
-            to.u16(*origin);
-            to.u64(*n);
-            to.list(before.iter());
-        }
-        for known in &self.known {
-            to.list(known.delivered.iter());
-            to.list(known.had.iter());
         }
     }
 }

@@ -10,7 +10,7 @@
 //!
 //! Once the limits leave the past of any event unknown, comparing stops.
 
-use crate::base::{Encode, Encoder, EventId, NodeId};
+use crate::base::{EventId, NodeId, encode_fields};
 use crate::systems::clock::core::stamp::Stamp;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -32,6 +32,8 @@ pub(super) struct Seen {
     pub(super) stamp: Stamp,
 }
 
+encode_fields!(Seen { past, stamp; skip event, at_us });
+
 #[derive(Clone, Debug)]
 struct Lane {
     node: NodeId,
@@ -44,6 +46,8 @@ struct Lane {
     forgotten: u32,
     kept: VecDeque<Seen>,
 }
+
+encode_fields!(Lane { node, living, kept; skip from, first, forgotten });
 
 impl Lane {
     fn count(&self) -> u32 {
@@ -81,6 +85,9 @@ pub(super) struct HappensBefore {
     /// The past of some event is unknown, and therefore so is that of later ones.
     pub(super) over: bool,
 }
+
+// The stored events of each lane, without their ids. There are no lanes once comparing has stopped.
+encode_fields!(HappensBefore { lost, lanes; skip current, since_sweep, over });
 
 /// The events that a new event is compared with.
 pub(super) struct Around<'a> {
@@ -221,21 +228,6 @@ impl HappensBefore {
                 self.lost |= lane.forgotten >= by_all;
                 lane.kept.pop_front();
                 lane.forgotten += 1;
-            }
-        }
-    }
-
-    /// The stored events of each lane, without their ids. There are no lanes once comparing has stopped.
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.bool(self.lost);
-        to.len(self.lanes.len());
-        for lane in &self.lanes {
-            to.put(&lane.node);
-            to.bool(lane.living);
-            to.len(lane.kept.len());
-            for seen in &lane.kept {
-                to.list(seen.past.iter());
-                seen.stamp.encode(to);
             }
         }
     }

@@ -17,7 +17,7 @@ mod processes;
 mod truetime;
 mod versions;
 
-use crate::base::{Encoder, LocalTime, NodeId, Note};
+use crate::base::{Encoder, LocalTime, NodeId, Note, encode_fields};
 use crate::contract::checker::Checker;
 use crate::contract::verdict::{Status, Verdict};
 use crate::contract::violation::properties;
@@ -63,6 +63,16 @@ enum Memory {
     TrueTime(Transactions),
     Sync(Offsets),
 }
+
+encode_fields!(
+    enum Memory {
+        Processes(memory),
+        Broadcast(memory),
+        Versions(memory),
+        TrueTime(memory),
+        Sync(memory),
+    }
+);
 
 /// All checkers of clocks.
 #[derive(Clone, Debug)]
@@ -230,15 +240,8 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
         let unchecked = world.kernel().executed() != self.told;
         to.bool(unchecked);
         self.falls.encode(to);
-        if unchecked {
-            return;
-        }
-        match &self.memory {
-            Memory::Processes(memory) => memory.encode(to),
-            Memory::Broadcast(memory) => memory.encode(to),
-            Memory::Versions(memory) => memory.encode(to),
-            Memory::TrueTime(memory) => memory.encode(to),
-            Memory::Sync(memory) => memory.encode(to),
+        if !unchecked {
+            to.put(&self.memory);
         }
     }
 }

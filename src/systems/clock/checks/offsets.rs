@@ -6,7 +6,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, LocalTime, NodeId, Note};
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::sim::trace::Event;
 
 /// State of the error bound check.
@@ -17,6 +17,8 @@ pub(super) struct Offsets {
     /// A clock has broken the bound's assumptions.
     pub(super) void: bool,
 }
+
+encode_fields!(Offsets { void; skip server_us });
 
 impl Offsets {
     /// Checks the assumptions about the clocks; `rates_ppm` has every node's drift.
@@ -41,9 +43,5 @@ impl Offsets {
             let note = Note::new(&notes::OFFSET_BOUND_VIOLATED, [event.at_us, u64::from(node.0), off_us, error_us]);
             falls.at(PropertyId::OffsetBound, event, note, &[], &[node]);
         }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.bool(self.void);
     }
 }

@@ -17,7 +17,8 @@
 use super::happens_before::{Around, HappensBefore, Seen};
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, EventId, NodeId, Note, NoteKind};
+use crate::base::encode::{items, list};
+use crate::base::{EventId, NodeId, Note, NoteKind, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::clock::core::Order;
 use crate::systems::clock::core::hlc::Hlc;
@@ -44,6 +45,15 @@ pub(super) struct Processes {
     /// A process has restarted after an event. Its later events are not ordered after that one.
     pub(super) has_restarted: bool,
 }
+
+encode_fields!(Processes {
+    truth,
+    dots => list(dots.iter().map(|(actor, (n, _))| (actor, n))),
+    known => items(known.iter().map(|known| known.most_us)),
+    loose => loose.is_some(),
+    first => first.1;
+    skip compared, has_restarted
+});
 
 #[derive(Clone, Debug, Default)]
 struct Known {
@@ -171,18 +181,6 @@ impl Processes {
             let note = Note::new(&notes::IDENTITIES_VIOLATED, [event.at_us, u64::from(node.0)]);
             falls.at(PropertyId::Identities, event, note, &[], &nodes);
         }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        self.truth.encode(to);
-        to.len(self.dots.len());
-        for (actor, (n, _)) in &self.dots {
-            to.put(actor);
-            to.u64(*n);
-        }
-        self.known.iter().for_each(|known| to.u64(known.most_us));
-        to.bool(self.loose.is_some());
-        to.len(self.first.1);
     }
 }
 

@@ -6,7 +6,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, EventId, NodeId, Note, OpId};
+use crate::base::encode::items;
+use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::clock::core::client::Client;
 use crate::systems::clock::core::message::ClockResponse;
@@ -24,6 +25,11 @@ pub(super) struct Transactions {
     /// By client: its open transaction, and the greatest timestamp when it began.
     open: BTreeMap<NodeId, (OpId, Option<Acknowledged>)>,
 }
+
+encode_fields!(Transactions {
+    latest => latest.map(|(at_us, ..)| at_us),
+    open => items(open.values().map(|(_, earlier)| earlier.map(|(at_us, ..)| at_us))),
+});
 
 impl Transactions {
     /// Something happened at a client.
@@ -66,13 +72,6 @@ impl Transactions {
             let half = interval.latest_us.abs_diff(interval.earliest_us) / 2;
             let note = Note::new(&notes::INTERVAL_VIOLATED, [event.at_us, u64::from(node.0), middle.abs_diff(now), half]);
             falls.at(PropertyId::Interval, event, note, &[], &[node]);
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.option(self.latest.map(|(at_us, ..)| at_us).as_ref());
-        for (_, earlier) in self.open.values() {
-            to.option(earlier.map(|(at_us, ..)| at_us).as_ref());
         }
     }
 }

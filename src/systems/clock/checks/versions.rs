@@ -9,7 +9,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, EventId, NodeId, Note, NoteKind, OpId};
+use crate::base::encode::items;
+use crate::base::{EventId, NodeId, Note, NoteKind, OpId, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::clock::core::client::Client;
 use crate::systems::clock::core::message::{Ask, ClockResponse, Object};
@@ -26,6 +27,8 @@ struct Write {
     /// The values that this write replaces: r(w) in the module docs.
     replaces: Arc<BTreeSet<u64>>,
 }
+
+encode_fields!(Write { replaces; skip event });
 
 /// State of the sibling check.
 #[derive(Clone, Debug)]
@@ -45,6 +48,8 @@ pub(super) struct Versions {
     /// A disk has lost a value that its replica had acknowledged.
     pub(super) spoiled_values: bool,
 }
+
+encode_fields!(Versions { lost, spoiled_values, writes, acknowledged => items(acknowledged), spoiled; skip open, replicas });
 
 impl Versions {
     pub(super) fn new(servers: u16) -> Versions {
@@ -173,26 +178,6 @@ impl Versions {
         let note = Note::new(kind, [event.at_us, u64::from(node.0), value, u64::from(key)]);
         let written: Vec<EventId> = self.writes.get(&(key, value)).iter().map(|write| write.event).collect();
         falls.at(PropertyId::Siblings, event, note, &written, &[node]);
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.bool(self.lost);
-        to.bool(self.spoiled_values);
-        to.len(self.writes.len());
-        for ((key, value), write) in &self.writes {
-            to.u32(*key);
-            to.u64(*value);
-            to.list(write.replaces.iter());
-        }
-        for known in &self.acknowledged {
-            to.len(known.len());
-            for (key, value) in known {
-                to.u32(*key);
-                to.u64(*value);
-            }
-        }
-        to.len(self.spoiled.len());
-        self.spoiled.iter().for_each(|node| to.put(node));
     }
 }
 

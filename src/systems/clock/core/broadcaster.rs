@@ -13,7 +13,8 @@ use super::matrix::Matrix;
 use super::message::{Act, Message, Record, Timer};
 use super::node::Node;
 use super::notes;
-use crate::base::{Chunked, Encode, Encoder, NodeId, Note, WriteId};
+use crate::base::encode::list;
+use crate::base::{Chunked, NodeId, Note, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -52,6 +53,14 @@ pub struct Broadcaster {
     /// The next peer to gossip with.
     turn: u16,
 }
+
+encode_fields!(Broadcaster {
+    delivery, matrix, kept, collected,
+    spoken => delivery.delivered()[id.index()].max(*spoken),
+    pending => list(pending.iter().map(|(_, origin, n)| (origin, n))),
+    turn;
+    skip id, config, log
+});
 
 /// Accessors.
 impl Broadcaster {
@@ -290,23 +299,4 @@ fn spoken(id: NodeId, servers: usize, disk: &[Slot<Record>]) -> u64 {
     let own = needed.get(id.index()).copied().unwrap_or(0).max(own);
     let missing = needed.iter().sum::<u64>().saturating_sub(read.len() as u64);
     if missing == damaged { own } else { own.saturating_add(behind) }
-}
-
-impl Encode for Broadcaster {
-    fn encode(&self, to: &mut Encoder) {
-        to.list(self.delivery.delivered().iter());
-        to.len(self.delivery.waiting().len());
-        self.delivery.waiting().iter().for_each(|message| to.put(message));
-        to.put(&self.matrix);
-        to.len(self.kept.len());
-        self.kept.iter().for_each(|message| to.put(&**message));
-        to.list(self.collected.iter());
-        to.u64(self.spoken.max(self.delivered()[self.id.index()]));
-        to.len(self.pending.len());
-        for (_, origin, n) in &self.pending {
-            to.put(origin);
-            to.u64(*n);
-        }
-        to.u16(self.turn);
-    }
 }

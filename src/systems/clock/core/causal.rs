@@ -2,6 +2,8 @@
 //!
 //! A message carries its sender's delivery count for each process. A message that arrives too early is held back.
 
+use crate::base::encode_fields;
+
 /// A broadcast message, numbered from 1 by its sender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Broadcast<V> {
@@ -15,12 +17,16 @@ pub struct Broadcast<V> {
     pub value: V,
 }
 
+encode_fields!(Broadcast<V> { origin, n, after, value });
+
 /// Delivery counts and the hold-back queue.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Delivery<V> {
     delivered: Vec<u64>,
     waiting: Vec<Broadcast<V>>,
 }
+
+encode_fields!(Delivery<V> { delivered, waiting });
 
 impl<V: Clone> Delivery<V> {
     /// The initial state for `n` processes.

@@ -2,10 +2,11 @@
 //! outcome.
 
 use super::config::Config;
-use super::message::{Ask, ClockResponse, Context, Message, Request, Timer, encode_context};
+use super::message::{Ask, ClockResponse, Context, Message, Request, Timer};
 use super::node::Node;
 use super::notes;
-use crate::base::{Encode, Encoder, NodeId, Note, OpId};
+use crate::base::encode::list;
+use crate::base::{NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -22,6 +23,8 @@ pub struct Read {
     pub values: Vec<u64>,
 }
 
+encode_fields!(Read { context, values });
+
 /// A client. After a crash it has forgotten its requests, and what it has read.
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -33,6 +36,13 @@ pub struct Client {
     /// The last operation that was answered.
     done: Option<(OpId, ClockResponse)>,
 }
+
+encode_fields!(Client {
+    open => open.as_ref().map(|(op, request, server)| (op.n, request, server)),
+    queue => list(queue.iter().map(|(_, request)| request)),
+    read;
+    skip id, config, done
+});
 
 /// Accessors.
 impl Client {
@@ -149,25 +159,6 @@ impl Client {
     fn next(&mut self, out: &mut Effects<Node>) {
         if let Some((op, request)) = self.queue.pop_front() {
             self.begin(op, request, out);
-        }
-    }
-}
-
-impl Encode for Client {
-    fn encode(&self, to: &mut Encoder) {
-        to.bool(self.open.is_some());
-        if let Some((op, request, server)) = &self.open {
-            to.u32(op.n);
-            to.put(request);
-            to.put(server);
-        }
-        to.len(self.queue.len());
-        self.queue.iter().for_each(|(_, request)| to.put(request));
-        to.len(self.read.len());
-        for (key, read) in &self.read {
-            to.u32(*key);
-            encode_context(&read.context, to);
-            to.list(read.values.iter());
         }
     }
 }

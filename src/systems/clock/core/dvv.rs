@@ -6,6 +6,7 @@
 
 use super::order::Order;
 use super::version::VersionVector;
+use crate::base::encode_fields;
 use std::collections::BTreeMap;
 
 /// One write: the n-th (from 1) that a server has coordinated.
@@ -17,6 +18,8 @@ pub struct Dot<A> {
     pub n: u64,
 }
 
+encode_fields!(Dot<A> { server, n });
+
 /// The version of one sibling.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dotted<A> {
@@ -25,6 +28,8 @@ pub struct Dotted<A> {
     /// The versions that the writer had read.
     pub context: VersionVector<A>,
 }
+
+encode_fields!(Dotted<A> { dot, context });
 
 impl<A: Ord + Clone> Dotted<A> {
     /// Whether it contains a write: its own, or one that its writer had read.
@@ -50,6 +55,8 @@ impl<A: Ord + Clone> Dotted<A> {
 pub struct Siblings<A, V> {
     all: Vec<(Dotted<A>, V)>,
 }
+
+encode_fields!(Siblings < A, V > { all });
 
 impl<A, V> Default for Siblings<A, V> {
     fn default() -> Self {

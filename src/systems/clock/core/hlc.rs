@@ -4,6 +4,7 @@
 //! `l` is the highest physical time seen, and `c` counts events while `l` is unchanged. A process is never behind its physical
 //! clock or ahead of the fastest clock it has heard from, which is why it limits the timestamps it accepts.
 
+use crate::base::encode_fields;
 use std::fmt;
 
 /// A hybrid timestamp, ordered by `l`, then `c`.
@@ -14,6 +15,8 @@ pub struct Hlc {
     /// Events since `l` last moved.
     pub c: u64,
 }
+
+encode_fields!(Hlc { l, c });
 
 impl Hlc {
     /// The greatest `c` that fits beside 48 bits of `l`.

@@ -7,6 +7,7 @@
 //! Both are trees over halves of the interval, kept in normal form: equal functions are equal trees.
 
 use super::order::Order;
+use crate::base::encode_fields;
 use std::fmt;
 use std::sync::Arc;
 
@@ -21,6 +22,8 @@ pub enum Id {
     Halves(Arc<(Id, Id)>),
 }
 
+encode_fields!(enum Id { 0 => None, 1 => All, 2 => Halves(halves) });
+
 /// A number for every point of the interval.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Event {
@@ -30,6 +33,8 @@ pub enum Event {
     Halves(u64, Arc<(Event, Event)>),
 }
 
+encode_fields!(enum Event { 0 => Flat(n), 1 => Halves(n, halves) });
+
 /// Identity and numbers of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Stamp {
@@ -38,6 +43,8 @@ pub struct Stamp {
     /// The events it has seen.
     pub event: Event,
 }
+
+encode_fields!(Stamp { id, event });
 
 impl Id {
     /// Halves in normal form: two equal leaves are one (paper 5.2).

@@ -3,9 +3,13 @@
 //! They satisfy the Clock Condition: if a happened before b, then C(a) < C(b). The converse is false: an event with a lower
 //! timestamp may be earlier or concurrent. Breaking ties by process gives a total order.
 
+use crate::base::encode_fields;
+
 /// A logical clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Lamport(pub u64);
+
+encode_fields!(Lamport(time));
 
 impl Lamport {
     /// An event of the process itself, a send among them (implementation rule IR1): the clock after it, which a message carries.

@@ -5,8 +5,8 @@ use super::dvv::Siblings;
 use super::matrix::Matrix;
 use super::stamp::{Actor, Stamp};
 use super::version::VersionVector;
-use crate::base::{Encode, Encoder, NodeId};
-use crate::node::{Class, MessageKind, RecordSummary, Shape, TimerName};
+use crate::base::{Encode, Encoder, NodeId, encode_fields};
+use crate::node::{RecordSummary, messages, timers};
 use std::sync::Arc;
 
 /// A client's command to a process.
@@ -143,49 +143,43 @@ pub enum Message {
     },
 }
 
-const fn kind(name: &'static str, class: Class, shape: Shape) -> MessageKind {
-    MessageKind { name, class, shape }
-}
+encode_fields!(enum Message by crate::node::Message::kind {
+    Command(act),
+    Event { n, stamp },
+    Join { actor, stamp },
+    Share { to, from, n, stamp },
+    Leave { to, from, n, stamp },
+    Broadcast(message),
+    Gossip(matrix),
+    Get { seq, key },
+    Put { seq, key, context, value },
+    Values { seq, key, values, context },
+    Stored { seq },
+    Sync { key, object },
+    Commit { seq },
+    Committed { seq, at_us },
+    TimeRequest { t1_us },
+    TimeReply { t1_us, t2_us, t3_us },
+});
 
 impl crate::node::Message for Message {
-    const KINDS: &'static [MessageKind] = &[
-        kind("Command", Class::Request, Shape::Control),
-        kind("Message", Class::OneWay, Shape::Data),
-        kind("Join", Class::Request, Shape::Election),
-        kind("Share", Class::Reply, Shape::Election),
-        kind("Leave", Class::OneWay, Shape::Election),
-        kind("Broadcast", Class::OneWay, Shape::Data),
-        kind("Gossip", Class::OneWay, Shape::Control),
-        kind("Get", Class::Request, Shape::Control),
-        kind("Put", Class::Request, Shape::Data),
-        kind("Values", Class::Reply, Shape::Data),
-        kind("Stored", Class::Reply, Shape::Control),
-        kind("Sync", Class::OneWay, Shape::Data),
-        kind("Commit", Class::Request, Shape::Data),
-        kind("Committed", Class::Reply, Shape::Data),
-        kind("TimeRequest", Class::Request, Shape::Control),
-        kind("TimeReply", Class::Reply, Shape::Control),
-    ];
-
-    fn kind(&self) -> u8 {
-        match self {
-            Message::Command(_) => 0,
-            Message::Event { .. } => 1,
-            Message::Join { .. } => 2,
-            Message::Share { .. } => 3,
-            Message::Leave { .. } => 4,
-            Message::Broadcast(_) => 5,
-            Message::Gossip(_) => 6,
-            Message::Get { .. } => 7,
-            Message::Put { .. } => 8,
-            Message::Values { .. } => 9,
-            Message::Stored { .. } => 10,
-            Message::Sync { .. } => 11,
-            Message::Commit { .. } => 12,
-            Message::Committed { .. } => 13,
-            Message::TimeRequest { .. } => 14,
-            Message::TimeReply { .. } => 15,
-        }
+    messages! {
+        Message::Command(_) => Command, Request, Control;
+        Message::Event { .. } => Message, OneWay, Data;
+        Message::Join { .. } => Join, Request, Election;
+        Message::Share { .. } => Share, Reply, Election;
+        Message::Leave { .. } => Leave, OneWay, Election;
+        Message::Broadcast(_) => Broadcast, OneWay, Data;
+        Message::Gossip(_) => Gossip, OneWay, Control;
+        Message::Get { .. } => Get, Request, Control;
+        Message::Put { .. } => Put, Request, Data;
+        Message::Values { .. } => Values, Reply, Data;
+        Message::Stored { .. } => Stored, Reply, Control;
+        Message::Sync { .. } => Sync, OneWay, Data;
+        Message::Commit { .. } => Commit, Request, Data;
+        Message::Committed { .. } => Committed, Reply, Data;
+        Message::TimeRequest { .. } => TimeRequest, Request, Control;
+        Message::TimeReply { .. } => TimeReply, Reply, Control;
     }
 
     fn size_bytes(&self) -> u32 {
@@ -213,35 +207,6 @@ impl crate::node::Message for Message {
     }
 }
 
-/// Appends a version vector.
-pub(super) fn encode_context(context: &Context, to: &mut Encoder) {
-    to.len(context.0.len());
-    for (server, n) in context.0.iter() {
-        to.put(server);
-        to.u64(n);
-    }
-}
-
-/// Appends an object.
-pub(super) fn encode_object(object: &Object, to: &mut Encoder) {
-    to.len(object.len());
-    for (version, value) in object.iter() {
-        to.put(&version.dot.server);
-        to.u64(version.dot.n);
-        encode_context(&version.context, to);
-        to.u64(*value);
-    }
-}
-
-impl Encode for Broadcast<u64> {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.origin as u64);
-        to.u64(self.n);
-        to.list(self.after.iter());
-        to.u64(self.value);
-    }
-}
-
 impl Encode for Matrix {
     fn encode(&self, to: &mut Encoder) {
         to.len(self.processes());
@@ -260,58 +225,6 @@ impl Encode for Act {
         };
         to.u8(code);
         to.u64(number);
-    }
-}
-
-impl Encode for Message {
-    fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::node::Message::kind(self));
-        match self {
-            Message::Command(act) => to.put(act),
-            Message::Event { n, stamp } => {
-                to.u64(*n);
-                to.put(stamp);
-            }
-            Message::Join { actor, stamp } => {
-                to.put(actor);
-                to.put(stamp);
-            }
-            Message::Share { to: receiver, from, n, stamp } | Message::Leave { to: receiver, from, n, stamp } => {
-                to.put(receiver);
-                to.put(from);
-                to.u64(*n);
-                to.put(stamp);
-            }
-            Message::Broadcast(message) => to.put(&**message),
-            Message::Gossip(matrix) => to.put(&**matrix),
-            Message::Get { seq, key } => {
-                to.u32(*seq);
-                to.u32(*key);
-            }
-            Message::Put { seq, key, context, value } => {
-                to.u32(*seq);
-                to.u32(*key);
-                encode_context(context, to);
-                to.u64(*value);
-            }
-            Message::Values { seq, key, values, context } => {
-                to.u32(*seq);
-                to.u32(*key);
-                to.list(values.iter());
-                encode_context(context, to);
-            }
-            Message::Stored { seq } | Message::Commit { seq } => to.u32(*seq),
-            Message::Sync { key, object } => {
-                to.u32(*key);
-                encode_object(object, to);
-            }
-            Message::Committed { seq, at_us } => {
-                to.u32(*seq);
-                to.i64(*at_us);
-            }
-            Message::TimeRequest { t1_us } => to.i64(*t1_us),
-            Message::TimeReply { t1_us, t2_us, t3_us } => [t1_us, t2_us, t3_us].into_iter().for_each(|us| to.i64(*us)),
-        }
     }
 }
 
@@ -335,31 +248,7 @@ pub enum Record {
     },
 }
 
-impl Encode for Record {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Record::Start => to.u8(0),
-            Record::StartAs(incarnation) => {
-                to.u8(3);
-                to.u32(*incarnation);
-            }
-            Record::Delivered(message) => {
-                to.u8(1);
-                to.put(&**message);
-            }
-            Record::Object { key, object, by } => {
-                to.u8(2);
-                to.u32(*key);
-                encode_object(object, to);
-                to.bool(by.is_some());
-                if let Some((client, seq)) = by {
-                    to.put(client);
-                    to.u32(*seq);
-                }
-            }
-        }
-    }
-}
+encode_fields!(enum Record { 0 => Start, 1 => Delivered(message), 2 => Object { key, object, by }, 3 => StartAs(incarnation) });
 
 impl Record {
     /// The kinds, by number: the catalog has a sentence for each.
@@ -377,31 +266,19 @@ impl Record {
     }
 }
 
-/// The timers of all nodes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[repr(u8)]
-pub enum Timer {
-    /// Process: the next thing that it does by itself.
-    Act = 0,
-    /// Broadcast and versions: time to gossip with a peer.
-    Gossip = 1,
-    /// TrueTime: a commit's wait is over.
-    CommitWait = 2,
-    /// Sync: time to ask for the time.
-    Poll = 3,
-    /// Client: the request timed out.
-    Deadline = 4,
-}
-
-impl TimerName for Timer {
-    const NAMES: &'static [&'static str] = &["act", "gossip", "commit wait", "poll", "deadline"];
-
-    fn index(self) -> u8 {
-        self as u8
-    }
-
-    fn from_index(index: u8) -> Option<Timer> {
-        [Timer::Act, Timer::Gossip, Timer::CommitWait, Timer::Poll, Timer::Deadline].get(index as usize).copied()
+timers! {
+    /// The timers of all nodes.
+    pub enum Timer {
+        /// Process: the next thing that it does by itself.
+        Act = "act",
+        /// Broadcast and versions: time to gossip with a peer.
+        Gossip = "gossip",
+        /// TrueTime: a commit's wait is over.
+        CommitWait = "commit wait",
+        /// Sync: time to ask for the time.
+        Poll = "poll",
+        /// Client: the request timed out.
+        Deadline = "deadline",
     }
 }
 
@@ -418,6 +295,8 @@ pub enum Ask {
     Commit,
 }
 
+encode_fields!(enum Ask { 0 => Act(act), 1 => Get(key), 2 => Put(key, value), 3 => Commit });
+
 /// A request with the server that it goes to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
@@ -427,27 +306,7 @@ pub struct Request {
     pub target: Option<NodeId>,
 }
 
-impl Encode for Request {
-    fn encode(&self, to: &mut Encoder) {
-        match self.ask {
-            Ask::Act(act) => {
-                to.u8(0);
-                to.put(&act);
-            }
-            Ask::Get(key) => {
-                to.u8(1);
-                to.u32(key);
-            }
-            Ask::Put(key, value) => {
-                to.u8(2);
-                to.u32(key);
-                to.u64(value);
-            }
-            Ask::Commit => to.u8(3),
-        }
-        to.option(self.target.as_ref());
-    }
-}
+encode_fields!(Request { ask, target });
 
 /// The result of a client's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -462,19 +321,4 @@ pub enum ClockResponse {
     Committed(i64),
 }
 
-impl Encode for ClockResponse {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            ClockResponse::Sent => to.u8(0),
-            ClockResponse::Values(values) => {
-                to.u8(1);
-                to.list(values.iter());
-            }
-            ClockResponse::Stored => to.u8(2),
-            ClockResponse::Committed(at_us) => {
-                to.u8(3);
-                to.i64(*at_us);
-            }
-        }
-    }
-}
+encode_fields!(enum ClockResponse { 0 => Sent, 1 => Values(values), 2 => Stored, 3 => Committed(at_us) });

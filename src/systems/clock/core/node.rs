@@ -8,7 +8,7 @@ use super::process::Process;
 use super::replica::Replica;
 use super::time_node::TimeNode;
 use super::truetime_server::TrueTimeServer;
-use crate::base::{Encode, Encoder, LocalTime, NodeId};
+use crate::base::{LocalTime, NodeId, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
@@ -28,6 +28,15 @@ pub enum Node {
     /// Asks for all that.
     Client(Client),
 }
+
+encode_fields!(enum Node {
+    0 => Process(process),
+    1 => Broadcaster(process),
+    2 => Replica(replica),
+    3 => TrueTime(server),
+    4 => Time(node),
+    5 => Client(client),
+});
 
 impl Node {
     /// The server with this number, before its first start.
@@ -69,36 +78,5 @@ impl Core for Node {
 
     fn told(record: &Record) -> RecordSummary {
         record.told()
-    }
-}
-
-impl Encode for Node {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Node::Process(process) => {
-                to.u8(0);
-                to.put(process);
-            }
-            Node::Broadcaster(process) => {
-                to.u8(1);
-                to.put(process);
-            }
-            Node::Replica(replica) => {
-                to.u8(2);
-                to.put(replica);
-            }
-            Node::TrueTime(server) => {
-                to.u8(3);
-                to.put(server);
-            }
-            Node::Time(node) => {
-                to.u8(4);
-                to.put(node);
-            }
-            Node::Client(client) => {
-                to.u8(5);
-                to.put(client);
-            }
-        }
     }
 }

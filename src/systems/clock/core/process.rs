@@ -12,7 +12,7 @@ use super::node::Node;
 use super::notes;
 use super::stamp::{Actor, Carried, Stamp};
 use super::vector::Vector;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, NoteKind, WriteId};
+use crate::base::{LocalTime, NodeId, Note, NoteKind, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::sync::Arc;
 
@@ -39,6 +39,8 @@ pub struct Process {
     /// Parts that it was given: by whom, and in which event of theirs. A second copy of a message gives nothing.
     taken: Vec<(Actor, u64)>,
 }
+
+encode_fields!(Process { actor, ready, events, stamp, turn, names, left, taken; skip id, carried, config, starting });
 
 /// Accessors.
 impl Process {
@@ -383,21 +385,4 @@ impl Process {
 /// Wall time as clocks here count it: never below zero.
 fn physical_us(now: LocalTime) -> u64 {
     u64::try_from(now.wall_us).unwrap_or(0)
-}
-
-impl Encode for Process {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.actor);
-        to.bool(self.ready);
-        to.u64(self.events);
-        to.put(&self.stamp);
-        to.u32(self.turn);
-        to.list(self.names.iter());
-        to.put(&*self.left);
-        to.len(self.taken.len());
-        for (actor, n) in &self.taken {
-            to.put(actor);
-            to.u64(*n);
-        }
-    }
 }

@@ -7,12 +7,12 @@
 
 use super::config::Config;
 use super::dvv::{Dot, Dotted, is_replaced};
-use super::message::{Context, Message, Object, Record, Timer, encode_object};
+use super::message::{Context, Message, Object, Record, Timer};
 use super::node::Node;
 use super::notes;
 use super::order::Order;
 use super::rules::Rules;
-use crate::base::{Encode, Encoder, NodeId, Note, WriteId};
+use crate::base::{NodeId, Note, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -31,6 +31,8 @@ pub struct Replica {
     /// Number of times that an object has changed here.
     changes: u64,
 }
+
+encode_fields!(Replica { objects, taken, turn; skip id, config, last_write, changes });
 
 /// Accessors.
 impl Replica {
@@ -193,21 +195,5 @@ fn replaces(rules: Rules) -> impl Fn(Order) -> bool {
     move |order| {
         let within = |of: Order| matches!(of, Order::Before | Order::Equal);
         is_replaced(rules.verdict(within(order), within(order.reversed())))
-    }
-}
-
-impl Encode for Replica {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.objects.len());
-        for (key, object) in &self.objects {
-            to.u32(*key);
-            encode_object(object, to);
-        }
-        to.len(self.taken.len());
-        for (client, seq) in &self.taken {
-            to.put(client);
-            to.u32(*seq);
-        }
-        to.u16(self.turn);
     }
 }

@@ -4,7 +4,7 @@ use super::hlc::Hlc;
 use super::itc;
 use super::lamport::Lamport;
 use super::vector::Vector;
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 use std::fmt;
 use std::sync::Arc;
 
@@ -17,17 +17,12 @@ pub struct Actor {
     pub incarnation: u32,
 }
 
+encode_fields!(Actor { node, incarnation });
+
 impl fmt::Display for Actor {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "S{}", self.node.0 + 1)?;
         (0..self.incarnation.min(3)).try_for_each(|_| f.write_str("'"))
-    }
-}
-
-impl Encode for Actor {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.node);
-        to.u32(self.incarnation);
     }
 }
 
@@ -64,6 +59,8 @@ pub struct Stamp {
     pub itc: Option<Arc<itc::Stamp>>,
 }
 
+encode_fields!(Stamp { lamport, vector, hybrid, itc });
+
 impl Stamp {
     /// The timestamp to attach to a message.
     pub fn peek(&self) -> Stamp {
@@ -75,67 +72,5 @@ impl Stamp {
         let vector = self.vector.as_ref().map_or(0, |vector| 8 + 16 * vector.len() as u32);
         let itc = self.itc.as_ref().map_or(0, |stamp| 2 + 2 * (1 << stamp.id.depth().min(8)));
         self.lamport.map_or(0, |_| 8) + vector + self.hybrid.map_or(0, |_| 8) + itc
-    }
-}
-
-/// Appends a vector's entries.
-pub(super) fn encode_vector(vector: &Vector<Actor>, to: &mut Encoder) {
-    to.len(vector.len());
-    for (actor, count) in vector.iter() {
-        to.put(actor);
-        to.u64(count);
-    }
-}
-
-fn encode_id(id: &itc::Id, to: &mut Encoder) {
-    match id {
-        itc::Id::None => to.u8(0),
-        itc::Id::All => to.u8(1),
-        itc::Id::Halves(halves) => {
-            to.u8(2);
-            encode_id(&halves.0, to);
-            encode_id(&halves.1, to);
-        }
-    }
-}
-
-fn encode_event(event: &itc::Event, to: &mut Encoder) {
-    match event {
-        itc::Event::Flat(n) => {
-            to.u8(0);
-            to.u64(*n);
-        }
-        itc::Event::Halves(n, halves) => {
-            to.u8(1);
-            to.u64(*n);
-            encode_event(&halves.0, to);
-            encode_event(&halves.1, to);
-        }
-    }
-}
-
-impl Encode for itc::Stamp {
-    fn encode(&self, to: &mut Encoder) {
-        encode_id(&self.id, to);
-        encode_event(&self.event, to);
-    }
-}
-
-impl Encode for Hlc {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.l);
-        to.u64(self.c);
-    }
-}
-
-impl Encode for Stamp {
-    fn encode(&self, to: &mut Encoder) {
-        to.option(self.lamport.map(|clock| clock.0).as_ref());
-        to.bool(self.vector.is_some());
-        if let Some(vector) = &self.vector {
-            encode_vector(vector, to);
-        }
-        to.option(self.hybrid.as_ref());
-        to.option(self.itc.as_deref());
     }
 }

@@ -4,6 +4,8 @@
 //! Offset ((t2-t1)+(t3-t4))/2, round trip (t4-t1)-(t3-t2). The true offset is within half the round trip of it: if one way takes
 //! longer than the other, the estimate is wrong by half the difference, and no exchange can tell.
 
+use crate::base::encode_fields;
+
 /// The outcome of one exchange, microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Sample {
@@ -14,6 +16,8 @@ pub struct Sample {
     /// When the answer arrived, on the client's clock.
     pub taken_us: i64,
 }
+
+encode_fields!(Sample { offset_us, round_trip_us; skip taken_us });
 
 impl Sample {
     /// Computes a sample from an exchange's four times. A negative round trip, possible only with drift, counts as 0.
@@ -43,6 +47,8 @@ impl Sample {
 pub struct Filter {
     samples: Vec<Sample>,
 }
+
+encode_fields!(Filter { samples });
 
 impl Filter {
     /// How many exchanges are kept.

@@ -7,7 +7,7 @@ use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes;
 use super::sync::{Filter, Sample};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Effects, Input};
 use std::sync::Arc;
 
@@ -21,6 +21,8 @@ pub struct TimeNode {
     config: Arc<Config>,
     filter: Filter,
 }
+
+encode_fields!(TimeNode { filter; skip id, config });
 
 /// Accessors.
 impl TimeNode {
@@ -102,14 +104,4 @@ impl TimeNode {
 /// Monotonic time as exchanges are measured in.
 pub fn monotonic(now: LocalTime) -> i64 {
     i64::try_from(now.monotonic_us).unwrap_or(i64::MAX)
-}
-
-impl Encode for TimeNode {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.filter.samples().len());
-        for sample in self.filter.samples() {
-            to.i64(sample.offset_us);
-            to.u64(sample.round_trip_us);
-        }
-    }
 }

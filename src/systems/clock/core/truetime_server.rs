@@ -8,7 +8,7 @@ use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes;
 use super::truetime::Interval;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Effects, Input};
 use std::sync::Arc;
 
@@ -23,6 +23,8 @@ pub struct Waiting {
     pub at_us: i64,
 }
 
+encode_fields!(Waiting { client, seq, at_us });
+
 /// A server that timestamps commits with TrueTime.
 #[derive(Clone, Debug)]
 pub struct TrueTimeServer {
@@ -32,6 +34,8 @@ pub struct TrueTimeServer {
     /// In the order of their timestamps.
     waiting: Vec<Waiting>,
 }
+
+encode_fields!(TrueTimeServer { waiting, last; skip config });
 
 /// Accessors.
 impl TrueTimeServer {
@@ -93,17 +97,5 @@ impl TrueTimeServer {
             out.send(first.client, Message::Committed { seq: first.seq, at_us: first.at_us });
             out.note(Note::new(&notes::COMMITS, [u64::from(first.client.0), u64::from(first.seq)]));
         }
-    }
-}
-
-impl Encode for TrueTimeServer {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.waiting.len());
-        for waiting in &self.waiting {
-            to.put(&waiting.client);
-            to.u32(waiting.seq);
-            to.i64(waiting.at_us);
-        }
-        to.i64(self.last);
     }
 }

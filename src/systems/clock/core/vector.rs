@@ -5,6 +5,7 @@
 //! it attaches its vector. A receiver merges, then ticks.
 
 use super::order::Order;
+use crate::base::encode_fields;
 use std::cmp::Ordering;
 use std::fmt;
 
@@ -14,6 +15,8 @@ pub struct Vector<A> {
     /// By process, each once, counters above zero.
     entries: Vec<(A, u64)>,
 }
+
+encode_fields!(Vector<A> { entries });
 
 impl<A> Default for Vector<A> {
     fn default() -> Self {

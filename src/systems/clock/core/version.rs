@@ -3,10 +3,13 @@
 
 use super::order::Order;
 use super::vector::Vector;
+use crate::base::encode_fields;
 
 /// Which updates of an object a version contains: how many of each replica's.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct VersionVector<A>(pub Vector<A>);
+
+encode_fields!(VersionVector<A>(vector));
 
 impl<A> Default for VersionVector<A> {
     fn default() -> Self {

@@ -6,7 +6,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::base::encode::{items, list};
+use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::lock::core::message::{Accepted, Token};
 use crate::systems::lock::core::resource::{Resource, WriteDecision};
@@ -34,6 +35,14 @@ pub(super) struct Effects {
     /// Set when writes arrived under two locks whose order is unknown.
     pub(super) lost: bool,
 }
+
+// Encodes the order of grants relative to each other and to the newest write.
+encode_fields!(Effects {
+    lost, unsynced,
+    nth => list(nth.iter().map(|(token, nth)| (token, grants - nth))),
+    newest => items(newest.iter().map(|(key, (nth, ..))| (key, grants - nth)));
+    skip grants, forgotten, records
+});
 
 impl Effects {
     /// Checks a client's last step.
@@ -90,21 +99,6 @@ impl Effects {
             self.lost |= nth.is_none();
         }
         self.newest.insert(write.key, (nth.unwrap_or(0), write.token, event.id));
-    }
-
-    /// Encodes the order of grants relative to each other and to the newest write.
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.bool(self.lost);
-        to.list(self.unsynced.iter());
-        to.len(self.nth.len());
-        for (token, nth) in &self.nth {
-            to.put(token);
-            to.u64(self.grants - nth);
-        }
-        for (key, (nth, ..)) in &self.newest {
-            to.u32(*key);
-            to.u64(self.grants - nth);
-        }
     }
 }
 

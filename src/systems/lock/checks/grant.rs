@@ -6,7 +6,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, LocalTime, NodeId, Note};
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::sim::{Deployment, World};
 use crate::systems::lock::core::config::Variant;
@@ -27,6 +27,8 @@ pub(super) struct Grants {
     many: usize,
 }
 
+encode_fields!(Grants { of; skip many });
+
 /// Times are microseconds of the client's monotonic clock.
 #[derive(Clone, Debug, Default)]
 struct Grant {
@@ -38,6 +40,8 @@ struct Grant {
     valid_until_us: u64,
     renewals: u32,
 }
+
+encode_fields!(Grant { votes, asked_us, valid_until_us, renewals });
 
 /// Nothing is pruned below this size.
 const FEW: usize = 64;
@@ -126,17 +130,6 @@ impl Grants {
                 let args = [at, who, grant.renewals.into(), config.extensions.into()];
                 violated(PropertyId::BoundedExtension, Note::new(&notes::BOUNDED_EXTENSION_VIOLATED, args));
             }
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.len(self.of.len());
-        for (token, grant) in &self.of {
-            to.put(token);
-            to.list(grant.votes.iter());
-            to.u64(grant.asked_us);
-            to.u64(grant.valid_until_us);
-            to.u32(grant.renewals);
         }
     }
 }

@@ -6,7 +6,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, LocalTime, NodeId, Note};
+use crate::base::encode::{items, list};
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::contract::pauses::Pauses;
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
@@ -28,6 +29,8 @@ pub(super) struct Liveness {
     fences: BTreeMap<u32, u64>,
     pauses: Pauses,
 }
+
+encode_fields!(Liveness { fences => (list(fences.keys()), list(fences.values())), splits => items(splits), pauses });
 
 impl Liveness {
     /// Checks a client's last step. `is_leased` says whether the lock is or was held, so that an attempt had to fail.
@@ -120,16 +123,6 @@ impl Liveness {
                 WriteDecision::Overtaken(_) | WriteDecision::Unproved => {}
             }
         }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.list(self.fences.keys());
-        to.list(self.fences.values());
-        for (key, splits) in &self.splits {
-            to.u32(*key);
-            to.u32(*splits);
-        }
-        self.pauses.encode(to);
     }
 }
 

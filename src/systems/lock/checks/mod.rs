@@ -247,13 +247,9 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
         to.bool(unchecked);
         self.falls.encode(to);
         if !unchecked {
-            self.effect.encode(to);
-            self.grants.encode(to);
-            self.tokens.encode(to);
-            self.liveness.encode(to);
+            to.put(&(&self.effect, &self.grants, &self.tokens, &self.liveness));
             self.leftovers.encode(world, to);
-            self.queues.encode(to);
-            self.shown.encode(to);
+            to.put(&(&self.queues, &self.shown));
         }
         if let Some(raft) = &self.raft {
             raft.encode_state(world, to);

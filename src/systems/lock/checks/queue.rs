@@ -7,6 +7,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
+use crate::base::encode::items;
 use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::consensus::replica::Replica;
@@ -42,6 +43,18 @@ pub(super) struct Queues {
     gone: ByPlace<(u64, EventId)>,
     /// By server: how much it had applied at its last step.
     applied: BTreeMap<NodeId, u64>,
+}
+
+impl Encode for Queues {
+    fn encode(&self, to: &mut Encoder) {
+        let Queues { granted, tables, newest: (position, queues), gone, applied: _ } = self;
+        to.put(&(position, items(queues)));
+        all(gone).for_each(|(created, _)| to.u64(created));
+        for (key, newest) in granted {
+            to.put(&(key, items(newest.map(|newest| newest.map(|(created, ..)| created)))));
+        }
+        all(tables).for_each(|(applied, (content, ..))| to.put(&(applied, *content as u64)));
+    }
 }
 
 impl Queues {
@@ -134,23 +147,6 @@ impl Queues {
             }
             Some(_) => {}
             None => set(&mut self.tables, applied, (content, event.id, node)),
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.u64(self.newest.0);
-        for (name, queue) in &self.newest.1 {
-            to.u32(*name);
-            to.list(queue.iter());
-        }
-        all(&self.gone).for_each(|(created, _)| to.u64(created));
-        for (key, newest) in &self.granted {
-            to.u32(*key);
-            newest.iter().for_each(|newest| to.option(newest.map(|(created, ..)| created).as_ref()));
-        }
-        for (applied, (content, ..)) in all(&self.tables) {
-            to.u64(applied);
-            to.u64(*content as u64);
         }
     }
 }

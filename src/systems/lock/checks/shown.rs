@@ -4,7 +4,8 @@
 use super::notes;
 use super::queue::Queues;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::base::encode::items;
+use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::resource::{Resource, WriteDecision};
 use std::collections::BTreeMap;
@@ -17,6 +18,8 @@ pub(super) struct Shown {
     /// Writes that arrived after their lock ended, by number, with the time (microseconds) and event at which it ended.
     late: BTreeMap<u64, (u64, EventId)>,
 }
+
+encode_fields!(Shown { late => items(late.keys().map(|nth| came - nth)); skip came });
 
 impl Shown {
     /// Checks the resource's last step.
@@ -41,9 +44,5 @@ impl Shown {
             let note = Note::new(&notes::VALID_SEQUENCER_VIOLATED, args);
             falls.at(PropertyId::ValidSequencer, event, note, &[ended], &[client, node]);
         }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        self.late.keys().for_each(|nth| to.u64(self.came - nth));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::base::{Encode, Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Variant;
 use crate::systems::lock::core::message::Token;
@@ -25,6 +25,17 @@ pub(super) struct Tokens {
     pub(super) lost: bool,
     /// By key: the highest fencing token that was granted, and when.
     fences: BTreeMap<u32, (u64, EventId, NodeId)>,
+}
+
+impl Encode for Tokens {
+    fn encode(&self, to: &mut Encoder) {
+        let Tokens { used, lost, fences } = self;
+        for (used, forgotten) in used.values() {
+            to.list(used.iter().map(|(token, _)| token));
+            forgotten.iter().for_each(|forgotten| to.put(&(forgotten, lost)));
+        }
+        fences.iter().for_each(|(key, (fence, ..))| to.put(&(key, fence)));
+    }
 }
 
 impl Tokens {
@@ -79,20 +90,6 @@ impl Tokens {
             falls.at(PropertyId::UniqueTokens, event, note, &[*earlier], &[node, *other]);
         }
         self.fences.insert(key, (fence, event.id, node));
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        for (used, forgotten) in self.used.values() {
-            to.list(used.iter().map(|(token, _)| token).collect::<Vec<_>>().into_iter());
-            if let Some(forgotten) = forgotten {
-                to.put(forgotten);
-                to.bool(self.lost);
-            }
-        }
-        for (key, (fence, ..)) in &self.fences {
-            to.u32(*key);
-            to.u64(*fence);
-        }
     }
 }
 

@@ -13,7 +13,7 @@ use super::role::Role;
 use super::session::{Alarm, Phase, Round, Session, SessionEvent, held_by, refuse};
 use super::timers;
 use super::writes::{Write, Writes};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
+use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
 use std::sync::Arc;
 
@@ -34,6 +34,8 @@ pub struct Client {
     armed: [Option<u64>; 4],
     observations: Vec<SessionEvent>,
 }
+
+encode_fields!(Client { sessions, alarms, writes, begun; skip id, config, armed, observations });
 
 /// Accessors.
 impl Client {
@@ -225,14 +227,5 @@ impl Client {
         for ((timer, at_us), armed) in timers.into_iter().zip(next).zip(&mut self.armed) {
             timers::arm(timer, armed, at_us, now, out);
         }
-    }
-}
-
-impl Encode for Client {
-    fn encode(&self, to: &mut Encoder) {
-        to.list(self.sessions.iter());
-        to.list(self.alarms.iter());
-        to.put(&self.writes);
-        to.u32(self.begun);
     }
 }

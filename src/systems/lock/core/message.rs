@@ -1,8 +1,9 @@
 //! The lock system's messages, disk records, timers and client requests.
 
 use super::consensus::watches::Watch;
-use crate::base::{Encode, Encoder, NodeId};
-use crate::node::{Class, Message as _, MessageKind, RecordSummary, Shape, TimerName};
+use crate::base::encode::{items, when};
+use crate::base::{NodeId, encode_fields};
+use crate::node::{Message as _, RecordSummary, messages, timers};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
 
@@ -18,13 +19,7 @@ pub struct Token {
     pub attempt: u32,
 }
 
-impl Encode for Token {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.client);
-        to.u32(self.op);
-        to.u32(self.attempt);
-    }
-}
+encode_fields!(Token { client, op, attempt });
 
 /// A message between clients, servers and the resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -144,61 +139,55 @@ pub enum Message {
     },
 }
 
-const fn kind(name: &'static str, class: Class, shape: Shape) -> MessageKind {
-    MessageKind { name, class, shape }
-}
+encode_fields!(enum Message by crate::node::Message::kind {
+    Set { key, token, ttl_us, until_wall_us, nth },
+    SetReply { key, token, ok, fence },
+    Raise { key, token, fence },
+    RaiseReply { key, token, ok },
+    Delete { key, token },
+    DeleteReply { key, token },
+    Extend { key, token, ttl_us, until_wall_us, nth },
+    ExtendReply { key, token, nth, ok },
+    Write { seq, key, token, fence, value, shown => items(shown) },
+    WriteReply { seq, ok },
+    Raft(message),
+    Watch(watch),
+    Gone { lease, watched },
+});
 
 /// Number of the kind `Delete`.
 pub const DELETE: u8 = 4;
-/// Number of the first kind of Raft's.
+/// Number of Raft's first kind.
 pub const RAFT: u8 = 10;
 /// Number of the kind `Watch`.
 pub const WATCH: u8 = RAFT + raft::Message::KINDS.len() as u8;
 
 impl crate::node::Message for Message {
-    const KINDS: &'static [MessageKind] = &[
-        kind("Set", Class::Request, Shape::Election),
-        kind("SetReply", Class::Reply, Shape::Election),
-        kind("Raise", Class::Request, Shape::Control),
-        kind("RaiseReply", Class::Reply, Shape::Control),
-        kind("Delete", Class::Request, Shape::Control),
-        kind("DeleteReply", Class::Reply, Shape::Control),
-        kind("Extend", Class::Request, Shape::Election),
-        kind("ExtendReply", Class::Reply, Shape::Election),
-        kind("Write", Class::Request, Shape::Data),
-        kind("WriteReply", Class::Reply, Shape::Data),
-        // Raft's, in its order.
-        kind("PreVote", Class::Request, Shape::Election),
-        kind("PreVoteResponse", Class::Reply, Shape::Election),
-        kind("RequestVote", Class::Request, Shape::Election),
-        kind("RequestVoteResponse", Class::Reply, Shape::Election),
-        kind("AppendEntries", Class::Request, Shape::Data),
-        kind("Heartbeat", Class::Request, Shape::Control),
-        kind("AppendEntriesResponse", Class::Reply, Shape::Control),
-        kind("AppendEntriesRejection", Class::Reply, Shape::Control),
-        kind("ClientRequest", Class::Request, Shape::Data),
-        kind("ClientResponse", Class::Reply, Shape::Data),
-        kind("ClientRedirect", Class::Reply, Shape::Control),
-        kind("Watch", Class::Request, Shape::Control),
-        kind("Gone", Class::Reply, Shape::Election),
-    ];
-
-    fn kind(&self) -> u8 {
-        match self {
-            Message::Set { .. } => 0,
-            Message::SetReply { .. } => 1,
-            Message::Raise { .. } => 2,
-            Message::RaiseReply { .. } => 3,
-            Message::Delete { .. } => DELETE,
-            Message::DeleteReply { .. } => 5,
-            Message::Extend { .. } => 6,
-            Message::ExtendReply { .. } => 7,
-            Message::Write { .. } => 8,
-            Message::WriteReply { .. } => 9,
-            Message::Raft(message) => RAFT + message.kind(),
-            Message::Watch(_) => WATCH,
-            Message::Gone { .. } => WATCH + 1,
-        }
+    messages! {
+        Message::Set { .. } => Set, Request, Election;
+        Message::SetReply { .. } => SetReply, Reply, Election;
+        Message::Raise { .. } => Raise, Request, Control;
+        Message::RaiseReply { .. } => RaiseReply, Reply, Control;
+        Message::Delete { .. } => Delete, Request, Control;
+        Message::DeleteReply { .. } => DeleteReply, Reply, Control;
+        Message::Extend { .. } => Extend, Request, Election;
+        Message::ExtendReply { .. } => ExtendReply, Reply, Election;
+        Message::Write { .. } => Write, Request, Data;
+        Message::WriteReply { .. } => WriteReply, Reply, Data;
+        // Raft's kinds, in Raft's order.
+        Message::Raft(raft::Message::RequestVote { pre: true, .. }) => PreVote, Request, Election;
+        Message::Raft(raft::Message::RequestVoteResponse { pre: true, .. }) => PreVoteResponse, Reply, Election;
+        Message::Raft(raft::Message::RequestVote { .. }) => RequestVote, Request, Election;
+        Message::Raft(raft::Message::RequestVoteResponse { .. }) => RequestVoteResponse, Reply, Election;
+        Message::Raft(raft::Message::AppendEntries { entries, .. }) if !entries.is_empty() => AppendEntries, Request, Data;
+        Message::Raft(raft::Message::AppendEntries { .. }) => Heartbeat, Request, Control;
+        Message::Raft(raft::Message::AppendEntriesAccepted { .. }) => AppendEntriesResponse, Reply, Control;
+        Message::Raft(raft::Message::AppendEntriesRejected { .. }) => AppendEntriesRejection, Reply, Control;
+        Message::Raft(raft::Message::ClientRequest { .. }) => ClientRequest, Request, Data;
+        Message::Raft(raft::Message::ClientAnswer { .. }) => ClientResponse, Reply, Data;
+        Message::Raft(raft::Message::ClientRedirect { .. }) => ClientRedirect, Reply, Control;
+        Message::Watch(_) => Watch, Request, Control;
+        Message::Gone { .. } => Gone, Reply, Election;
     }
 
     fn size_bytes(&self) -> u32 {
@@ -225,72 +214,6 @@ impl crate::node::Message for Message {
     }
 }
 
-impl Encode for Message {
-    fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::node::Message::kind(self));
-        match self {
-            Message::Set { key, token, ttl_us, until_wall_us, nth } => {
-                to.u32(*key);
-                to.put(token);
-                to.u64(*ttl_us);
-                to.i64(*until_wall_us);
-                to.u32(*nth);
-            }
-            Message::SetReply { key, token, ok, fence } => {
-                to.u32(*key);
-                to.put(token);
-                to.bool(*ok);
-                to.u64(*fence);
-            }
-            Message::Raise { key, token, fence } => {
-                to.u32(*key);
-                to.put(token);
-                to.u64(*fence);
-            }
-            Message::RaiseReply { key, token, ok } => {
-                to.u32(*key);
-                to.put(token);
-                to.bool(*ok);
-            }
-            Message::Delete { key, token } | Message::DeleteReply { key, token } => {
-                to.u32(*key);
-                to.put(token);
-            }
-            Message::Extend { key, token, ttl_us, until_wall_us, nth } => {
-                to.u32(*key);
-                to.put(token);
-                to.u64(*ttl_us);
-                to.i64(*until_wall_us);
-                to.u32(*nth);
-            }
-            Message::ExtendReply { key, token, nth, ok } => {
-                to.u32(*key);
-                to.put(token);
-                to.u32(*nth);
-                to.bool(*ok);
-            }
-            Message::Write { seq, key, token, fence, value, shown } => {
-                to.u32(*seq);
-                to.u32(*key);
-                to.put(token);
-                to.u64(*fence);
-                to.u64(*value);
-                shown.iter().for_each(|shown| to.put(shown));
-            }
-            Message::WriteReply { seq, ok } => {
-                to.u32(*seq);
-                to.bool(*ok);
-            }
-            Message::Raft(message) => to.put(message),
-            Message::Watch(watch) => to.put(watch),
-            Message::Gone { lease, watched } => {
-                to.put(lease);
-                to.u64(*watched);
-            }
-        }
-    }
-}
-
 /// A key as a node keeps it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
@@ -304,15 +227,7 @@ pub struct Entry {
     pub until_wall_us: i64,
 }
 
-impl Encode for Entry {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.token);
-        to.u64(self.since.monotonic_us);
-        to.i64(self.since.wall_us);
-        to.u64(self.ttl_us);
-        to.i64(self.until_wall_us);
-    }
-}
+encode_fields!(Entry { token, since, ttl_us, until_wall_us });
 
 /// A record on disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -339,31 +254,13 @@ pub enum Record {
     Raft(raft::Record),
 }
 
-impl Encode for Record {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Record::Start => to.u8(0),
-            Record::Fence { key, fence } => {
-                to.u8(1);
-                to.u32(*key);
-                to.u64(*fence);
-            }
-            Record::Key { key, entry } => {
-                to.u8(2);
-                to.u32(*key);
-                to.option(entry.as_ref());
-            }
-            Record::Accepted(write) => {
-                to.u8(3);
-                to.put(write);
-            }
-            Record::Raft(record) => {
-                to.u8(4);
-                to.put(record);
-            }
-        }
-    }
-}
+encode_fields!(enum Record {
+    0 => Start,
+    1 => Fence { key, fence },
+    2 => Key { key, entry },
+    3 => Accepted(write),
+    4 => Raft(record),
+});
 
 impl Record {
     /// The kinds, by number: the catalog has a sentence for each.
@@ -397,66 +294,31 @@ pub struct Accepted {
     pub value: u64,
 }
 
-impl Encode for Accepted {
-    fn encode(&self, to: &mut Encoder) {
-        to.u32(self.key);
-        to.put(&self.token);
-        to.u64(self.fence);
-        to.u64(self.value);
-    }
-}
+encode_fields!(Accepted { key, token, fence, value });
 
-/// The timers of all nodes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[repr(u8)]
-pub enum Timer {
-    /// Client: a lock has expired by its own clock.
-    Validity = 0,
-    /// Client or resource: a request has timed out.
-    Reply = 1,
-    /// Client: time for the next attempt.
-    Retry = 2,
-    /// Client: the work under a lock is done, its result is to be written.
-    Work = 3,
-    /// Node: every key that it may have forgotten has expired.
-    Away = 4,
-    /// Consensus: no leader has been heard from.
-    Election = 5,
-    /// Consensus, leader: the next heartbeats are due.
-    Heartbeat = 6,
-    /// Consensus, leader: time to see whether a majority still answers.
-    CheckQuorum = 7,
-    /// Consensus, leader: a lease or a delay is over.
-    Lease = 8,
-    /// Consensus, client: the next keep-alive is due.
-    KeepAlive = 9,
-}
-
-impl Timer {
-    const ALL: [Timer; 10] = [
-        Timer::Validity,
-        Timer::Reply,
-        Timer::Retry,
-        Timer::Work,
-        Timer::Away,
-        Timer::Election,
-        Timer::Heartbeat,
-        Timer::CheckQuorum,
-        Timer::Lease,
-        Timer::KeepAlive,
-    ];
-}
-
-impl TimerName for Timer {
-    const NAMES: &'static [&'static str] =
-        &["validity", "reply", "retry", "work", "away", "election", "heartbeat", "check quorum", "lease", "keep-alive"];
-
-    fn index(self) -> u8 {
-        self as u8
-    }
-
-    fn from_index(index: u8) -> Option<Timer> {
-        Timer::ALL.get(index as usize).copied()
+timers! {
+    /// The timers of all nodes.
+    pub enum Timer {
+        /// Client: a lock has expired by its own clock.
+        Validity = "validity",
+        /// Client or resource: a request has timed out.
+        Reply = "reply",
+        /// Client: time for the next attempt.
+        Retry = "retry",
+        /// Client: the work under a lock is done, its result is to be written.
+        Work = "work",
+        /// Node: every key that it may have forgotten has expired.
+        Away = "away",
+        /// Consensus: no leader has been heard from.
+        Election = "election",
+        /// Consensus, leader: the next heartbeats are due.
+        Heartbeat = "heartbeat",
+        /// Consensus, leader: time to see whether a majority still answers.
+        CheckQuorum = "check quorum",
+        /// Consensus, leader: a lease or a delay is over.
+        Lease = "lease",
+        /// Consensus, client: the next keep-alive is due.
+        KeepAlive = "keep-alive",
     }
 }
 
@@ -480,6 +342,14 @@ pub enum Ask {
     },
 }
 
+encode_fields!(enum Ask {
+    0 => Acquire,
+    1 => Release,
+    2 => Extend,
+    3 => Write(value),
+    4 => Use { work_us, value },
+});
+
 /// A request. One client serves several owners, as one object of a program does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
@@ -493,29 +363,7 @@ pub struct Request {
     pub mode: Mode,
 }
 
-impl Encode for Request {
-    fn encode(&self, to: &mut Encoder) {
-        if self.mode == Mode::Shared {
-            to.u8(16);
-        }
-        match self.ask {
-            Ask::Acquire => to.u8(0),
-            Ask::Release => to.u8(1),
-            Ask::Extend => to.u8(2),
-            Ask::Write(value) => {
-                to.u8(3);
-                to.u64(value);
-            }
-            Ask::Use { work_us, value } => {
-                to.u8(4);
-                to.u64(work_us);
-                to.u64(value);
-            }
-        }
-        to.u32(self.key);
-        to.u64(self.owner);
-    }
-}
+encode_fields!(Request { mode => when(*mode == Mode::Shared, 16u8), ask, key, owner });
 
 /// The result of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -535,20 +383,16 @@ pub enum LockResponse {
     Written,
 }
 
-impl Encode for LockResponse {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            LockResponse::Acquired { fence, for_us } => {
-                to.u8(0);
-                to.u64(*fence);
-                to.u64(*for_us);
-            }
-            LockResponse::Released => to.u8(1),
-            LockResponse::Extended(for_us) => {
-                to.u8(2);
-                to.u64(*for_us);
-            }
-            LockResponse::Written => to.u8(3),
-        }
+encode_fields!(enum LockResponse { 0 => Acquired { fence, for_us }, 1 => Released, 2 => Extended(for_us), 3 => Written });
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_constants_and_rafts_kinds_match_the_table() {
+        let name = |kind: u8| Message::KINDS[usize::from(kind)].name;
+        assert_eq!([DELETE, WATCH].map(name), ["Delete", "Watch"]);
+        assert!((RAFT..WATCH).map(name).eq(raft::Message::KINDS.iter().map(|kind| kind.name)));
     }
 }

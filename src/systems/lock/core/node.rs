@@ -11,7 +11,7 @@ use super::config::Config;
 use super::message::{Entry, Message, Record, Timer, Token};
 use super::notes;
 use super::role::Role;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId};
+use crate::base::{LocalTime, NodeId, Note, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -48,6 +48,8 @@ pub struct LockNode {
     newest: Option<WriteId>,
     observation: Option<NodeEvent>,
 }
+
+encode_fields!(LockNode { away, keys, fences, stored, raised; skip config, start, newest, observation });
 
 /// Accessors.
 impl LockNode {
@@ -258,32 +260,5 @@ impl LockNode {
         let write = out.persist(record);
         self.newest = Some(write);
         write
-    }
-}
-
-impl Encode for LockNode {
-    fn encode(&self, to: &mut Encoder) {
-        to.bool(self.away);
-        to.len(self.keys.len());
-        for (key, entry) in &self.keys {
-            to.u32(*key);
-            to.put(entry);
-        }
-        to.len(self.fences.len());
-        for (key, fence) in &self.fences {
-            to.u32(*key);
-            to.u64(*fence);
-        }
-        to.len(self.stored.len());
-        for (key, (token, nth)) in &self.stored {
-            to.u32(*key);
-            to.put(token);
-            to.u32(*nth);
-        }
-        to.len(self.raised.len());
-        for (key, token) in &self.raised {
-            to.u32(*key);
-            to.put(token);
-        }
     }
 }

@@ -13,7 +13,8 @@ use super::message::{Accepted, Message, Record, Timer};
 use super::notes;
 use super::role::Role;
 use super::timers;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId};
+use crate::base::encode::{list, when};
+use crate::base::{LocalTime, NodeId, Note, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::{Command, CommandResult, Sequencer};
@@ -65,6 +66,8 @@ pub struct Check {
     again_us: u64,
 }
 
+encode_fields!(Check { write, shown, from, seq, until_us, again_us; skip nth });
+
 /// A resource.
 #[derive(Clone, Debug)]
 pub struct Resource {
@@ -91,6 +94,17 @@ pub struct Resource {
     writing: VecDeque<(WriteId, Accepted)>,
     kept: Vec<Accepted>,
 }
+
+encode_fields!(Resource {
+    fences,
+    last => list(last.values()),
+    recent,
+    came => when(config.consensus.sequencers, number(*started_us, *came)),
+    checks => when(config.consensus.sequencers, checks),
+    valid => when(config.consensus.sequencers, list(valid.values())),
+    finder => when(config.consensus.sequencers, finder);
+    skip config, accepted, rejected, started_us, armed, observations, writing, kept
+});
 
 /// Accessors.
 impl Resource {
@@ -342,39 +356,6 @@ impl Resource {
 /// A request id that is unique within an hour, even across a crash.
 fn number(started_us: u64, nth: u64) -> u32 {
     started_us.wrapping_add(nth) as u32
-}
-
-impl Encode for Check {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.write);
-        to.put(&self.shown);
-        to.put(&self.from);
-        to.u32(self.seq);
-        to.u64(self.until_us);
-        to.u64(self.again_us);
-    }
-}
-
-impl Encode for Resource {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.fences.len());
-        for (key, fence) in &self.fences {
-            to.u32(*key);
-            to.u64(*fence);
-        }
-        to.list(self.last.values().collect::<Vec<_>>().into_iter());
-        to.len(self.recent.len());
-        for (write, seq) in &self.recent {
-            to.put(write);
-            to.option(seq.as_ref());
-        }
-        if self.config.consensus.sequencers {
-            to.u32(number(self.started_us, self.came));
-            to.list(self.checks.iter());
-            to.list(self.valid.values().collect::<Vec<_>>().into_iter());
-            to.put(&self.finder);
-        }
-    }
 }
 
 released_names!(lock_resource);

@@ -8,7 +8,7 @@ use super::message::{LockResponse, Message, Record, Request, Timer};
 use super::node::LockNode;
 use super::resource::Resource;
 use super::session::{Session, SessionEvent};
-use crate::base::{Encode, Encoder, LocalTime, NodeId};
+use crate::base::{LocalTime, NodeId, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
@@ -39,6 +39,14 @@ pub enum Role {
     /// Consensus: queues and holds.
     Contender(Contender),
 }
+
+encode_fields!(enum Role {
+    0 => Node(node),
+    1 => Resource(resource),
+    2 => Client(client),
+    3 => Replica(replica),
+    4 => Contender(client),
+});
 
 impl Role {
     /// The server with this number, before its first start.
@@ -99,32 +107,5 @@ impl Core for Role {
 
     fn told(record: &Record) -> RecordSummary {
         record.told()
-    }
-}
-
-impl Encode for Role {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Role::Node(node) => {
-                to.u8(0);
-                to.put(node);
-            }
-            Role::Resource(resource) => {
-                to.u8(1);
-                to.put(resource);
-            }
-            Role::Client(client) => {
-                to.u8(2);
-                to.put(client);
-            }
-            Role::Replica(replica) => {
-                to.u8(3);
-                to.put(&**replica);
-            }
-            Role::Contender(client) => {
-                to.u8(4);
-                to.put(client);
-            }
-        }
     }
 }

@@ -5,7 +5,8 @@ use super::consensus::queueing::Queueing;
 use super::message::{LockResponse, Request, Token};
 use super::notes;
 use super::role::Role;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
+use crate::base::encode::items;
+use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Outcome};
 use crate::systems::replicated::locks::command::Mode;
 
@@ -27,6 +28,13 @@ pub struct Round {
     /// How many of these did not answer.
     pub silent: u16,
 }
+
+encode_fields!(Round {
+    since_us, began_us,
+    until_us => (until_us.is_some(), until_us.unwrap_or(0)),
+    asked, yes, no;
+    skip silent
+});
 
 impl Round {
     /// A round that begins now.
@@ -64,6 +72,17 @@ pub enum Phase {
     /// Consensus: its lease is being released.
     Leaving,
 }
+
+encode_fields!(enum Phase {
+    0 => Asking(round),
+    1 => Raising(round),
+    2 => Backoff,
+    3 => Held,
+    4 => Releasing(round),
+    5 => Queueing,
+    6 => Waiting,
+    7 => Leaving,
+});
 
 /// An operation that waits for a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,6 +125,16 @@ pub struct Session {
     /// Consensus: its place in the queue.
     pub place: Option<Queueing>,
 }
+
+// `place` needs no tag: Redlock has none, and its phases tell the two kinds of lock apart.
+encode_fields!(Session {
+    key, owner, token, phase, attempts, fence, valid_until_us, extensions, rounds,
+    extending => extending.as_ref().map(|(round, _)| round),
+    retry_at_us => retry_at_us.unwrap_or(0),
+    work_until_us => work_until_us.unwrap_or(0),
+    job => job.map(|job| items(job.work)),
+    place => items(place),
+});
 
 /// What both kinds of clients do with it.
 impl Session {
@@ -189,6 +218,8 @@ pub struct Alarm {
     pub token: Token,
 }
 
+encode_fields!(Alarm { at_us, key, token });
+
 /// An observation from a client's last step, for the checkers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SessionEvent {
@@ -232,71 +263,4 @@ pub enum SessionEvent {
     Released(u64, u64),
     /// A holder wrote to the resource.
     Wrote(u32, Token),
-}
-
-impl Encode for Round {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.since_us);
-        to.u64(self.began_us);
-        to.bool(self.until_us.is_some());
-        to.u64(self.until_us.unwrap_or(0));
-        to.u16(self.asked);
-        to.list(self.yes.iter());
-        to.list(self.no.iter());
-    }
-}
-
-impl Encode for Session {
-    fn encode(&self, to: &mut Encoder) {
-        to.u32(self.key);
-        to.u64(self.owner);
-        to.put(&self.token);
-        match &self.phase {
-            Phase::Asking(round) => {
-                to.u8(0);
-                to.put(round);
-            }
-            Phase::Raising(round) => {
-                to.u8(1);
-                to.put(round);
-            }
-            Phase::Backoff => to.u8(2),
-            Phase::Held => to.u8(3),
-            Phase::Releasing(round) => {
-                to.u8(4);
-                to.put(round);
-            }
-            Phase::Queueing => to.u8(5),
-            Phase::Waiting => to.u8(6),
-            Phase::Leaving => to.u8(7),
-        }
-        to.u32(self.attempts);
-        to.u64(self.fence);
-        to.u64(self.valid_until_us);
-        to.u32(self.extensions);
-        to.u32(self.rounds);
-        to.bool(self.extending.is_some());
-        if let Some((round, _)) = &self.extending {
-            to.put(round);
-        }
-        to.u64(self.retry_at_us.unwrap_or(0));
-        to.u64(self.work_until_us.unwrap_or(0));
-        to.bool(self.job.is_some());
-        if let Some((us, value)) = self.job.and_then(|job| job.work) {
-            to.u64(us);
-            to.u64(value);
-        }
-        // Redlock has none, and its phases tell the two apart.
-        if let Some(place) = &self.place {
-            to.put(place);
-        }
-    }
-}
-
-impl Encode for Alarm {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.at_us);
-        to.u32(self.key);
-        to.put(&self.token);
-    }
 }

@@ -5,7 +5,7 @@ use super::message::{Message, Token};
 use super::notes;
 use super::role::Role;
 use super::session::{Session, SessionEvent};
-use crate::base::{Encode, Encoder, LocalTime, Note, OpId};
+use crate::base::{LocalTime, Note, OpId, encode_fields};
 use crate::node::{Effects, Outcome};
 use crate::systems::replicated::locks::command::Sequencer;
 
@@ -28,9 +28,13 @@ pub(super) struct Open {
     pub(super) then_release: bool,
 }
 
+encode_fields!(Open { op => op.n, token, until_us, then_release });
+
 /// Pending writes, in the order they were sent.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Writes(Vec<Open>);
+
+encode_fields!(Writes(open));
 
 impl Writes {
     pub(super) fn len(&self) -> usize {
@@ -80,17 +84,5 @@ impl Writes {
     /// The earliest deadline, in microseconds.
     pub(super) fn next_us(&self) -> Option<u64> {
         self.0.iter().map(|write| write.until_us).min()
-    }
-}
-
-impl Encode for Writes {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        for write in &self.0 {
-            to.u32(write.op.n);
-            to.put(&write.token);
-            to.u64(write.until_us);
-            to.bool(write.then_release);
-        }
     }
 }

@@ -7,7 +7,7 @@
 
 use super::notes;
 use super::server_change::ServerChange;
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
+use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
 use crate::contract::violation::FirstViolation;
 use crate::systems::raft::core::Term;
 
@@ -25,6 +25,8 @@ struct Elected {
     node: NodeId,
     event: EventId,
 }
+
+encode_fields!(Elected { term, node; skip event });
 
 impl ElectionSafety {
     pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
@@ -47,13 +49,8 @@ impl ElectionSafety {
 
     /// Encodes the leader of each term.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        self.fall.encode_with(to, |to| {
-            to.len(self.leaders.len());
-            for elected in self.leaders.iter() {
-                to.u64(elected.term);
-                to.put(&elected.node);
-            }
-        });
+        let ElectionSafety { leaders, fall } = self;
+        fall.encode_with(to, |to| to.put(leaders));
     }
 
     /// How many elections are of terms up to this one. Terms mostly come in order, so the search is from the end.

@@ -17,7 +17,7 @@
 
 use super::notes;
 use super::server_change::{ServerChange, first_difference};
-use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note, sorted};
+use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields, sorted};
 use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
 use crate::systems::raft::core::{Index, Log, Term};
@@ -50,6 +50,8 @@ struct Committed {
     node: NodeId,
 }
 
+encode_fields!(Committed { hash, term; skip event, node });
+
 /// An election, and the log with which it was won.
 #[derive(Clone, Debug)]
 struct Election {
@@ -59,19 +61,13 @@ struct Election {
     log: Log,
 }
 
+encode_fields!(Election { term, node, log; skip event });
+
 impl Election {
     /// The identity of an election, for comparison.
     fn key(&self) -> (Term, NodeId, Index, Option<u64>) {
         let last_index = self.log.last_index();
         (self.term, self.node, last_index, self.log.prefix_hash(last_index))
-    }
-}
-
-impl Encode for Election {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.term);
-        to.put(&self.node);
-        to.put(&self.log);
     }
 }
 
@@ -106,11 +102,7 @@ impl LeaderCompleteness {
     /// about to be evicted.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
         self.fall.encode_with(to, |to| {
-            to.len(self.committed.len());
-            for committed in self.committed.iter() {
-                to.u64(committed.hash);
-                to.u64(committed.term);
-            }
+            to.put(&self.committed);
             let mut elections: Vec<&Election> = self.elections.iter().collect();
             if elections.len() < REMEMBERED {
                 sorted::sort_by_key(&mut elections, |election| election.key());

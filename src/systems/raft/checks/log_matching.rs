@@ -61,11 +61,7 @@ impl LogMatching {
             for first in self.first.iter() {
                 let mut seen: Vec<(Term, u64)> = self.chain(first).map(|seen| (seen.term, seen.hash)).collect();
                 sorted::sort_by(&mut seen, Ord::cmp);
-                to.len(seen.len());
-                for (term, hash) in seen {
-                    to.u64(term);
-                    to.u64(hash);
-                }
+                to.put(&seen);
             }
         });
     }

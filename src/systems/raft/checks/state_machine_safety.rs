@@ -12,7 +12,7 @@
 
 use super::notes;
 use super::server_change::{ServerChange, first_difference};
-use crate::base::{Chunked, Encoder, EventId, NodeId, Note};
+use crate::base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
 use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
 use crate::systems::raft::core::Index;
@@ -31,6 +31,8 @@ struct Applied {
     event: EventId,
     node: NodeId,
 }
+
+encode_fields!(Applied { hash; skip event, node });
 
 impl StateMachineSafety {
     pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
@@ -58,10 +60,8 @@ impl StateMachineSafety {
 
     /// What was applied at each index. Prefix hashes are a chain, but entries are kept as each was first applied, one by one.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        self.fall.encode_with(to, |to| {
-            to.len(self.applied.len());
-            self.applied.iter().for_each(|applied| to.u64(applied.hash));
-        });
+        let StateMachineSafety { applied, fall } = self;
+        fall.encode_with(to, |to| to.put(applied));
     }
 
     /// A server halts: it was asked to apply up to `commit_index`, beyond its log.

@@ -6,7 +6,8 @@ use super::message::Message;
 use super::node::{Node, Request, Timer};
 use super::node_set::NodeSet;
 use super::notes;
-use crate::base::{Encode, Encoder, NodeId, Note, OpId};
+use crate::base::encode::list;
+use crate::base::{NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
 use crate::systems::replicated::machine::ApplyResult;
 use std::collections::VecDeque;
@@ -28,6 +29,12 @@ pub struct Client {
     detour: Option<(OpId, [NodeId; 2])>,
 }
 
+encode_fields!(Client {
+    leader_guess, outstanding,
+    queue => list(queue.iter().map(|(op, request)| (op.n, request)));
+    skip id, servers, config, detour
+});
+
 /// The request that a client waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outstanding {
@@ -48,6 +55,9 @@ pub struct Outstanding {
     /// Whether `server` has responded without naming a usable leader, so that the client waits before its next attempt.
     pub(crate) backs_off: bool,
 }
+
+// The request id is part of the state because requests and responses in flight carry it.
+encode_fields!(Outstanding { op => op.n, request, server, hops; skip retries, first, silent, backs_off });
 
 /// Accessors.
 impl Client {
@@ -213,25 +223,6 @@ impl Client {
         out.reply(outstanding.op, outcome);
         if let Some((op, request)) = self.queue.pop_front() {
             self.begin(op, request, out);
-        }
-    }
-}
-
-impl Encode for Client {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.leader_guess);
-        to.bool(self.outstanding.is_some());
-        if let Some(outstanding) = &self.outstanding {
-            // Requests and responses in flight carry this number.
-            to.u32(outstanding.op.n);
-            to.put(&outstanding.request);
-            to.put(&outstanding.server);
-            to.u32(outstanding.hops);
-        }
-        to.len(self.queue.len());
-        for (op, request) in &self.queue {
-            to.u32(op.n);
-            to.put(request);
         }
     }
 }

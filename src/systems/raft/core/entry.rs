@@ -1,6 +1,6 @@
 //! Log entries, and runs of entries as messages and records carry them.
 
-use crate::base::{Encode, Encoder};
+use crate::base::{Encode, Encoder, encode_fields};
 pub use crate::systems::replicated::command::Command;
 use std::ops::Deref;
 use std::sync::Arc;
@@ -20,17 +20,12 @@ pub struct Entry {
     pub command: Command,
 }
 
+encode_fields!(Entry { term, command });
+
 impl Entry {
     /// Size on the wire and on disk in bytes.
     pub fn size_bytes(&self) -> u32 {
         8 + self.command.size_bytes()
-    }
-}
-
-impl Encode for Entry {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.term);
-        to.put(&self.command);
     }
 }
 

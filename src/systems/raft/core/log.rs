@@ -1,7 +1,7 @@
 //! The log: entries from index 1 on, each with a hash of everything up to it.
 
 use super::entry::{Entries, Entry, Index, Term};
-use crate::base::{Chunked, Encode, Encoder};
+use crate::base::{Chunked, encode_fields};
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
 /// A server's log (paper 5.3). Cloning shares its chunks.
@@ -14,6 +14,9 @@ pub struct Log {
     truncations: u32,
     first_changed: Option<Index>,
 }
+
+// Length and prefix hash identify a log.
+encode_fields!(Log { slots => (slots.len(), slots.last().map_or(0, |slot| slot.prefix_hash)); skip truncations, first_changed });
 
 #[derive(Clone, Copy, Debug)]
 struct Slot {
@@ -150,13 +153,5 @@ fn chain(before: u64, entry: &Entry) -> u64 {
 impl PartialEq for Log {
     fn eq(&self, other: &Log) -> bool {
         self.last_index() == other.last_index() && self.prefix_hash(self.last_index()) == other.prefix_hash(other.last_index())
-    }
-}
-
-impl Encode for Log {
-    /// Length and prefix hash identify a log.
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.last_index());
-        to.u64(self.slots.last().map_or(0, |slot| slot.prefix_hash));
     }
 }

@@ -4,8 +4,8 @@
 //! response to a later request.
 
 use super::entry::{Entries, Index, Term};
-use crate::base::{Encode, Encoder, NodeId};
-use crate::node::{Class, MessageKind, Shape};
+use crate::base::{NodeId, encode_fields};
+use crate::node::messages;
 use crate::systems::replicated::machine;
 
 /// A message of a Raft cluster. The sender is known from the network.
@@ -86,6 +86,18 @@ pub enum Message {
     },
 }
 
+// The kind already tells a pre-vote from a vote.
+encode_fields!(enum Message by crate::node::Message::kind {
+    RequestVote { term, last_index, last_term; skip pre },
+    RequestVoteResponse { term, granted; skip pre },
+    AppendEntries { term, prev_index, prev_term, commit, entries },
+    AppendEntriesAccepted { term, match_index },
+    AppendEntriesRejected { term, prev_index, hint_index, hint_term },
+    ClientRequest { seq, op },
+    ClientAnswer { seq, answer },
+    ClientRedirect { seq, leader },
+});
+
 impl Message {
     /// The sender's term; `None` for what clients and servers say to each other.
     pub fn term(&self) -> Option<Term> {
@@ -101,34 +113,18 @@ impl Message {
 }
 
 impl crate::node::Message for Message {
-    const KINDS: &'static [MessageKind] = &[
-        MessageKind { name: "PreVote", class: Class::Request, shape: Shape::Election },
-        MessageKind { name: "PreVoteResponse", class: Class::Reply, shape: Shape::Election },
-        MessageKind { name: "RequestVote", class: Class::Request, shape: Shape::Election },
-        MessageKind { name: "RequestVoteResponse", class: Class::Reply, shape: Shape::Election },
-        MessageKind { name: "AppendEntries", class: Class::Request, shape: Shape::Data },
-        MessageKind { name: "Heartbeat", class: Class::Request, shape: Shape::Control },
-        MessageKind { name: "AppendEntriesResponse", class: Class::Reply, shape: Shape::Control },
-        MessageKind { name: "AppendEntriesRejection", class: Class::Reply, shape: Shape::Control },
-        MessageKind { name: "ClientRequest", class: Class::Request, shape: Shape::Data },
-        MessageKind { name: "ClientResponse", class: Class::Reply, shape: Shape::Data },
-        MessageKind { name: "ClientRedirect", class: Class::Reply, shape: Shape::Control },
-    ];
-
-    fn kind(&self) -> u8 {
-        match self {
-            Message::RequestVote { pre: true, .. } => 0,
-            Message::RequestVoteResponse { pre: true, .. } => 1,
-            Message::RequestVote { .. } => 2,
-            Message::RequestVoteResponse { .. } => 3,
-            Message::AppendEntries { entries, .. } if !entries.is_empty() => 4,
-            Message::AppendEntries { .. } => 5,
-            Message::AppendEntriesAccepted { .. } => 6,
-            Message::AppendEntriesRejected { .. } => 7,
-            Message::ClientRequest { .. } => 8,
-            Message::ClientAnswer { .. } => 9,
-            Message::ClientRedirect { .. } => 10,
-        }
+    messages! {
+        Message::RequestVote { pre: true, .. } => PreVote, Request, Election;
+        Message::RequestVoteResponse { pre: true, .. } => PreVoteResponse, Reply, Election;
+        Message::RequestVote { .. } => RequestVote, Request, Election;
+        Message::RequestVoteResponse { .. } => RequestVoteResponse, Reply, Election;
+        Message::AppendEntries { entries, .. } if !entries.is_empty() => AppendEntries, Request, Data;
+        Message::AppendEntries { .. } => Heartbeat, Request, Control;
+        Message::AppendEntriesAccepted { .. } => AppendEntriesResponse, Reply, Control;
+        Message::AppendEntriesRejected { .. } => AppendEntriesRejection, Reply, Control;
+        Message::ClientRequest { .. } => ClientRequest, Request, Data;
+        Message::ClientAnswer { .. } => ClientResponse, Reply, Data;
+        Message::ClientRedirect { .. } => ClientRedirect, Reply, Control;
     }
 
     fn size_bytes(&self) -> u32 {
@@ -154,52 +150,6 @@ impl crate::node::Message for Message {
             Message::AppendEntriesAccepted { match_index, .. } => *match_index as u32,
             Message::ClientAnswer { .. } => 1,
             _ => 0,
-        }
-    }
-}
-
-impl Encode for Message {
-    fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::node::Message::kind(self));
-        match self {
-            Message::RequestVote { term, last_index, last_term, .. } => {
-                to.u64(*term);
-                to.u64(*last_index);
-                to.u64(*last_term);
-            }
-            Message::RequestVoteResponse { term, granted, .. } => {
-                to.u64(*term);
-                to.bool(*granted);
-            }
-            Message::AppendEntries { term, prev_index, prev_term, commit, entries } => {
-                to.u64(*term);
-                to.u64(*prev_index);
-                to.u64(*prev_term);
-                to.u64(*commit);
-                to.put(entries);
-            }
-            Message::AppendEntriesAccepted { term, match_index } => {
-                to.u64(*term);
-                to.u64(*match_index);
-            }
-            Message::AppendEntriesRejected { term, prev_index, hint_index, hint_term } => {
-                to.u64(*term);
-                to.u64(*prev_index);
-                to.u64(*hint_index);
-                to.u64(*hint_term);
-            }
-            Message::ClientRequest { seq, op } => {
-                to.u32(*seq);
-                to.put(op);
-            }
-            Message::ClientAnswer { seq, answer } => {
-                to.u32(*seq);
-                to.put(answer);
-            }
-            Message::ClientRedirect { seq, leader } => {
-                to.u32(*seq);
-                to.option(leader.as_ref());
-            }
         }
     }
 }

@@ -4,8 +4,8 @@ use super::client::Client;
 use super::message::Message;
 use super::record::Record;
 use super::server::Server;
-use crate::base::{Encode, Encoder, LocalTime, NodeId};
-use crate::node::{Core, Effects, Input, RecordSummary, TimerName};
+use crate::base::{LocalTime, NodeId, encode_fields};
+use crate::node::{Core, Effects, Input, RecordSummary, timers};
 use crate::systems::replicated::{kv, machine};
 
 /// A server or a client.
@@ -16,6 +16,8 @@ pub enum Node {
     /// One of its clients.
     Client(Client),
 }
+
+encode_fields!(enum Node { 0 => Server(server), 1 => Client(client) });
 
 /// A workload request to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,6 +31,9 @@ pub struct Request {
     pub urgent: bool,
 }
 
+// Leaves out `urgent`, which has no effect once the client has taken the request.
+encode_fields!(Request { op, target; skip urgent });
+
 impl Request {
     /// A request to whichever server the client believes is the leader.
     pub fn new(op: kv::Op) -> Request {
@@ -36,39 +41,19 @@ impl Request {
     }
 }
 
-impl Encode for Request {
-    /// Leaves out `urgent`, which has no effect once the client has taken the request.
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.op);
-        to.option(self.target.as_ref());
-    }
-}
-
-/// The timers of servers and clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[repr(u8)]
-pub enum Timer {
-    /// Server, unless it leads: no leader has been heard from, nor a vote given, for an election timeout.
-    Election = 0,
-    /// Leader: the next heartbeats are due.
-    Heartbeat = 1,
-    /// Leader: time to see whether a majority still answers.
-    CheckQuorum = 2,
-    /// Client: the latest attempt timed out.
-    Retry = 3,
-    /// Client: the operation's deadline has passed.
-    Deadline = 4,
-}
-
-impl TimerName for Timer {
-    const NAMES: &'static [&'static str] = &["election", "heartbeat", "check quorum", "retry", "deadline"];
-
-    fn index(self) -> u8 {
-        self as u8
-    }
-
-    fn from_index(index: u8) -> Option<Timer> {
-        [Timer::Election, Timer::Heartbeat, Timer::CheckQuorum, Timer::Retry, Timer::Deadline].get(index as usize).copied()
+timers! {
+    /// The timers of servers and clients.
+    pub enum Timer {
+        /// Server, unless it leads: no leader has been heard from, nor a vote given, for an election timeout.
+        Election = "election",
+        /// Leader: the next heartbeats are due.
+        Heartbeat = "heartbeat",
+        /// Leader: time to see whether a majority still answers.
+        CheckQuorum = "check quorum",
+        /// Client: the latest attempt timed out.
+        Retry = "retry",
+        /// Client: the operation's deadline has passed.
+        Deadline = "deadline",
     }
 }
 
@@ -110,20 +95,5 @@ impl Core for Node {
 
     fn told(record: &Record) -> RecordSummary {
         record.told()
-    }
-}
-
-impl Encode for Node {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Node::Server(server) => {
-                to.u8(0);
-                to.put(server);
-            }
-            Node::Client(client) => {
-                to.u8(1);
-                to.put(client);
-            }
-        }
     }
 }

@@ -5,7 +5,8 @@ use super::node::Node;
 use super::record::{HardState, Record};
 use super::role::Role;
 use super::server::Server;
-use crate::base::{Encode, Encoder, WriteId};
+use crate::base::encode::list;
+use crate::base::{WriteId, encode_fields};
 use crate::node::Effects;
 use std::collections::VecDeque;
 
@@ -18,6 +19,9 @@ pub(super) struct PendingWrites {
     persisted_index: Index,
 }
 
+// The writes' ids are left out.
+encode_fields!(PendingWrites { queue => list(queue.iter().map(|(_, pending)| pending)), written, persisted_index });
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pending {
     /// Term and vote, of this term; with `candidacy`, the server's vote for itself.
@@ -26,6 +30,9 @@ enum Pending {
     /// vouch for the entries that took their place.
     Append { from: Index, last: Index },
 }
+
+// `candidacy` serves as the tags 0 and 1.
+encode_fields!(enum Pending { HardState { candidacy, term }, 2 => Append { from, last } });
 
 impl PendingWrites {
     pub(super) fn recovered(written: HardState, persisted_index: Index) -> PendingWrites {
@@ -104,27 +111,5 @@ impl Server {
             }
         }
         self.advance_commit(out);
-    }
-}
-
-impl Encode for PendingWrites {
-    /// Without the writes' numbers.
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.queue.len());
-        for (_, pending) in &self.queue {
-            match *pending {
-                Pending::HardState { term, candidacy } => {
-                    to.u8(candidacy as u8);
-                    to.u64(term);
-                }
-                Pending::Append { from, last } => {
-                    to.u8(2);
-                    to.u64(from);
-                    to.u64(last);
-                }
-            }
-        }
-        to.put(&self.written);
-        to.u64(self.persisted_index);
     }
 }

@@ -1,7 +1,7 @@
 //! A leader's view of one follower's log (paper figure 2: nextIndex, matchIndex; thesis 10.2.1 for the pipeline).
 
 use super::entry::Index;
-use crate::base::{Encode, Encoder};
+use crate::base::encode_fields;
 
 /// How a leader sends to a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,6 +17,8 @@ pub enum ProgressState {
         stalled: bool,
     },
 }
+
+encode_fields!(enum ProgressState { Probe { waiting }, Replicate { stalled => 2 + u8::from(*stalled) } });
 
 /// How the leader interprets a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +43,8 @@ pub struct Progress {
     /// Whether the leader is probing or pipelining.
     pub state: ProgressState,
 }
+
+encode_fields!(Progress { match_index, next_index, state });
 
 impl Progress {
     /// A new leader's initial state: nothing matched, and the end of its own log as a guess (paper 5.3).
@@ -138,16 +142,5 @@ impl Progress {
     fn become_probe(&mut self, next_index: Index, waiting: bool) {
         self.next_index = next_index;
         self.state = ProgressState::Probe { waiting };
-    }
-}
-
-impl Encode for Progress {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.match_index);
-        to.u64(self.next_index);
-        to.u8(match self.state {
-            ProgressState::Probe { waiting } => waiting as u8,
-            ProgressState::Replicate { stalled } => 2 + stalled as u8,
-        });
     }
 }

@@ -2,7 +2,7 @@
 
 use super::entry::{Entries, Index, Term};
 use super::log::Log;
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 use crate::node::{RecordSummary, Slot};
 
 /// Term and vote. One record, so that no crash can come between the two.
@@ -14,12 +14,7 @@ pub struct HardState {
     pub voted_for: Option<NodeId>,
 }
 
-impl Encode for HardState {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.term);
-        to.option(self.voted_for.as_ref());
-    }
-}
+encode_fields!(HardState { term, voted_for });
 
 /// One record of a server's disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,21 +31,7 @@ pub enum Record {
     },
 }
 
-impl Encode for Record {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Record::HardState(hard) => {
-                to.u8(0);
-                to.put(hard);
-            }
-            Record::Append { from, entries } => {
-                to.u8(1);
-                to.u64(*from);
-                to.put(entries);
-            }
-        }
-    }
-}
+encode_fields!(enum Record { 0 => HardState(hard), 1 => Append { from, entries } });
 
 impl Record {
     /// The kinds, by number: the catalog has a sentence for each.

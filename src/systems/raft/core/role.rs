@@ -3,7 +3,7 @@
 use super::entry::Index;
 use super::node_set::NodeSet;
 use super::progress::Progress;
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{Encode, Encoder, NodeId, encode_fields};
 
 /// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,6 +27,20 @@ pub enum Role {
     Leader(Leader),
 }
 
+impl Encode for Role {
+    fn encode(&self, to: &mut Encoder) {
+        // This bit of the tag says that a set of more than one word follows.
+        const WIDE: u8 = 16;
+        let tag = |tag: u8, set: &NodeSet| if set.is_wide() { tag | WIDE } else { tag };
+        match self {
+            Role::Follower { leader } => to.put(&(0u8, leader)),
+            Role::PreCandidate { votes } => to.put(&(tag(1, &votes.granted), votes)),
+            Role::Candidate { votes } => to.put(&(tag(2, &votes.granted), votes)),
+            Role::Leader(leader) => to.put(&(tag(3, &leader.heard), leader)),
+        }
+    }
+}
+
 impl Role {
     /// The role's name.
     pub fn name(&self) -> &'static str {
@@ -48,6 +62,8 @@ pub struct Votes {
     pub counted: u32,
 }
 
+encode_fields!(Votes { granted, counted });
+
 /// What only a leader has (paper figure 2, "volatile state on leaders").
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leader {
@@ -61,6 +77,9 @@ pub struct Leader {
     /// For each client with requests in the log, the greatest number there; sorted by client.
     pub(super) proposed: Vec<(NodeId, u32)>,
 }
+
+// `proposed` can be derived from the unapplied log entries and the sessions.
+encode_fields!(Leader { progress, heard; skip acks_missing, proposed });
 
 impl Leader {
     pub(super) fn new(id: NodeId, voters: &NodeSet, last_index: Index) -> Leader {
@@ -83,41 +102,6 @@ impl Leader {
         match self.proposed.binary_search_by_key(&client, |(node, _)| *node) {
             Ok(at) => self.proposed[at].1 = self.proposed[at].1.max(seq),
             Err(at) => self.proposed.insert(at, (client, seq)),
-        }
-    }
-}
-
-impl Encode for Votes {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.granted);
-        to.u32(self.counted);
-    }
-}
-
-impl Encode for Role {
-    fn encode(&self, to: &mut Encoder) {
-        // Whether a set of more than one word follows.
-        const WIDE: u8 = 16;
-        let tag = |tag: u8, set: &NodeSet| if set.is_wide() { tag | WIDE } else { tag };
-        match self {
-            Role::Follower { leader } => {
-                to.u8(0);
-                to.option(leader.as_ref());
-            }
-            Role::PreCandidate { votes } => {
-                to.u8(tag(1, &votes.granted));
-                to.put(votes);
-            }
-            Role::Candidate { votes } => {
-                to.u8(tag(2, &votes.granted));
-                to.put(votes);
-            }
-            Role::Leader(leader) => {
-                to.u8(tag(3, &leader.heard));
-                to.list(leader.progress.iter());
-                to.put(&leader.heard);
-                // `proposed` is omitted: it can be derived from the unapplied log entries and the sessions.
-            }
         }
     }
 }

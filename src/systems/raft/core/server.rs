@@ -12,7 +12,7 @@ use super::progress::Progress;
 use super::record::{HardState, ReplayError, replay};
 use super::role::Role;
 use super::sessions::Sessions;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Effects, Input};
 use crate::systems::replicated::kv;
 use crate::systems::replicated::machine::Machine;
@@ -45,6 +45,13 @@ pub struct Server {
     /// The moment of the present input.
     pub(super) now_us: u64,
 }
+
+// State machine and sessions are left out: they follow from the log up to `last_applied`. So are the clock's readings: how long
+// ago the election timer was set is part of the world's state (`COMPARES_LOCAL_TIME`).
+encode_fields!(Server {
+    role, hard, log, disk, commit_index, last_applied;
+    skip id, voters, config, machine, sessions, waiting_since_us, now_us
+});
 
 /// Accessors.
 impl Server {
@@ -257,18 +264,5 @@ impl Server {
                 out.note(Note::new(&notes::IGNORES_FOREIGN, [from.0 as u64]))
             }
         }
-    }
-}
-
-impl Encode for Server {
-    /// State machine and sessions are left out: they follow from the log up to `last_applied`. So are the clock's readings: how
-    /// long ago the election timer was set is part of the world's state (`COMPARES_LOCAL_TIME`).
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.role);
-        to.put(&self.hard);
-        to.put(&self.log);
-        to.put(&self.disk);
-        to.u64(self.commit_index);
-        to.u64(self.last_applied);
     }
 }

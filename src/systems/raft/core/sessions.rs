@@ -1,6 +1,6 @@
 //! Client sessions, which make a retried request take effect only once (thesis 6.3).
 
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 use crate::systems::replicated::machine::ApplyResult;
 
 /// What the state machine remembers of one client.
@@ -12,6 +12,8 @@ pub struct Session {
     pub answer: ApplyResult,
 }
 
+encode_fields!(Session { seq, answer });
+
 /// The table of sessions: part of the replicated state, the same on every server at the same index.
 ///
 /// A client has at most one request outstanding, so one answer each is enough. Its requests are numbered across its
@@ -20,6 +22,8 @@ pub struct Session {
 pub struct Sessions {
     by_client: Vec<(NodeId, Session)>,
 }
+
+encode_fields!(Sessions { by_client });
 
 impl Sessions {
     /// The session of a client that has had a request applied.
@@ -52,16 +56,5 @@ impl Sessions {
 
     fn position(&self, client: NodeId) -> Result<usize, usize> {
         self.by_client.binary_search_by_key(&client, |(node, _)| *node)
-    }
-}
-
-impl Encode for Sessions {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.len());
-        for (client, session) in self.iter() {
-            to.put(&client);
-            to.u32(session.seq);
-            to.put(&session.answer);
-        }
     }
 }

@@ -3,7 +3,7 @@
 //! Every command is idempotent, except that a repeated keep-alive renews the lease again, so none needs a session. Retries,
 //! delayed messages and proposals repeated by a new leader are harmless.
 
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{Encode, Encoder, NodeId, encode_fields};
 
 /// The log index of a change; unique and increasing.
 pub type Revision = u64;
@@ -16,6 +16,8 @@ pub struct Lease {
     /// Number of the operation at its client.
     pub op: u32,
 }
+
+encode_fields!(Lease { client, op });
 
 impl Lease {
     fn word(self) -> u64 {
@@ -32,6 +34,8 @@ pub enum Mode {
     Shared,
 }
 
+encode_fields!(enum Mode { 0 => Exclusive, 1 => Shared });
+
 /// A holder's proof that it has a lock: the lock's name, mode and generation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sequencer {
@@ -42,6 +46,8 @@ pub struct Sequencer {
     /// The revision of the holder's entry.
     pub generation: Revision,
 }
+
+encode_fields!(Sequencer { name, mode, generation });
 
 /// A command to the lock table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -190,6 +196,14 @@ pub enum CommandResult {
     },
 }
 
+encode_fields!(enum CommandResult {
+    16 => Done,
+    17 => Lives { lease, nth, lives },
+    18 => Ended(lease),
+    19 => Place(position),
+    20 => Checked { shown, valid },
+});
+
 /// A place in a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct QueuePosition {
@@ -202,51 +216,9 @@ pub struct QueuePosition {
     pub before: Option<Revision>,
 }
 
+encode_fields!(QueuePosition { created, exists, before });
+
 /// The blocker reported to all waiters during a lock-delay. No entry has this revision.
 pub const DELAY: Revision = 0;
-
-impl Encode for CommandResult {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            CommandResult::Done => to.u8(16),
-            CommandResult::Lives { lease, nth, lives } => {
-                to.u8(17);
-                to.put(lease);
-                to.u32(*nth);
-                to.bool(*lives);
-            }
-            CommandResult::Ended(lease) => {
-                to.u8(18);
-                to.put(lease);
-            }
-            CommandResult::Place(place) => {
-                to.u8(19);
-                to.u64(place.created);
-                to.bool(place.exists);
-                to.option(place.before.as_ref());
-            }
-            CommandResult::Checked { shown, valid } => {
-                to.u8(20);
-                to.put(shown);
-                to.bool(*valid);
-            }
-        }
-    }
-}
-
-impl Encode for Sequencer {
-    fn encode(&self, to: &mut Encoder) {
-        to.u32(self.name);
-        to.bool(self.mode == Mode::Shared);
-        to.u64(self.generation);
-    }
-}
-
-impl Encode for Lease {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.client);
-        to.u32(self.op);
-    }
-}
 
 released_names!(lock_command);

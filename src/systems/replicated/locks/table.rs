@@ -7,7 +7,7 @@
 //! 2.4).
 
 use super::command::{Command, CommandResult, DELAY, Lease, Mode, QueuePosition, Revision, Sequencer};
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An entry in a lock's queue.
@@ -23,14 +23,7 @@ pub struct Waiter {
     pub mode: Mode,
 }
 
-impl Encode for Waiter {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.lease);
-        to.u32(self.number);
-        to.u64(self.created);
-        to.bool(self.mode == Mode::Shared);
-    }
-}
+encode_fields!(Waiter { lease, number, created, mode });
 
 /// The renewal state of an active lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +34,8 @@ pub struct LeaseState {
     pub until_wall_us: i64,
 }
 
+encode_fields!(LeaseState { renewed, until_wall_us });
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Lock {
     /// Sorted by creation revision.
@@ -48,6 +43,8 @@ struct Lock {
     /// During a lock-delay, the revision at which the holder's lease expired.
     delayed: Option<Revision>,
 }
+
+encode_fields!(Lock { queue, delayed });
 
 /// A client's ended leases, remembered so that a delayed keep-alive cannot revive one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -57,6 +54,8 @@ struct Ended {
     /// The remaining operations whose leases have ended.
     ops: BTreeSet<u32>,
 }
+
+encode_fields!(Ended { oldest, ops });
 
 impl Ended {
     fn forget_before(&mut self, oldest: u32) {
@@ -82,6 +81,8 @@ pub struct Table {
     /// Number of entries removed plus delays ended. Like all state here, it is determined by the log.
     freed: u64,
 }
+
+encode_fields!(Table { leases, ended, locks; skip permits, lock_delay, freed });
 
 /// Accessors.
 impl Table {
@@ -261,30 +262,6 @@ impl Table {
             let before = lock.queue.len();
             lock.queue.retain(|waiter| waiter.lease != lease);
             self.freed += (before - lock.queue.len()) as u64;
-        }
-    }
-}
-
-impl Encode for Table {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.leases.len());
-        for (lease, life) in &self.leases {
-            to.put(lease);
-            to.u64(life.renewed);
-            to.i64(life.until_wall_us);
-        }
-        to.len(self.ended.len());
-        for (client, ended) in &self.ended {
-            to.put(client);
-            to.u32(ended.oldest);
-            to.len(ended.ops.len());
-            ended.ops.iter().for_each(|op| to.u32(*op));
-        }
-        to.len(self.locks.len());
-        for (name, lock) in &self.locks {
-            to.u32(*name);
-            to.list(lock.queue.iter());
-            to.option(lock.delayed.as_ref());
         }
     }
 }

@@ -5,7 +5,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations, arrives};
-use crate::base::{Encoder, NodeId, Note};
+use crate::base::encode::items;
+use crate::base::{NodeId, Note, encode_fields};
 use crate::node::RecordSummary;
 use crate::sim::trace::Event;
 use crate::systems::router::core::config::{Config, Regions};
@@ -22,6 +23,8 @@ pub(super) struct Answers {
     named: Vec<Regions>,
 }
 
+encode_fields!(Answers { saved, named => items(named) });
+
 /// The DNS records of all regions.
 #[derive(Clone, Debug)]
 struct Zone {
@@ -30,6 +33,8 @@ struct Zone {
     /// Regions whose weight is not 0.
     weighted: Regions,
 }
+
+encode_fields!(Zone { listed, weighted });
 
 impl Answers {
     pub(super) fn new(config: &Config) -> Answers {
@@ -83,10 +88,6 @@ impl Answers {
             let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED_ASTRAY, [event.at_us, event.peer.0.into(), node.0.into()]);
             falls.at(PropertyId::AnswersByPolicy, event, note, &[], &[event.peer, node]);
         }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        [self.saved.listed, self.saved.weighted].iter().chain(&self.named).for_each(|regions| to.u32(regions.0));
     }
 }
 

@@ -2,7 +2,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, NodeId, Note};
+use crate::base::encode::items;
+use crate::base::{NodeId, Note, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::router::core::config::Config;
 use crate::systems::router::core::users::{Step, Users};
@@ -15,6 +16,11 @@ pub(super) struct Caches {
     /// Where those of each users begin.
     first: Vec<u32>,
 }
+
+encode_fields!(Caches {
+    cached => items(cached.iter().map(|entry| (entry.is_some(), entry.map_or((0, 0), |entry| (entry.at_us, entry.most_us)))));
+    skip first
+});
 
 /// When an answer came, and for how long it may be used, microseconds by the clock of its users.
 #[derive(Clone, Copy, Debug)]
@@ -68,14 +74,6 @@ impl Caches {
                 let args = [event.at_us, node.0.into(), age_us, cached.most_us];
                 falls.at(PropertyId::CachedForTtl, event, Note::new(kind, args), &[], &[node]);
             }
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        for cached in &self.cached {
-            to.bool(cached.is_some());
-            to.u64(cached.map_or(0, |cached| cached.at_us));
-            to.u64(cached.map_or(0, |cached| cached.most_us));
         }
     }
 }

@@ -4,7 +4,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::node::{Outcome, RecordSummary};
 use crate::sim::history::History;
 use crate::sim::trace::Event;
@@ -20,6 +20,8 @@ pub(super) struct Charges {
     outcomes: usize,
 }
 
+encode_fields!(Charges { payments; skip outcomes });
+
 #[derive(Clone, Copy, Debug)]
 struct Payment {
     client: NodeId,
@@ -28,6 +30,8 @@ struct Payment {
     fate: Fate,
     event: EventId,
 }
+
+encode_fields!(Payment { client, n, fate => *fate == Fate::Charged; skip event });
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fate {
@@ -65,14 +69,5 @@ impl Charges {
             Note::new(&notes::CHARGED_ONCE_VIOLATED_FAILED, [event.at_us, client.0.into(), n.into()])
         };
         falls.at(PropertyId::ChargedOnce, event, note, &[earlier.event], &[client]);
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.len(self.payments.len());
-        for payment in self.payments.iter() {
-            to.put(&payment.client);
-            to.u32(payment.n);
-            to.bool(payment.fate == Fate::Charged);
-        }
     }
 }

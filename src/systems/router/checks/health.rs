@@ -5,7 +5,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations, arrives};
-use crate::base::{Encoder, NodeId, Note};
+use crate::base::encode::items;
+use crate::base::{NodeId, Note, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::router::core::checker::Checker;
 use crate::systems::router::core::config::Config;
@@ -18,6 +19,8 @@ pub(super) struct Health {
     regions: usize,
 }
 
+encode_fields!(Health { due => items(due); skip regions });
+
 #[derive(Clone, Copy, Debug)]
 struct Vote {
     is_healthy: bool,
@@ -28,6 +31,8 @@ struct Vote {
     /// When the region last accepted a connection, microseconds on the checker's clock.
     connected_us: Option<u64>,
 }
+
+encode_fields!(Vote { is_healthy, against, is_unfounded, connected_us });
 
 const NEW: Vote = Vote { is_healthy: true, against: 0, is_unfounded: false, connected_us: None };
 
@@ -79,15 +84,6 @@ impl Health {
                 continue;
             };
             falls.at(PropertyId::SteadyCheckers, event, note, &[], &[node, region]);
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        for vote in &self.due {
-            to.bool(vote.is_healthy);
-            to.u32(vote.against);
-            to.bool(vote.is_unfounded);
-            to.option(vote.connected_us.as_ref());
         }
     }
 }

@@ -17,7 +17,7 @@ pub mod seconds;
 mod votes;
 mod writes;
 
-use crate::base::Encoder;
+use crate::base::{Encoder, encode_fields};
 use crate::contract::checker::Checker;
 use crate::contract::verdict::Verdict;
 use crate::contract::violation::properties;
@@ -55,6 +55,12 @@ pub struct RouterChecks {
     caches: caches::Caches,
     seconds: seconds::Seconds,
 }
+
+// Only the individual checkers: `encode_state` puts the violations first.
+encode_fields!(RouterChecks {
+    charges, health, votes, answers, caches;
+    skip config, told, falls, dns_writes, payments_writes, seconds
+});
 
 impl RouterChecks {
     /// Checkers that have seen nothing yet.
@@ -153,11 +159,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         to.bool(unchecked);
         self.falls.encode(to);
         if !unchecked {
-            self.charges.encode(to);
-            self.health.encode(to);
-            self.votes.encode(to);
-            self.answers.encode(to);
-            self.caches.encode(to);
+            to.put(self);
         }
     }
 }

@@ -6,7 +6,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations, arrives};
-use crate::base::{Encoder, Note};
+use crate::base::encode::items;
+use crate::base::{Note, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::dns::Dns;
@@ -21,6 +22,8 @@ pub(super) struct Votes {
     /// DNS had no write under way then, so a crash is no reason to lose anything.
     is_saved: bool,
 }
+
+encode_fields!(Votes { heard => items(heard), healthy, is_saved });
 
 impl Votes {
     pub(super) fn new(config: &Config) -> Votes {
@@ -77,14 +80,5 @@ impl Votes {
                 falls.at(PropertyId::HealthByVotes, event, Note::new(&notes::HEALTH_BY_VOTES_VIOLATED, args), &[], &[node]);
             }
         }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        for (at_us, report) in &self.heard {
-            to.u64(*at_us);
-            to.option(report.map(|report| report.0).as_ref());
-        }
-        to.u32(self.healthy.0);
-        to.bool(self.is_saved);
     }
 }

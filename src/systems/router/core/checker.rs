@@ -10,7 +10,8 @@ use super::config::{CheckerConfig, Config, Regions};
 use super::message::{Message, Timer};
 use super::notes;
 use super::role::Role;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
+use crate::base::encode::items;
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Effects, Input};
 use std::sync::Arc;
 
@@ -32,6 +33,13 @@ pub struct Checker {
     results: Vec<CheckResult>,
 }
 
+// Each view follows the probe of its region.
+encode_fields!(Checker {
+    rounds, undecided, has_restarted, has_reported,
+    probes => items(probes.iter().zip(views));
+    skip config, at, views, results
+});
+
 #[derive(Clone, Copy, Debug, Default)]
 struct Probe {
     n: u32,
@@ -39,6 +47,8 @@ struct Probe {
     /// When the check times out or, between checks, when the next one starts; microseconds on the checker's clock.
     due_us: u64,
 }
+
+encode_fields!(Probe { n, is_connected, due_us });
 
 /// A health checker's view of one region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,6 +60,8 @@ pub struct View {
     /// A reply is still to come.
     pub waits: bool,
 }
+
+encode_fields!(View { is_healthy, against, waits });
 
 /// A result of the last step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -225,22 +237,5 @@ impl Checker {
     fn send_votes(&mut self, out: &mut Effects<Role>) {
         self.has_reported = true;
         out.send(Config::DNS, Message::Report { healthy: self.healthy() });
-    }
-}
-
-impl Encode for Checker {
-    fn encode(&self, to: &mut Encoder) {
-        to.u32(self.rounds);
-        to.u32(self.undecided.0);
-        to.bool(self.has_restarted);
-        to.bool(self.has_reported);
-        for (view, probe) in self.views.iter().zip(&self.probes) {
-            to.u32(probe.n);
-            to.bool(probe.is_connected);
-            to.u64(probe.due_us);
-            to.bool(view.is_healthy);
-            to.u32(view.against);
-            to.bool(view.waits);
-        }
     }
 }

@@ -3,7 +3,7 @@
 use super::places::PLACES;
 use super::policy::Policy;
 use super::rules::Rules;
-use crate::base::NodeId;
+use crate::base::{NodeId, encode_fields};
 
 /// The greatest number of regions: one for each place.
 pub const REGIONS_MAX: u8 = PLACES.len() as u8;
@@ -149,6 +149,8 @@ impl Config {
 /// A set of regions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Regions(pub u32);
+
+encode_fields!(Regions(bits));
 
 impl Regions {
     /// This region alone.

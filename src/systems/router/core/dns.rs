@@ -7,8 +7,9 @@ use super::message::{Message, Order, Record, Timer};
 use super::notes;
 use super::policy::{self, Records};
 use super::role::Role;
+use crate::base::encode::{items, list};
 use crate::base::random::{Purpose, mix};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
+use crate::base::{LocalTime, NodeId, Note, OpId, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::sync::Arc;
 
@@ -34,6 +35,16 @@ pub struct Dns {
     answers: u32,
     last: Option<Answered>,
 }
+
+encode_fields!(Dns {
+    weights => items(weights),
+    drained,
+    reports => items(reports),
+    expiries_us => items(expiries_us),
+    healthy, answers,
+    orders => list(orders.iter().map(|(op, _)| op));
+    skip config, last
+});
 
 /// An answer of the last step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -270,21 +281,5 @@ impl Dns {
         let write = out.persist(record);
         self.orders.push((op, write));
         out.send_after(from, Message::Changed { n }, Some(write));
-    }
-}
-
-impl Encode for Dns {
-    fn encode(&self, to: &mut Encoder) {
-        self.weights.iter().for_each(|weight| to.u32(*weight));
-        to.u32(self.drained.0);
-        self.reports.iter().for_each(|report| to.u32(report.0));
-        self.expiries_us.iter().for_each(|at_us| to.option(at_us.as_ref()));
-        to.u32(self.healthy.0);
-        to.u32(self.answers);
-        to.len(self.orders.len());
-        for (op, _) in &self.orders {
-            to.put(&op.client);
-            to.u32(op.n);
-        }
     }
 }

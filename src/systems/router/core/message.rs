@@ -1,8 +1,8 @@
 //! Messages, timers, disk records and client requests.
 
 use super::config::{Config, Regions};
-use crate::base::{Encode, Encoder, NodeId};
-use crate::node::{Class, MessageKind, RecordSummary, Shape, TimerName};
+use crate::base::{Encode, Encoder, NodeId, encode_fields};
+use crate::node::{RecordSummary, messages, timers};
 
 /// A payment: the same in every region where it is tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -13,12 +13,7 @@ pub struct Key {
     pub n: u32,
 }
 
-impl Encode for Key {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.client);
-        to.u32(self.n);
-    }
-}
+encode_fields!(Key { client, n });
 
 /// The details of a payment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,14 +28,7 @@ pub struct Payment {
     pub amount: u64,
 }
 
-impl Encode for Payment {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.id);
-        to.option(self.key.as_ref());
-        to.u32(self.account);
-        to.u64(self.amount);
-    }
-}
+encode_fields!(Payment { id, key, account, amount });
 
 /// An operator's change during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,6 +67,8 @@ pub enum PaymentResult {
     /// Rejected by a full queue. A second copy of the same message may still be charged.
     Refused,
 }
+
+encode_fields!(enum PaymentResult { 0 => Done(value), 1 => Failed, 2 => Refused });
 
 /// A message between nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -188,51 +178,45 @@ pub enum Message {
     },
 }
 
-const fn kind(name: &'static str, class: Class, shape: Shape) -> MessageKind {
-    MessageKind { name, class, shape }
-}
+encode_fields!(enum Message by crate::node::Message::kind {
+    Query { resolver },
+    Answer { resolver, regions, ttl_us },
+    Requests { n, count },
+    Responses { n, served, failed, refused },
+    Pay(payment),
+    Paid { id, says },
+    Charge(payment),
+    Charged { id, value },
+    Check { n },
+    Checked { n, well },
+    Report { healthy },
+    Change { n, order },
+    Changed { n },
+    Connect { n },
+    Connected { n },
+    QueryOther { n, tried },
+    AnswerOther { n, regions },
+});
 
 impl crate::node::Message for Message {
-    const KINDS: &'static [MessageKind] = &[
-        kind("Query", Class::Request, Shape::Control),
-        kind("Answer", Class::Reply, Shape::Control),
-        kind("Requests", Class::Request, Shape::Data),
-        kind("Responses", Class::Reply, Shape::Data),
-        kind("Pay", Class::Request, Shape::Data),
-        kind("Paid", Class::Reply, Shape::Data),
-        kind("Charge", Class::Request, Shape::Data),
-        kind("Charged", Class::Reply, Shape::Data),
-        kind("Check", Class::Request, Shape::Control),
-        kind("Checked", Class::Reply, Shape::Control),
-        kind("Report", Class::OneWay, Shape::Control),
-        kind("Change", Class::Request, Shape::Control),
-        kind("Changed", Class::Reply, Shape::Control),
-        kind("Connect", Class::Request, Shape::Control),
-        kind("Connected", Class::Reply, Shape::Control),
-        kind("QueryOther", Class::Request, Shape::Control),
-        kind("AnswerOther", Class::Reply, Shape::Control),
-    ];
-
-    fn kind(&self) -> u8 {
-        match self {
-            Message::Query { .. } => 0,
-            Message::Answer { .. } => 1,
-            Message::Requests { .. } => 2,
-            Message::Responses { .. } => 3,
-            Message::Pay(_) => 4,
-            Message::Paid { .. } => 5,
-            Message::Charge(_) => 6,
-            Message::Charged { .. } => 7,
-            Message::Check { .. } => 8,
-            Message::Checked { .. } => 9,
-            Message::Report { .. } => 10,
-            Message::Change { .. } => 11,
-            Message::Changed { .. } => 12,
-            Message::Connect { .. } => 13,
-            Message::Connected { .. } => 14,
-            Message::QueryOther { .. } => 15,
-            Message::AnswerOther { .. } => 16,
-        }
+    messages! {
+        Message::Query { .. } => Query, Request, Control;
+        Message::Answer { .. } => Answer, Reply, Control;
+        Message::Requests { .. } => Requests, Request, Data;
+        Message::Responses { .. } => Responses, Reply, Data;
+        Message::Pay(_) => Pay, Request, Data;
+        Message::Paid { .. } => Paid, Reply, Data;
+        Message::Charge(_) => Charge, Request, Data;
+        Message::Charged { .. } => Charged, Reply, Data;
+        Message::Check { .. } => Check, Request, Control;
+        Message::Checked { .. } => Checked, Reply, Control;
+        Message::Report { .. } => Report, OneWay, Control;
+        Message::Change { .. } => Change, Request, Control;
+        Message::Changed { .. } => Changed, Reply, Control;
+        Message::Connect { .. } => Connect, Request, Control;
+        Message::Connected { .. } => Connected, Reply, Control;
+        Message::QueryOther { .. } => QueryOther, Request, Control;
+        Message::AnswerOther { .. } => AnswerOther, Reply, Control;
     }
 
     fn size_bytes(&self) -> u32 {
@@ -272,83 +256,21 @@ impl crate::node::Message for Message {
     }
 }
 
-impl Encode for Message {
-    fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::node::Message::kind(self));
-        match self {
-            Message::Query { resolver } => to.u32(*resolver),
-            Message::Answer { resolver, regions, ttl_us } => {
-                to.u32(*resolver);
-                to.u32(regions.0);
-                to.u64(*ttl_us);
-            }
-            Message::Requests { n, count } => {
-                to.u32(*n);
-                to.u32(*count);
-            }
-            Message::Responses { n, served, failed, refused } => {
-                [n, served, failed, refused].into_iter().for_each(|n| to.u32(*n))
-            }
-            Message::Pay(payment) | Message::Charge(payment) => to.put(payment),
-            Message::Paid { id, says } => {
-                to.put(id);
-                match says {
-                    PaymentResult::Done(value) => {
-                        to.u8(0);
-                        to.u64(*value);
-                    }
-                    PaymentResult::Failed => to.u8(1),
-                    PaymentResult::Refused => to.u8(2),
-                }
-            }
-            Message::Charged { id, value } => {
-                to.put(id);
-                to.u64(*value);
-            }
-            Message::Check { n } | Message::Changed { n } | Message::Connect { n } | Message::Connected { n } => to.u32(*n),
-            Message::QueryOther { n, tried: regions } | Message::AnswerOther { n, regions } => {
-                to.u32(*n);
-                to.u32(regions.0);
-            }
-            Message::Checked { n, well } => {
-                to.u32(*n);
-                to.bool(*well);
-            }
-            Message::Report { healthy } => to.u32(healthy.0),
-            Message::Change { n, order } => {
-                to.u32(*n);
-                to.put(order);
-            }
-        }
-    }
-}
-
-/// The timers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timer {
-    /// Users send the requests of the next second.
-    Second,
-    /// A region is done with the oldest request.
-    Work,
-    /// A checker starts the health checks that are due.
-    Check,
-    /// Health checks without a reply time out.
-    Reply,
-    /// A checker repeats its report.
-    Report,
-    /// DNS stops counting the votes of a silent checker.
-    Silence,
-}
-
-impl TimerName for Timer {
-    const NAMES: &'static [&'static str] = &["second", "work", "check", "reply", "report", "silence"];
-
-    fn index(self) -> u8 {
-        self as u8
-    }
-
-    fn from_index(index: u8) -> Option<Timer> {
-        [Timer::Second, Timer::Work, Timer::Check, Timer::Reply, Timer::Report, Timer::Silence].get(usize::from(index)).copied()
+timers! {
+    /// The timers.
+    pub enum Timer {
+        /// Users send the requests of the next second.
+        Second = "second",
+        /// A region is done with the oldest request.
+        Work = "work",
+        /// A checker starts the health checks that are due.
+        Check = "check",
+        /// Health checks without a reply time out.
+        Reply = "reply",
+        /// A checker repeats its report.
+        Report = "report",
+        /// DNS stops counting the votes of a silent checker.
+        Silence = "silence",
     }
 }
 
@@ -365,6 +287,13 @@ pub enum Record {
     Health(u8, bool),
 }
 
+encode_fields!(enum Record {
+    0 => Charge(payment),
+    1 => Weight(region, weight),
+    2 => Drain(region, on),
+    3 => Health(region, is_healthy),
+});
+
 impl Record {
     /// The kinds, by number.
     pub const KINDS: &'static [&'static str] = &["charge", "weight", "drain", "health"];
@@ -376,32 +305,6 @@ impl Record {
             Record::Weight(region, weight) => RecordSummary { kind: 1, node: Config::region_node(*region), figure: *weight },
             Record::Drain(region, on) => RecordSummary { kind: 2, node: Config::region_node(*region), figure: u32::from(*on) },
             Record::Health(region, is) => RecordSummary { kind: 3, node: Config::region_node(*region), figure: u32::from(*is) },
-        }
-    }
-}
-
-impl Encode for Record {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Record::Charge(payment) => {
-                to.u8(0);
-                to.put(payment);
-            }
-            Record::Weight(region, weight) => {
-                to.u8(1);
-                to.u8(*region);
-                to.u32(*weight);
-            }
-            Record::Drain(region, on) => {
-                to.u8(2);
-                to.u8(*region);
-                to.bool(*on);
-            }
-            Record::Health(region, is_healthy) => {
-                to.u8(3);
-                to.u8(*region);
-                to.bool(*is_healthy);
-            }
         }
     }
 }
@@ -427,31 +330,12 @@ pub enum Request {
     },
 }
 
-impl Encode for Request {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Request::Pay { account, amount } => {
-                to.u8(0);
-                to.u32(*account);
-                to.u64(*amount);
-            }
-            Request::Order { region, order, .. } => {
-                to.u8(1);
-                to.u8(*region);
-                to.put(order);
-            }
-        }
-    }
-}
+encode_fields!(enum Request { 0 => Pay { account, amount }, 1 => Order { region, order; skip place } });
 
 /// The result of an operation: the account's total, or 0 for a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Response(pub u64);
 
-impl Encode for Response {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.0);
-    }
-}
+encode_fields!(Response(value));
 
 released_names!(router_message);

@@ -4,7 +4,7 @@ use super::config::Config;
 use super::message::{Key, Message, Payment, Record};
 use super::notes;
 use super::role::Role;
-use crate::base::{Encode, Encoder, NodeId, Note, WriteId};
+use crate::base::{NodeId, Note, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::collections::VecDeque;
 
@@ -24,6 +24,8 @@ pub struct Payments {
     skips_corrupt_records: bool,
 }
 
+encode_fields!(Payments { balances, known; skip charges, recognized, last, untold, skips_corrupt_records });
+
 /// The outcome of a payment that has a key.
 #[derive(Clone, Copy, Debug)]
 struct Known {
@@ -32,6 +34,8 @@ struct Known {
     /// The disk write that its reply waits for; `None` if it was on disk at the start.
     write: Option<WriteId>,
 }
+
+encode_fields!(Known { key, value; skip write });
 
 impl Payments {
     /// Before its first start.
@@ -113,20 +117,5 @@ impl Payments {
         self.last = Some(payment);
         self.untold.push_back(Note::new(&notes::CHARGES, [client, n, payment.account.into(), value]));
         out.send_after(from, Message::Charged { id: payment.id, value }, Some(write));
-    }
-}
-
-impl Encode for Payments {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.balances.len());
-        for (account, value) in &self.balances {
-            to.u32(*account);
-            to.u64(*value);
-        }
-        to.len(self.known.len());
-        for known in &self.known {
-            to.put(&known.key);
-            to.u64(known.value);
-        }
     }
 }

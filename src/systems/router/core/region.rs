@@ -9,7 +9,7 @@ use super::notes;
 use super::role::Role;
 use crate::base::random::{Purpose, in_range, mix};
 use crate::base::time::SECOND;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
+use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -36,6 +36,8 @@ pub struct Region {
     counts: Counts,
 }
 
+encode_fields!(Region { work_us, since_us, fails_percent, draws, slower_us, orders, serves; skip config, at, counts });
+
 /// Outcomes of requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
@@ -54,11 +56,23 @@ struct Job {
     what: Work,
 }
 
+encode_fields!(Job { done_us, from, what });
+
 #[derive(Clone, Copy, Debug)]
 enum Work {
     Requests { n: u32, taken: u32, refused: u32 },
     Pay(Payment),
     Check { n: u32 },
+}
+
+impl Encode for Work {
+    fn encode(&self, to: &mut Encoder) {
+        match self {
+            Work::Requests { n, taken, refused } => to.put(&(0u32, n, taken, refused)),
+            Work::Check { n } => to.put(&(1u32, n)),
+            Work::Pay(payment) => to.put(&(2u32, payment)),
+        }
+    }
 }
 
 impl Region {
@@ -244,33 +258,5 @@ impl Region {
             _ => Note::new(&notes::IS_REPAIRED, []),
         });
         out.send(from, Message::Changed { n });
-    }
-}
-
-impl Encode for Region {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.work_us);
-        to.u64(self.since_us);
-        to.u32(self.fails_percent);
-        to.u64(self.draws);
-        to.u64(self.slower_us);
-        to.len(self.orders.len());
-        for op in &self.orders {
-            to.put(&op.client);
-            to.u32(op.n);
-        }
-        to.len(self.serves.len());
-        for job in &self.serves {
-            to.u64(job.done_us);
-            to.put(&job.from);
-            match job.what {
-                Work::Requests { n, taken, refused } => [0, n, taken, refused].into_iter().for_each(|n| to.u32(n)),
-                Work::Check { n } => [1, n].into_iter().for_each(|n| to.u32(n)),
-                Work::Pay(payment) => {
-                    to.u32(2);
-                    to.put(&payment);
-                }
-            }
-        }
     }
 }

@@ -7,7 +7,7 @@ use super::message::{Message, Record, Request, Response, Timer};
 use super::payments::Payments;
 use super::region::Region;
 use super::users::Users;
-use crate::base::{Encode, Encoder, LocalTime, NodeId};
+use crate::base::{LocalTime, NodeId, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
@@ -25,6 +25,16 @@ pub enum Role {
     /// Send requests.
     Users(Box<Users>),
 }
+
+encode_fields!(
+    enum Role {
+        Dns(dns),
+        Payments(payments),
+        Region(region),
+        Checker(checker),
+        Users(users),
+    }
+);
 
 impl Role {
     /// A node before its first start.
@@ -66,17 +76,5 @@ impl Core for Role {
 
     fn told(record: &Record) -> RecordSummary {
         record.told()
-    }
-}
-
-impl Encode for Role {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Role::Dns(dns) => to.put(&**dns),
-            Role::Payments(payments) => to.put(&**payments),
-            Role::Region(region) => to.put(&**region),
-            Role::Checker(checker) => to.put(&**checker),
-            Role::Users(users) => to.put(&**users),
-        }
     }
 }

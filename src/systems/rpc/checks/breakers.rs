@@ -4,7 +4,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{Encoder, NodeId, Note};
+use crate::base::{NodeId, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::breaker::{SLICES, Settings};
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
@@ -25,9 +25,13 @@ struct Watch {
     succeeded: u32,
 }
 
+encode_fields!(Watch { rests_until_us => rests_until_us.map_or(0, |us| us.saturating_add(1)), succeeded, trials, results });
+
 /// Breakers by client.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Breakers(BTreeMap<NodeId, Watch>);
+
+encode_fields!(Breakers(watches));
 
 impl Breakers {
     /// Resets the breaker of a node that starts, since it lives in memory.
@@ -56,22 +60,6 @@ impl Breakers {
                     watch.hears(settings, id, true, now_us)
                 }
                 _ => {}
-            }
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        for (node, watch) in &self.0 {
-            to.put(node);
-            to.u64(watch.rests_until_us.map_or(0, |until_us| until_us.saturating_add(1)));
-            to.u32(watch.succeeded);
-            to.list(watch.trials.iter());
-            to.len(watch.results.len());
-            for (slice, (ok, failed)) in &watch.results {
-                to.u64(*slice);
-                to.u64(*ok);
-                to.u64(*failed);
             }
         }
     }

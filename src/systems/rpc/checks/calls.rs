@@ -6,7 +6,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations, clock, whose};
-use crate::base::{Encoder, Note};
+use crate::base::{Note, encode_fields};
 use crate::contract::pauses::Pauses;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
@@ -29,6 +29,8 @@ struct Open {
     leader: Option<CallId>,
 }
 
+encode_fields!(Open { ends_us, attempts, refused, leader => leader.is_some() });
+
 /// Open calls.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Calls {
@@ -37,6 +39,8 @@ pub(super) struct Calls {
     /// The tenth of a second in which open calls were last scanned.
     looked: u64,
 }
+
+encode_fields!(Calls { open, pauses; skip looked });
 
 /// Interval between scans of open calls, microseconds.
 const LOOK_US: u64 = 100_000;
@@ -135,18 +139,6 @@ impl Calls {
                 &[id.client],
             );
         }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.len(self.open.len());
-        for (id, open) in &self.open {
-            to.put(id);
-            to.u64(open.ends_us);
-            to.u32(open.attempts);
-            to.bool(open.refused);
-            to.bool(open.leader.is_some());
-        }
-        self.pauses.encode(to);
     }
 }
 

@@ -5,7 +5,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::base::encode::list;
+use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::rpc::core::call::CallEvent;
 use crate::systems::rpc::core::message::CallId;
@@ -22,6 +23,12 @@ pub(super) struct CleanEnd {
     /// What the server worked on after its last step.
     working: Option<CallId>,
 }
+
+encode_fields!(CleanEnd {
+    unanswered => (list(unanswered.keys()), list(unanswered.values())),
+    abandoned => list(abandoned.keys());
+    skip working
+});
 
 impl CleanEnd {
     /// Checks what a client did in its last step.
@@ -73,13 +80,6 @@ impl CleanEnd {
                 self.abandoned.clear();
             }
         }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.list(self.unanswered.keys());
-        to.list(self.unanswered.values());
-        to.len(self.abandoned.len());
-        self.abandoned.keys().for_each(|id| to.put(id));
     }
 }
 

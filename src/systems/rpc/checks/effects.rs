@@ -7,7 +7,7 @@
 use super::notes;
 use super::{PropertyId, Violations, whose};
 use crate::base::chunked::Chunked;
-use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::base::{Encode, Encoder, EventId, NodeId, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
@@ -48,6 +48,26 @@ pub struct Effects {
     saved_before: usize,
     /// A call returned *fail*, but a server that had forgotten it in a crash did the work anyway.
     forgot: bool,
+}
+
+impl Encode for Effects {
+    fn encode(&self, to: &mut Encoder) {
+        let Effects { known, order, starts, saved, forgot, same: _, borrowers: _, saved_before: _ } = self;
+        to.put(&(forgot, saved, order.len()));
+        for (client, calls) in known {
+            for (known, seq) in calls.iter().zip(0u32..) {
+                let Some(Known { times, result, told, since, first: _, ask: _ }) = *known else { continue };
+                let outcome: u8 = match told {
+                    None => 0,
+                    Some(CallOutcome::Ok(_)) => 1,
+                    Some(CallOutcome::Fail) => 2,
+                    Some(CallOutcome::Unknown) => 3,
+                };
+                to.put(&(client, seq, times.min(2), result));
+                to.put(&(since == *starts, outcome));
+            }
+        }
+    }
 }
 
 impl Effects {
@@ -204,28 +224,6 @@ impl Effects {
                 self.fails(event, id, &first, falls);
             }
             self.forgot |= !remembers;
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        let calls =
-            self.known.iter().flat_map(|(client, calls)| calls.iter().zip(0u32..).map(move |(known, seq)| (client, seq, known)));
-        to.bool(self.forgot);
-        to.len(self.saved);
-        to.len(self.order.len());
-        for (client, seq, known) in calls {
-            let Some(known) = known else { continue };
-            to.put(client);
-            to.u32(seq);
-            to.u32(known.times.min(2));
-            to.u64(known.result);
-            to.bool(known.since == self.starts);
-            to.u8(match known.told {
-                None => 0,
-                Some(CallOutcome::Ok(_)) => 1,
-                Some(CallOutcome::Fail) => 2,
-                Some(CallOutcome::Unknown) => 3,
-            });
         }
     }
 }

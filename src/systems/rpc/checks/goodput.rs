@@ -10,7 +10,7 @@ use super::latency::{CLASSES, class_of, percentiles};
 use super::notes;
 use super::{PropertyId, Violations};
 use crate::base::time::SECOND;
-use crate::base::{Encoder, Note};
+use crate::base::{Note, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
@@ -39,6 +39,8 @@ pub struct Second {
     pub spread: [u16; CLASSES],
 }
 
+encode_fields!(Second { demand, goodput, trouble; skip offered, latency_us, spread });
+
 /// The seconds up to now. A clone shares them.
 #[derive(Clone, Debug, Default)]
 pub struct Goodput {
@@ -54,6 +56,12 @@ pub struct Goodput {
     /// Latencies of the calls that succeeded in the latest second, microseconds.
     times_us: Vec<u64>,
 }
+
+encode_fields!(Goodput {
+    bad,
+    seconds => seconds.back().map_or(Second::default(), |second| **second);
+    skip first, was_disturbed, recovered, times_us
+});
 
 impl Goodput {
     /// The seconds, oldest first, each with its number; the last one is not over.
@@ -176,14 +184,6 @@ impl Goodput {
         let Some(second) = self.now() else { return };
         second.offered +=
             server.observations().iter().filter(|observation| matches!(observation, ServerEvent::Arrived(_))).count() as u32;
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.u64(self.bad);
-        let last = self.seconds.back().map_or(Second::default(), |second| **second);
-        to.u32(last.demand);
-        to.u32(last.goodput);
-        to.bool(last.trouble);
     }
 }
 

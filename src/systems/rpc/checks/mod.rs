@@ -25,7 +25,7 @@ mod retries;
 mod tiers;
 mod work;
 
-use crate::base::{Encoder, EventId, LocalTime, NodeId, Note};
+use crate::base::{Encoder, EventId, LocalTime, NodeId, Note, encode_fields};
 use crate::contract::checker::Checker;
 use crate::contract::verdict::{Status, Verdict};
 use crate::contract::violation::properties;
@@ -78,6 +78,12 @@ pub struct RpcChecks {
     goodput: goodput::Goodput,
     tiers: tiers::Tiers,
 }
+
+// Only the individual checkers: `encode_state` puts the violations first.
+encode_fields!(RpcChecks {
+    effects, calls, clean_end, retries, breakers, rates, work, reads, goodput, tiers;
+    skip config, told, falls
+});
 
 impl RpcChecks {
     /// Checkers that have seen nothing yet.
@@ -246,16 +252,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
         to.bool(unchecked);
         self.falls.encode(to);
         if !unchecked {
-            self.effects.encode(to);
-            self.calls.encode(to);
-            self.clean_end.encode(to);
-            self.retries.encode(to);
-            self.breakers.encode(to);
-            self.rates.encode(to);
-            self.work.encode(to);
-            self.reads.encode(to);
-            self.goodput.encode(to);
-            self.tiers.encode(to);
+            to.put(self);
         }
     }
 }

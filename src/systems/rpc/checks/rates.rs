@@ -6,7 +6,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{Encoder, NodeId, Note};
+use crate::base::{NodeId, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
 use crate::systems::rpc::core::client::Client;
@@ -30,6 +30,8 @@ struct Peak {
     back_us: u64,
 }
 
+encode_fields!(Peak { rate, at_us, back_us });
+
 /// The expected state of one client.
 #[derive(Clone, Debug, Default)]
 struct Watch {
@@ -46,9 +48,13 @@ struct Watch {
     at_us: u64,
 }
 
+encode_fields!(Watch { limits, tokens => tokens.cast_unsigned(), measured, heard, half, rate, at_us, peak });
+
 /// Rates by client.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Rates(BTreeMap<NodeId, Watch>);
+
+encode_fields!(Rates(watches));
 
 impl Rates {
     /// A node starts: its rate is in memory. `now_us` is its monotonic clock, here and below.
@@ -73,19 +79,6 @@ impl Rates {
                 CallEvent::Saw(_) => watch.hears(false, now_us),
                 CallEvent::Ended { id, told: CallOutcome::Ok(_), by, .. } if by == Some(id) => watch.hears(false, now_us),
                 _ => {}
-            }
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        for (node, watch) in &self.0 {
-            to.put(node);
-            to.bool(watch.limits);
-            to.u128(watch.tokens.cast_unsigned());
-            let Peak { rate, at_us, back_us } = watch.peak;
-            for number in [watch.measured, watch.heard, watch.half, watch.rate, watch.at_us, rate, at_us, back_us] {
-                to.u64(number);
             }
         }
     }

@@ -3,7 +3,8 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::base::encode::list;
+use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
@@ -18,6 +19,8 @@ struct Least {
     since: EventId,
 }
 
+encode_fields!(Least { value; skip since });
+
 /// Lower bounds for the results of reads.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reads {
@@ -27,6 +30,11 @@ pub(super) struct Reads {
     /// The server has lost an acknowledged charge. Later charges can hide that from a read.
     pub(super) has_lost: bool,
 }
+
+encode_fields!(Reads {
+    has_lost, written,
+    open => list(open.iter().map(|(id, (_, least))| (id, least.map_or(0, |least| least.value.saturating_add(1))))),
+});
 
 impl Reads {
     /// Discards the open calls of a client that restarts.
@@ -65,21 +73,6 @@ impl Reads {
             let args = [at, node, n, value, least.value];
             let note = Note::new(&notes::READS_OWN_WRITES_VIOLATED, args);
             falls.at(PropertyId::ReadsOwnWrites, event, note, &[least.since], &[id.client]);
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.bool(self.has_lost);
-        to.len(self.written.len());
-        for ((node, account), least) in &self.written {
-            to.put(node);
-            to.u32(*account);
-            to.u64(least.value);
-        }
-        to.len(self.open.len());
-        for (id, (_, least)) in &self.open {
-            to.put(id);
-            to.u64(least.map_or(0, |least| least.value.saturating_add(1)));
         }
     }
 }

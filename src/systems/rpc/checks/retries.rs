@@ -5,7 +5,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{Encoder, EventId, NodeId, Note};
+use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::contract::pauses::ROUNDING_US;
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::backoff::Backoff;
@@ -24,6 +24,8 @@ struct Account {
     calls: BTreeMap<u32, Retried>,
 }
 
+encode_fields!(Account { tokens, calls });
+
 /// An open call.
 #[derive(Clone, Copy, Debug, Default)]
 struct Retried {
@@ -38,11 +40,19 @@ struct Retried {
     failure: Option<Failure>,
 }
 
+encode_fields!(Retried {
+    cost => cost.map_or(0, |cost| cost.saturating_add(1)),
+    attempts, slept_us, rests_until_us;
+    skip failure
+});
+
 const THROTTLED: Option<Failure> = Some(Failure::Refused(Refusal::Overloaded));
 
 /// Budgets and delays by client.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Retries(BTreeMap<NodeId, Account>);
+
+encode_fields!(Retries(accounts));
 
 impl Retries {
     /// A node starts: its budget is in memory.
@@ -69,22 +79,6 @@ impl Retries {
                     }
                     account.moves(config, observation);
                 }
-            }
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        for (node, account) in &self.0 {
-            to.put(node);
-            to.u64(account.tokens);
-            to.len(account.calls.len());
-            for (seq, call) in &account.calls {
-                to.u32(*seq);
-                to.u64(call.cost.map_or(0, |cost| cost.saturating_add(1)));
-                to.u32(call.attempts);
-                to.u64(call.slept_us);
-                to.u64(call.rests_until_us);
             }
         }
     }

@@ -3,7 +3,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, NodeId, Note};
+use crate::base::{Encode, Encoder, NodeId, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::CallEvent;
 use crate::systems::rpc::core::client::Client;
@@ -23,6 +23,8 @@ struct Arrivals {
     retried: bool,
 }
 
+encode_fields!(Arrivals { attempts => attempts.len(), retried });
+
 /// Attempts at the last tier, by call.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tiers {
@@ -35,6 +37,13 @@ pub(super) struct Tiers {
     retries: bool,
     /// Whether an attempt arrived after its call's count was discarded.
     lost: bool,
+}
+
+impl Encode for Tiers {
+    fn encode(&self, to: &mut Encoder) {
+        let Tiers { came, over: _, forgotten: _, retries: _, lost: _ } = self;
+        to.put(&(self.is_lost(), came));
+    }
 }
 
 impl Tiers {
@@ -93,16 +102,6 @@ impl Tiers {
                 let note = Note::new(&notes::BOUNDED_WORK_VIOLATED, args);
                 falls.at(PropertyId::BoundedWork, event, note, &[], &[config.worker(), client]);
             }
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.bool(self.is_lost());
-        to.len(self.came.len());
-        for (id, came) in &self.came {
-            to.put(id);
-            to.len(came.attempts.len());
-            to.bool(came.retried);
         }
     }
 }

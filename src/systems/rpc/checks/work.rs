@@ -6,7 +6,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encoder, LocalTime, NodeId, Note};
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::message::{Ask, Attempt, CallId};
 use crate::systems::rpc::core::queue::FOR_EVER;
@@ -28,6 +28,8 @@ pub(super) struct Work {
     /// A redrive has arrived. The requests that it queues never expire.
     has_redriven: bool,
 }
+
+encode_fields!(Work { has_redriven, limits, failures; skip many });
 
 impl Work {
     /// Resets the counts, since a restart empties the queue.
@@ -91,21 +93,6 @@ impl Work {
             let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), u64::from(*times)];
             let note = Note::new(&notes::BOUNDED_DELIVERIES_VIOLATED, args);
             falls.at(PropertyId::BoundedDeliveries, event, note, &[], &[node, id.client]);
-        }
-    }
-
-    pub(super) fn encode(&self, to: &mut Encoder) {
-        to.bool(self.has_redriven);
-        to.len(self.limits.len());
-        for (id, (until_us, ends_us)) in &self.limits {
-            to.put(id);
-            to.u64(*until_us);
-            to.u64(*ends_us);
-        }
-        to.len(self.failures.len());
-        for (id, times) in &self.failures {
-            to.put(id);
-            to.u32(*times);
         }
     }
 }

@@ -5,7 +5,8 @@
 //! trials; it closes if all succeed and reopens on the first failure.
 
 use super::rules::{BreakerAdmission, Rules};
-use crate::base::{Encode, Encoder};
+use crate::base::encode::{items, when};
+use crate::base::{Encode, Encoder, encode_fields};
 
 /// Thresholds and timing of a breaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,6 +74,8 @@ struct Slice {
     failed: u32,
 }
 
+encode_fields!(Slice { n, ok, failed });
+
 /// One client's circuit breaker.
 #[derive(Clone, Debug)]
 pub struct Breaker {
@@ -81,6 +84,18 @@ pub struct Breaker {
     /// Number of half-open rounds so far. A trial counts only in its own round.
     round: u32,
     slices: [Slice; SLICES as usize],
+}
+
+impl Encode for Breaker {
+    fn encode(&self, to: &mut Encoder) {
+        let Breaker { state, round, slices, settings: _ } = self;
+        let state: (u8, u64, u64) = match *state {
+            State::Closed => (0, 0, 0),
+            State::Open(until_us) => (1, until_us, 0),
+            State::HalfOpen { out, ok } => (2, out.into(), ok.into()),
+        };
+        to.put(&when(self.exists(), (state, round, items(slices))));
+    }
 }
 
 impl Breaker {
@@ -179,28 +194,6 @@ impl Breaker {
         }
         self.state = State::Open(now_us.saturating_add(self.settings.rest_us));
         Some(Change::Opens { failed: failed.min(u32::MAX.into()) as u32, of: of.min(u32::MAX.into()) as u32 })
-    }
-}
-
-impl Encode for Breaker {
-    fn encode(&self, to: &mut Encoder) {
-        if !self.exists() {
-            return;
-        }
-        let (state, a, b) = match self.state {
-            State::Closed => (0, 0, 0),
-            State::Open(until_us) => (1, until_us, 0),
-            State::HalfOpen { out, ok } => (2, out.into(), ok.into()),
-        };
-        to.u8(state);
-        to.u64(a);
-        to.u64(b);
-        to.u32(self.round);
-        for slice in &self.slices {
-            to.u64(slice.n);
-            to.u32(slice.ok);
-            to.u32(slice.failed);
-        }
     }
 }
 

@@ -5,7 +5,7 @@
 
 use super::call::Failure;
 use super::rules::Refusal;
-use crate::base::{Encode, Encoder};
+use crate::base::encode_fields;
 
 /// The capacity, costs and gains of a retry budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,6 +81,8 @@ pub struct Bucket {
     tokens: u64,
 }
 
+encode_fields!(Bucket { tokens; skip budget });
+
 impl Bucket {
     /// Creates a full bucket.
     pub fn new(budget: Budget) -> Bucket {
@@ -120,12 +122,6 @@ impl Bucket {
             Some(cost) => self.earn(cost),
             None => self.earn(self.budget.success),
         }
-    }
-}
-
-impl Encode for Bucket {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.tokens);
     }
 }
 

@@ -3,7 +3,8 @@
 use super::budget::Bucket;
 use super::message::{Ask, Attempt, CallId, Request};
 use super::rules::Refusal;
-use crate::base::{Encode, Encoder, OpId};
+use crate::base::encode::when;
+use crate::base::{Encode, Encoder, OpId, encode_fields};
 
 /// An open call.
 #[derive(Clone, Debug)]
@@ -47,6 +48,19 @@ pub struct Call {
     pub trial: Option<u32>,
 }
 
+encode_fields!(Call {
+    request => (request, request.key_of.is_some()),
+    since_us, made, counted, unanswered, refused, phase, slept_us,
+    last_cost => last_cost.map_or(0, |cost| cost.saturating_add(1)),
+    own,
+    hedge_us => hedge_us.map_or(0, |at_us| at_us.saturating_add(1)),
+    trial,
+    seen => when(matches!(request.ask, Ask::Update { .. }), seen.map_or(0, |seen| seen.saturating_add(1))),
+    halves => when(matches!(request.ask, Ask::Update { .. }), halves),
+    open => when(open.iter().any(|(attempt, _)| attempt != made), open);
+    skip op, attempt_since_us, within_us
+});
+
 /// What the call is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
@@ -58,6 +72,17 @@ pub enum Phase {
     Held,
     /// Waiting for the outcome of the call with this number.
     Joined(u32),
+}
+
+impl Encode for Phase {
+    fn encode(&self, to: &mut Encoder) {
+        to.put(&match *self {
+            Phase::Waits(until_us) => (0u8, until_us),
+            Phase::Backoff(until_us) => (1, until_us),
+            Phase::Held => (2, 0),
+            Phase::Joined(leader) => (3, leader.into()),
+        });
+    }
 }
 
 impl Call {
@@ -82,45 +107,6 @@ impl Call {
         let with_others = refusal.is_certain() && self.request.ask.has_effect() && !looks;
         self.open.retain(|(open, _)| *open > attempt || (*open < attempt && !with_others));
         true
-    }
-}
-
-impl Encode for Call {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.request);
-        to.bool(self.request.key_of.is_some());
-        to.u64(self.since_us);
-        to.u32(self.made);
-        to.u32(self.counted);
-        to.u32(self.unanswered);
-        to.u64(self.refused);
-        let (phase, until_us) = match self.phase {
-            Phase::Waits(until_us) => (0, until_us),
-            Phase::Backoff(until_us) => (1, until_us),
-            Phase::Held => (2, 0),
-            Phase::Joined(leader) => (3, leader.into()),
-        };
-        to.u8(phase);
-        to.u64(until_us);
-        to.u64(self.slept_us);
-        to.u64(self.last_cost.map_or(0, |cost| cost.saturating_add(1)));
-        to.put(&self.own);
-        to.u64(self.hedge_us.map_or(0, |at_us| at_us.saturating_add(1)));
-        to.bool(self.trial.is_some());
-        if let Some(round) = self.trial {
-            to.u32(round);
-        }
-        if let Ask::Update { .. } = self.request.ask {
-            to.u64(self.seen.map_or(0, |seen| seen.saturating_add(1)));
-            to.u32(self.halves);
-        }
-        if self.open.iter().any(|(open, _)| *open != self.made) {
-            to.len(self.open.len());
-            for (attempt, until_us) in &self.open {
-                to.u32(*attempt);
-                to.u64(*until_us);
-            }
-        }
     }
 }
 

@@ -21,7 +21,8 @@ use super::message::{Ask, Balance, CallId, Message, ReplyBody, Request, Timer};
 use super::notes;
 use super::role::Role;
 use super::rules::Refusal;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
+use crate::base::encode::when;
+use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -63,6 +64,14 @@ pub struct Client {
     armed: [Option<u64>; TIMERS.len()],
     observations: Vec<CallEvent>,
 }
+
+encode_fields!(Client {
+    calls, bucket, breaker,
+    limiter => when(config.adaptive, limiter),
+    latencies => when(config.hedge.percentile > 0, latencies),
+    written => when(config.collapses, written);
+    skip id, config, counts, due, armed, observations
+});
 
 const TIMERS: [Timer; 3] = [Timer::Reply, Timer::Retry, Timer::Hedge];
 
@@ -352,31 +361,6 @@ impl Client {
                     out.set_timer(timer, delay_us, delay_us);
                 }
                 None => out.cancel_timer(timer),
-            }
-        }
-    }
-}
-
-impl Encode for Client {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.calls.len());
-        for (seq, call) in &self.calls {
-            to.u32(*seq);
-            to.put(call);
-        }
-        to.put(&self.bucket);
-        to.put(&self.breaker);
-        if self.config.adaptive {
-            to.put(&self.limiter);
-        }
-        if self.config.hedge.percentile > 0 {
-            to.put(&self.latencies);
-        }
-        if self.config.collapses {
-            to.len(self.written.len());
-            for (account, at_us) in &self.written {
-                to.u32(*account);
-                to.u64(*at_us);
             }
         }
     }

@@ -5,7 +5,7 @@
 //! and another after each `interval / sqrt(count)`, until the wait is below the target. Here shedding sends a rejection, so the
 //! caller finds out immediately.
 
-use crate::base::{Encode, Encoder};
+use crate::base::encode_fields;
 
 /// The two parameters of CoDel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,6 +28,8 @@ pub struct Codel {
     /// When shedding last began, or would have gone on, and how many it had begun with.
     last: (u64, u64),
 }
+
+encode_fields!(Codel { above_until_us, next_us, count, last });
 
 impl Codel {
     /// Whether the queue is currently shedding requests.
@@ -92,16 +94,6 @@ impl Codel {
 /// `interval / sqrt(count)`, rounded down.
 fn divided_by_root(interval_us: u64, count: u64) -> u64 {
     (u128::from(interval_us).pow(2) / u128::from(count.max(1))).isqrt() as u64
-}
-
-impl Encode for Codel {
-    fn encode(&self, to: &mut Encoder) {
-        to.option(self.above_until_us.as_ref());
-        to.option(self.next_us.as_ref());
-        to.u64(self.count);
-        to.u64(self.last.0);
-        to.u64(self.last.1);
-    }
 }
 
 #[cfg(test)]

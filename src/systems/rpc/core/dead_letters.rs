@@ -2,7 +2,8 @@
 //! a redrive succeeds (Amazon SQS, *Using dead-letter queues*).
 
 use super::message::{Ask, Attempt, CallId, Key};
-use crate::base::{Encode, Encoder};
+use crate::base::encode::list;
+use crate::base::encode_fields;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -15,9 +16,13 @@ pub struct DeadLetter {
     pub deliveries: u32,
 }
 
+encode_fields!(DeadLetter { attempt => super::message::Message::Call(*attempt), deliveries });
+
 /// Dead letters by original call. Clones share them until one changes.
 #[derive(Clone, Debug, Default)]
 pub struct DeadLetters(Arc<BTreeMap<CallId, DeadLetter>>);
+
+encode_fields!(DeadLetters(letters => list(letters.values())));
 
 impl DeadLetters {
     /// Number of dead letters.
@@ -63,19 +68,6 @@ impl DeadLetters {
         let these: Vec<DeadLetter> = these.take(most).copied().collect();
         these.iter().for_each(|letter| self.remove(letter.attempt.origin));
         these
-    }
-}
-
-impl Encode for DeadLetter {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&super::message::Message::Call(self.attempt));
-        to.u32(self.deliveries);
-    }
-}
-
-impl Encode for DeadLetters {
-    fn encode(&self, to: &mut Encoder) {
-        to.list(self.iter());
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::message::{Ask, Key};
 use super::rules::{Recognised, Rules};
-use crate::base::{Encode, Encoder, WriteId};
+use crate::base::{WriteId, encode_fields};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Whether the request is in progress or finished.
@@ -20,6 +20,8 @@ pub enum State {
         until_us: u64,
     },
 }
+
+encode_fields!(enum State { 0 => InProgress, 1 => Done { value, write => write.is_some(), until_us } });
 
 impl State {
     /// The state as seen by a server that tracks only finished requests.
@@ -40,6 +42,8 @@ pub struct Known {
     pub ask: Ask,
 }
 
+encode_fields!(Known { ask, state });
+
 /// The table of requests.
 #[derive(Clone, Debug, Default)]
 pub struct Dedup {
@@ -47,6 +51,8 @@ pub struct Dedup {
     /// Finished requests, ordered by expiry.
     ends: BTreeSet<(u64, Key)>,
 }
+
+encode_fields!(Dedup { known; skip ends });
 
 impl Dedup {
     /// Looks up a request by its id.
@@ -108,25 +114,6 @@ impl Dedup {
             self.known.remove(&key);
         }
         before - self.known.len()
-    }
-}
-
-impl Encode for Dedup {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.known.len());
-        for (key, known) in &self.known {
-            to.put(key);
-            to.put(&known.ask);
-            match &known.state {
-                State::InProgress => to.u8(0),
-                State::Done { value, write, until_us } => {
-                    to.u8(1);
-                    to.u64(*value);
-                    to.bool(write.is_some());
-                    to.u64(*until_us);
-                }
-            }
-        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! A client's recent latencies, used for the hedging delay and for display.
 
-use crate::base::{Encode, Encoder};
+use crate::base::encode_fields;
 use std::collections::VecDeque;
 
 /// Number of samples kept.
@@ -11,6 +11,8 @@ const LEAST: usize = 20;
 /// Times of the last calls that were done, oldest first, microseconds.
 #[derive(Clone, Debug, Default)]
 pub struct Latencies(VecDeque<u32>);
+
+encode_fields!(Latencies(samples));
 
 impl Latencies {
     /// Records the latency of a successful call.
@@ -30,13 +32,6 @@ impl Latencies {
         sorted.sort_unstable();
         let rank = (sorted.len() as u64 * percent).div_ceil(100).max(1) as usize;
         sorted.get(rank.min(sorted.len()) - 1).map(|us| u64::from(*us))
-    }
-}
-
-impl Encode for Latencies {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        self.0.iter().for_each(|us| to.u32(*us));
     }
 }
 

@@ -5,7 +5,7 @@
 //!
 //! Whole numbers only: rates are millionths of an attempt a second.
 
-use crate::base::{Encode, Encoder};
+use crate::base::encode_fields;
 
 const MILLION: u64 = 1_000_000;
 /// A token: rates times microseconds.
@@ -36,6 +36,8 @@ pub struct Limiter {
     peak_at_us: u64,
     back_us: u64,
 }
+
+encode_fields!(Limiter { on, rate, has, has_at_us, measured, count, slice, peak, peak_at_us, back_us });
 
 impl Limiter {
     /// Creates a limiter that is inactive until the first throttling reply.
@@ -135,18 +137,6 @@ fn cube_root(of: u128) -> u64 {
         if u128::from(middle).pow(3) <= of { least = middle } else { above = middle }
     }
     least
-}
-
-impl Encode for Limiter {
-    fn encode(&self, to: &mut Encoder) {
-        to.bool(self.on);
-        for number in [self.rate, self.has, self.has_at_us, self.measured, self.count, self.slice] {
-            to.u64(number);
-        }
-        for number in [self.peak, self.peak_at_us, self.back_us] {
-            to.u64(number);
-        }
-    }
 }
 
 #[cfg(test)]

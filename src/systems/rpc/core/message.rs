@@ -2,8 +2,9 @@
 
 use super::dead_letters::DeadLetter;
 use super::rules::Refusal;
-use crate::base::{Encode, Encoder, NodeId};
-use crate::node::{Class, MessageKind, RecordSummary, Shape, TimerName};
+use crate::base::encode::{items, when};
+use crate::base::{NodeId, encode_fields};
+use crate::node::{RecordSummary, messages, timers};
 
 /// Uniquely identifies a call; all its attempts share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -14,12 +15,7 @@ pub struct CallId {
     pub seq: u32,
 }
 
-impl Encode for CallId {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.client);
-        to.u32(self.seq);
-    }
-}
+encode_fields!(CallId { client, seq });
 
 /// The request id (idempotency key) by which a server recognizes a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,12 +26,7 @@ pub struct Key {
     pub attempt: u32,
 }
 
-impl Encode for Key {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.call);
-        to.u32(self.attempt);
-    }
-}
+encode_fields!(Key { call, attempt });
 
 /// An operation on the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,6 +69,15 @@ pub enum Ask {
     },
 }
 
+encode_fields!(enum Ask {
+    0 => Charge { account, amount },
+    1 => Read { account },
+    2 => Faulty { account, amount },
+    3 => Redrive { account },
+    4 => Look { account },
+    5 => Update { account, seen },
+});
+
 impl Ask {
     /// Whether it changes anything.
     pub fn has_effect(&self) -> bool {
@@ -105,40 +105,6 @@ impl Ask {
     }
 }
 
-impl Encode for Ask {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Ask::Charge { account, amount } => {
-                to.u8(0);
-                to.u32(*account);
-                to.u64(*amount);
-            }
-            Ask::Read { account } => {
-                to.u8(1);
-                to.u32(*account);
-            }
-            Ask::Faulty { account, amount } => {
-                to.u8(2);
-                to.u32(*account);
-                to.u64(*amount);
-            }
-            Ask::Redrive { account } => {
-                to.u8(3);
-                to.u32(*account);
-            }
-            Ask::Look { account } => {
-                to.u8(4);
-                to.u32(*account);
-            }
-            Ask::Update { account, seen } => {
-                to.u8(5);
-                to.u32(*account);
-                to.u64(*seen);
-            }
-        }
-    }
-}
-
 /// A message between a caller and a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Message {
@@ -159,6 +125,8 @@ pub enum Message {
         id: CallId,
     },
 }
+
+encode_fields!(enum Message by crate::node::Message::kind { Call(attempt), Reply { id, attempt, says }, Cancel { id } });
 
 /// One attempt of a call, as it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -183,6 +151,12 @@ pub struct Attempt {
     pub call_left_us: u64,
 }
 
+encode_fields!(Attempt {
+    id, attempt, key, ask, work_us, left_us, call_left_us,
+    origin => when(origin != id, origin);
+    skip retries
+});
+
 /// The result or rejection in a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplyBody {
@@ -201,6 +175,14 @@ pub enum ReplyBody {
     Later(u64),
 }
 
+// `again` serves as the tags 0 and 1, and each refusal has a tag from 2 onward.
+encode_fields!(enum ReplyBody {
+    Done { again, value },
+    Refused(refusal => 2 + *refusal as u8),
+    254 => Later(after_us),
+    255 => Seen(value),
+});
+
 impl ReplyBody {
     /// An overload rejection, with a Retry-After in microseconds or 0 for none.
     pub(super) fn overloaded(after_us: u64) -> ReplyBody {
@@ -208,23 +190,11 @@ impl ReplyBody {
     }
 }
 
-const fn kind(name: &'static str, class: Class, shape: Shape) -> MessageKind {
-    MessageKind { name, class, shape }
-}
-
 impl crate::node::Message for Message {
-    const KINDS: &'static [MessageKind] = &[
-        kind("Call", Class::Request, Shape::Data),
-        kind("Reply", Class::Reply, Shape::Data),
-        kind("Cancel", Class::OneWay, Shape::Control),
-    ];
-
-    fn kind(&self) -> u8 {
-        match self {
-            Message::Call(_) => 0,
-            Message::Reply { .. } => 1,
-            Message::Cancel { .. } => 2,
-        }
+    messages! {
+        Message::Call(_) => Call, Request, Data;
+        Message::Reply { .. } => Reply, Reply, Data;
+        Message::Cancel { .. } => Cancel, OneWay, Control;
     }
 
     fn size_bytes(&self) -> u32 {
@@ -240,53 +210,6 @@ impl crate::node::Message for Message {
             Message::Call(attempt) => attempt.id.seq.saturating_add(1),
             Message::Reply { id, .. } | Message::Cancel { id } => id.seq.saturating_add(1),
         }
-    }
-}
-
-impl Encode for Message {
-    fn encode(&self, to: &mut Encoder) {
-        to.u8(crate::node::Message::kind(self));
-        match self {
-            Message::Call(attempt) => {
-                to.put(&attempt.id);
-                to.u32(attempt.attempt);
-                put_option(to, attempt.key.as_ref());
-                to.put(&attempt.ask);
-                to.u64(attempt.work_us);
-                to.u64(attempt.left_us);
-                to.u64(attempt.call_left_us);
-                if attempt.origin != attempt.id {
-                    to.put(&attempt.origin);
-                }
-            }
-            Message::Reply { id, attempt, says } => {
-                to.put(id);
-                to.u32(*attempt);
-                match says {
-                    ReplyBody::Done { value, again } => {
-                        to.u8(if *again { 1 } else { 0 });
-                        to.u64(*value);
-                    }
-                    ReplyBody::Refused(refusal) => to.u8(2 + *refusal as u8),
-                    ReplyBody::Seen(value) => {
-                        to.u8(u8::MAX);
-                        to.u64(*value);
-                    }
-                    ReplyBody::Later(after_us) => {
-                        to.u8(u8::MAX - 1);
-                        to.u64(*after_us);
-                    }
-                }
-            }
-            Message::Cancel { id } => to.put(id),
-        }
-    }
-}
-
-fn put_option<T: Encode>(to: &mut Encoder, value: Option<&T>) {
-    to.bool(value.is_some());
-    if let Some(value) = value {
-        to.put(value);
     }
 }
 
@@ -323,32 +246,12 @@ pub enum Record {
     },
 }
 
-impl Encode for Record {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Record::Done { id, key, ask, balance, keep_us } => {
-                to.u8(0);
-                to.put(id);
-                put_option(to, key.as_ref());
-                to.put(ask);
-                to.u64(*balance);
-                to.u64(*keep_us);
-            }
-            Record::Key { key, ask, balance, keep_us } => {
-                to.u8(1);
-                to.put(key);
-                to.put(ask);
-                to.u64(*balance);
-                to.u64(*keep_us);
-            }
-            Record::Start => to.u8(3),
-            Record::Dead(letter) => {
-                to.u8(2);
-                to.put(letter);
-            }
-        }
-    }
-}
+encode_fields!(enum Record {
+    0 => Done { id, key, ask, balance, keep_us },
+    1 => Key { key, ask, balance, keep_us },
+    2 => Dead(letter),
+    3 => Start,
+});
 
 impl Record {
     /// The kinds, by number: the catalog has a sentence for each.
@@ -379,6 +282,8 @@ pub struct Request {
     pub within_us: Option<u64>,
 }
 
+encode_fields!(Request { ask, work_us, key_of => items(key_of), within_us => items(within_us) });
+
 impl Request {
     /// Creates a request with its own id.
     pub fn new(ask: Ask, work_us: u64) -> Request {
@@ -386,52 +291,23 @@ impl Request {
     }
 }
 
-impl Encode for Request {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.ask);
-        to.u64(self.work_us);
-        if let Some(seq) = self.key_of {
-            to.u32(seq);
-        }
-        if let Some(within_us) = self.within_us {
-            to.u64(within_us);
-        }
-    }
-}
-
 /// The result of a call: the account's balance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Balance(pub u64);
 
-impl Encode for Balance {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.0);
-    }
-}
+encode_fields!(Balance(amount));
 
-/// The timers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[repr(u8)]
-pub enum Timer {
-    /// Client: the next timeout or deadline.
-    Reply = 0,
-    /// Client: the next retry.
-    Retry = 1,
-    /// Server: the work is done.
-    Work = 2,
-    /// Client: the next hedge.
-    Hedge = 3,
-}
-
-impl TimerName for Timer {
-    const NAMES: &'static [&'static str] = &["reply", "retry", "work", "hedge"];
-
-    fn index(self) -> u8 {
-        self as u8
-    }
-
-    fn from_index(index: u8) -> Option<Timer> {
-        [Timer::Reply, Timer::Retry, Timer::Work, Timer::Hedge].get(usize::from(index)).copied()
+timers! {
+    /// The timers.
+    pub enum Timer {
+        /// Client: the next timeout or deadline.
+        Reply = "reply",
+        /// Client: the next retry.
+        Retry = "retry",
+        /// Server: the work is done.
+        Work = "work",
+        /// Client: the next hedge.
+        Hedge = "hedge",
     }
 }
 

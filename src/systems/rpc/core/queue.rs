@@ -2,7 +2,8 @@
 
 use super::codel::{Codel, Limits};
 use super::message::{Attempt, CallId, Key};
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::encode::{list, when};
+use crate::base::{NodeId, encode_fields};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Which waiting request is next.
@@ -39,21 +40,16 @@ pub struct Job {
     pub failed: u32,
 }
 
+encode_fields!(Job {
+    from,
+    attempt => super::message::Message::Call(*attempt),
+    arrived_us, until_us,
+    ends_us => when(attempt.origin != attempt.id, ends_us),
+    failed,
+});
+
 /// Deadline of a redriven request, which never expires.
 pub const FOR_EVER: u64 = u64::MAX;
-
-impl Encode for Job {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.from);
-        to.put(&super::message::Message::Call(self.attempt));
-        to.u64(self.arrived_us);
-        to.u64(self.until_us);
-        if self.attempt.origin != self.attempt.id {
-            to.u64(self.ends_us);
-        }
-        to.u32(self.failed);
-    }
-}
 
 /// The waiting requests, oldest first, each at a place of its own.
 #[derive(Clone, Debug, Default)]
@@ -64,6 +60,8 @@ pub struct Queue {
     by_call: BTreeSet<(CallId, i64)>,
     codel: Codel,
 }
+
+encode_fields!(Queue { jobs => list(jobs.values()), codel; skip by_key, by_call });
 
 /// An end of the queue.
 #[derive(Clone, Copy)]
@@ -177,13 +175,6 @@ impl Queue {
         }
         self.by_call.remove(&(job.attempt.id, at));
         Some(job)
-    }
-}
-
-impl Encode for Queue {
-    fn encode(&self, to: &mut Encoder) {
-        to.list(self.jobs.values());
-        to.put(&self.codel);
     }
 }
 

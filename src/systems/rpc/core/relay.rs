@@ -13,7 +13,7 @@ use super::notes;
 use super::role::Role;
 use super::rules::{Refusal, Rules};
 use super::turned_away::TurnedAway;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
+use crate::base::{LocalTime, NodeId, Note, OpId, WriteId, encode_fields};
 use crate::node::{Effect, Effects, Input, Outcome, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -32,6 +32,13 @@ struct Above {
     /// The server's Retry-After, microseconds; 0 for none.
     after_us: u64,
 }
+
+encode_fields!(Above {
+    attempt => Message::Call(*attempt),
+    first, arrived_us,
+    refusal => refusal.map_or(0, |refusal| refusal as u8 + 1),
+    after_us,
+});
 
 /// A middle tier.
 #[derive(Clone, Debug)]
@@ -57,6 +64,12 @@ pub struct Relay {
     /// Its client did something in its last step.
     has_asked: bool,
 }
+
+encode_fields!(Relay {
+    client, above, turned_away, unresolved, has_restarted, next,
+    starts => starts.is_some();
+    skip id, asked, rules, margin_us, timeout_us, arrived, has_asked
+});
 
 impl Relay {
     /// The tier with this number, before its first start.
@@ -275,24 +288,4 @@ impl Relay {
 
 fn answer(attempt: &Attempt, says: ReplyBody, out: &mut Effects<Role>) {
     out.send(attempt.id.client, Message::Reply { id: attempt.id, attempt: attempt.attempt, says });
-}
-
-impl Encode for Relay {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.client);
-        to.len(self.above.len());
-        for (seq, above) in &self.above {
-            to.u32(*seq);
-            to.put(&Message::Call(above.attempt));
-            to.u32(above.first);
-            to.u64(above.arrived_us);
-            to.u8(above.refusal.map_or(0, |refusal| refusal as u8 + 1));
-            to.u64(above.after_us);
-        }
-        to.put(&self.turned_away);
-        to.put(&self.unresolved);
-        to.bool(self.has_restarted);
-        to.u32(self.next);
-        to.bool(self.starts.is_some());
-    }
 }

@@ -5,7 +5,7 @@ use super::config::Config;
 use super::message::{Balance, Message, Record, Request, Timer};
 use super::relay::Relay;
 use super::server::Server;
-use crate::base::{Encode, Encoder, LocalTime, NodeId};
+use crate::base::{LocalTime, NodeId, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
@@ -19,6 +19,8 @@ pub enum Role {
     /// Makes calls.
     Client(Box<Client>),
 }
+
+encode_fields!(enum Role { 0 => Server(server), 1 => Client(client), 2 => Relay(relay) });
 
 impl Role {
     /// A server before its first start.
@@ -56,24 +58,5 @@ impl Core for Role {
 
     fn told(record: &Record) -> RecordSummary {
         record.told()
-    }
-}
-
-impl Encode for Role {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Role::Server(server) => {
-                to.u8(0);
-                to.put(&**server);
-            }
-            Role::Client(client) => {
-                to.u8(1);
-                to.put(&**client);
-            }
-            Role::Relay(relay) => {
-                to.u8(2);
-                to.put(&**relay);
-            }
-        }
     }
 }

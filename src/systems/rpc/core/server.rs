@@ -12,7 +12,8 @@ use super::queue::{FOR_EVER, Job, Queue};
 use super::role::Role;
 use super::rules::{Recognised, Refusal};
 use super::turned_away::TurnedAway;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, NoteKind, WriteId};
+use crate::base::encode::list;
+use crate::base::{LocalTime, NodeId, Note, NoteKind, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -82,6 +83,8 @@ struct Unsynced {
     keep_us: u64,
 }
 
+encode_fields!(Unsynced { id, key => key.is_some(), balance, keep_us; skip write, ask });
+
 /// The last tier: accounts, a queue and one worker.
 #[derive(Clone, Debug)]
 pub struct Server {
@@ -97,6 +100,13 @@ pub struct Server {
     counts: Counts,
     observations: Vec<ServerEvent>,
 }
+
+encode_fields!(Server {
+    balances, dedup, turned_away, dead_letters, queue,
+    working => list(working.iter()),
+    unsynced;
+    skip config, counts, observations
+});
 
 /// Accessors.
 impl Server {
@@ -355,26 +365,4 @@ impl Server {
 
 fn answer(to: NodeId, attempt: &Attempt, says: ReplyBody, after: Option<WriteId>, out: &mut Effects<Role>) {
     out.send_after(to, Message::Reply { id: attempt.id, attempt: attempt.attempt, says }, after);
-}
-
-impl Encode for Server {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.balances.len());
-        for (account, balance) in &self.balances {
-            to.u32(*account);
-            to.u64(*balance);
-        }
-        to.put(&self.dedup);
-        to.put(&self.turned_away);
-        to.put(&self.dead_letters);
-        to.put(&self.queue);
-        to.list(self.working.iter());
-        to.len(self.unsynced.len());
-        for effect in &self.unsynced {
-            to.put(&effect.id);
-            to.bool(effect.key.is_some());
-            to.u64(effect.balance);
-            to.u64(effect.keep_us);
-        }
-    }
 }

@@ -7,7 +7,7 @@
 //! server more than the work it rejects.
 
 use super::message::{Attempt, CallId};
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 use std::collections::{BTreeMap, VecDeque};
 
 /// Number of calls tracked individually.
@@ -23,6 +23,8 @@ pub struct TurnedAway {
     /// By client: every attempt up to this call counts as rejected.
     up_to: BTreeMap<NodeId, u32>,
 }
+
+encode_fields!(TurnedAway { calls, up_to; skip order });
 
 impl TurnedAway {
     /// Whether an attempt, or a later one of its call, was rejected.
@@ -50,21 +52,6 @@ impl TurnedAway {
             self.calls.remove(&oldest);
             let up_to = self.up_to.entry(oldest.client).or_default();
             *up_to = oldest.seq.max(*up_to);
-        }
-    }
-}
-
-impl Encode for TurnedAway {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.calls.len());
-        for (id, newest) in &self.calls {
-            to.put(id);
-            to.u32(*newest);
-        }
-        to.len(self.up_to.len());
-        for (client, up_to) in &self.up_to {
-            to.put(client);
-            to.u32(*up_to);
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::config::{Config, Mode};
 use super::request::{Request, Response};
 use super::{ap, cp, join};
-use crate::base::{Encode, Encoder, LocalTime, NodeId};
+use crate::base::{LocalTime, NodeId, encode_fields};
 use crate::node::{self, Core, Effect, Effects, Input, MessageKind, RecordSummary, Slot, TimerName};
 use std::sync::Arc;
 
@@ -15,6 +15,13 @@ pub enum Either<A, C> {
     /// Of the CP store.
     Cp(C),
 }
+
+encode_fields!(
+    enum Either<A, C> {
+        Ap(part),
+        Cp(part),
+    }
+);
 
 /// A replica or a client.
 pub type Node = Either<ap::Node, cp::Node>;
@@ -45,15 +52,6 @@ impl<A, C> Either<A, C> {
 
     fn into_cp(self) -> Option<C> {
         if let Either::Cp(part) = self { Some(part) } else { None }
-    }
-}
-
-impl<A: Encode, C: Encode> Encode for Either<A, C> {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Either::Ap(part) => to.put(part),
-            Either::Cp(part) => to.put(part),
-        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! What clients ask and what they are answered. Both stores take the same requests.
 
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::encode::items;
+use crate::base::{Encode, Encoder, NodeId, encode_fields};
 
 /// A client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,6 +15,8 @@ pub struct Request {
     /// The replica to ask first. The CP store always asks all.
     pub target: Option<NodeId>,
 }
+
+encode_fields!(Request { key, op, quorum => quorum.unwrap_or(0), target });
 
 /// An operation on one key. All numbers fit into an `i64`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -129,46 +132,19 @@ pub enum Response {
     OtherType,
 }
 
+encode_fields!(enum Response {
+    0 => Done,
+    1 => Values(values => (values.len() as u32, items(values))),
+    2 => Members(members => (members.len() as u32, items(members))),
+    3 => Sum(sum),
+    4 => Fields(fields => (fields.len() as u32, items(fields))),
+    5 => ValuesAndTombstone(values),
+    6 => OtherType,
+});
+
 impl Encode for Op {
     fn encode(&self, to: &mut Encoder) {
         to.u8(self.parts().0);
         self.numbers().for_each(|number| to.u64(number));
-    }
-}
-
-impl Encode for Request {
-    fn encode(&self, to: &mut Encoder) {
-        to.u32(self.key);
-        to.put(&self.op);
-        to.u16(self.quorum.unwrap_or(0));
-        to.option(self.target.as_ref());
-    }
-}
-
-impl Encode for Response {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Response::Done => to.u8(0),
-            Response::OtherType => to.u8(6),
-            Response::Values(numbers) | Response::Members(numbers) => {
-                to.u8(if matches!(self, Response::Values(_)) { 1 } else { 2 });
-                to.u32(numbers.len() as u32);
-                numbers.iter().for_each(|number| to.u64(*number));
-            }
-            Response::ValuesAndTombstone(values) => {
-                to.u8(5);
-                to.len(values.len());
-                values.iter().for_each(|value| to.u64(*value));
-            }
-            Response::Sum(sum) => {
-                to.u8(3);
-                to.u64(sum.cast_unsigned());
-            }
-            Response::Fields(fields) => {
-                to.u8(4);
-                to.u32(fields.len() as u32);
-                fields.iter().flat_map(|(field, value)| [field, value]).for_each(|number| to.u64(*number));
-            }
-        }
     }
 }

@@ -7,7 +7,7 @@
 use super::finder::Finder;
 use super::queueing::{Queueing, Step};
 use super::watches::Watch;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
+use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
@@ -37,6 +37,8 @@ pub struct Contender {
     armed: [Option<u64>; 4],
     observations: Vec<SessionEvent>,
 }
+
+encode_fields!(Contender { sessions, writes, finder; skip id, config, armed, observations });
 
 /// Accessors.
 impl Contender {
@@ -474,13 +476,5 @@ impl Contender {
         for ((timer, at_us), armed) in timers.into_iter().zip(&mut self.armed) {
             timers::arm(timer, armed, at_us, now, out);
         }
-    }
-}
-
-impl Encode for Contender {
-    fn encode(&self, to: &mut Encoder) {
-        to.list(self.sessions.iter());
-        to.put(&self.writes);
-        to.put(&self.finder);
     }
 }

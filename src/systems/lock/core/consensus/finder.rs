@@ -1,6 +1,6 @@
 //! Leader discovery: a client keeps using one server until that server redirects it or times out.
 
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 
 /// A client's current guess at the leader.
 #[derive(Clone, Debug)]
@@ -10,6 +10,8 @@ pub struct Finder {
     /// Redirects followed since it last turned to a server by itself: a circle of servers that name each other ends after one round.
     hops: u16,
 }
+
+encode_fields!(Finder { leader, hops; skip nodes });
 
 impl Finder {
     /// Clients begin at different servers, so that none is special.
@@ -42,12 +44,5 @@ impl Finder {
     pub fn turn_to_next(&mut self) {
         self.leader = NodeId((self.leader.0 + 1) % self.nodes.max(1));
         self.hops = 0;
-    }
-}
-
-impl Encode for Finder {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.leader);
-        to.u16(self.hops);
     }
 }

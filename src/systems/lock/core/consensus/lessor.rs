@@ -1,7 +1,7 @@
 //! How a leader measures leases and delays: from the moment at which it applied the last keep-alive, or began to lead, by its
 //! own clock. Followers measure nothing.
 
-use crate::base::{Encode, Encoder, LocalTime};
+use crate::base::{LocalTime, encode_fields};
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::message::{Entry, Token};
 use crate::systems::replicated::locks::command::{Lease, Revision};
@@ -15,6 +15,8 @@ struct Measured {
     proposed: bool,
 }
 
+encode_fields!(Measured { since, proposed });
+
 /// The leases and delays that are measured.
 #[derive(Clone, Debug, Default)]
 pub struct Lessor {
@@ -22,6 +24,8 @@ pub struct Lessor {
     /// By lock: since which revision it is delayed.
     delays: BTreeMap<u32, (Revision, Measured)>,
 }
+
+encode_fields!(Lessor { leases, delays });
 
 impl Lessor {
     /// Restarts every lease and lock delay at its full length.
@@ -100,25 +104,4 @@ impl Lessor {
 
 fn end_us(measured: &Measured, lock_delay_us: u64) -> u64 {
     measured.since.monotonic_us.saturating_add(lock_delay_us)
-}
-
-impl Encode for Lessor {
-    fn encode(&self, to: &mut Encoder) {
-        let measured = |measured: &Measured, to: &mut Encoder| {
-            to.u64(measured.since.monotonic_us);
-            to.i64(measured.since.wall_us);
-            to.bool(measured.proposed);
-        };
-        to.len(self.leases.len());
-        for (lease, measure) in &self.leases {
-            to.put(lease);
-            measured(measure, to);
-        }
-        to.len(self.delays.len());
-        for (name, (since, measure)) in &self.delays {
-            to.u32(*name);
-            to.u64(*since);
-            measured(measure, to);
-        }
-    }
 }

@@ -1,6 +1,6 @@
 //! A client's view of its queue entry and its lease, in the consensus variant.
 
-use crate::base::{Encode, Encoder};
+use crate::base::encode_fields;
 use crate::systems::replicated::locks::command::{DELAY, Lease, Mode, Revision};
 use std::collections::VecDeque;
 
@@ -49,6 +49,13 @@ pub struct Queueing {
     pub(super) sign_us: Option<u64>,
 }
 
+encode_fields!(Queueing {
+    lease, mode,
+    step => *step as u8,
+    created, before, attempts, again_us, signs, sign_us;
+    skip signs_sent
+});
+
 impl Queueing {
     pub(super) fn new(lease: Lease, mode: Mode) -> Queueing {
         Queueing {
@@ -90,23 +97,5 @@ impl Queueing {
         let (_, sent_us) = self.signs.iter().find(|(number, _)| *number == nth).copied()?;
         self.signs.retain(|(number, _)| *number > nth);
         Some(sent_us)
-    }
-}
-
-impl Encode for Queueing {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.lease);
-        to.bool(self.mode == Mode::Shared);
-        to.u8(self.step as u8);
-        to.u64(self.created);
-        to.option(self.before.as_ref());
-        to.u32(self.attempts);
-        to.option(self.again_us.as_ref());
-        to.len(self.signs.len());
-        for (nth, sent_us) in &self.signs {
-            to.u32(*nth);
-            to.u64(*sent_us);
-        }
-        to.option(self.sign_us.as_ref());
     }
 }

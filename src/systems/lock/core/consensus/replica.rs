@@ -40,6 +40,13 @@ pub struct Replica {
     observation: LeaderEvent,
 }
 
+impl Encode for Replica {
+    fn encode(&self, to: &mut Encoder) {
+        let Replica { raft, lessor, watches, config: _, leads: _, armed: _, observation: _ } = self;
+        to.put(&(raft, self.table(), lessor, watches));
+    }
+}
+
 /// Accessors.
 impl Replica {
     /// A server before its first start.
@@ -262,14 +269,5 @@ fn from_raft(timer: raft::Timer) -> Option<Timer> {
         raft::Timer::Heartbeat => Some(Timer::Heartbeat),
         raft::Timer::CheckQuorum => Some(Timer::CheckQuorum),
         raft::Timer::Retry | raft::Timer::Deadline => None,
-    }
-}
-
-impl Encode for Replica {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.raft);
-        to.option(self.table());
-        to.put(&self.lessor);
-        to.put(&self.watches);
     }
 }

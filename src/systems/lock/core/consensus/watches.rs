@@ -1,6 +1,6 @@
 //! Watches on queue entries. Only the leader keeps them, so clients register again with a new leader.
 
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 use crate::systems::lock::core::rules::Rules;
 use crate::systems::replicated::locks::command::{Lease, Mode, Revision};
 use crate::systems::replicated::locks::table::Table;
@@ -20,19 +20,13 @@ pub struct Watch {
     pub mode: Mode,
 }
 
-impl Encode for Watch {
-    fn encode(&self, to: &mut Encoder) {
-        to.u32(self.name);
-        to.put(&self.lease);
-        to.u64(self.watched);
-        to.u64(self.created);
-        to.bool(self.mode == Mode::Shared);
-    }
-}
+encode_fields!(Watch { name, lease, watched, created, mode });
 
 /// All watches, each with the client to notify.
 #[derive(Clone, Debug, Default)]
 pub struct Watches(Vec<(NodeId, Watch)>);
+
+encode_fields!(Watches(watches));
 
 impl Watches {
     /// The number of waiters.
@@ -61,15 +55,5 @@ impl Watches {
         let (woken, waiting) = self.0.iter().copied().partition(|(_, watch)| woken(watch));
         self.0 = waiting;
         woken
-    }
-}
-
-impl Encode for Watches {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        for (client, watch) in &self.0 {
-            to.put(client);
-            to.put(watch);
-        }
     }
 }

@@ -2,7 +2,8 @@
 
 use super::resolver::Reach;
 use super::{Role, Users};
-use crate::base::{Encode, Encoder, NodeId, Note, OpId};
+use crate::base::encode::list;
+use crate::base::{NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Outcome};
 use crate::systems::router::core::config::{Config, Regions};
 use crate::systems::router::core::message::{Key, Message, Order, Payment, PaymentResult, Request, Response};
@@ -18,6 +19,8 @@ pub(super) struct Buyer {
     paid: u32,
 }
 
+encode_fields!(Buyer { purchases, changes => list(changes.iter().map(|(op, since_us)| (op.n, since_us))); skip paid });
+
 /// A payment that is not over.
 #[derive(Clone, Copy, Debug)]
 struct Purchase {
@@ -31,6 +34,8 @@ struct Purchase {
     /// It may have been charged in one of these.
     unsure: bool,
 }
+
+encode_fields!(Purchase { op => op.n, account, amount, region, since_us, tried, unsure });
 
 impl Buyer {
     pub(super) fn paid(&self) -> u32 {
@@ -189,26 +194,6 @@ impl Users {
         } else {
             out.note(Note::new(&notes::PAYMENT_FAILS, [n]));
             out.reply(op, Outcome::Fail);
-        }
-    }
-}
-
-impl Encode for Buyer {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.purchases.len());
-        for purchase in &self.purchases {
-            to.u32(purchase.op.n);
-            to.u32(purchase.account);
-            to.u64(purchase.amount);
-            to.option(purchase.region.as_ref());
-            to.u64(purchase.since_us);
-            to.u32(purchase.tried.0);
-            to.bool(purchase.unsure);
-        }
-        to.len(self.changes.len());
-        for (op, since_us) in &self.changes {
-            to.u32(op.n);
-            to.u64(*since_us);
         }
     }
 }

@@ -11,9 +11,10 @@ use super::message::{Message, Timer};
 use super::notes;
 use super::policy::Policy;
 use super::role::Role;
+use crate::base::encode::items;
 use crate::base::random::{Purpose, in_range, mix};
 use crate::base::time::SECOND;
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note};
+use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Effects, Input};
 use buyer::Buyer;
 use resolver::{Reach, Resolver};
@@ -37,6 +38,8 @@ pub struct Users {
     steps: Vec<Step>,
 }
 
+encode_fields!(Users { resolvers => items(resolvers), sent, next, second, buyer; skip config, at, counts, steps });
+
 #[derive(Clone, Copy, Debug)]
 struct Sent {
     n: u32,
@@ -44,6 +47,8 @@ struct Sent {
     count: u32,
     since_us: u64,
 }
+
+encode_fields!(Sent { n, region, count, since_us });
 
 /// Request counts by outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -329,21 +334,5 @@ impl Users {
 
     fn node(&self) -> NodeId {
         self.config.users(self.at)
-    }
-}
-
-impl Encode for Users {
-    fn encode(&self, to: &mut Encoder) {
-        self.resolvers.iter().for_each(|resolver| to.put(resolver));
-        to.len(self.sent.len());
-        for sent in &self.sent {
-            to.u32(sent.n);
-            to.u8(sent.region);
-            to.u32(sent.count);
-            to.u64(sent.since_us);
-        }
-        to.u32(self.next);
-        to.u64(self.second);
-        to.put(&self.buyer);
     }
 }

@@ -1,6 +1,6 @@
 //! A resolver and the users behind it: its cached DNS answer, and the connections that its users have open.
 
-use crate::base::{Encode, Encoder};
+use crate::base::encode_fields;
 use crate::systems::router::core::config::Regions;
 
 /// A resolver.
@@ -13,6 +13,13 @@ pub struct Resolver {
     /// The region that its users reached last.
     reached: Option<u8>,
 }
+
+encode_fields!(Resolver {
+    answer => (answer.is_some(), answer.map_or((0, 0), |answer| (answer.regions.0, answer.until_us))),
+    connection => connection.map_or((0, 0), |connection| (connection.region, connection.until_us)),
+    held;
+    skip reached
+});
 
 /// A cached DNS answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,18 +106,5 @@ impl Resolver {
     /// So many requests wait for its answer from now on; returns how many did before.
     pub(super) fn hold(&mut self, count: u32) -> u32 {
         std::mem::replace(&mut self.held, count)
-    }
-}
-
-impl Encode for Resolver {
-    fn encode(&self, to: &mut Encoder) {
-        let answer = self.answer.map_or((0, 0), |answer| (answer.regions.0, answer.until_us));
-        let connection = self.connection.map_or((0, 0), |connection| (connection.region, connection.until_us));
-        to.bool(self.answer.is_some());
-        to.u32(answer.0);
-        to.u64(answer.1);
-        to.u8(connection.0);
-        to.u64(connection.1);
-        to.u32(self.held);
     }
 }

@@ -1,7 +1,7 @@
 //! Without writes and faults, copies agree and hints are delivered within a bounded number of rounds.
 
 use super::{PropertyId, Step, Violations, notes, replica, replicas};
-use crate::base::{Encode, Encoder, NodeId, Note};
+use crate::base::{NodeId, Note, encode_fields};
 use crate::contract::verdict::{Status, Verdict};
 use crate::sim::World;
 use crate::sim::kernel::Process;
@@ -20,6 +20,8 @@ pub(super) struct Quiet {
     since_us: u64,
     judged: bool,
 }
+
+encode_fields!(Quiet { rounds; skip since_us, judged });
 
 impl Quiet {
     pub(super) fn disturb(&mut self) {
@@ -96,10 +98,4 @@ pub(super) fn of_copies(mut verdict: Verdict, world: &World<impl AnyStore>) -> V
 
 pub(super) fn hints_pending(world: &World<impl AnyStore>) -> Option<Note> {
     hint(world).map(|(key, a, b)| Note::new(&notes::HINTS_PENDING, [key.into(), a.0.into(), b.0.into()]))
-}
-
-impl Encode for Quiet {
-    fn encode(&self, to: &mut Encoder) {
-        to.list(self.rounds.iter());
-    }
 }

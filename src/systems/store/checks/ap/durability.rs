@@ -1,7 +1,8 @@
 //! Every acknowledged write is reflected in some copy or hint.
 
 use super::{PropertyId, Step, Violations, notes, replicas};
-use crate::base::{Encode, Encoder, Note};
+use crate::base::encode::list;
+use crate::base::{Note, encode_fields};
 use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::ap::{Actor, Dot, Vector};
 use std::collections::BTreeMap;
@@ -9,6 +10,8 @@ use std::collections::BTreeMap;
 /// The acknowledged writes, by key.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Durability(BTreeMap<u32, Vector<Actor>>);
+
+encode_fields!(Durability(acknowledged => (list(acknowledged.keys()), list(acknowledged.values()))));
 
 impl Durability {
     /// The dot is missing if the client reported success without an answer.
@@ -36,12 +39,5 @@ impl Durability {
 
     pub(super) fn check_all(&self, step: &Step<'_, impl AnyStore>, falls: &mut Violations) {
         self.0.keys().for_each(|key| self.check(step, *key, falls));
-    }
-}
-
-impl Encode for Durability {
-    fn encode(&self, to: &mut Encoder) {
-        to.list(self.0.keys());
-        to.list(self.0.values());
     }
 }

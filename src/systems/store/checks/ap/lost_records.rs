@@ -15,6 +15,17 @@ pub(super) struct LostRecords {
     pub(super) returned: Option<Note>,
 }
 
+// The saved and unsaved copies follow from the disks, which the world encodes.
+impl Encode for LostRecords {
+    fn encode(&self, to: &mut Encoder) {
+        let LostRecords { replicas, returned } = self;
+        to.bool(returned.is_some());
+        for (node, copies) in replicas {
+            copies.lost.iter().for_each(|lost| to.put(&(node, lost)));
+        }
+    }
+}
+
 /// One replica's copies, with their keys.
 #[derive(Clone, Debug, Default)]
 struct Copies {
@@ -54,20 +65,6 @@ impl LostRecords {
         let mut lost = self.replicas.get(&node).and_then(|copies| copies.lost.get(&key)).into_iter().flatten();
         if self.returned.is_none() && lost.any(|lost| copy.versions.iter().any(|version| lost.has_replaced(version))) {
             self.returned = Some(Note::new(&notes::NO_RESURRECTION_LOST_RECORDS, [key.into(), node.0.into()]));
-        }
-    }
-}
-
-/// The saved and unsaved copies follow from the disks, which the world encodes.
-impl Encode for LostRecords {
-    fn encode(&self, to: &mut Encoder) {
-        to.bool(self.returned.is_some());
-        for (node, copies) in &self.replicas {
-            for (key, lost) in &copies.lost {
-                to.put(node);
-                to.u32(*key);
-                to.list(lost.iter().map(|object| &**object));
-            }
         }
     }
 }

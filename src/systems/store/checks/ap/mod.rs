@@ -9,7 +9,7 @@ mod versions;
 
 pub(crate) use sessions::reconcile;
 
-use crate::base::{Encoder, NodeId};
+use crate::base::{Encoder, NodeId, encode_fields};
 use crate::contract::checker::Checker;
 use crate::contract::verdict::{Status, Verdict};
 use crate::contract::violation::properties;
@@ -45,6 +45,9 @@ pub struct Checks {
     sessions: sessions::Sessions,
     falls: Violations,
 }
+
+// Only the individual checkers: `encode_state` puts the violations first.
+encode_fields!(Checks { durability, lost_records, quiet, versions, sessions; skip seen, returns, falls });
 
 /// An event, the node at which it happened, and the world after it.
 struct Step<'a, D: AnyStore> {
@@ -160,10 +163,6 @@ impl<D: AnyStore> Checker<D> for Checks {
 
     fn encode_state(&self, _: &World<D>, to: &mut Encoder) {
         self.falls.encode(to);
-        to.put(&self.durability);
-        to.put(&self.lost_records);
-        to.put(&self.quiet);
-        to.put(&self.versions);
-        to.put(&self.sessions);
+        to.put(self);
     }
 }

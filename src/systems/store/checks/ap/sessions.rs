@@ -3,7 +3,8 @@
 //! The check keeps its own record of what each client has written and read, and ignores the dependencies that nodes exchange.
 
 use super::{PropertyId, Step, Violations, notes};
-use crate::base::{Chunked, Encode, Encoder, NodeId, Note, OpId};
+use crate::base::encode::{items, list};
+use crate::base::{Chunked, Encode, Encoder, NodeId, Note, OpId, encode_fields};
 use crate::contract::consistency::Consistency;
 use crate::contract::verdict::{Status, Verdict};
 use crate::judge::Model;
@@ -30,6 +31,12 @@ pub(super) struct Sessions {
     writers: BTreeMap<(u32, Actor), Chunked<Option<Arc<Session>>>>,
 }
 
+encode_fields!(Sessions {
+    clients => (list(clients.keys()), items(clients.values())),
+    open => items(open.values());
+    skip writers
+});
+
 /// The writes that a client's reads must reflect.
 #[derive(Clone, Debug, Default)]
 struct Session {
@@ -37,6 +44,13 @@ struct Session {
     read: Dependencies,
     /// What the writers of the versions that it read had written or read before.
     inherited: Dependencies,
+}
+
+impl Encode for Session {
+    fn encode(&self, to: &mut Encoder) {
+        let Session { written, read, inherited } = self;
+        to.put(&list([written, read, inherited].into_iter()));
+    }
 }
 
 impl Sessions {
@@ -94,15 +108,6 @@ impl Sessions {
         for writer in dots.filter_map(|(actor, n)| self.writers.get(&(key, actor))?.get(n as usize)?.as_ref()) {
             session.inherited.join(&writer.written);
             session.inherited.join(&writer.read);
-        }
-    }
-}
-
-impl Encode for Sessions {
-    fn encode(&self, to: &mut Encoder) {
-        to.list(self.clients.keys());
-        for session in self.clients.values().chain(self.open.values()) {
-            to.list([&session.written, &session.read, &session.inherited].into_iter());
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Compares each change of a copy with what the writers intended, as far as they knew what they replaced.
 
 use super::{PropertyId, Step, Violations, notes, replicas};
-use crate::base::{Encode, Encoder, EventId, NodeId, Note, OpId};
+use crate::base::encode::list;
+use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
 use crate::sim::kernel::Process;
 use crate::sim::trace::Event;
 use crate::systems::store::checks::AnyStore;
@@ -27,6 +28,8 @@ pub(super) struct Versions {
     pub(super) conflicts: u64,
 }
 
+encode_fields!(Versions { current, reflected => list(reflected.values()); skip latest, twice, merges, conflicts });
+
 #[derive(Clone, Debug)]
 struct Write {
     event: EventId,
@@ -35,6 +38,8 @@ struct Write {
     /// The clients to which a read has returned it, ascending.
     readers: Vec<NodeId>,
 }
+
+encode_fields!(Write { intended, readers; skip event, in_conflict });
 
 impl Write {
     fn earlier_than(&self, event: &Event) -> &[EventId] {
@@ -182,17 +187,4 @@ fn check_laws(&Step { event, node, world }: &Step<'_, impl AnyStore>, change: &C
         return;
     };
     falls.at(PropertyId::Laws, event, Note::new(kind, [event.at_us, change.key.into(), node.0.into()]), &[], &[node]);
-}
-
-impl Encode for Versions {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.current.len());
-        for ((key, dot), write) in &self.current {
-            to.u32(*key);
-            to.put(dot);
-            to.put(&*write.intended);
-            to.list(write.readers.iter());
-        }
-        to.list(self.reflected.values());
-    }
 }

@@ -1,7 +1,8 @@
 //! What the replicas' disks must hold: tags grow, a tag names one value, and what a client was told stays on a majority.
 
 use super::{Operation, PropertyId, Violations, majority, notes, replicas};
-use crate::base::{Encode, Encoder, EventId, NodeId, Note};
+use crate::base::encode::list;
+use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::World;
 use crate::sim::trace::Event;
 use crate::systems::store::checks::AnyStore;
@@ -15,6 +16,11 @@ pub(super) struct Tags {
     /// By key, for writes and for reads (true): the highest tag served, and the event of that.
     served: BTreeMap<(u32, bool), (Tag, EventId)>,
 }
+
+encode_fields!(Tags {
+    saved => list(saved.iter().map(|(register, (tag, _))| (register, tag))),
+    served => list(served.iter().map(|(kind, (tag, _))| (kind, tag))),
+});
 
 impl Tags {
     pub(super) fn on_saved(
@@ -115,22 +121,5 @@ fn check_unique(id: NodeId, key: u32, tagged: Tagged, event: &Event, world: &Wor
     if let Some((other, _)) = replicas(world).find(|(_, replica)| clashes(replica.saved(key))) {
         let note = Note::new(&notes::UNIQUE_VIOLATED, [event.at_us, id.0.into(), other.0.into(), key.into(), tagged.tag.counter]);
         falls.at(PropertyId::UniqueTags, event, note, &[], &[id, other]);
-    }
-}
-
-impl Encode for Tags {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.saved.len());
-        for ((replica, key), (tag, _)) in &self.saved {
-            to.put(replica);
-            to.u32(*key);
-            to.put(tag);
-        }
-        to.len(self.served.len());
-        for ((key, read), (tag, _)) in &self.served {
-            to.u32(*key);
-            to.bool(*read);
-            to.put(tag);
-        }
     }
 }

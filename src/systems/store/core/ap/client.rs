@@ -5,7 +5,8 @@ use super::message::Call;
 use super::update::Context;
 use super::vector::{Dependencies, Dot, Stamp};
 use super::{Body, Conflicts, Message, Node, Object, Request, Response, Ring, StoreConfig, notes};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
+use crate::base::encode::list;
+use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
 use crate::systems::store::core::request::Op;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,6 +31,14 @@ pub struct Client {
     last_answer: Option<(Arc<Object>, Option<Dot>)>,
 }
 
+encode_fields!(Client {
+    open => list(open.values()),
+    deadlines, silent,
+    contexts => (list(contexts.keys()), list(contexts.values())),
+    dependencies, clock;
+    skip id, config, last_answer
+});
+
 #[derive(Clone, Debug)]
 struct Open {
     call: Arc<Call>,
@@ -38,6 +47,8 @@ struct Open {
     /// Replicas that have not answered this request's ping.
     pinged: BTreeSet<NodeId>,
 }
+
+encode_fields!(Open { call, coordinator, waited, pinged });
 
 impl Client {
     pub(super) fn new(id: NodeId, config: Arc<StoreConfig>) -> Client {
@@ -178,23 +189,5 @@ fn answer_note(key: u64, from: u64, response: &Response) -> Note {
         Response::Sum(sum) => Note::new(&notes::READS, [key, from, sum.cast_unsigned()]),
         Response::Members(members) => Note::new(&notes::READS_ENTRIES, [key, from, members.len() as u64]),
         Response::Fields(fields) => Note::new(&notes::READS_ENTRIES, [key, from, fields.len() as u64]),
-    }
-}
-
-impl Encode for Client {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.open.len());
-        for open in self.open.values() {
-            to.put(&*open.call);
-            to.put(&open.coordinator);
-            to.u8(open.waited);
-            to.list(open.pinged.iter());
-        }
-        to.put(&self.deadlines);
-        to.list(self.silent.iter());
-        to.list(self.contexts.keys());
-        to.list(self.contexts.values());
-        to.put(&self.dependencies);
-        to.put(&self.clock);
     }
 }

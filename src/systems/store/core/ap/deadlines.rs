@@ -1,7 +1,8 @@
 //! Many deadlines on one timer.
 
 use super::{Node, Timer};
-use crate::base::{Encode, Encoder};
+use crate::base::encode::list;
+use crate::base::encode_fields;
 use crate::node::Effects;
 use std::collections::VecDeque;
 
@@ -12,6 +13,11 @@ pub(super) struct Deadlines<T> {
     queue: VecDeque<(u64, T)>,
     armed_for_us: Option<u64>,
 }
+
+encode_fields!(Deadlines<T> {
+    queue => list(queue.iter().map(|(due_us, _)| due_us.saturating_sub(armed_for_us.unwrap_or(0))));
+    skip wait_us, armed_for_us
+});
 
 impl<T: Copy> Deadlines<T> {
     pub(super) fn new(wait_us: u64) -> Self {
@@ -39,12 +45,5 @@ impl<T: Copy> Deadlines<T> {
                 None => out.cancel_timer(Timer::Retry),
             }
         }
-    }
-}
-
-impl<T> Encode for Deadlines<T> {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.queue.len());
-        self.queue.iter().for_each(|(due_us, _)| to.u64(due_us.saturating_sub(self.armed_for_us.unwrap_or(0))));
     }
 }

@@ -1,7 +1,7 @@
 //! A Merkle tree for each key range. A branch's hash is the sum of its keys' hashes, so a write updates one path.
 
 use super::Ring;
-use crate::base::{Encode, Encoder};
+use crate::base::encode_fields;
 use std::collections::BTreeMap;
 
 /// Each level splits the keys by this many further bits of their index.
@@ -14,6 +14,8 @@ pub(crate) struct Branch {
     first: u32,
     height: u8,
 }
+
+encode_fields!(Branch { first, height });
 
 impl Branch {
     pub(super) fn root(range: u32) -> Branch {
@@ -59,12 +61,5 @@ impl Merkle {
         self.keys(branch).nth(1)?;
         let children = (0..1u32 << BITS).map(move |at| Branch { first: branch.first + at * (branch.width() >> BITS), height });
         Some(children.map(|child| (child, self.hash(child))))
-    }
-}
-
-impl Encode for Branch {
-    fn encode(&self, to: &mut Encoder) {
-        to.u32(self.first);
-        to.u8(self.height);
     }
 }

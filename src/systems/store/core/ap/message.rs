@@ -4,13 +4,19 @@ use super::merkle::Branch;
 use super::update::Context;
 use super::vector::{Dependencies, Dot, Stamp};
 use super::{Object, Request};
-use crate::base::{Encode, Encoder, NodeId, OpId};
-use crate::node::{self, Class, MessageKind, RecordSummary, Shape, TimerName};
+use crate::base::{Encode, Encoder, NodeId, OpId, encode_fields};
+use crate::node::{self, RecordSummary, messages, timers};
 use std::sync::Arc;
 
 /// A message of the AP store.
 #[derive(Clone, Debug)]
 pub struct Message(pub(crate) Body);
+
+impl Encode for Message {
+    fn encode(&self, to: &mut Encoder) {
+        to.put(&(node::Message::kind(self), &self.0));
+    }
+}
 
 /// A client's request, with what its session knows.
 #[derive(Clone, Debug)]
@@ -24,6 +30,8 @@ pub(crate) struct Call {
     /// In a retry: the replicas that missed the client's ping, so that the coordinator finds stand-ins in time.
     pub(super) silent: Vec<NodeId>,
 }
+
+encode_fields!(Call { n, request, context, dependencies, clock, silent });
 
 #[derive(Clone, Debug)]
 pub(crate) enum Body {
@@ -86,115 +94,41 @@ pub(crate) enum Body {
     Pong,
 }
 
+encode_fields!(enum Body {
+    Call(call),
+    Answer { n, object, dot },
+    Forward { call, client },
+    Relay { op, object, dot },
+    Fetch { op, key },
+    Fetched { op, object },
+    Replicate { op, key, object, home },
+    Replicated { op },
+    Repair { key, object },
+    Handoff { key, object },
+    HandedOff { key, object },
+    Compare(hashes),
+    Exchange { objects, wanted },
+    Ping,
+    Pong,
+});
+
 impl node::Message for Message {
-    const KINDS: &'static [MessageKind] = &[
-        MessageKind { name: "Read", class: Class::Request, shape: Shape::Control },
-        MessageKind { name: "Write", class: Class::Request, shape: Shape::Data },
-        MessageKind { name: "ReadOk", class: Class::Reply, shape: Shape::Data },
-        MessageKind { name: "WriteOk", class: Class::Reply, shape: Shape::Control },
-        MessageKind { name: "Fetch", class: Class::Request, shape: Shape::Control },
-        MessageKind { name: "FetchOk", class: Class::Reply, shape: Shape::Data },
-        MessageKind { name: "Replicate", class: Class::Request, shape: Shape::Data },
-        MessageKind { name: "ReplicateOk", class: Class::Reply, shape: Shape::Control },
-        MessageKind { name: "Repair", class: Class::OneWay, shape: Shape::Data },
-        MessageKind { name: "Handoff", class: Class::Request, shape: Shape::Data },
-        MessageKind { name: "HandoffOk", class: Class::Reply, shape: Shape::Control },
-        MessageKind { name: "Compare", class: Class::OneWay, shape: Shape::Control },
-        MessageKind { name: "Exchange", class: Class::OneWay, shape: Shape::Data },
-        MessageKind { name: "Ping", class: Class::Request, shape: Shape::Control },
-        MessageKind { name: "Pong", class: Class::Reply, shape: Shape::Control },
-    ];
-
-    fn kind(&self) -> u8 {
-        match &self.0 {
-            Body::Call(call) | Body::Forward { call, .. } => u8::from(!call.request.op.is_read()),
-            Body::Answer { dot, .. } | Body::Relay { dot, .. } => 2 + u8::from(dot.is_some()),
-            Body::Fetch { .. } => 4,
-            Body::Fetched { .. } => 5,
-            Body::Replicate { .. } => 6,
-            Body::Replicated { .. } => 7,
-            Body::Repair { .. } => 8,
-            Body::Handoff { .. } => 9,
-            Body::HandedOff { .. } => 10,
-            Body::Compare(_) => 11,
-            Body::Exchange { .. } => 12,
-            Body::Ping => 13,
-            Body::Pong => 14,
-        }
-    }
-}
-
-pub(super) fn encode_op(op: OpId, to: &mut Encoder) {
-    to.put(&op.client);
-    to.u32(op.n);
-}
-
-pub(super) fn encode_copy(key: u32, object: &Object, to: &mut Encoder) {
-    to.u32(key);
-    to.put(object);
-}
-
-impl Encode for Call {
-    fn encode(&self, to: &mut Encoder) {
-        to.u32(self.n);
-        to.put(&self.request);
-        to.put(&self.context);
-        to.put(&self.dependencies);
-        to.put(&self.clock);
-        to.list(self.silent.iter());
-    }
-}
-
-impl Encode for Message {
-    fn encode(&self, to: &mut Encoder) {
-        to.u8(node::Message::kind(self));
-        match &self.0 {
-            Body::Call(call) => to.put(&**call),
-            Body::Answer { n, object, dot } => {
-                to.u32(*n);
-                to.put(&**object);
-                to.option(dot.as_ref());
-            }
-            Body::Forward { client, call } => {
-                to.put(&**call);
-                to.put(client);
-            }
-            Body::Relay { op, object, dot } => {
-                encode_op(*op, to);
-                to.put(&**object);
-                to.option(dot.as_ref());
-            }
-            Body::Fetch { op, key } => {
-                encode_op(*op, to);
-                to.u32(*key);
-            }
-            Body::Fetched { op, object } => {
-                encode_op(*op, to);
-                to.put(&**object);
-            }
-            Body::Replicate { op, key, object, home } => {
-                encode_op(*op, to);
-                encode_copy(*key, object, to);
-                to.put(home);
-            }
-            Body::Replicated { op } => encode_op(*op, to),
-            Body::Repair { key, object } | Body::Handoff { key, object } | Body::HandedOff { key, object } => {
-                encode_copy(*key, object, to)
-            }
-            Body::Compare(hashes) => {
-                to.len(hashes.len());
-                for (branch, hash) in hashes {
-                    to.put(branch);
-                    to.u64(*hash);
-                }
-            }
-            Body::Exchange { objects, wanted } => {
-                to.len(objects.len());
-                objects.iter().for_each(|(key, object)| encode_copy(*key, object, to));
-                to.list(wanted.iter());
-            }
-            Body::Ping | Body::Pong => {}
-        }
+    messages! {
+        Message(Body::Call(call) | Body::Forward { call, .. }) if call.request.op.is_read() => Read, Request, Control;
+        Message(Body::Call(_) | Body::Forward { .. }) => Write, Request, Data;
+        Message(Body::Answer { dot: None, .. } | Body::Relay { dot: None, .. }) => ReadOk, Reply, Data;
+        Message(Body::Answer { .. } | Body::Relay { .. }) => WriteOk, Reply, Control;
+        Message(Body::Fetch { .. }) => Fetch, Request, Control;
+        Message(Body::Fetched { .. }) => FetchOk, Reply, Data;
+        Message(Body::Replicate { .. }) => Replicate, Request, Data;
+        Message(Body::Replicated { .. }) => ReplicateOk, Reply, Control;
+        Message(Body::Repair { .. }) => Repair, OneWay, Data;
+        Message(Body::Handoff { .. }) => Handoff, Request, Data;
+        Message(Body::HandedOff { .. }) => HandoffOk, Reply, Control;
+        Message(Body::Compare(_)) => Compare, OneWay, Control;
+        Message(Body::Exchange { .. }) => Exchange, OneWay, Data;
+        Message(Body::Ping) => Ping, Request, Control;
+        Message(Body::Pong) => Pong, Reply, Control;
     }
 }
 
@@ -211,6 +145,8 @@ pub struct Record {
     pub(super) op: Option<OpId>,
 }
 
+encode_fields!(Record { key, object, hint_for, epoch, op });
+
 impl Record {
     /// The names of the kinds, by number.
     pub const KINDS: &[&str] = &["copy", "hint", "forward"];
@@ -225,33 +161,12 @@ impl Record {
     }
 }
 
-impl Encode for Record {
-    fn encode(&self, to: &mut Encoder) {
-        encode_copy(self.key, &self.object, to);
-        to.option(self.hint_for.as_ref());
-        to.u64(self.epoch);
-        to.bool(self.op.is_some());
-        self.op.iter().for_each(|op| encode_op(*op, to));
-    }
-}
-
-/// A timer of the AP store.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timer {
-    /// An open request has waited for another part of its timeout.
-    Retry,
-    /// A round of handoff and anti-entropy is due.
-    Sync,
-}
-
-impl TimerName for Timer {
-    const NAMES: &'static [&'static str] = &["retry", "anti-entropy"];
-
-    fn index(self) -> u8 {
-        self as u8
-    }
-
-    fn from_index(index: u8) -> Option<Timer> {
-        [Timer::Retry, Timer::Sync].get(usize::from(index)).copied()
+timers! {
+    /// A timer of the AP store.
+    pub enum Timer {
+        /// An open request has waited for another part of its timeout.
+        Retry = "retry",
+        /// A round of handoff and anti-entropy is due.
+        Sync = "anti-entropy",
     }
 }

@@ -29,7 +29,7 @@ pub(crate) use vector::{Actor, Dependencies, Dot, Vector};
 
 use super::config::Config as StoreConfig;
 use super::request::{Request, Response};
-use crate::base::{Encode, Encoder, LocalTime, NodeId};
+use crate::base::{LocalTime, NodeId, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
@@ -41,6 +41,13 @@ pub enum Node {
     /// Sends requests.
     Client(Box<Client>),
 }
+
+encode_fields!(
+    enum Node {
+        Replica(replica),
+        Client(client),
+    }
+);
 
 impl Node {
     /// A node before it starts.
@@ -76,14 +83,5 @@ impl Core for Node {
 
     fn told(record: &Record) -> RecordSummary {
         record.summary()
-    }
-}
-
-impl Encode for Node {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Node::Replica(replica) => replica.encode(to),
-            Node::Client(client) => client.encode(to),
-        }
     }
 }

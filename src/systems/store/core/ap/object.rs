@@ -4,7 +4,7 @@
 //! for each actor's share, and a set or map one for each insertion that was not removed.
 
 use super::vector::{Actor, Dependencies, Dot, Stamp, Vector};
-use crate::base::{Encode, Encoder, OpId, sorted};
+use crate::base::{Encode, Encoder, OpId, encode_fields, sorted};
 use crate::systems::store::core::request::{Op, Response};
 use std::fmt;
 use std::sync::Arc;
@@ -27,6 +27,19 @@ pub enum Content {
     Banned(u64),
 }
 
+impl Encode for Content {
+    fn encode(&self, to: &mut Encoder) {
+        match self {
+            Content::Deleted => to.put(&(0u8, 0u64)),
+            Content::Value(value) => to.put(&(1u8, value)),
+            Content::Sum(sum) => to.put(&(2u8, sum)),
+            Content::Set(elements) => to.put(&(3u8, elements)),
+            Content::Map(fields) => to.put(&(4u8, fields)),
+            Content::Banned(element) => to.put(&(5u8, element)),
+        }
+    }
+}
+
 /// A write that has not been replaced.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Version {
@@ -36,6 +49,8 @@ pub struct Version {
     pub(crate) op: OpId,
     pub(crate) content: Content,
 }
+
+encode_fields!(Version { dot, stamp, op, content });
 
 impl Version {
     pub(crate) fn is_register(&self) -> bool {
@@ -65,6 +80,8 @@ pub struct Object {
     /// With session guarantees: what the writers had read and written, on any key.
     pub(crate) dependencies: Dependencies,
 }
+
+encode_fields!(Object { versions, seen, dependencies });
 
 /// Merging.
 impl Object {
@@ -235,43 +252,5 @@ impl fmt::Display for Content {
             Content::Map(fields) => fields.iter().map(|(field, value)| format!("{field}: {value}")).collect(),
         };
         write!(f, "{{{}}}", items.join(", "))
-    }
-}
-
-impl Encode for Content {
-    fn encode(&self, to: &mut Encoder) {
-        let (kind, number) = match self {
-            Content::Deleted => (0, 0),
-            Content::Value(value) => (1, *value),
-            Content::Sum(sum) => (2, sum.cast_unsigned()),
-            Content::Set(elements) => (3, elements.len() as u64),
-            Content::Map(fields) => (4, fields.len() as u64),
-            Content::Banned(element) => (5, *element),
-        };
-        to.u8(kind);
-        to.u64(number);
-        match self {
-            Content::Set(elements) => elements.iter().for_each(|element| to.u64(*element)),
-            Content::Map(fields) => fields.iter().flat_map(|(field, value)| [field, value]).for_each(|number| to.u64(*number)),
-            _ => {}
-        }
-    }
-}
-
-impl Encode for Version {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.dot);
-        to.put(&self.stamp);
-        to.put(&self.op.client);
-        to.u32(self.op.n);
-        to.put(&self.content);
-    }
-}
-
-impl Encode for Object {
-    fn encode(&self, to: &mut Encoder) {
-        to.list(self.versions.iter());
-        to.put(&self.seen);
-        to.put(&self.dependencies);
     }
 }

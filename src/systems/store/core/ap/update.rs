@@ -2,7 +2,7 @@
 
 use super::vector::{Dependencies, Dot, Stamp};
 use super::{Conflicts, Content, Object, Version};
-use crate::base::{Encode, Encoder, OpId};
+use crate::base::{OpId, encode_fields};
 use crate::systems::store::core::request::Op;
 use crate::systems::store::core::rules::Rules;
 use std::sync::Arc;
@@ -15,6 +15,8 @@ pub(crate) struct Context {
     /// The versions in `known` that a read has returned.
     pub(super) read: Vec<Dot>,
 }
+
+encode_fields!(Context { known, read });
 
 /// A write at its coordinator.
 pub(super) struct Update<'a> {
@@ -85,12 +87,5 @@ impl Update<'_> {
             Op::Subtract(amount) => Some(Content::Sum(sum.saturating_sub_unsigned(amount))),
             _ => None,
         }
-    }
-}
-
-impl Encode for Context {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&*self.known);
-        to.list(self.read.iter());
     }
 }

@@ -1,6 +1,6 @@
 //! Dots, version vectors and timestamps.
 
-use crate::base::{Encode, Encoder, NodeId};
+use crate::base::{NodeId, encode_fields};
 
 /// A replica as a writer. After losing records it takes a new epoch, so that it reuses no dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -9,6 +9,8 @@ pub(crate) struct Actor {
     pub(crate) epoch: u64,
 }
 
+encode_fields!(Actor { node, epoch });
+
 /// An actor's `n`-th write to a key, from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Dot {
@@ -16,12 +18,16 @@ pub(crate) struct Dot {
     pub(crate) n: u32,
 }
 
+encode_fields!(Dot { actor, n });
+
 /// A wall clock reading. Only hybrid clocks use the count (Kulkarni et al. 2014).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Stamp {
     pub(crate) wall_us: i64,
     pub(crate) count: u32,
 }
+
+encode_fields!(Stamp { wall_us, count });
 
 impl Stamp {
     pub(super) const MIN: Stamp = Stamp { wall_us: i64::MIN, count: 0 };
@@ -35,6 +41,8 @@ impl Stamp {
 /// Positive counters, sorted by `K`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Vector<K>(Vec<(K, u32)>);
+
+encode_fields!(Vector<K>(counters));
 
 /// A version vector for each key.
 pub(crate) type Dependencies = Vector<(u32, Actor)>;
@@ -84,37 +92,5 @@ impl Dependencies {
 
     pub(crate) fn add(&mut self, key: u32, seen: &Vector<Actor>) {
         seen.iter().for_each(|(actor, n)| self.raise((key, actor), n));
-    }
-}
-
-impl Encode for Dot {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.actor.node);
-        to.u64(self.actor.epoch);
-        to.u32(self.n);
-    }
-}
-
-impl Encode for Stamp {
-    fn encode(&self, to: &mut Encoder) {
-        to.i64(self.wall_us);
-        to.u32(self.count);
-    }
-}
-
-impl Encode for Vector<Actor> {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        self.iter().for_each(|(actor, n)| to.put(&Dot { actor, n }));
-    }
-}
-
-impl Encode for Dependencies {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.0.len());
-        for ((key, actor), n) in self.iter() {
-            to.u32(key);
-            to.put(&Dot { actor, n });
-        }
     }
 }

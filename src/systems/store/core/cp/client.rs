@@ -1,7 +1,8 @@
 //! A client: runs the two phases of each request. Its requests may overlap, and are independent of each other.
 
 use super::{Body, Message, Node, Phase, Tagged, notes};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId};
+use crate::base::encode::items;
+use crate::base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome, TimerName};
 use crate::systems::store::core::config::Config;
 use crate::systems::store::core::request::{Op, Request, Response};
@@ -37,6 +38,12 @@ pub struct Client {
     served: Tagged,
 }
 
+encode_fields!(Client {
+    open => open.len(),
+    deadlines => items(deadlines.iter().filter_map(|(id, _)| open.get(id)));
+    skip config, served
+});
+
 /// An open request.
 #[derive(Clone, Debug)]
 struct Call {
@@ -52,6 +59,15 @@ struct Call {
     tagged: Tagged,
     unanimous: bool,
 }
+
+encode_fields!(Call {
+    id => id.n,
+    request, attempt,
+    phase => *phase as u8,
+    replied,
+    reachable => reachable.map_or(0, |count| count + 1),
+    tagged, unanimous,
+});
 
 impl Client {
     pub(super) fn new(config: Arc<Config>) -> Client {
@@ -219,21 +235,5 @@ impl Call {
         let kind = if outcome == Outcome::Fail { &notes::REFUSED } else { &notes::UNKNOWN };
         out.note(Note::new(kind, [self.request.key.into(), self.replied.len() as u64, self.needs(config) as u64]));
         out.reply(self.id, outcome);
-    }
-}
-
-impl Encode for Client {
-    fn encode(&self, to: &mut Encoder) {
-        to.len(self.open.len());
-        for call in self.deadlines.iter().filter_map(|(id, _)| self.open.get(id)) {
-            to.u32(call.id.n);
-            to.put(&call.request);
-            to.u8(call.attempt);
-            to.u8(call.phase as u8);
-            to.list(call.replied.iter());
-            to.len(call.reachable.map_or(0, |count| count + 1));
-            to.put(&call.tagged);
-            to.bool(call.unanimous);
-        }
     }
 }

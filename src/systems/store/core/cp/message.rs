@@ -1,7 +1,7 @@
 //! Tags, and the messages of the two phases.
 
-use crate::base::{Encode, Encoder, NodeId};
-use crate::node::{self, Class, MessageKind, Shape};
+use crate::base::{Encode, Encoder, NodeId, encode_fields};
+use crate::node::{self, messages};
 
 /// The version of a value, ordered field by field. A key that was never written has the default.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -14,6 +14,8 @@ pub struct Tag {
     pub request: u32,
 }
 
+encode_fields!(Tag { counter, writer, request });
+
 /// A value with its version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tagged {
@@ -22,6 +24,8 @@ pub struct Tagged {
     /// `None` if the key was deleted or never written.
     pub value: Option<u64>,
 }
+
+encode_fields!(Tagged { tag, value });
 
 /// One of a request's two round trips.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +45,13 @@ pub struct Message {
     pub key: u32,
     /// What is asked or answered.
     pub body: Body,
+}
+
+impl Encode for Message {
+    fn encode(&self, to: &mut Encoder) {
+        let Message { request, key, body: _ } = self;
+        to.put(&(node::Message::kind(self), request, key, self.tagged()));
+    }
 }
 
 /// The content of a [`Message`].
@@ -67,48 +78,15 @@ impl Message {
 }
 
 impl node::Message for Message {
-    const KINDS: &'static [MessageKind] = &[
-        MessageKind { name: "Query", class: Class::Request, shape: Shape::Control },
-        MessageKind { name: "QueryOk", class: Class::Reply, shape: Shape::Data },
-        MessageKind { name: "Update", class: Class::Request, shape: Shape::Data },
-        MessageKind { name: "UpdateOk", class: Class::Reply, shape: Shape::Control },
-    ];
-
-    fn kind(&self) -> u8 {
-        match self.body {
-            Body::Query => 0,
-            Body::QueryOk(_) => 1,
-            Body::Update(_) => 2,
-            Body::UpdateOk => 3,
-        }
+    messages! {
+        Message { body: Body::Query, .. } => Query, Request, Control;
+        Message { body: Body::QueryOk(_), .. } => QueryOk, Reply, Data;
+        Message { body: Body::Update(_), .. } => Update, Request, Data;
+        Message { body: Body::UpdateOk, .. } => UpdateOk, Reply, Control;
     }
 
     /// The length of its encoding, without allocating one for every message sent.
     fn size_bytes(&self) -> u32 {
         10 + self.tagged().map_or(0, |tagged| if tagged.value.is_some() { 23 } else { 15 })
-    }
-}
-
-impl Encode for Tag {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.counter);
-        to.put(&self.writer);
-        to.u32(self.request);
-    }
-}
-
-impl Encode for Tagged {
-    fn encode(&self, to: &mut Encoder) {
-        to.put(&self.tag);
-        to.option(self.value.as_ref());
-    }
-}
-
-impl Encode for Message {
-    fn encode(&self, to: &mut Encoder) {
-        to.u8(node::Message::kind(self));
-        to.u32(self.request);
-        to.u32(self.key);
-        to.option(self.tagged().as_ref());
     }
 }

@@ -14,7 +14,7 @@ pub use replica::{Record, Replica};
 
 use super::config::Config;
 use super::request::{Request, Response};
-use crate::base::{Encode, Encoder, LocalTime, NodeId};
+use crate::base::{LocalTime, NodeId, encode_fields};
 use crate::node::{Core, Effects, Input, RecordSummary};
 use std::sync::Arc;
 
@@ -26,6 +26,13 @@ pub enum Node {
     /// Runs both phases of its requests.
     Client(Client),
 }
+
+encode_fields!(
+    enum Node {
+        Replica(replica),
+        Client(client),
+    }
+);
 
 impl Node {
     /// A node before its first or next start.
@@ -52,15 +59,6 @@ impl Core for Node {
         match record {
             Record::Member => RecordSummary::plain(0, 0),
             Record::Tagged(key, _) => RecordSummary::plain(1, *key),
-        }
-    }
-}
-
-impl Encode for Node {
-    fn encode(&self, to: &mut Encoder) {
-        match self {
-            Node::Replica(replica) => to.put(replica),
-            Node::Client(client) => to.put(client),
         }
     }
 }

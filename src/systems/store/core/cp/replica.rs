@@ -1,7 +1,8 @@
 //! A replica: keeps each key's value with the highest tag, and replies only with what is on its disk.
 
 use super::{Body, Message, Node, Tag, Tagged, notes};
-use crate::base::{Encode, Encoder, NodeId, Note, WriteId};
+use crate::base::encode::list;
+use crate::base::{NodeId, Note, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use crate::systems::store::core::rules::Rules;
 use std::collections::{BTreeMap, VecDeque};
@@ -14,6 +15,8 @@ pub enum Record {
     /// A key's new value.
     Tagged(u32, Tagged),
 }
+
+encode_fields!(enum Record { 0 => Tagged(key, tagged), 1 => Member });
 
 impl Record {
     /// The kinds, by number.
@@ -29,6 +32,13 @@ pub struct Replica {
     /// Writes on their way to the disk, oldest first.
     unsaved: VecDeque<(u32, Tagged)>,
 }
+
+// The disk, which the world encodes, tells which registers are saved.
+encode_fields!(Replica {
+    serving,
+    registers => list(registers.iter().map(|(key, register)| Record::Tagged(*key, register.newest)));
+    skip rules, unsaved
+});
 
 #[derive(Clone, Copy, Debug, Default)]
 struct Register {
@@ -113,24 +123,5 @@ impl Replica {
             Body::QueryOk(_) | Body::UpdateOk => return,
         };
         out.send_after(from, Message { body, ..message }, self.rules.reply_after(register.write));
-    }
-}
-
-impl Encode for Record {
-    fn encode(&self, to: &mut Encoder) {
-        to.bool(*self == Record::Member);
-        if let Record::Tagged(key, tagged) = self {
-            to.u32(*key);
-            to.put(tagged);
-        }
-    }
-}
-
-/// What is saved and what is not follows from the disk, which the world encodes.
-impl Encode for Replica {
-    fn encode(&self, to: &mut Encoder) {
-        to.bool(self.serving);
-        to.len(self.registers.len());
-        self.entries().for_each(|(key, tagged)| to.put(&Record::Tagged(key, tagged)));
     }
 }

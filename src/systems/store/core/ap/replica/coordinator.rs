@@ -1,11 +1,12 @@
 //! A replica as the coordinator of a request: quorums and read repair.
 
-use super::super::message::{Call, encode_copy};
+use super::super::message::Call;
 use super::super::update::Update;
 use super::super::vector::{Actor, Dot, Stamp, Vector};
 use super::super::{Body, Conflicts, Node, Object, Repair, notes};
 use super::{Cause, Change, Replica};
-use crate::base::{Encode, Encoder, NodeId, Note, OpId};
+use crate::base::encode::{items, list};
+use crate::base::{NodeId, Note, OpId, encode_fields};
 use crate::node::Effects;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -30,6 +31,8 @@ pub(super) struct Round {
     pub(super) answered: bool,
     pub(super) waited: u8,
 }
+
+encode_fields!(Round { key, object, dot, quorum, required, asked, forwarder, answered, waited });
 
 impl Round {
     /// The message to a replica that acts as this home.
@@ -59,6 +62,8 @@ pub(super) struct Asked {
     pub(super) copy: Option<Arc<Object>>,
 }
 
+encode_fields!(Asked { replica, home, copy });
+
 /// A coordinator remembers this many writes of each client.
 const REMEMBERED: usize = 128;
 
@@ -70,11 +75,15 @@ pub(super) struct Applied {
     writes: BTreeMap<u32, Handled>,
 }
 
+encode_fields!(Applied { closed, writes => (list(writes.keys()), items(writes.values())) });
+
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Handled {
     Written(Dot),
     Forwarded(NodeId),
 }
+
+encode_fields!(enum Handled { 0 => Forwarded(home), 1 => Written(dot) });
 
 impl Applied {
     pub(super) fn insert(&mut self, n: u32, handled: Handled) {
@@ -226,37 +235,5 @@ impl Replica {
                 self.send(*replica, Body::Repair { key: round.key, object: round.object.clone() }, out);
             }
         }
-    }
-}
-
-impl Encode for Applied {
-    fn encode(&self, to: &mut Encoder) {
-        to.option(self.closed.as_ref());
-        to.list(self.writes.keys());
-        for handled in self.writes.values() {
-            to.bool(matches!(handled, Handled::Written(_)));
-            match handled {
-                Handled::Written(dot) => to.put(dot),
-                Handled::Forwarded(home) => to.put(home),
-            }
-        }
-    }
-}
-
-impl Encode for Round {
-    fn encode(&self, to: &mut Encoder) {
-        encode_copy(self.key, &self.object, to);
-        to.option(self.dot.as_ref());
-        to.len(self.quorum);
-        to.put(&self.required);
-        to.len(self.asked.len());
-        for asked in &self.asked {
-            to.put(&asked.replica);
-            to.put(&asked.home);
-            to.option(asked.copy.as_deref());
-        }
-        to.option(self.forwarder.as_ref());
-        to.bool(self.answered);
-        to.u8(self.waited);
     }
 }

@@ -7,10 +7,11 @@ mod sync;
 
 use super::deadlines::Deadlines;
 use super::merkle::Merkle;
-use super::message::{Call, encode_copy, encode_op};
+use super::message::Call;
 use super::vector::{Actor, Dot, Stamp};
 use super::{Body, Message, Node, Object, Record, Ring, StoreConfig, Timer, notes};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
+use crate::base::encode::{items, list};
+use crate::base::{Encoder, LocalTime, NodeId, Note, OpId, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use coordinator::{Applied, PARTS, Round};
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,6 +43,18 @@ pub struct Replica {
     last_write: Option<WriteId>,
     changes: Vec<Change>,
 }
+
+encode_fields!(Replica {
+    me => me.epoch,
+    objects,
+    hints => (list(hints.keys().map(|(_, home)| home)), items(hints.iter().map(|((key, _), object)| (key, object)))),
+    clock,
+    applied => (list(applied.keys()), list(applied.values())),
+    rounds => (list(rounds.values()), items(rounds.keys())),
+    unforwarded => (list(unforwarded.values()), items(unforwarded.keys().map(|op| op.client))),
+    deadlines, silent, partner;
+    skip config, ring, now, merkle, last_write, changes
+});
 
 /// A change to a copy or a hint, for the checks.
 #[derive(Clone, Debug)]
@@ -270,25 +283,5 @@ impl Replica {
             (Some(home), false) => self.hints.insert((key, home), object),
             (Some(home), true) => self.hints.remove(&(key, home)),
         };
-    }
-}
-
-impl Encode for Replica {
-    fn encode(&self, to: &mut Encoder) {
-        to.u64(self.me.epoch);
-        to.len(self.objects.len());
-        self.objects.iter().for_each(|(key, object)| encode_copy(*key, object, to));
-        to.list(self.hints.keys().map(|(_, home)| home));
-        self.hints().for_each(|(_, key, object)| encode_copy(key, object, to));
-        to.put(&self.clock);
-        to.list(self.applied.keys());
-        to.list(self.applied.values());
-        to.list(self.rounds.values());
-        self.rounds.keys().for_each(|op| encode_op(*op, to));
-        to.list(self.unforwarded.values().map(|call| &**call));
-        self.unforwarded.keys().for_each(|op| to.put(&op.client));
-        to.put(&self.deadlines);
-        to.list(self.silent.iter());
-        to.put(&self.partner);
     }
 }

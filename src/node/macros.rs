@@ -1,0 +1,84 @@
+//! Macros that declare a system's message kinds and timers. Both are numbered by their position, and run fingerprints contain
+//! the numbers, so add new ones at the end.
+
+/// Declares `KINDS` and `kind` inside an implementation of [`Message`](crate::node::Message). Each row is a kind: a pattern for
+/// its messages, then its name, [`Class`](crate::node::Class) and [`Shape`](crate::node::Shape). The first matching row
+/// counts, and a message that no row matches is a compile error.
+///
+/// ```
+/// use netsplit::base::encode_fields;
+/// use netsplit::node::{Message, messages};
+///
+/// #[derive(Clone, Debug)]
+/// enum Log { Append(Vec<u64>), Ack }
+/// encode_fields!(enum Log by Message::kind { Append(entries), Ack });
+///
+/// impl Message for Log {
+///     messages! {
+///         Log::Append(entries) if entries.is_empty() => Heartbeat, Request, Control;
+///         Log::Append(_) => Append, Request, Data;
+///         Log::Ack => Ack, Reply, Control;
+///     }
+/// }
+///
+/// let name = |message: Log| Log::KINDS[usize::from(message.kind())].name;
+/// assert_eq!([Log::Append(vec![]), Log::Append(vec![7]), Log::Ack].map(name), ["Heartbeat", "Append", "Ack"]);
+/// ```
+#[macro_export]
+macro_rules! messages {
+    ($($pattern:pat $(if $guard:expr)? => $name:ident, $class:ident, $shape:ident;)+) => {
+        const KINDS: &'static [$crate::node::MessageKind] = &[$(
+            $crate::node::MessageKind {
+                name: stringify!($name), class: $crate::node::Class::$class, shape: $crate::node::Shape::$shape,
+            },
+        )+];
+
+        fn kind(&self) -> u8 {
+            #[repr(u8)]
+            enum Row { $($name),+ }
+            match self { $($pattern $(if $guard)? => Row::$name as u8),+ }
+        }
+    };
+}
+pub use messages;
+
+/// Declares an enum of timers, each with the name that the lab shows, and implements [`TimerName`](crate::node::TimerName).
+///
+/// ```
+/// use netsplit::node::{TimerName, timers};
+///
+/// timers! {
+///     /// The timers of a server.
+///     pub enum Timer {
+///         /// No leader was heard.
+///         Election = "election",
+///         /// The leader counts its followers.
+///         CheckQuorum = "check quorum",
+///     }
+/// }
+///
+/// assert_eq!(Timer::NAMES[usize::from(Timer::CheckQuorum.index())], "check quorum");
+/// assert_eq!([1, 2].map(Timer::from_index), [Some(Timer::CheckQuorum), None]);
+/// ```
+#[macro_export]
+macro_rules! timers {
+    ($(#[$attribute:meta])* $visibility:vis enum $type:ident { $($(#[$doc:meta])* $timer:ident = $name:literal),+ $(,)? }) => {
+        $(#[$attribute])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[repr(u8)]
+        $visibility enum $type { $($(#[$doc])* $timer),+ }
+
+        impl $crate::node::TimerName for $type {
+            const NAMES: &'static [&'static str] = &[$($name),+];
+
+            fn index(self) -> u8 {
+                self as u8
+            }
+
+            fn from_index(index: u8) -> Option<Self> {
+                [$(Self::$timer),+].get(usize::from(index)).copied()
+            }
+        }
+    };
+}
+pub use timers;
