@@ -185,6 +185,12 @@ macro_rules! released_names {
             use Usual = systems::DefaultValue;
         }
     };
+    (raft_core) => {
+        aliases! {
+            mod node_set = systems::replicated::quorum {}
+            type NodeSet = systems::replicated::quorum::NodeSet;
+        }
+    };
     (lock_command) => {
         aliases! {
             type Place = systems::replicated::locks::command::QueuePosition;

@@ -22,12 +22,13 @@ const PARTS: [(&str, &[&str]); 2] = [
 ];
 
 /// Words that a module must not contain, and why. A star stands for any system.
-const FORBIDDEN: [(&str, &[&str], &str); 11] = [
+const FORBIDDEN: [(&str, &[&str], &str); 12] = [
     ("systems::*::core", CORES, "cores have no clock, no randomness, no I/O, no floats, no unstable order"),
     ("systems::replicated::locks", CORES, "what a log carries is the same everywhere"),
     ("systems::replicated::kv", CORES, "what a log carries is the same everywhere"),
     ("systems::replicated::command", CORES, "what a log carries is the same everywhere"),
     ("systems::replicated::machine", CORES, "what a log carries is the same everywhere"),
+    ("systems::replicated::quorum", CORES, "cores use it"),
     ("systems::*::checks", &["std::time", "HashMap", "HashSet", "f64", "f32"], "verdicts are the same everywhere"),
     (
         "sim",

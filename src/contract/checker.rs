@@ -17,11 +17,37 @@ pub trait Checker<D: Deployment>: Clone {
     /// The current verdicts, in the system's order of properties.
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict>;
 
-    /// How many properties are violated. Asked after every event: the cost does not depend on the run.
+    /// The number of violated properties. It is called after every event, so its cost must not depend on the length of the run.
     fn fallen(&self) -> u32;
 
     /// Appends the state that can influence future verdicts, as canonical bytes for state fingerprints. Leave out absolute times,
     /// event ids and anything that grows merely with the length of the run. Equal knowledge must give equal bytes, however it was
     /// reached. A violation is permanent, so a violated property encodes nothing else.
     fn encode_state(&self, world: &World<D>, to: &mut Encoder);
+}
+
+/// Counts the events that a checker has seen. Checking can be switched off for a while. After such a gap the checker's records are
+/// incomplete and would cause false alarms, so it must stop.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct EventsSeen(u64);
+
+impl EventsSeen {
+    /// Counts the event that `world` has just executed, and returns whether there was no gap so far.
+    #[inline]
+    #[must_use]
+    pub fn advance(&mut self, world: &World<impl Deployment>) -> bool {
+        self.0 += 1;
+        self.is_complete(world.kernel().executed())
+    }
+
+    /// The number of executed events that the checker has not seen.
+    pub fn unchecked(self, world: &World<impl Deployment>) -> u64 {
+        world.kernel().executed().saturating_sub(self.0)
+    }
+
+    /// Whether the checker has seen exactly the `executed` events.
+    #[inline]
+    pub(crate) fn is_complete(self, executed: u64) -> bool {
+        self.0 == executed
+    }
 }

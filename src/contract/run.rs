@@ -155,7 +155,7 @@ pub trait Run {
     fn understands(&self, operation: &Operation) -> bool;
     /// Every property, in the system's order.
     fn verdicts(&self) -> Vec<Verdict>;
-    /// How many properties are violated: cheap enough to be asked after every event.
+    /// The number of violated properties. It is cheap enough to call after every event.
     fn fallen(&self) -> u32;
     /// The history as the judge sees it; `None` if the system's history is not judged.
     fn consistency(&self) -> Option<&Consistency> {

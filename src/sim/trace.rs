@@ -40,6 +40,14 @@ pub enum EventKind {
     Missed = 11,
 }
 
+impl EventKind {
+    /// Whether an event of this kind is an input to its node's core.
+    pub(crate) fn is_step(self) -> bool {
+        use EventKind::{Delivered, Invoked, Persisted, Started, TimerFired, WriteFailed};
+        matches!(self, Started | Delivered | TimerFired | Persisted | WriteFailed | Invoked)
+    }
+}
+
 /// Why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
@@ -52,7 +60,7 @@ pub enum Loss {
     ReceiverDown = 2,
     /// The receiver's queue was full.
     QueueFull = 3,
-    /// Dropped by the user.
+    /// A user action dropped the message.
     Hand = 4,
 }
 

@@ -25,9 +25,10 @@ use crate::sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Pl
 use crate::sim::{Deployment, World};
 use crate::systems::controls::Controls;
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
-use crate::systems::raft::core::{Client, Config, MUTANTS, Message, Node, NodeSet, Request, Rules, Server, Timer, notes};
+use crate::systems::raft::core::{Client, Config, MUTANTS, Message, Node, Request, Rules, Server, Timer, notes};
 use crate::systems::replicated::kv::{Key, Op};
 use crate::systems::replicated::machine::{self, ApplyResult};
+use crate::systems::replicated::quorum::NodeSet;
 use crate::systems::replicated::text::{answer_text, op_text};
 use crate::systems::replicated::{calls, log_grid};
 use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};

@@ -1,5 +1,5 @@
-//! The state machines that a replicated log can drive, and the view that draws such a log. Services may depend on the
-//! replication protocol (Raft), but the protocol does not depend on any service.
+//! The parts that replicated systems share: quorums, the state machines that a log can drive, and the view that draws such a log.
+//! Services may depend on the replication protocol (Raft), but the protocol does not depend on any service.
 
 pub(crate) mod calls;
 pub mod command;
@@ -7,4 +7,5 @@ pub mod kv;
 pub mod locks;
 pub mod log_grid;
 pub mod machine;
+pub mod quorum;
 pub(crate) mod text;

@@ -18,7 +18,7 @@ mod truetime;
 mod versions;
 
 use crate::base::{Encoder, LocalTime, NodeId, Note, encode_fields};
-use crate::contract::checker::Checker;
+use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::{Status, Verdict};
 use crate::contract::violation::properties;
 use crate::sim::kernel::Process;
@@ -78,8 +78,7 @@ encode_fields!(
 #[derive(Clone, Debug)]
 pub struct ClockChecks {
     mode: Mode,
-    /// Number of events checked. If more were executed, the checker's state is stale.
-    told: u64,
+    events_seen: EventsSeen,
     falls: Violations,
     memory: Memory,
 }
@@ -94,7 +93,7 @@ impl ClockChecks {
             Mode::TrueTime => Memory::TrueTime(Transactions::default()),
             Mode::Sync => Memory::Sync(Offsets::default()),
         };
-        ClockChecks { mode, told: 0, falls: Violations::default(), memory }
+        ClockChecks { mode, events_seen: EventsSeen::default(), falls: Violations::default(), memory }
     }
 
     /// The properties of the current mode.
@@ -176,8 +175,7 @@ fn clock<D: Deployment>(world: &World<D>, node: NodeId) -> LocalTime {
 impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
     #[inline]
     fn step(&mut self, event: &Event, world: &World<D>) {
-        self.told += 1;
-        if self.told != world.kernel().executed() {
+        if !self.events_seen.advance(world) {
             return;
         }
         if let Memory::Sync(memory) = &mut self.memory
@@ -228,7 +226,7 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
-        let unchecked = world.kernel().executed().saturating_sub(self.told);
+        let unchecked = self.events_seen.unchecked(world);
         self.applying().into_iter().map(|property| self.verdict(property, unchecked)).collect()
     }
 
@@ -237,7 +235,7 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
-        let unchecked = world.kernel().executed() != self.told;
+        let unchecked = !self.events_seen.is_complete(world.kernel().executed());
         to.bool(unchecked);
         self.falls.encode(to);
         if !unchecked {

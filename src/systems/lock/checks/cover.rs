@@ -8,6 +8,7 @@ use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Config;
 use crate::systems::lock::core::node::LockNode;
 use crate::systems::lock::core::role::Holder;
+use crate::systems::replicated::quorum::majority;
 
 /// Runs the check after any event.
 pub(super) fn step<'a, C, N>(
@@ -23,11 +24,10 @@ pub(super) fn step<'a, C, N>(
     if falls.has(PropertyId::Covered) {
         return;
     }
-    let majority = usize::from(config.nodes() / 2) + 1;
     for (holder, client, now) in clients() {
         for session in client.sessions.iter().filter(|session| session.believes(now.monotonic_us)) {
             let free = nodes().filter(|(_, node, now)| node.would_grant(session.key, *now, session.token)).count();
-            if free >= majority {
+            if free >= majority(config.nodes()) {
                 let args = [event.at_us, holder.0.into(), free as u64, config.nodes().into(), session.key.into()];
                 falls.at(PropertyId::Covered, event, Note::new(&notes::COVERED_VIOLATED, args), &[], &[holder]);
             }

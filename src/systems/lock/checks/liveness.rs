@@ -15,6 +15,7 @@ use crate::systems::lock::core::node::{LockNode, NodeEvent};
 use crate::systems::lock::core::resource::{WriteDecision, WriteEvent};
 use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::{Phase, SessionEvent};
+use crate::systems::replicated::quorum::majority;
 use std::collections::BTreeMap;
 
 /// The maximum number of split votes in a row.
@@ -64,8 +65,7 @@ impl Liveness {
 
     fn splits(&mut self, event: &Event, who: (NodeId, Holder<'_>), key: u32, votes: (usize, bool), falls: &mut Violations) {
         let ((node, client), (yes, refused)) = (who, votes);
-        let majority = usize::from(client.config.nodes() / 2) + 1;
-        if yes == 0 || !refused || yes >= majority {
+        if yes == 0 || !refused || yes >= majority(client.config.nodes()) {
             return;
         }
         let splits = self.splits.entry(key).or_default();

@@ -23,7 +23,7 @@ mod shown;
 mod tokens;
 
 use crate::base::{Encoder, LocalTime, NodeId, Note};
-use crate::contract::checker::Checker;
+use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::Verdict;
 use crate::contract::violation::properties;
 use crate::sim::kernel::Process;
@@ -75,8 +75,7 @@ fn concerns(property: &str, config: &Config) -> bool {
 #[derive(Clone, Debug)]
 pub struct LockChecks {
     config: Arc<Config>,
-    /// The number of events checked. If more were executed, the checkers' state is stale.
-    told: u64,
+    events_seen: EventsSeen,
     falls: Violations,
     belief: belief::Beliefs,
     effect: effect::Effects,
@@ -101,7 +100,7 @@ impl LockChecks {
             queues: queue::Queues::default(),
             shown: shown::Shown::default(),
             config,
-            told: 0,
+            events_seen: EventsSeen::default(),
             falls: Violations::default(),
             belief: belief::Beliefs::default(),
             effect: effect::Effects::default(),
@@ -146,12 +145,6 @@ fn nodes<D: Deployment<Node = Role>>(world: &World<D>) -> impl Iterator<Item = (
     })
 }
 
-/// Whether an event is a step of its node's core.
-fn is_step(kind: EventKind) -> bool {
-    use EventKind::{Delivered, Invoked, Persisted, Started, TimerFired, WriteFailed};
-    matches!(kind, Started | Delivered | TimerFired | Persisted | WriteFailed | Invoked)
-}
-
 impl RunsRaft for Role {
     fn raft_server(&self) -> Option<&Server> {
         match self {
@@ -164,8 +157,7 @@ impl RunsRaft for Role {
 impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
     #[inline]
     fn step(&mut self, event: &Event, world: &World<D>) {
-        self.told += 1;
-        if self.told != world.kernel().executed() {
+        if !self.events_seen.advance(world) {
             return;
         }
         if let Some(raft) = &mut self.raft {
@@ -181,7 +173,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
             self.leases.crash(event, node, lock, world);
         }
         let falls = &mut self.falls;
-        if let Some(node) = event.node().filter(|node| is_step(event.kind) && world.process(*node) == Process::Running) {
+        if let Some(node) = event.node().filter(|node| event.kind.is_step() && world.process(*node) == Process::Running) {
             match (world.core(node), world.core(node).holder()) {
                 (_, Some(client)) if !client.deeds.is_empty() => {
                     self.queues.client(event, node, client, falls);
@@ -219,7 +211,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
-        let unchecked = world.kernel().executed().saturating_sub(self.told);
+        let unchecked = self.events_seen.unchecked(world);
         let far = |lost: bool, kind| lost.then(|| Note::new(kind, []));
         let why = |property: &str| match property {
             "exclusion-by-effect" => far(self.effect.lost, &notes::EFFECT_UNKNOWN_FAR),
@@ -243,7 +235,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
-        let unchecked = world.kernel().executed() != self.told;
+        let unchecked = !self.events_seen.is_complete(world.kernel().executed());
         to.bool(unchecked);
         self.falls.encode(to);
         if !unchecked {

@@ -26,7 +26,7 @@ mod state_machine_safety;
 mod tests;
 
 use crate::base::{Encoder, NodeId, Note, WriteId};
-use crate::contract::checker::Checker;
+use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::Verdict;
 use crate::contract::violation::{FirstViolation, Property, property_table};
 use crate::sim::kernel::Process;
@@ -60,8 +60,7 @@ property_table! {
 pub struct RaftChecks {
     /// Each server's state after its last event; `None` until it starts or restarts.
     servers: Vec<Option<Digest>>,
-    /// Number of events checked. If more were executed, the remembered state is stale.
-    told: u64,
+    events_seen: EventsSeen,
     /// How many violations the cores have reported.
     reported: usize,
     election_safety: ElectionSafety,
@@ -79,7 +78,7 @@ impl RaftChecks {
     pub fn new(cluster: Cluster) -> RaftChecks {
         RaftChecks {
             servers: vec![None; cluster.servers as usize],
-            told: 0,
+            events_seen: EventsSeen::default(),
             reported: 0,
             election_safety: ElectionSafety::default(),
             leader_append_only: LeaderAppendOnly::default(),
@@ -95,7 +94,7 @@ impl RaftChecks {
     /// Whether a log has every entry that any server has ever considered committed. `None` if some of the `executed` events
     /// went unchecked, or if Leader Completeness is violated.
     pub fn has_committed(&self, executed: u64, log: &Log) -> Option<bool> {
-        let known = self.told == executed && !self.leader_completeness.fall.has_happened();
+        let known = self.events_seen.is_complete(executed) && !self.leader_completeness.fall.has_happened();
         known.then(|| self.leader_completeness.is_in(log))
     }
 
@@ -156,8 +155,7 @@ impl RunsRaft for Node {
 impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
     #[inline]
     fn step(&mut self, event: &Event, world: &World<D>) {
-        self.told += 1;
-        if self.told != world.kernel().executed() {
+        if !self.events_seen.advance(world) {
             return;
         }
         let Some(node) = event.node() else { return };
@@ -187,7 +185,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
-        let unchecked = world.kernel().executed().saturating_sub(self.told);
+        let unchecked = self.events_seen.unchecked(world);
         let lost = self.leader_completeness.lost.then(|| Note::new(&notes::LEADER_COMPLETENESS_UNKNOWN_FAR, []));
         let wiped = self.monotonic_term.wiped;
         let wiped = wiped.map(|(node, term)| Note::new(&notes::MONOTONIC_TERM_UNKNOWN_DISK, [node.0.into(), term]));
@@ -209,7 +207,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
     /// The remembered state of each server is not encoded: it can be derived from a running server, and is discarded when a
     /// crashed server restarts.
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
-        let unchecked = world.kernel().executed() != self.told;
+        let unchecked = !self.events_seen.is_complete(world.kernel().executed());
         to.bool(unchecked);
         if unchecked {
             // Nothing more is checked.

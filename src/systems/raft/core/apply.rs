@@ -3,7 +3,6 @@
 use super::entry::{Command, Entries, Entry, Index};
 use super::message::Message;
 use super::node::Node;
-use super::node_set::NodeSet;
 use super::notes;
 use super::role::Role;
 use super::rules::Rules;
@@ -12,6 +11,7 @@ use super::sessions::Session;
 use crate::base::{NodeId, Note, sorted};
 use crate::node::Effects;
 use crate::systems::replicated::machine::Op;
+use crate::systems::replicated::quorum::NodeSet;
 
 /// Up to this many match indexes are sorted on the stack.
 const FEW: usize = 64;

@@ -4,12 +4,12 @@
 use super::config::Config;
 use super::message::Message;
 use super::node::{Node, Request, Timer};
-use super::node_set::NodeSet;
 use super::notes;
 use crate::base::encode::list;
 use crate::base::{NodeId, Note, OpId, encode_fields};
 use crate::node::{Effects, Input, Outcome};
 use crate::systems::replicated::machine::ApplyResult;
+use crate::systems::replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

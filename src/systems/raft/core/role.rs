@@ -1,9 +1,9 @@
 //! The roles of a server (paper 5.1), each with the data that only it has.
 
 use super::entry::Index;
-use super::node_set::NodeSet;
 use super::progress::Progress;
 use crate::base::{Encode, Encoder, NodeId, encode_fields};
+use crate::systems::replicated::quorum::NodeSet;
 
 /// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,11 +7,11 @@
 //! ends its sentence with the rule's source: `(paper 5.2)`, `(thesis 6.2)`.
 
 use super::entry::{Index, Term};
-use super::node_set::NodeSet;
 use super::role::Votes;
 use crate::base::NodeId;
 use crate::node::mutants::mutants;
 use crate::systems::replicated::machine::Op;
+use crate::systems::replicated::quorum::NodeSet;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -5,7 +5,6 @@ use super::entry::{Index, Term};
 use super::log::Log;
 use super::message::Message;
 use super::node::{Node, Timer};
-use super::node_set::NodeSet;
 use super::notes;
 use super::persistence::PendingWrites;
 use super::progress::Progress;
@@ -16,6 +15,7 @@ use crate::base::{LocalTime, NodeId, Note, encode_fields};
 use crate::node::{Effects, Input};
 use crate::systems::replicated::kv;
 use crate::systems::replicated::machine::Machine;
+use crate::systems::replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// A server of the cluster (paper figure 2).

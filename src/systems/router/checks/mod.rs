@@ -18,7 +18,7 @@ mod votes;
 mod writes;
 
 use crate::base::{Encoder, encode_fields};
-use crate::contract::checker::Checker;
+use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::Verdict;
 use crate::contract::violation::properties;
 use crate::node::Message as _;
@@ -43,8 +43,7 @@ properties! {
 #[derive(Clone, Debug)]
 pub struct RouterChecks {
     config: Arc<Config>,
-    /// The number of events observed. If more were executed, some went unchecked and the checkers' state is stale.
-    told: u64,
+    events_seen: EventsSeen,
     falls: Violations,
     charges: charges::Charges,
     health: health::Health,
@@ -59,14 +58,14 @@ pub struct RouterChecks {
 // Only the individual checkers: `encode_state` puts the violations first.
 encode_fields!(RouterChecks {
     charges, health, votes, answers, caches;
-    skip config, told, falls, dns_writes, payments_writes, seconds
+    skip config, events_seen, falls, dns_writes, payments_writes, seconds
 });
 
 impl RouterChecks {
     /// Checkers that have seen nothing yet.
     pub fn new(config: Arc<Config>) -> RouterChecks {
         RouterChecks {
-            told: 0,
+            events_seen: EventsSeen::default(),
             falls: Violations::default(),
             charges: charges::Charges::default(),
             health: health::Health::new(&config),
@@ -86,12 +85,6 @@ impl RouterChecks {
     }
 }
 
-/// Whether an event is a step of its node's core.
-fn is_step(kind: EventKind) -> bool {
-    use EventKind::{Delivered, Invoked, Persisted, Started, TimerFired, WriteFailed};
-    matches!(kind, Started | Delivered | TimerFired | Persisted | WriteFailed | Invoked)
-}
-
 /// Whether an event is the arrival of a message of this kind.
 fn arrives(event: &Event, kind: &str) -> bool {
     event.kind == EventKind::Delivered && Message::KINDS[usize::from(event.sub)].name == kind
@@ -100,8 +93,7 @@ fn arrives(event: &Event, kind: &str) -> bool {
 impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
     #[inline]
     fn step(&mut self, event: &Event, world: &World<D>) {
-        self.told += 1;
-        if self.told != world.kernel().executed() {
+        if !self.events_seen.advance(world) {
             return;
         }
         self.seconds.passes(event);
@@ -119,7 +111,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
                 .for_each(|record| self.charges.charge(event, record, falls));
         }
         // A core keeps its last observations until its next step.
-        if world.process(node) != Process::Running || !is_step(event.kind) {
+        if world.process(node) != Process::Running || !event.kind.is_step() {
             return;
         }
         let now_us = world.local_time(node).monotonic_us;
@@ -146,7 +138,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
-        let unchecked = world.kernel().executed().saturating_sub(self.told);
+        let unchecked = self.events_seen.unchecked(world);
         self.falls.verdicts(&TABLE, unchecked).collect()
     }
 
@@ -155,7 +147,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
-        let unchecked = world.kernel().executed() != self.told;
+        let unchecked = !self.events_seen.is_complete(world.kernel().executed());
         to.bool(unchecked);
         self.falls.encode(to);
         if !unchecked {

@@ -26,7 +26,7 @@ mod tiers;
 mod work;
 
 use crate::base::{Encoder, EventId, LocalTime, NodeId, Note, encode_fields};
-use crate::contract::checker::Checker;
+use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::{Status, Verdict};
 use crate::contract::violation::properties;
 use crate::sim::kernel::Process;
@@ -64,8 +64,7 @@ properties! {
 #[derive(Clone, Debug)]
 pub struct RpcChecks {
     config: Arc<Config>,
-    /// Number of events seen. If more were executed, some went unchecked and the state is stale.
-    told: u64,
+    events_seen: EventsSeen,
     falls: Violations,
     effects: effects::Effects,
     calls: calls::Calls,
@@ -82,7 +81,7 @@ pub struct RpcChecks {
 // Only the individual checkers: `encode_state` puts the violations first.
 encode_fields!(RpcChecks {
     effects, calls, clean_end, retries, breakers, rates, work, reads, goodput, tiers;
-    skip config, told, falls
+    skip config, events_seen, falls
 });
 
 impl RpcChecks {
@@ -90,7 +89,7 @@ impl RpcChecks {
     pub fn new(config: Arc<Config>) -> RpcChecks {
         RpcChecks {
             config,
-            told: 0,
+            events_seen: EventsSeen::default(),
             falls: Violations::default(),
             effects: effects::Effects::default(),
             calls: calls::Calls::default(),
@@ -146,24 +145,17 @@ fn whose(event: &Event, id: CallId) -> [u64; 3] {
     [event.at_us, id.client.0.into(), u64::from(id.seq) + 1]
 }
 
-/// Whether an event is a step of its node's core.
-fn is_step(kind: EventKind) -> bool {
-    use EventKind::{Delivered, Invoked, Persisted, Started, TimerFired, WriteFailed};
-    matches!(kind, Started | Delivered | TimerFired | Persisted | WriteFailed | Invoked)
-}
-
 impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
     #[inline]
     fn step(&mut self, event: &Event, world: &World<D>) {
-        self.told += 1;
-        if self.told != world.kernel().executed() {
+        if !self.events_seen.advance(world) {
             return;
         }
         let falls = &mut self.falls;
         let server = self.config.worker();
         self.goodput.passes(event, &self.config, (|| has_trouble(world), |at_us| clock_at(world, server, at_us)), falls);
         self.calls.event(event, world, &self.config, falls);
-        let Some(node) = event.node().filter(|node| is_step(event.kind) && world.process(*node) == Process::Running) else {
+        let Some(node) = event.node().filter(|node| event.kind.is_step() && world.process(*node) == Process::Running) else {
             return;
         };
         if event.kind == EventKind::Started {
@@ -219,28 +211,32 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
-        let unchecked = world.kernel().executed().saturating_sub(self.told);
+        let unchecked = self.events_seen.unchecked(world);
         let not_due = if unchecked == 0 { self.recovery_not_due(world) } else { None };
-        let mut told: Vec<Verdict> = self.falls.verdicts(&TABLE, unchecked).collect();
-        let open = |told: &mut Vec<Verdict>, property: PropertyId, why| {
-            let verdict = told.remove(property as usize).open_because(why);
-            told.insert(property as usize, verdict);
+        let mut verdicts: Vec<Verdict> = self.falls.verdicts(&TABLE, unchecked).collect();
+        let open = |verdicts: &mut Vec<Verdict>, property: PropertyId, why| {
+            let verdict = verdicts.remove(property as usize).open_because(why);
+            verdicts.insert(property as usize, verdict);
         };
         let forgot = self.effects.has_forgotten().then(|| Note::new(&notes::FAIL_MEANS_NONE_UNKNOWN_CRASH, []));
-        open(&mut told, PropertyId::FailMeansNone, forgot);
-        open(&mut told, PropertyId::Recovers, not_due);
+        open(&mut verdicts, PropertyId::FailMeansNone, forgot);
+        open(&mut verdicts, PropertyId::Recovers, not_due);
         if let (Verdict { status: Status::Holds, note, .. }, Some(at_us)) =
-            (&mut told[PropertyId::Recovers as usize], self.goodput.recovered_us())
+            (&mut verdicts[PropertyId::Recovers as usize], self.goodput.recovered_us())
         {
             *note = Note::new(&notes::RECOVERS_AT, [at_us]);
         }
         open(
-            &mut told,
+            &mut verdicts,
             PropertyId::ReadsOwnWrites,
             self.reads.has_lost.then(|| Note::new(&notes::READS_OWN_WRITES_UNKNOWN_DISK, [])),
         );
-        open(&mut told, PropertyId::BoundedWork, self.tiers.is_lost().then(|| Note::new(&notes::BOUNDED_WORK_UNKNOWN_FAR, [])));
-        told
+        open(
+            &mut verdicts,
+            PropertyId::BoundedWork,
+            self.tiers.is_lost().then(|| Note::new(&notes::BOUNDED_WORK_UNKNOWN_FAR, [])),
+        );
+        verdicts
     }
 
     fn fallen(&self) -> u32 {
@@ -248,7 +244,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
-        let unchecked = world.kernel().executed() != self.told;
+        let unchecked = !self.events_seen.is_complete(world.kernel().executed());
         to.bool(unchecked);
         self.falls.encode(to);
         if !unchecked {

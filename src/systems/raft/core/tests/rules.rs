@@ -4,6 +4,7 @@ use super::super::rules::{LogEnd, Refusal};
 use super::super::testing::*;
 use super::super::*;
 use crate::systems::replicated::kv;
+use crate::systems::replicated::quorum::NodeSet;
 
 const RIGHT: Rules = Rules::RIGHT;
 

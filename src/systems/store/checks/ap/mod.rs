@@ -10,7 +10,7 @@ mod versions;
 pub(crate) use sessions::reconcile;
 
 use crate::base::{Encoder, NodeId, encode_fields};
-use crate::contract::checker::Checker;
+use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::{Status, Verdict};
 use crate::contract::violation::properties;
 use crate::node::Outcome;
@@ -34,8 +34,7 @@ properties! {
 /// The live checks of the AP store.
 #[derive(Clone, Debug, Default)]
 pub struct Checks {
-    /// The number of events checked.
-    seen: u64,
+    events_seen: EventsSeen,
     /// The number of returns read from the history.
     returns: usize,
     durability: durability::Durability,
@@ -47,7 +46,7 @@ pub struct Checks {
 }
 
 // Only the individual checkers: `encode_state` puts the violations first.
-encode_fields!(Checks { durability, lost_records, quiet, versions, sessions; skip seen, returns, falls });
+encode_fields!(Checks { durability, lost_records, quiet, versions, sessions; skip events_seen, returns, falls });
 
 /// An event, the node at which it happened, and the world after it.
 struct Step<'a, D: AnyStore> {
@@ -119,9 +118,7 @@ impl Checks {
 impl<D: AnyStore> Checker<D> for Checks {
     fn step(&mut self, event: &Event, world: &World<D>) {
         use EventKind::{Acted, Delivered, Invoked, Lost, Persisted, Resumed, Started, TimerFired};
-        self.seen += 1;
-        // After unchecked events, the record of writes has gaps and would cause false alarms.
-        if self.seen != world.kernel().executed() {
+        if !self.events_seen.advance(world) {
             return;
         }
         if matches!(event.kind, Started | Resumed | Lost | Acted) {
@@ -142,7 +139,7 @@ impl<D: AnyStore> Checker<D> for Checks {
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let config = &world.deployment().config().ap;
-        let verdicts = self.falls.verdicts(&TABLE, world.kernel().executed() - self.seen);
+        let verdicts = self.falls.verdicts(&TABLE, self.events_seen.unchecked(world));
         let shown = verdicts.filter_map(|verdict| match verdict.property {
             "convergence" => Some(convergence::of_copies(verdict, world)),
             "hints-drain" => Some(verdict.open_because(convergence::hints_pending(world))),

@@ -5,7 +5,7 @@ mod reach;
 mod tags;
 
 use crate::base::{Encoder, NodeId};
-use crate::contract::checker::Checker;
+use crate::contract::checker::{Checker, EventsSeen};
 use crate::contract::verdict::Verdict;
 use crate::contract::violation::properties;
 use crate::node::Outcome;
@@ -30,7 +30,7 @@ type Operation = history::Operation<Request, Response>;
 /// The live checks of the CP store.
 #[derive(Clone, Debug, Default)]
 pub struct Checks {
-    seen: u64,
+    events_seen: EventsSeen,
     tags: tags::Tags,
     reach: reach::Reach,
     falls: Violations,
@@ -38,11 +38,6 @@ pub struct Checks {
 
 fn replicas(world: &World<impl AnyStore>) -> impl Iterator<Item = (NodeId, &Replica)> {
     (0..world.plan().cluster.servers).map(NodeId).filter_map(|id| Some((id, world.core(id).cp_replica()?)))
-}
-
-/// Computed here, because the rules may be broken.
-fn majority(world: &World<impl AnyStore>) -> usize {
-    usize::from(world.plan().cluster.servers) / 2 + 1
 }
 
 /// The operation that an event ended, and whether it was served.
@@ -54,9 +49,7 @@ fn ended<'a>(event: &Event, world: &'a World<impl AnyStore>) -> Option<(&'a Oper
 
 impl<D: AnyStore> Checker<D> for Checks {
     fn step(&mut self, event: &Event, world: &World<D>) {
-        self.seen += 1;
-        // After unchecked events, the records of disks and connections have gaps and would cause false alarms.
-        if self.seen != world.kernel().executed() {
+        if !self.events_seen.advance(world) {
             return;
         }
         self.reach.observe(event, world);
@@ -79,7 +72,7 @@ impl<D: AnyStore> Checker<D> for Checks {
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
-        self.falls.verdicts(&TABLE, world.kernel().executed() - self.seen).collect()
+        self.falls.verdicts(&TABLE, self.events_seen.unchecked(world)).collect()
     }
 
     fn fallen(&self) -> u32 {

@@ -1,10 +1,11 @@
 //! A client is served if it reaches a majority, and only then. Both checks watch the network, not the client's own count.
 
-use super::{Operation, PropertyId, Violations, majority, notes, replicas};
+use super::{Operation, PropertyId, Violations, notes, replicas};
 use crate::base::{Encoder, NodeId, Note, OpId};
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
+use crate::systems::replicated::quorum::majority;
 use crate::systems::store::checks::AnyStore;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -70,7 +71,7 @@ impl Reach {
     pub(super) fn on_served(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Violations) {
         let OpId { client, n } = operation.op;
         let heard = self.connections(client).iter().filter(|connection| connection.heard > n).count();
-        if heard < majority(world) {
+        if heard < majority(world.plan().cluster.servers) {
             let args = [event.at_us, client.0.into(), heard as u64, world.plan().cluster.servers.into()];
             falls.at(
                 PropertyId::MinorityRefuses,
@@ -93,7 +94,7 @@ impl Reach {
             .map(|((id, _), _)| id)
             .collect();
         let mut flights = world.kernel().flights();
-        while connected.len() >= majority(world) {
+        while connected.len() >= majority(world.plan().cluster.servers) {
             let Some((_, flight)) = flights.next() else {
                 let args = [event.at_us, client.0.into(), connected.len() as u64, world.plan().cluster.servers.into()];
                 let note = Note::new(&notes::MAJORITY_VIOLATED, args);

@@ -1,10 +1,11 @@
 //! What the replicas' disks must hold: tags grow, a tag names one value, and what a client was told stays on a majority.
 
-use super::{Operation, PropertyId, Violations, majority, notes, replicas};
+use super::{Operation, PropertyId, Violations, notes, replicas};
 use crate::base::encode::list;
 use crate::base::{EventId, NodeId, Note, encode_fields};
 use crate::sim::World;
 use crate::sim::trace::Event;
+use crate::systems::replicated::quorum::majority;
 use crate::systems::store::checks::AnyStore;
 use crate::systems::store::core::cp::{Replica, Tag, Tagged};
 use std::collections::BTreeMap;
@@ -104,7 +105,7 @@ impl Tags {
         };
         let behind = || replicas(world).filter(|(id, replica)| saved(*id, replica) < tag).map(|(id, _)| id);
         let (count, of) = (behind().count(), usize::from(world.plan().cluster.servers));
-        if of - count < majority(world) {
+        if of - count < majority(world.plan().cluster.servers) {
             let (property, kind) = if read {
                 (PropertyId::ReadOnMajority, &notes::READ_VIOLATED)
             } else {

@@ -1,8 +1,14 @@
-//! Sets of servers: votes, quorums, voters.
+//! Quorums: sets of nodes, such as votes and voters, and the size of a majority.
 
 use crate::base::{Encode, Encoder, NodeId, NodesArg};
 use std::fmt;
 use std::sync::Arc;
+
+/// The size of the smallest majority, for checkers. A core decides this in its `rules.rs`, where the page shows the rule and a
+/// mutant can break it. A checker that shared the decision would miss the mistake.
+pub(crate) fn majority(voters: u16) -> usize {
+    usize::from(voters) / 2 + 1
+}
 
 /// A set of nodes, as bits: bit `i` of word `w` is node `64 w + i`.
 ///
@@ -18,7 +24,7 @@ pub struct NodeSet {
 const WORD: u16 = u64::BITS as u16;
 
 impl NodeSet {
-    /// Ids in a set are smaller than this.
+    /// The exclusive upper bound of the ids in a set.
     pub const MAX_NODES: u16 = NodeId::MAX_NODES as u16;
 
     /// The empty set.
@@ -70,12 +76,12 @@ impl NodeSet {
         (self.low.count_ones() + high) as usize
     }
 
-    /// True if there are none.
+    /// Whether the set has no members.
     pub fn is_empty(&self) -> bool {
         self.low == 0 && self.high.is_none()
     }
 
-    /// Whether it has members that do not lie in the first word.
+    /// Whether the set has members beyond the first word.
     pub fn is_wide(&self) -> bool {
         self.high.is_some()
     }
@@ -96,7 +102,7 @@ impl NodeSet {
         })
     }
 
-    /// The members but `node`.
+    /// The set without `node`.
     pub fn without(&self, node: NodeId) -> NodeSet {
         let mut rest = self.clone();
         if node.0 < WORD {
