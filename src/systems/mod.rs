@@ -26,6 +26,7 @@ use crate::sim::plan::Plan;
 use crate::words::Names;
 use serde::Serialize;
 use std::fmt;
+use std::ops::Range;
 
 /// All systems, in catalog order.
 pub static SYSTEMS: &[&Entry] = &[&raft::ENTRY, &clock::ENTRY, &lock::ENTRY, &rpc::ENTRY, &router::ENTRY, &store::ENTRY];
@@ -43,15 +44,15 @@ pub struct Entry {
     pub corrections: &'static [Correction],
     /// The kinds of its records by number.
     pub records: &'static [&'static str],
-    /// Another system whose messages, timers and records it also has, with their words.
+    /// The id of the base system that this one runs on. Texts for messages, timers and records fall back to those of the base.
     pub rests_on: Option<&'static str>,
-    /// The source of its rules, `core/rules.rs`, which is shown as it runs.
+    /// The source text of `core/rules.rs`, from which the page shows excerpts.
     pub rules: &'static str,
-    /// The notes that its checkers use in verdicts.
+    /// The note kinds that are not in [`SystemInfo::notes`], mainly those of verdicts. A test checks that each has a text.
     pub says: &'static [&'static NoteKind],
     /// Its English texts: keys and templates.
     pub words: &'static [(&'static str, &'static str)],
-    /// Broken rules that do visible harm only in combination with others, each with a scenario that shows it.
+    /// The broken rules that need other broken rules to do visible harm: pairs of a mutant id and the id of a scenario that shows it.
     pub beside_others: &'static [(&'static str, &'static str)],
     /// Its views in addition to the cluster and space-time views, which every system has.
     pub views: &'static [View],
@@ -65,6 +66,35 @@ pub struct Entry {
     pub usual_verb: &'static str,
     /// The request form's numeric arguments, by verb. Unlisted verbs have none.
     pub numbers: &'static [(&'static str, &'static [Number])],
+}
+
+impl Entry {
+    /// An entry with defaults, for `Entry { records: RECORDS, ..Entry::new(id, info, open) }`. All lists and texts are empty,
+    /// and the catalog section has the system's id and includes its broken rules.
+    pub const fn new(
+        id: &'static str,
+        info: fn() -> &'static SystemInfo,
+        open: fn(&Plan) -> Result<Box<dyn Run>, OpenError>,
+    ) -> Entry {
+        Entry {
+            id,
+            info,
+            open,
+            corrections: &[],
+            records: &[],
+            rests_on: None,
+            rules: "",
+            says: &[],
+            words: &[],
+            beside_others: &[],
+            views: &[],
+            controls: controls::Controls::NONE,
+            shelf: Category { id, broken_rules: true },
+            template: "",
+            usual_verb: "",
+            numbers: &[],
+        }
+    }
 }
 
 /// A section of the catalog, with a title key such as `shelf.agree`. Systems may share one.
@@ -143,13 +173,18 @@ pub struct ViewInput<'a> {
 
 impl fmt::Debug for ViewInput<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Look").field("now_us", &self.now_us).field("options", self.options).finish_non_exhaustive()
+        f.debug_struct("ViewInput").field("now_us", &self.now_us).field("options", self.options).finish_non_exhaustive()
     }
 }
 
 /// The [`Entry::open`] of a deployment.
 pub fn live<S: System>(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     Ok(Box::new(CheckedWorld::<S>::open(plan)?))
+}
+
+/// The visible rows and the number of all rows, if the run's system has a scrolling table other than the log view.
+pub(crate) fn table_rows(input: &ViewInput<'_>) -> Option<(Range<usize>, usize)> {
+    store::views::replicas::rows(input)
 }
 
 /// Looks up a system's registry entry by name.

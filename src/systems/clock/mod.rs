@@ -32,28 +32,21 @@ use crate::systems::clock::core::notes;
 use crate::systems::clock::core::rules::{MUTANTS, Rules};
 use crate::systems::clock::core::stamp::Carried;
 use crate::systems::clock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
-use crate::systems::controls::Controls;
 use crate::systems::{Category, Entry, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 /// The system's registry entry.
 pub static ENTRY: Entry = Entry {
-    id: "clock",
-    info,
-    open: live::<Clocks>,
     corrections: CORRECTIONS,
     records: self::core::message::Record::KINDS,
-    rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::clock::TEXTS,
-    beside_others: &[],
-    views: &[],
-    controls: Controls::NONE,
     shelf: Category { id: "order", broken_rules: false },
     template: "clock/vectors-tell",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("broadcast", &[VALUE])],
+    ..Entry::new("clock", info, live::<Clocks>)
 };
 
 /// Version of the behaviour: bumped whenever a pinned fingerprint changes.

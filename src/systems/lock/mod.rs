@@ -25,7 +25,6 @@ use crate::judge::{Call, Model};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
 use crate::systems::lock::checks::{LockChecks, PROPERTIES};
 use crate::systems::lock::core::config::{Config, ConfigError, Variant};
 use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer};
@@ -36,29 +35,24 @@ use crate::systems::lock::show::{FIELDS, ROLES, describe, describe_node, request
 use crate::systems::raft::core as raft;
 use crate::systems::replicated::locks::command::Mode;
 use crate::systems::replicated::log_grid;
-use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
+use crate::systems::{DefaultValue, Entry, Number, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(100) };
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
-    id: "lock",
-    info,
-    open: live::<Locks>,
     corrections: CORRECTIONS,
     records: self::core::message::Record::KINDS,
     rests_on: Some("raft"),
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::lock::TEXTS,
-    beside_others: &[],
     views: &[views::leases::VIEW, log_grid::VIEW],
-    controls: Controls::NONE,
-    shelf: Category { id: "lock", broken_rules: true },
     template: "lock/holder-crash",
     usual_verb: "acquire",
     numbers: &[("write", &[VALUE]), ("use", &[WORK_MS, VALUE]), ("read", &[WORK_MS])],
+    ..Entry::new("lock", info, live::<Locks>)
 };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.

@@ -23,7 +23,6 @@ use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{Client, Config, MUTANTS, Message, Node, Request, Rules, Server, Timer, notes};
 use crate::systems::replicated::kv::{Key, Op};
@@ -39,18 +38,12 @@ const NEW: Number = Number { key: "raft.ask.new", usual: DefaultValue::New };
 
 /// Raft's entry in the list of systems.
 pub static ENTRY: Entry = Entry {
-    id: "raft",
-    info,
-    open: live::<Raft>,
     corrections: CORRECTIONS,
     records: self::core::Record::KINDS,
-    rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::raft::TEXTS,
-    beside_others: &[],
     views: &[log_grid::VIEW],
-    controls: Controls::NONE,
     shelf: Category { id: "agree", broken_rules: false },
     template: "raft/leader-crash",
     usual_verb: "put",
@@ -62,6 +55,7 @@ pub static ENTRY: Entry = Entry {
         ("enqueue", &[VALUE]),
         ("insert", &[VALUE]),
     ],
+    ..Entry::new("raft", info, live::<Raft>)
 };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.

@@ -34,27 +34,22 @@ use crate::systems::router::core::places::{self, COUNT, PLACES, round_trip_us};
 use crate::systems::router::core::role::Role;
 use crate::systems::router::core::rules::MUTANTS;
 use crate::systems::router::show::{FIELDS, ROLES, checked, describe, describe_node, request_text, response_text};
-use crate::systems::{Category, DefaultValue, Entry, Number, live};
+use crate::systems::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
-    id: "router",
-    info,
-    open: live::<Router>,
     corrections: CORRECTIONS,
     records: Record::KINDS,
-    rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::router::TEXTS,
     views: &[views::map::VIEW, views::regions::VIEW],
     controls: controls::CONTROLS,
-    shelf: Category { id: "router", broken_rules: true },
-    beside_others: &[],
     template: "router/region-down",
     usual_verb: "pay",
     numbers: &[("pay", &[AMOUNT]), ("weigh", &[WEIGHT]), ("fail", &[PERCENT]), ("slow", &[DELAY])],
+    ..Entry::new("router", info, live::<Router>)
 };
 
 const AMOUNT: Number = Number { key: "router.ask.amount", usual: DefaultValue::Is(5) };

@@ -21,7 +21,6 @@ use crate::contract::validate::{OpenError, check_operations};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
 use crate::systems::rpc::core::backoff::Backoff;
 use crate::systems::rpc::core::config::{Config, ConfigError, Work};
@@ -31,7 +30,7 @@ use crate::systems::rpc::core::queue::Order;
 use crate::systems::rpc::core::role::Role;
 use crate::systems::rpc::core::rules::{MUTANTS, Rules};
 use crate::systems::rpc::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
-use crate::systems::{Category, DefaultValue, Entry, Number, live};
+use crate::systems::{DefaultValue, Entry, Number, live};
 use std::sync::{Arc, OnceLock};
 
 const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: DefaultValue::Is(5) };
@@ -39,12 +38,8 @@ const CALL: Number = Number { key: "rpc.ask.call", usual: DefaultValue::Is(1) };
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
-    id: "rpc",
-    info,
-    open: live::<Calls>,
     corrections: CORRECTIONS,
     records: self::core::message::Record::KINDS,
-    rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::rpc::TEXTS,
@@ -57,11 +52,10 @@ pub static ENTRY: Entry = Entry {
         ("hedges_free", "rpc/hedge-storm"),
     ],
     views: &[views::requests::VIEW, views::plot::VIEW],
-    controls: Controls::NONE,
-    shelf: Category { id: "rpc", broken_rules: true },
     template: "rpc/first-call",
     usual_verb: "charge",
     numbers: &[("charge", &[AMOUNT]), ("faulty", &[AMOUNT]), ("reuse", &[AMOUNT, CALL])],
+    ..Entry::new("rpc", info, live::<Calls>)
 };
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.

@@ -41,19 +41,14 @@ use std::sync::{Arc, OnceLock};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
-    id: "store",
-    info,
-    open: live::<Store>,
     corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: setup::has_spare_replicas }],
     records: RECORDS,
-    rests_on: None,
     rules: include_str!("core/rules.rs"),
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: crate::words::index::store::TEXTS,
     views: &[views::replicas::VIEW],
     controls: Controls { featured: setup::featured, ..Controls::NONE },
     shelf: Category { id: "stores", broken_rules: true },
-    beside_others: &[],
     template: "store/one-partition",
     usual_verb: "put",
     numbers: &[
@@ -71,6 +66,7 @@ pub static ENTRY: Entry = Entry {
         ("unassign", &[FIELD, QUORUM]),
         ("fields", &[QUORUM]),
     ],
+    ..Entry::new("store", info, live::<Store>)
 };
 
 const QUORUM: Number = Number { key: "store.ask.quorum", usual: DefaultValue::Is(0) };
