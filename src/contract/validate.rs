@@ -6,7 +6,7 @@ use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Operation, Plan, Setting};
 use std::fmt;
 
-/// Why a plan cannot be run, and where.
+/// The reason why a plan cannot run, with the field at fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenError {
     /// The field of the plan, e.g. `settings.heartbeat_us`, `faults[2]`.
@@ -15,12 +15,12 @@ pub struct OpenError {
     pub code: &'static str,
     /// The error message.
     pub message: String,
-    /// How to fix it.
+    /// A suggestion for fixing the error.
     pub hint: String,
 }
 
 impl OpenError {
-    /// An error at a place.
+    /// Creates an error for the field `place`.
     pub fn new(place: impl Into<String>, code: &'static str, message: impl Into<String>, hint: impl Into<String>) -> OpenError {
         OpenError { place: place.into(), code, message: message.into(), hint: hint.into() }
     }
@@ -34,7 +34,7 @@ impl fmt::Display for OpenError {
 
 impl std::error::Error for OpenError {}
 
-/// The largest cluster that a plan may ask for.
+/// The maximum number of servers and clients together.
 pub const MAX_NODES: usize = 1_000;
 
 /// Validates the workload: planned operations with `parse`, and generated ones against the supported `verbs`.
@@ -62,7 +62,7 @@ pub fn check_operations<R>(
     }
 }
 
-/// Checks what is the same for every system.
+/// Validates the cluster, settings, broken rules, network, workload, clocks, disks and faults of a plan.
 pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
     let error = |place: &str, message: &str, hint: &str| Err(OpenError::new(place, "bad-value", message, hint));
     if plan.cluster.servers == 0 {
@@ -191,7 +191,7 @@ fn node_exists(plan: &Plan, node: NodeId) -> bool {
     node.index() < plan.cluster.nodes()
 }
 
-/// The node that an action is about, if it is about one.
+/// The node that an action targets, if it targets a single node.
 fn target(action: &Action) -> Option<NodeId> {
     match action {
         Action::Crash(node) | Action::Pause(node) | Action::Resume(node) => Some(*node),

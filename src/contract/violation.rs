@@ -6,7 +6,7 @@ use crate::sim::trace::Event;
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-/// Empty while the property holds. Cheap to clone.
+/// The first violation of a property, or nothing while the check passes. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct FirstViolation(Option<Arc<(Note, ViolationEvidence)>>);
 
@@ -18,10 +18,10 @@ impl FirstViolation {
     }
 
     /// Appends whether the property is violated and, if it is not, its checker's state.
-    pub fn encode_with(&self, to: &mut Encoder, memory: impl FnOnce(&mut Encoder)) {
+    pub fn encode_with(&self, to: &mut Encoder, state: impl FnOnce(&mut Encoder)) {
         to.bool(self.has_happened());
         if !self.has_happened() {
-            memory(to);
+            state(to);
         }
     }
 
@@ -32,7 +32,7 @@ impl FirstViolation {
         }
         let mut events = earlier.to_vec();
         events.push(event.id);
-        let witness = ViolationEvidence {
+        let evidence = ViolationEvidence {
             at_us: event.at_us,
             event: Some(event.id),
             events,
@@ -40,7 +40,7 @@ impl FirstViolation {
             indexes: indexes.to_vec(),
             operations: Vec::new(),
         };
-        self.0 = Some(Arc::new((note, witness)));
+        self.0 = Some(Arc::new((note, evidence)));
     }
 }
 
@@ -57,9 +57,9 @@ pub struct Property {
 
 impl Property {
     /// The current verdict. If there are `unchecked` events, only a violation is certain.
-    pub fn verdict(&self, fall: &FirstViolation, unchecked: u64) -> Verdict {
-        let (status, note, witness) = match &fall.0 {
-            Some(fallen) => (Status::Violated, fallen.0, Some(fallen.1.clone())),
+    pub fn verdict(&self, violation: &FirstViolation, unchecked: u64) -> Verdict {
+        let (status, note, witness) = match &violation.0 {
+            Some(first) => (Status::Violated, first.0, Some(first.1.clone())),
             None if unchecked > 0 => (Status::Unknown, Note::new(self.unknown, [unchecked]), None),
             None => (Status::Holds, Note::new(self.holds, []), None),
         };
@@ -105,21 +105,21 @@ impl<P: Into<usize>, const N: usize> Violations<P, N> {
 
     /// The number of violated properties.
     pub fn count(&self) -> u32 {
-        self.0.iter().filter(|fall| fall.has_happened()).count() as u32
+        self.0.iter().filter(|violation| violation.has_happened()).count() as u32
     }
 
-    /// Appends which properties are violated.
+    /// Appends one byte per property: 1 if it is violated.
     pub fn encode(&self, to: &mut Encoder) {
-        self.0.iter().for_each(|fall| to.bool(fall.has_happened()));
+        self.0.iter().for_each(|violation| to.bool(violation.has_happened()));
     }
 
     /// The verdict on each property in `table`, which is in the order of `P`. See [`Property::verdict`].
     pub fn verdicts<'a>(&'a self, table: &'a [Property; N], unchecked: u64) -> impl Iterator<Item = Verdict> + 'a {
-        table.iter().zip(&self.0).map(move |(property, fall)| property.verdict(fall, unchecked))
+        table.iter().zip(&self.0).map(move |(property, violation)| property.verdict(violation, unchecked))
     }
 }
 
-/// The note that says how many events were not checked. Its wording is the same for all properties.
+/// The note kind that reports the number of unchecked events. Its wording is the same for all properties.
 pub const fn unchecked(key: &'static str) -> NoteKind {
     NoteKind::new(key, Level::Story, None, &[("events", ArgType::Int)])
 }
@@ -156,13 +156,13 @@ pub use properties;
 #[macro_export]
 macro_rules! property_table {
     ($system:literal; $($id:literal, $holds:ident, $unknown:ident;)*) => {
-        /// Ids of the properties, in the order to be shown.
+        /// The ids of the properties, in display order.
         pub const PROPERTIES: &[&str] = &[$($id),*];
         static TABLE: [$crate::contract::violation::Property; PROPERTIES.len()] = [$(
             $crate::contract::violation::Property { id: $id, holds: &notes::$holds, unknown: &unchecked::$unknown }
         ),*];
 
-        // Systems that were released with names for these make them public.
+        // Some systems re-export these note kinds, because their names were released.
         #[allow(unreachable_pub)]
         mod unchecked {
             $(

@@ -7,7 +7,7 @@
 //! - Write-before-reply is visible in the types: [`Effects::send_after`] names the [`WriteId`] that a message waits for, and
 //!   the runtime holds the message until that write is on disk.
 //! - Timers are named by a small enum, run on the node's monotonic clock and have a *range*: the world draws the moment.
-//! - What must never happen is not a panic but a [`Effect::Violation`]: the node halts, the check fails, the lab keeps running.
+//! - A broken invariant is not a panic but an [`Effect::Violation`]: the node halts, the check fails, the lab keeps running.
 
 mod macros;
 pub mod mutants;
@@ -31,12 +31,12 @@ pub trait Core: Clone + Encode {
     /// A client's response to its workload.
     type Response: Clone + Debug + Encode + PartialEq;
 
-    /// True for a core that compares local times (leases, expiry). Its state for search then says how long its timers still
-    /// have to run, and when messages and writes arrive; of other cores only which timers are armed counts.
+    /// True for a core that compares local times (leases, expiry). State fingerprints then include the remaining delays of
+    /// timers, messages and writes. For other cores they include only which timers are armed.
     const COMPARES_LOCAL_TIME: bool = false;
 
-    /// True for a core that uses only the time since its timers were set. Of any other core that compares local times, the state
-    /// for search includes what its clocks show.
+    /// True for a core that uses only the time since its timers were set. For any other core that compares local times, state
+    /// fingerprints also include the readings of its clocks.
     const USES_ONLY_DURATIONS: bool = false;
 
     /// Handles one input at local time `now`. Everything that happens as a consequence is an effect in `out`.
@@ -44,7 +44,7 @@ pub trait Core: Clone + Encode {
     /// `Encode` of a core is its canonical state for state fingerprints: no absolute time, no ids, no counters.
     fn handle(&mut self, now: LocalTime, input: Input<Self>, out: &mut Effects<Self>);
 
-    /// Summarizes a record for the sentence shown when it reaches the disk.
+    /// Summarizes a record as a kind, a node and a number. These fill the default sentence for the record's `Persisted` event.
     fn told(_: &Self::Record) -> RecordSummary {
         RecordSummary::plain(0, 0)
     }
@@ -53,7 +53,7 @@ pub trait Core: Clone + Encode {
 /// An input to a core. The first input of every incarnation is [`Input::Started`].
 #[derive(Clone, Debug)]
 pub enum Input<C: Core> {
-    /// The process starts, for the first time or again, with what its disk kept, in the order of writing.
+    /// The process starts, for the first time or again, with the records on its disk, oldest first.
     Started {
         /// The disk's slots; empty at the first boot or on an empty disk.
         disk: Vec<Slot<C::Record>>,
@@ -65,7 +65,7 @@ pub enum Input<C: Core> {
         /// The message.
         message: C::Message,
     },
-    /// A timer that was set in this incarnation, and not canceled or set again since, ran out.
+    /// A timer that was set in this incarnation, and not canceled or set again since, has expired.
     Timer(C::Timer),
     /// The workload asks for an operation (clients only).
     Request {
@@ -87,12 +87,12 @@ pub enum Slot<R> {
     Intact(R),
     /// The write was cut short by a crash; it was never acknowledged.
     Torn,
-    /// Checksum wrong, in a record that may have been acknowledged.
+    /// The checksum is wrong, and the record may have been acknowledged.
     Corrupt,
 }
 
 impl<R> Slot<R> {
-    /// What was written, if it can be read.
+    /// The record, if it can be read.
     pub fn intact(self) -> Option<R> {
         match self {
             Slot::Intact(record) => Some(record),
@@ -101,9 +101,9 @@ impl<R> Slot<R> {
     }
 }
 
-/// A named timer: a small enum with a fixed table of names.
+/// A named timer: a small enum with a fixed table of names. [`timers!`](crate::timers) declares one.
 pub trait TimerName: Copy + Debug + PartialEq {
-    /// Names in the field's words, by number.
+    /// The display names of the timers, by number.
     const NAMES: &'static [&'static str];
     /// This timer's number in [`TimerName::NAMES`].
     fn index(self) -> u8;
@@ -138,7 +138,7 @@ pub enum Class {
     OneWay = 2,
 }
 
-/// How a message is drawn.
+/// The shape in which a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
     /// Carries data: a square.
@@ -156,11 +156,11 @@ pub struct MessageKind {
     pub name: &'static str,
     /// Request, reply or one-way.
     pub class: Class,
-    /// How it is drawn.
+    /// The shape in which these messages are drawn.
     pub shape: Shape,
 }
 
-/// A message of a system.
+/// A message of a system. [`messages!`](crate::messages) writes `KINDS` and `kind`.
 pub trait Message: Clone + Debug + Encode {
     /// The kinds, by number.
     const KINDS: &'static [MessageKind];
@@ -172,11 +172,11 @@ pub trait Message: Clone + Debug + Encode {
         self.encode(&mut bytes);
         bytes.bytes().len() as u32
     }
-    /// How many identical requests it stands for.
+    /// The number of identical requests that this message represents.
     fn count(&self) -> u32 {
         1
     }
-    /// The number shown in the default sentence for its arrival: a value it carries, or 1 for *yes* and 0 for *no*.
+    /// The number that summarizes the message in the default sentence for its delivery: a key or an index, or 1 for yes, 0 for no.
     fn figure(&self) -> u32 {
         0
     }
@@ -185,11 +185,11 @@ pub trait Message: Clone + Debug + Encode {
 /// Arguments of the default sentence for a record that reaches the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordSummary {
-    /// Which kind of record, by its number among those of its system.
+    /// The record's kind, as an index into its system's list of record kinds.
     pub kind: u8,
     /// The node that the record concerns; node 0 if it concerns none.
     pub node: NodeId,
-    /// What it names: a term, an index, a key.
+    /// The number that summarizes the record, such as a term, an index or a key.
     pub figure: u32,
 }
 
@@ -200,14 +200,14 @@ impl RecordSummary {
     }
 }
 
-/// The outcome that a client reports for an operation. Three, never two: *unknown* may still take effect at any later time.
+/// The outcome that a client reports for an operation. *Unknown* is not a failure: the operation may still take effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome<R> {
-    /// It took effect, with this response.
+    /// The operation took effect, with this response.
     Ok(R),
-    /// It definitely has no effect.
+    /// The operation definitely has no effect.
     Fail,
-    /// The client gave up: it may or may not have, or may yet take, effect.
+    /// The client gave up. The operation may have taken effect, or may do so later.
     Unknown,
 }
 
@@ -264,12 +264,12 @@ pub enum Effect<C: Core> {
     Reply {
         /// The operation.
         op: OpId,
-        /// What the client knows of it.
+        /// The outcome as the client knows it.
         outcome: Outcome<C::Response>,
     },
-    /// A remark for the reader.
+    /// Explain a decision to the user.
     Note(Note),
-    /// Something happened that must not, whatever the inputs. The node halts.
+    /// Report a broken invariant. The node halts.
     Violation(Note),
     /// The process ends itself, as on a disk error. The world treats it as a crash; the note says why.
     Exit(Note),
@@ -373,12 +373,12 @@ impl<C: Core> Effects<C> {
         self.list.push(Effect::Reply { op, outcome });
     }
 
-    /// Leaves a remark.
+    /// Explains a decision to the user.
     pub fn note(&mut self, note: Note) {
         self.list.push(Effect::Note(note));
     }
 
-    /// Reports what must never happen, and halts the node.
+    /// Reports a broken invariant and halts the node.
     pub fn violation(&mut self, note: Note) {
         self.list.push(Effect::Violation(note));
     }

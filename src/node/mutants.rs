@@ -5,19 +5,19 @@
 pub struct MutantInfo<M: 'static> {
     /// The mutant that this entry describes.
     pub mutant: M,
-    /// Its name in scenarios and links.
+    /// The mutant's name in scenarios and links.
     pub id: &'static str,
     /// The function of the core's rules that it replaces.
     pub rule: &'static str,
     /// Id of the property that it violates first.
     pub falls: &'static str,
-    /// What it does instead, in a few words for the reader of the code.
+    /// A short description of the broken behavior, for readers of the code.
     pub instead: &'static str,
 }
 
-/// Declares a core's mutants: the enum `Mutant`, their table `MUTANTS` in the same order, and `Rules`, the set of those in force,
-/// to which the core then gives its rules as methods. A line is a mutant: its name in code, its id, the rule that it replaces, the
-/// property it violates first, what it does instead. At most 64 of them. Attributes before the first line are those of `Rules`.
+/// Declares a core's mutants: the enum `Mutant`, their table `MUTANTS`, and `Rules`, the set of active ones. The core implements its
+/// rules as methods of `Rules`. Each row is a mutant: its name in code, its id, the rule that it replaces, the property that it
+/// violates first, and its description. There can be 64 rows. Attributes before the first row apply to `Rules`.
 #[macro_export]
 macro_rules! mutants {
     ($(#[$attribute:meta])* $($mutant:ident, $id:literal, $rule:literal, $falls:expr, $instead:literal;)*) => {
@@ -35,7 +35,7 @@ macro_rules! mutants {
         const _: () = assert!(MUTANTS.len() <= u64::BITS as usize);
 
         impl Mutant {
-            /// What the catalog says about it.
+            /// The mutant's row in [`MUTANTS`].
             pub fn info(self) -> &'static $crate::node::mutants::MutantInfo<Mutant> {
                 &MUTANTS[self as usize]
             }
@@ -52,15 +52,15 @@ macro_rules! mutants {
         pub struct Rules(u64);
 
         impl Rules {
-            /// No mutant.
+            /// The correct rules, without any mutant.
             pub const RIGHT: Rules = Rules(0);
 
-            /// These rules, and this mutant.
+            /// Returns these rules with a mutant switched on.
             pub const fn with(self, mutant: Mutant) -> Rules {
                 Rules(self.0 | 1 << mutant as u8)
             }
 
-            /// These rules, without this mutant.
+            /// Returns these rules with a mutant switched off.
             pub const fn without(self, mutant: Mutant) -> Rules {
                 Rules(self.0 & !(1 << mutant as u8))
             }

@@ -172,7 +172,8 @@ impl Consistency {
     fn record_violations(&mut self, event: &Event) {
         for &model in self.promised {
             if let (ModelStatus::Violated(evidence), None) = (self.monitor.standing(model), self.violation(model)) {
-                let (note, witness) = (notes::violation(self, evidence, event.at_us), Some(self.witness(evidence, event)));
+                let (note, witness) =
+                    (notes::violation(self, evidence, event.at_us), Some(self.violation_evidence(evidence, event)));
                 self.violations.push(Arc::new(Verdict { property: model.name(), status: Status::Violated, note, witness }));
             }
         }
@@ -183,7 +184,7 @@ impl Consistency {
     }
 
     /// The calls and answers of the evidence and its sources. The first node is the client that was answered last.
-    fn witness(&self, evidence: &Evidence, event: &Event) -> ViolationEvidence {
+    fn violation_evidence(&self, evidence: &Evidence, event: &Event) -> ViolationEvidence {
         let operations =
             evidence.sources.iter().chain(&evidence.operations).map(|index| &self.monitor.operations()[*index as usize]);
         let mut moments: Vec<u32> = operations.clone().flat_map(|operation| [operation.invoked, operation.returned]).collect();

@@ -17,7 +17,7 @@ use crate::systems::replicated::locks::command::Mode;
 /// The data for the Leases view: clients' locks, nodes' keys and the resource's writes, all in true time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeasesView {
-    /// How long a lease lives, microseconds.
+    /// The duration of a lease, microseconds.
     pub ttl_us: u64,
     /// How many may hold a lock at once, of those that do not share it.
     pub permits: usize,

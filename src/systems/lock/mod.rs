@@ -254,7 +254,7 @@ pub fn info() -> &'static SystemInfo {
                 ("exclusion-by-effect", Premise::Default("fencing")),
                 ("no-livelock", Premise::Defaults),
             ],
-            // Nodes without memory wait for as long as a lease lives.
+            // Nodes without memory wait for the duration of a lease.
             recovery: Some(Recovery { verb: "acquire", args: &[], after_us: 12_000_000 }),
         },
         notes: Vec::leak([notes::ALL, crate::systems::raft::core::notes::ALL].concat()),

@@ -86,7 +86,7 @@ impl Broadcasts {
     }
 
     /// Something happened at a process; `all` are all processes as they are now. `spoiled`: its disk has lost something.
-    pub(super) fn step(&mut self, event: &Event, node: NodeId, all: &[&Broadcaster], spoiled: bool, falls: &mut Violations) {
+    pub(super) fn step(&mut self, event: &Event, node: NodeId, all: &[&Broadcaster], spoiled: bool, violations: &mut Violations) {
         let Some(process) = all.get(node.index()).filter(|_| node.index() < self.known.len()) else { return };
         let starts = event.kind == EventKind::Started;
         if starts {
@@ -95,17 +95,17 @@ impl Broadcasts {
         let known = &self.known[node.index()];
         let (copies, length) = (known.copies, known.length);
         let new: Vec<Delivered> = process.log().iter_from(length).copied().collect();
-        new.iter().for_each(|message| self.deliver(event, node, *message, falls));
+        new.iter().for_each(|message| self.deliver(event, node, *message, violations));
         if starts || event.kind == EventKind::Persisted {
             self.known[node.index()].told = process.matrix().row(node.index()).to_vec();
         }
         if process.kept().len() != copies + new.len() {
-            self.check_copies(event, node, process, falls);
+            self.check_copies(event, node, process, violations);
         }
         self.known[node.index()].copies = process.kept().len();
         if starts || event.kind == EventKind::Delivered {
-            self.check_beliefs(event, node, process, falls);
-            self.check_waiting(event, node, process, falls);
+            self.check_beliefs(event, node, process, violations);
+            self.check_waiting(event, node, process, violations);
         }
         if !new.is_empty() || event.kind == EventKind::Persisted {
             self.forget();
@@ -141,7 +141,7 @@ impl Broadcasts {
         }
     }
 
-    fn deliver(&mut self, event: &Event, node: NodeId, message: Delivered, falls: &mut Violations) {
+    fn deliver(&mut self, event: &Event, node: NodeId, message: Delivered, violations: &mut Violations) {
         let Delivered { origin, n, value } = message;
         let servers = self.known.len();
         self.known[node.index()].length += 1;
@@ -168,7 +168,7 @@ impl Broadcasts {
             let args = [event.at_us, u64::from(node.0), u64::from(origin.0), n];
             let note = Note::new(&notes::CAUSAL_DELIVERY_VIOLATED_OTHER, args);
             let earlier: Vec<EventId> = self.sent.get(&(origin.0, n)).iter().map(|(_, event)| *event).collect();
-            return falls.at(PropertyId::CausalDelivery, event, note, &earlier, &[node, origin]);
+            return violations.at(PropertyId::CausalDelivery, event, note, &earlier, &[node, origin]);
         }
         let gap = n > *has + 1;
         if !gap {
@@ -184,12 +184,12 @@ impl Broadcasts {
             let earlier: Vec<EventId> = earlier.iter().filter_map(|key| self.sent.get(key).map(|(_, event)| *event)).collect();
             let args = [event.at_us, u64::from(node.0), u64::from(origin.0), n, missing as u64];
             let nodes = [node, origin, NodeId(missing as u16)];
-            falls.at(PropertyId::CausalDelivery, event, Note::new(&notes::CAUSAL_DELIVERY_VIOLATED, args), &earlier, &nodes);
+            violations.at(PropertyId::CausalDelivery, event, Note::new(&notes::CAUSAL_DELIVERY_VIOLATED, args), &earlier, &nodes);
         }
     }
 
     /// Checks the copies actually kept, not the count that the process reports as dropped.
-    fn check_copies(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Violations) {
+    fn check_copies(&mut self, event: &Event, node: NodeId, process: &Broadcaster, violations: &mut Violations) {
         let mut dropped = self.known[node.index()].delivered.clone();
         for copy in process.kept().rev() {
             if let Some(newest) = dropped.get_mut(copy.origin).filter(|newest| **newest == copy.n) {
@@ -200,23 +200,23 @@ impl Broadcasts {
             if let Some(lacks) = self.known.iter().position(|other| other.ever(of) < *n) {
                 let args = [event.at_us, u64::from(node.0), of as u64, *n, lacks as u64];
                 let nodes = [node, NodeId(lacks as u16)];
-                falls.at(PropertyId::Stability, event, Note::new(&notes::STABILITY_VIOLATED, args), &[], &nodes);
+                violations.at(PropertyId::Stability, event, Note::new(&notes::STABILITY_VIOLATED, args), &[], &nodes);
             }
         }
     }
 
-    fn check_beliefs(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Violations) {
+    fn check_beliefs(&mut self, event: &Event, node: NodeId, process: &Broadcaster, violations: &mut Violations) {
         let believes = |(by, known): (usize, &Known)| {
             (0..known.delivered.len()).any(|of| process.matrix().get(by, of) > known.ever(of)).then_some(by)
         };
         if let Some(by) = self.known.iter().enumerate().find_map(believes) {
             let args = [event.at_us, u64::from(node.0), by as u64];
             let nodes = [node, NodeId(by as u16)];
-            falls.at(PropertyId::Stability, event, Note::new(&notes::STABILITY_VIOLATED_BELIEF, args), &[], &nodes);
+            violations.at(PropertyId::Stability, event, Note::new(&notes::STABILITY_VIOLATED_BELIEF, args), &[], &nodes);
         }
     }
 
-    fn check_waiting(&mut self, event: &Event, node: NodeId, process: &Broadcaster, falls: &mut Violations) {
+    fn check_waiting(&mut self, event: &Event, node: NodeId, process: &Broadcaster, violations: &mut Violations) {
         let known = &self.known[node.index()];
         for message in process.waiting() {
             let Some(has) = known.delivered.get(message.origin) else { continue };
@@ -232,7 +232,7 @@ impl Broadcasts {
             if all {
                 let (origin, at) = (NodeId(message.origin as u16), event.at_us);
                 let note = Note::new(&notes::DELIVERY_VIOLATED, [at, u64::from(node.0), u64::from(origin.0), message.n]);
-                return falls.at(PropertyId::Delivery, event, note, &[*sent], &[node, origin]);
+                return violations.at(PropertyId::Delivery, event, note, &[*sent], &[node, origin]);
             }
         }
     }
@@ -314,7 +314,7 @@ mod tests {
             self.hears(to, Message::Gossip(matrix));
         }
 
-        fn fallen(&self) -> [bool; 3] {
+        fn violated(&self) -> [bool; 3] {
             [PropertyId::CausalDelivery, PropertyId::Delivery, PropertyId::Stability].map(|property| self.2.has(property))
         }
     }
@@ -326,10 +326,10 @@ mod tests {
             let first = two.broadcast(1);
             two.broadcast(2);
             two.gossip(0);
-            assert_eq!(two.fallen(), [false; 3]);
+            assert_eq!(two.violated(), [false; 3]);
             two.start(1, &[first], spoiled);
             two.gossip(0);
-            assert_eq!(two.fallen(), [false, false, !spoiled], "nobody is blamed for what a disk loses");
+            assert_eq!(two.violated(), [false, false, !spoiled], "nobody is blamed for what a disk loses");
         }
     }
 
@@ -345,7 +345,7 @@ mod tests {
             let first = two.broadcaster(0).kept().next_back().expect("its own").clone();
             two.hears(0, Message::Command(Act::Broadcast(2)));
             two.hears(1, Message::Broadcast(Arc::new(first)));
-            assert_eq!((two.1.lost, two.fallen()), (full, [false; 3]));
+            assert_eq!((two.1.lost, two.violated()), (full, [false; 3]));
         }
     }
 
@@ -356,7 +356,7 @@ mod tests {
         two.broadcast(2);
         two.start(0, &[first], true);
         two.hears(0, Message::Command(Act::Broadcast(3)));
-        assert_eq!(two.fallen(), [true, false, false]);
+        assert_eq!(two.violated(), [true, false, false]);
     }
 
     #[test]
@@ -366,14 +366,14 @@ mod tests {
         let (log, event) = (two.broadcaster(1).log().clone(), two.3);
         assert_eq!((log.len(), event > 0), (1, true));
         for (origin, n, value) in [(0, 3, 3), (0, 1, 1), (1, 7, 7)] {
-            let (mut memory, mut falls) = (two.1.clone(), two.2.clone());
+            let (mut memory, mut violations) = (two.1.clone(), two.2.clone());
             memory.values[0].push(2);
             memory.values[0].push(3);
             let id = EventId::new(Place::of_node(PlaceKind::Node, NodeId(1)), event);
             let (cause, item) = (EventId::NONE, EventId::NONE);
             let event = Event { id, at_us: 0, cause, item, kind: EventKind::Delivered, sub: 0, peer: NodeId(0), detail: 0 };
-            memory.deliver(&event, NodeId(1), Delivered { origin: NodeId(origin), n, value }, &mut falls);
-            assert!(falls.has(PropertyId::CausalDelivery), "S{} {n}: behind a gap, twice, or from nowhere", origin + 1);
+            memory.deliver(&event, NodeId(1), Delivered { origin: NodeId(origin), n, value }, &mut violations);
+            assert!(violations.has(PropertyId::CausalDelivery), "S{} {n}: behind a gap, twice, or from nowhere", origin + 1);
         }
     }
 }

@@ -17,9 +17,9 @@ use std::sync::Arc;
 
 /// Maximum events kept per lane. Beyond it, not every pair can be compared.
 pub(super) const KEPT_MAX: usize = 4_096;
-/// More lanes are not followed.
+/// Maximum number of lanes. Beyond it, comparing stops.
 const LANES_MAX: usize = 256;
-/// How often forgotten events are cleared away.
+/// The number of events between two sweeps, which drop the events that are no longer needed.
 const SWEEP_EVERY: u32 = 32;
 
 /// An event with its true causal past and its timestamp.
@@ -27,7 +27,7 @@ const SWEEP_EVERY: u32 = 32;
 pub(super) struct Seen {
     pub(super) event: EventId,
     pub(super) at_us: u64,
-    /// How many events of each lane are in its past, itself included; 0 for lanes beyond.
+    /// The number of events of each lane in its past, including itself. Lanes beyond the end count as 0.
     past: Arc<[u32]>,
     pub(super) stamp: Stamp,
 }
@@ -37,12 +37,12 @@ encode_fields!(Seen { past, stamp; skip event, at_us });
 #[derive(Clone, Debug)]
 struct Lane {
     node: NodeId,
-    /// The start with which it begins.
+    /// The `Started` event of this incarnation.
     from: EventId,
     living: bool,
     /// The first event, kept for lanes that start later and have seen none.
     first: Option<Seen>,
-    /// Number of events that are forgotten.
+    /// The number of events that were dropped from the front of `kept`.
     forgotten: u32,
     kept: VecDeque<Seen>,
 }
@@ -54,7 +54,7 @@ impl Lane {
         self.forgotten + self.kept.len() as u32
     }
 
-    /// Event number `n`, from 0; `None` if it is forgotten, or has not happened.
+    /// Event number `n`, from 0; `None` if it was dropped or has not happened.
     fn get(&self, n: u32) -> Option<&Seen> {
         match n.checked_sub(self.forgotten) {
             Some(at) => self.kept.get(at as usize),
@@ -65,11 +65,11 @@ impl Lane {
 
 /// The causal past of a message.
 enum Sent {
-    /// This event of a lane, by its place among those that are kept.
+    /// The send event: its lane, and its index in `kept`.
     Event(usize, usize),
-    /// No event of its sender.
+    /// The sender had no event before it sent the message.
     Nothing,
-    /// One that is forgotten, of this lane.
+    /// The send event was dropped from this lane.
     Forgotten(usize),
 }
 
@@ -80,9 +80,9 @@ pub(super) struct HappensBefore {
     /// The living lane of each node.
     current: Vec<Option<usize>>,
     since_sweep: u32,
-    /// Not every pair of events could be compared.
+    /// Whether some pair of events could not be compared.
     pub(super) lost: bool,
-    /// The past of some event is unknown, and therefore so is that of later ones.
+    /// Whether comparing has stopped, because the past of some event is unknown.
     pub(super) over: bool,
 }
 
@@ -91,9 +91,9 @@ encode_fields!(HappensBefore { lost, lanes; skip current, since_sweep, over });
 
 /// The events that a new event is compared with.
 pub(super) struct Around<'a> {
-    /// The event before it at its process.
+    /// The previous event of the same process.
     pub(super) before: Option<&'a Seen>,
-    /// The send that it received.
+    /// The send event of the message that the new event receives.
     pub(super) cause: Option<&'a Seen>,
     /// For each other lane, the first and last event outside its past. Timestamps grow along a lane, so if both compare as
     /// concurrent, so do all events between them.
@@ -106,7 +106,7 @@ impl HappensBefore {
         HappensBefore { current: vec![None; nodes], ..HappensBefore::default() }
     }
 
-    /// A process starts, for the first time or again.
+    /// Begins a lane for a process that starts or restarts.
     pub(super) fn begin(&mut self, node: NodeId, from: EventId) {
         let Some(current) = self.current.get_mut(node.index()) else { return };
         if current.is_some_and(|lane| self.lanes[lane].first.is_none()) {
@@ -123,13 +123,13 @@ impl HappensBefore {
         self.lanes.push(Lane { node, from, living: true, first: None, forgotten: 0, kept: VecDeque::new() });
     }
 
-    /// Nothing is compared from now on.
+    /// Stops comparing for the rest of the run.
     fn end(&mut self) {
         *self = HappensBefore { lost: true, over: true, ..HappensBefore::default() };
     }
 
-    /// An event happens at a process; `cause` is the event in which the message was sent that it receives. `None` if there is
-    /// nothing to compare it with, because too much was forgotten.
+    /// Adds an event of a process. If it receives a message, `cause` is the send event. Returns the events to compare it with, or
+    /// `None` if too many were dropped.
     pub(super) fn add(
         &mut self,
         node: NodeId,
@@ -167,7 +167,7 @@ impl HappensBefore {
         self.around(own, cause)
     }
 
-    /// Kept events of a node in all its lives, oldest first.
+    /// The kept events of all incarnations of a node, oldest first.
     pub(super) fn of(&self, node: NodeId) -> impl Iterator<Item = &Seen> {
         let lanes = self.lanes.iter().filter(move |lane| lane.node == node);
         lanes.flat_map(|lane| lane.first.iter().filter(|_| lane.forgotten > 0).chain(&lane.kept))
@@ -179,15 +179,15 @@ impl HappensBefore {
         let Some((n, lane)) = lanes.filter(|(_, lane)| lane.node == node).find(|(_, lane)| lane.from <= cause) else {
             return Sent::Nothing;
         };
-        let came_first = lane.first.as_ref().is_none_or(|first| cause < first.event);
+        let is_before_first = lane.first.as_ref().is_none_or(|first| cause < first.event);
         match lane.kept.partition_point(|seen| seen.event <= cause) {
-            0 if !came_first => Sent::Forgotten(n),
+            0 if !is_before_first => Sent::Forgotten(n),
             0 => Sent::Nothing,
             after => Sent::Event(n, after - 1),
         }
     }
 
-    /// An event needed for comparison may already be dropped, because a restarted process has an empty past.
+    /// Sets `lost` if an event needed for comparison was dropped. That can happen because a restarted process has an empty past.
     fn notice_gaps(&mut self, own: usize) {
         let Some(event) = self.lanes[own].kept.back() else { return };
         let gap = self.lanes.iter().enumerate().filter(|(n, _)| *n != own).any(|(n, lane)| {
@@ -247,7 +247,7 @@ mod tests {
 
     type Life = (u16, u32);
 
-    /// An event as a story has it: its name, its process and life, and all that is in its past.
+    /// An event of the model: its id, its process and incarnation, and its causal past.
     #[derive(Clone)]
     struct ModelEvent(EventId, Life, BTreeSet<EventId>);
 
@@ -255,40 +255,40 @@ mod tests {
         /// Against sets of events, with restarts: the neighbours are those that they should be.
         #[test]
         fn neighbours_are_the_true_ones(steps in proptest::collection::vec((0..3u16, 0..4u8, any::<prop::sample::Index>()), 1..200)) {
-            let mut truth = HappensBefore::new(3);
-            (0..3).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
-            let (mut counts, mut lives) = ([0u32; 3], [0u32; 3]);
+            let mut order = HappensBefore::new(3);
+            (0..3).for_each(|node| order.begin(NodeId(node), id(node, 0)));
+            let (mut counts, mut incarnations) = ([0u32; 3], [0u32; 3]);
             let mut all: Vec<ModelEvent> = Vec::new();
             for (node, what, which) in steps {
                 if what == 3 && all.len() % 17 == 16 {
-                    truth.begin(NodeId(node), id(node, counts[node as usize]));
-                    lives[node as usize] += 1;
+                    order.begin(NodeId(node), id(node, counts[node as usize]));
+                    incarnations[node as usize] += 1;
                     continue;
                 }
-                let me = (node, lives[node as usize]);
-                let before = all.iter().rev().find(|told| told.1 == me).cloned();
-                let cause = (what == 1 && !all.is_empty()).then(|| all[which.index(all.len())].clone()).filter(|told| told.1.0 != node);
+                let me = (node, incarnations[node as usize]);
+                let before = all.iter().rev().find(|earlier| earlier.1 == me).cloned();
+                let cause = (what == 1 && !all.is_empty()).then(|| all[which.index(all.len())].clone()).filter(|earlier| earlier.1.0 != node);
                 let event = id(node, counts[node as usize]);
                 counts[node as usize] += 1;
-                let mut past: BTreeSet<EventId> = before.iter().chain(&cause).flat_map(|told| told.2.iter().copied()).collect();
+                let mut past: BTreeSet<EventId> = before.iter().chain(&cause).flat_map(|earlier| earlier.2.iter().copied()).collect();
                 past.insert(event);
-                let around = truth.add(NodeId(node), (event, 0), cause.as_ref().map(|told| told.0), Stamp::default());
+                let around = order.add(NodeId(node), (event, 0), cause.as_ref().map(|earlier| earlier.0), Stamp::default());
                 let Some(around) = around else {
-                    prop_assert!(truth.over, "it has a lane");
+                    prop_assert!(order.over, "it has a lane");
                     break;
                 };
                 prop_assert_eq!(around.event.event, event);
-                prop_assert_eq!(around.before.map(|seen| seen.event), before.map(|told| told.0));
+                prop_assert_eq!(around.before.map(|seen| seen.event), before.map(|earlier| earlier.0));
                 let concurrent: Vec<EventId> = around.concurrent.iter().map(|seen| seen.event).collect();
                 let count: u32 = around.event.past.iter().sum();
                 all.push(ModelEvent(event, me, past.clone()));
-                if truth.lost {
+                if order.lost {
                     break;
                 }
                 prop_assert_eq!(count as usize, past.len());
-                prop_assert!(concurrent.iter().all(|told| !past.contains(told)));
-                for life in all.iter().map(|told| told.1).filter(|life| *life != me) {
-                    let mut outside = all.iter().filter(|told| told.1 == life && !past.contains(&told.0)).map(|told| told.0);
+                prop_assert!(concurrent.iter().all(|earlier| !past.contains(earlier)));
+                for incarnation in all.iter().map(|earlier| earlier.1).filter(|incarnation| *incarnation != me) {
+                    let mut outside = all.iter().filter(|earlier| earlier.1 == incarnation && !past.contains(&earlier.0)).map(|earlier| earlier.0);
                     if let Some(first) = outside.next() {
                         let last = outside.next_back().unwrap_or(first);
                         prop_assert!(concurrent.contains(&first) && concurrent.contains(&last));
@@ -300,70 +300,70 @@ mod tests {
 
     #[test]
     fn what_everybody_knows_is_forgotten() {
-        let mut truth = HappensBefore::new(2);
-        (0..2).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
+        let mut order = HappensBefore::new(2);
+        (0..2).for_each(|node| order.begin(NodeId(node), id(node, 0)));
         for n in 0..10_000 {
-            truth.add(NodeId(0), (id(0, n), 0), n.checked_sub(1).map(|n| id(1, n)), Stamp::default());
-            truth.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
+            order.add(NodeId(0), (id(0, n), 0), n.checked_sub(1).map(|n| id(1, n)), Stamp::default());
+            order.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
         }
-        assert!(truth.lanes.iter().all(|lane| lane.kept.len() < 64) && !truth.lost);
+        assert!(order.lanes.iter().all(|lane| lane.kept.len() < 64) && !order.lost);
         // Events that no other lane has seen are kept, up to the limit.
         for n in 10_000..20_000 {
-            truth.add(NodeId(0), (id(0, n), 0), None, Stamp::default());
+            order.add(NodeId(0), (id(0, n), 0), None, Stamp::default());
         }
-        assert!(truth.lost && truth.lanes[0].kept.len() <= KEPT_MAX + SWEEP_EVERY as usize);
+        assert!(order.lost && order.lanes[0].kept.len() <= KEPT_MAX + SWEEP_EVERY as usize);
     }
 
     #[test]
-    fn more_lives_than_lanes_leave_the_truth_unknown() {
-        let lives = |count: u32, with_events: bool| {
-            let mut truth = HappensBefore::new(2);
-            truth.begin(NodeId(0), id(0, 0));
-            for life in 0..count {
-                truth.begin(NodeId(1), id(1, 2 * life));
+    fn more_incarnations_than_lanes_stop_the_comparison() {
+        let incarnations = |count: u32, with_events: bool| {
+            let mut order = HappensBefore::new(2);
+            order.begin(NodeId(0), id(0, 0));
+            for incarnation in 0..count {
+                order.begin(NodeId(1), id(1, 2 * incarnation));
                 if with_events {
-                    truth.add(NodeId(1), (id(1, 2 * life + 1), 0), None, Stamp::default());
+                    order.add(NodeId(1), (id(1, 2 * incarnation + 1), 0), None, Stamp::default());
                 }
             }
-            truth
+            order
         };
         let most = LANES_MAX as u32 - 1;
-        assert!(!lives(most, true).over);
-        let mut truth = lives(most + 1, true);
-        assert!(truth.lost && truth.over);
+        assert!(!incarnations(most, true).over);
+        let mut order = incarnations(most + 1, true);
+        assert!(order.lost && order.over);
         let newest = id(1, 2 * most + 1);
-        assert!(truth.add(NodeId(0), (id(0, 1), 0), Some(newest), Stamp::default()).is_none(), "its past is not known");
-        assert!(!lives(10 * most, false).over, "a life without an event takes no room");
+        assert!(order.add(NodeId(0), (id(0, 1), 0), Some(newest), Stamp::default()).is_none(), "its past is not known");
+        assert!(!incarnations(10 * most, false).over, "an incarnation without an event takes no room");
     }
 
     #[test]
     fn a_message_of_long_ago_is_compared_with_nothing() {
-        let mut truth = HappensBefore::new(3);
-        (0..3).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
+        let mut order = HappensBefore::new(3);
+        (0..3).for_each(|node| order.begin(NodeId(node), id(node, 0)));
         // S2 knows of S1, and S3 soon knows of both.
-        truth.add(NodeId(0), (id(0, 1), 0), None, Stamp::default());
-        truth.add(NodeId(1), (id(1, 1), 0), Some(id(0, 1)), Stamp::default());
+        order.add(NodeId(0), (id(0, 1), 0), None, Stamp::default());
+        order.add(NodeId(1), (id(1, 1), 0), Some(id(0, 1)), Stamp::default());
         let old = id(1, 1);
         for n in 2..200 {
-            truth.add(NodeId(0), (id(0, n), 0), Some(id(2, n - 1)), Stamp::default());
-            truth.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
-            truth.add(NodeId(2), (id(2, n), 0), Some(id(1, n)), Stamp::default());
+            order.add(NodeId(0), (id(0, n), 0), Some(id(2, n - 1)), Stamp::default());
+            order.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
+            order.add(NodeId(2), (id(2, n), 0), Some(id(1, n)), Stamp::default());
         }
-        truth.begin(NodeId(2), id(2, 200));
-        assert!(truth.add(NodeId(2), (id(2, 201), 0), Some(old), Stamp::default()).is_none() && truth.over);
+        order.begin(NodeId(2), id(2, 200));
+        assert!(order.add(NodeId(2), (id(2, 201), 0), Some(old), Stamp::default()).is_none() && order.over);
     }
 
     #[test]
     fn a_message_without_an_event_has_the_event_before_it_in_its_past() {
-        let mut truth = HappensBefore::new(2);
-        (0..2).for_each(|node| truth.begin(NodeId(node), id(node, 0)));
-        truth.add(NodeId(0), (id(0, 1), 0), None, Stamp::default());
-        let around = truth.add(NodeId(1), (id(1, 1), 0), Some(id(0, 4)), Stamp::default()).expect("it has a lane");
+        let mut order = HappensBefore::new(2);
+        (0..2).for_each(|node| order.begin(NodeId(node), id(node, 0)));
+        order.add(NodeId(0), (id(0, 1), 0), None, Stamp::default());
+        let around = order.add(NodeId(1), (id(1, 1), 0), Some(id(0, 4)), Stamp::default()).expect("it has a lane");
         assert_eq!(around.cause.map(|seen| seen.event), Some(id(0, 1)));
         assert!(around.concurrent.is_empty());
         // A restarted process has none.
-        truth.begin(NodeId(0), id(0, 5));
-        let around = truth.add(NodeId(1), (id(1, 2), 0), Some(id(0, 6)), Stamp::default()).expect("it has a lane");
+        order.begin(NodeId(0), id(0, 5));
+        let around = order.add(NodeId(1), (id(1, 2), 0), Some(id(0, 6)), Stamp::default()).expect("it has a lane");
         assert!(around.cause.is_none());
     }
 }

@@ -3,7 +3,7 @@
 //! Only the properties of the current mode are reported. Each keeps the evidence of its first violation. If events go unchecked,
 //! every property not yet violated becomes unknown.
 //!
-//! - of stamps, in `processes`, against the true happens-before in `truth`;
+//! - of stamps, in `processes`, against the true order in `happens_before`;
 //! - of broadcasts in `broadcast`, of siblings in `versions`, of TrueTime in `truetime`, of offsets in `offsets`.
 //!
 //! A process that restarts with an empty disk has forgotten its start count and what it sent. Violations after that are real,
@@ -79,7 +79,7 @@ encode_fields!(
 pub struct ClockChecks {
     mode: Mode,
     events_seen: EventsSeen,
-    falls: Violations,
+    violations: Violations,
     memory: Memory,
 }
 
@@ -93,7 +93,7 @@ impl ClockChecks {
             Mode::TrueTime => Memory::TrueTime(Transactions::default()),
             Mode::Sync => Memory::Sync(Offsets::default()),
         };
-        ClockChecks { mode, events_seen: EventsSeen::default(), falls: Violations::default(), memory }
+        ClockChecks { mode, events_seen: EventsSeen::default(), violations: Violations::default(), memory }
     }
 
     /// The properties of the current mode.
@@ -145,10 +145,10 @@ impl ClockChecks {
     }
 
     fn verdict(&self, property: PropertyId, unchecked: u64) -> Verdict {
-        let (known, fall) = (&TABLE[property as usize], self.falls.of(property));
+        let (known, violation) = (&TABLE[property as usize], self.violations.of(property));
         let passes = |note| Verdict { property: known.id, status: Status::Holds, note, witness: None };
         let verdict = match (&self.memory, property) {
-            _ if fall.has_happened() || unchecked > 0 => known.verdict(fall, unchecked),
+            _ if violation.has_happened() || unchecked > 0 => known.verdict(violation, unchecked),
             (Memory::Processes(memory), PropertyId::ExactOrder) if memory.has_restarted => {
                 passes(Note::new(&notes::EXACT_ORDER_HOLDS_RESTARTED, []))
             }
@@ -156,7 +156,7 @@ impl ClockChecks {
             (Memory::Processes(memory), PropertyId::ClockCondition) if memory.has_restarted => {
                 passes(Note::new(&notes::CLOCK_CONDITION_HOLDS_RESTARTED, []))
             }
-            _ => known.verdict(fall, unchecked),
+            _ => known.verdict(violation, unchecked),
         };
         verdict.open_because(self.out_of_reach(property))
     }
@@ -190,11 +190,11 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
         if world.process(node) != Process::Running {
             return;
         }
-        let falls = &mut self.falls;
+        let violations = &mut self.violations;
         match (&mut self.memory, world.core(node)) {
             (Memory::Processes(memory), Node::Process(process)) => {
                 let servers = world.plan().cluster.servers;
-                memory.step(event, node, process, clock(world, node).wall_us, |peer| peer.0 < servers, falls);
+                memory.step(event, node, process, clock(world, node).wall_us, |peer| peer.0 < servers, violations);
             }
             (Memory::Broadcast(memory), Node::Broadcaster(_)) => {
                 let cores = world.hosts().iter().map(|host| &host.core);
@@ -204,21 +204,21 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
                         _ => None,
                     })
                     .collect();
-                memory.step(event, node, &all, is_spoiled(world, node), falls);
+                memory.step(event, node, &all, is_spoiled(world, node), violations);
             }
             (Memory::Versions(memory), Node::Replica(replica)) => {
-                memory.replica(event, node, replica, is_spoiled(world, node), falls);
+                memory.replica(event, node, replica, is_spoiled(world, node), violations);
             }
             (Memory::Versions(memory), Node::Client(client)) => {
-                memory.client(event, node, client, |server, key| object(world, server, key), falls);
+                memory.client(event, node, client, |server, key| object(world, server, key), violations);
             }
-            (Memory::TrueTime(memory), Node::Client(client)) => memory.client(event, node, client, falls),
+            (Memory::TrueTime(memory), Node::Client(client)) => memory.client(event, node, client, violations),
             (Memory::TrueTime(memory), Node::TrueTime(server)) => {
-                memory.server(event, node, server.interval(clock(world, node)), falls);
+                memory.server(event, node, server.interval(clock(world, node)), violations);
             }
             (Memory::Sync(memory), Node::Time(asker)) if !asker.is_server() => {
                 if let Some(estimate) = asker.estimate(clock(world, node)) {
-                    memory.node(event, node, clock(world, TIME_SERVER), estimate, falls);
+                    memory.node(event, node, clock(world, TIME_SERVER), estimate, violations);
                 }
             }
             _ => {}
@@ -231,13 +231,13 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
     }
 
     fn fallen(&self) -> u32 {
-        self.falls.count()
+        self.violations.count()
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
         let unchecked = !self.events_seen.is_complete(world.kernel().executed());
         to.bool(unchecked);
-        self.falls.encode(to);
+        self.violations.encode(to);
         if !unchecked {
             to.put(&self.memory);
         }

@@ -36,12 +36,12 @@ impl Offsets {
         node: NodeId,
         server: LocalTime,
         (estimate_us, error_us): (i64, u64),
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let off_us = estimate_us.abs_diff(server.wall_us);
         if off_us > error_us && !self.void {
             let note = Note::new(&notes::OFFSET_BOUND_VIOLATED, [event.at_us, u64::from(node.0), off_us, error_us]);
-            falls.at(PropertyId::OffsetBound, event, note, &[], &[node]);
+            violations.at(PropertyId::OffsetBound, event, note, &[], &[node]);
         }
     }
 }

@@ -31,7 +31,7 @@ use std::collections::BTreeMap;
 /// State of the timestamp checks.
 #[derive(Clone, Debug)]
 pub(super) struct Processes {
-    truth: HappensBefore,
+    happens_before: HappensBefore,
     /// Indexed by node.
     known: Vec<Known>,
     /// The greatest number that was given under each name, and in which event.
@@ -47,7 +47,7 @@ pub(super) struct Processes {
 }
 
 encode_fields!(Processes {
-    truth,
+    happens_before,
     dots => list(dots.iter().map(|(actor, (n, _))| (actor, n))),
     known => items(known.iter().map(|known| known.most_us)),
     loose => loose.is_some(),
@@ -66,7 +66,7 @@ struct Known {
 impl Processes {
     pub(super) fn new(servers: u16) -> Processes {
         Processes {
-            truth: HappensBefore::new(servers as usize),
+            happens_before: HappensBefore::new(servers as usize),
             known: vec![Known::default(); servers as usize],
             dots: BTreeMap::new(),
             loose: None,
@@ -78,12 +78,12 @@ impl Processes {
 
     /// Not every pair of events could be compared.
     pub(super) fn is_lost(&self) -> bool {
-        self.truth.lost
+        self.happens_before.lost
     }
 
     /// Not every event could be compared with those that caused it.
     pub(super) fn is_over(&self) -> bool {
-        self.truth.over
+        self.happens_before.over
     }
 
     /// Something happened at a process; `wall_us` is what its clock shows. `server`: whether a node is a process.
@@ -94,10 +94,10 @@ impl Processes {
         process: &Process,
         wall_us: i64,
         server: impl Fn(NodeId) -> bool,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         if event.kind == EventKind::Started {
-            self.begin(event, node, process, falls);
+            self.begin(event, node, process, violations);
         }
         let Some(known) = self.known.get_mut(node.index()) else { return };
         if process.events() == known.events {
@@ -109,31 +109,31 @@ impl Processes {
         known.most_us = known.most_us.max(physical);
         let most = known.most_us.saturating_add(process.config().max_offset_us);
         self.compared += 1;
-        check_hybrid(event, node, process.stamp().hybrid, physical, most, falls);
-        check_entries(event, node, process.actor(), &before, process.stamp(), falls);
-        self.check_dot(event, node, process, falls);
-        self.check_parts(event, node, owned(&before), owned(process.stamp()), falls);
+        check_hybrid(event, node, process.stamp().hybrid, physical, most, violations);
+        check_entries(event, node, process.actor(), &before, process.stamp(), violations);
+        self.check_dot(event, node, process, violations);
+        self.check_parts(event, node, owned(&before), owned(process.stamp()), violations);
         let cause = Some(event.cause).filter(|_| event.kind == EventKind::Delivered && server(event.peer));
-        if let Some(around) = self.truth.add(node, (event.id, event.at_us), cause, process.stamp().clone()) {
-            check_order(event, &around, process.config().rules, falls);
+        if let Some(around) = self.happens_before.add(node, (event.id, event.at_us), cause, process.stamp().clone()) {
+            check_order(event, &around, process.config().rules, violations);
         }
     }
 
     /// A restart loses the old share. At its first start, a process owns its initial share.
-    fn begin(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Violations) {
-        self.truth.begin(node, event.id);
+    fn begin(&mut self, event: &Event, node: NodeId, process: &Process, violations: &mut Violations) {
+        self.happens_before.begin(node, event.id);
         let Some(known) = self.known.get_mut(node.index()) else { return };
         let before = std::mem::take(known);
         self.has_restarted |= before.events > 0;
         known.stamp = process.stamp().clone();
         match event.detail {
-            0 => self.check_first(event, node, process, falls),
-            _ => self.check_parts(event, node, owned(&before.stamp), owned(process.stamp()), falls),
+            0 => self.check_first(event, node, process, violations),
+            _ => self.check_parts(event, node, owned(&before.stamp), owned(process.stamp()), violations),
         }
     }
 
     /// Initial shares are disjoint, and cover the interval once all processes have started.
-    fn check_first(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Violations) {
+    fn check_first(&mut self, event: &Event, node: NodeId, process: &Process, violations: &mut Violations) {
         if !process.carried().itc {
             return;
         }
@@ -145,27 +145,27 @@ impl Processes {
         *others = together.unwrap_or(Id::All);
         if !right {
             let note = Note::new(&notes::IDENTITIES_VIOLATED, [event.at_us, u64::from(node.0)]);
-            falls.at(PropertyId::Identities, event, note, &[], &[node]);
+            violations.at(PropertyId::Identities, event, note, &[], &[node]);
         }
     }
 
-    fn check_dot(&mut self, event: &Event, node: NodeId, process: &Process, falls: &mut Violations) {
+    fn check_dot(&mut self, event: &Event, node: NodeId, process: &Process, violations: &mut Violations) {
         let Some(vector) = &process.stamp().vector else { return };
         let (actor, n) = (process.actor(), vector.get(&process.actor()));
         let (most, given) = self.dots.get(&actor).copied().unwrap_or((0, EventId::NONE));
         if n > most {
             self.dots.insert(actor, (n, event.id));
-        } else if !falls.has(PropertyId::UniqueDots) {
+        } else if !violations.has(PropertyId::UniqueDots) {
             let same = |seen: &&Seen| seen.stamp.vector.as_ref().is_some_and(|vector| vector.get(&actor) == n);
-            let first = self.truth.of(node).find(same).map_or(given, |seen| seen.event);
+            let first = self.happens_before.of(node).find(same).map_or(given, |seen| seen.event);
             let note = Note::new(&notes::UNIQUE_DOTS_VIOLATED, [event.at_us, u64::from(node.0), n]);
-            falls.at(PropertyId::UniqueDots, event, note, &[first], &[node]);
+            violations.at(PropertyId::UniqueDots, event, note, &[first], &[node]);
         }
     }
 
     /// A process's share has changed. Anything it gained must have been unowned.
-    fn check_parts(&mut self, event: &Event, node: NodeId, before: &Id, after: &Id, falls: &mut Violations) {
-        if before == after || falls.has(PropertyId::Identities) {
+    fn check_parts(&mut self, event: &Event, node: NodeId, before: &Id, after: &Id, violations: &mut Violations) {
+        if before == after || violations.has(PropertyId::Identities) {
             return;
         }
         let loose = self.loose.take().unwrap_or(Id::None);
@@ -179,7 +179,7 @@ impl Processes {
                 .filter(|(at, known)| *at != node.index() && owned(&known.stamp).sum(after).is_none());
             let nodes: Vec<NodeId> = std::iter::once(node).chain(others.map(|(at, _)| NodeId(at as u16))).collect();
             let note = Note::new(&notes::IDENTITIES_VIOLATED, [event.at_us, u64::from(node.0)]);
-            falls.at(PropertyId::Identities, event, note, &[], &nodes);
+            violations.at(PropertyId::Identities, event, note, &[], &nodes);
         }
     }
 }
@@ -188,7 +188,7 @@ fn owned(stamp: &Stamp) -> &Id {
     stamp.itc.as_ref().map_or(&Id::None, |stamp| &stamp.id)
 }
 
-fn check_hybrid(event: &Event, node: NodeId, hybrid: Option<Hlc>, physical: u64, most: u64, falls: &mut Violations) {
+fn check_hybrid(event: &Event, node: NodeId, hybrid: Option<Hlc>, physical: u64, most: u64, violations: &mut Violations) {
     let Some(Hlc { l, c }) = hybrid else { return };
     let (at, who) = (event.at_us, u64::from(node.0));
     let note = if l < physical {
@@ -200,23 +200,23 @@ fn check_hybrid(event: &Event, node: NodeId, hybrid: Option<Hlc>, physical: u64,
     } else {
         return;
     };
-    falls.at(PropertyId::HybridBounds, event, note, &[], &[node]);
+    violations.at(PropertyId::HybridBounds, event, note, &[], &[node]);
 }
 
-fn check_entries(event: &Event, node: NodeId, actor: Actor, before: &Stamp, after: &Stamp, falls: &mut Violations) {
+fn check_entries(event: &Event, node: NodeId, actor: Actor, before: &Stamp, after: &Stamp, violations: &mut Violations) {
     let (Some(before), Some(after)) = (&before.vector, &after.vector) else { return };
     let (old, new) = (before.get(&actor), after.get(&actor));
     if new != old + 1 {
         let note = Note::new(&notes::OWN_ENTRY_VIOLATED, [event.at_us, u64::from(node.0), old, new]);
-        falls.at(PropertyId::OwnEntry, event, note, &[], &[node]);
+        violations.at(PropertyId::OwnEntry, event, note, &[], &[node]);
     }
     if !before.is_within(after) {
         let note = Note::new(&notes::MONOTONE_STAMPS_VIOLATED, [event.at_us, u64::from(node.0)]);
-        falls.at(PropertyId::MonotoneStamps, event, note, &[], &[node]);
+        violations.at(PropertyId::MonotoneStamps, event, note, &[], &[node]);
     }
 }
 
-fn check_order(event: &Event, around: &Around<'_>, rules: Rules, falls: &mut Violations) {
+fn check_order(event: &Event, around: &Around<'_>, rules: Rules, violations: &mut Violations) {
     for earlier in around.before.iter().chain(&around.cause) {
         for said in verdicts(&earlier.stamp, &around.event.stamp, rules) {
             let kind = match said {
@@ -224,10 +224,10 @@ fn check_order(event: &Event, around: &Around<'_>, rules: Rules, falls: &mut Vio
                 Order::Equal => &notes::EXACT_ORDER_VIOLATED_EQUAL,
                 Order::After | Order::Concurrent => &notes::EXACT_ORDER_VIOLATED,
             };
-            violated(event, PropertyId::ExactOrder, kind, earlier, around.event, falls);
+            violated(event, PropertyId::ExactOrder, kind, earlier, around.event, violations);
         }
         if !numbers_grow(&earlier.stamp, &around.event.stamp) {
-            violated(event, PropertyId::ClockCondition, &notes::CLOCK_CONDITION_VIOLATED, earlier, around.event, falls);
+            violated(event, PropertyId::ClockCondition, &notes::CLOCK_CONDITION_VIOLATED, earlier, around.event, violations);
         }
     }
     for other in &around.concurrent {
@@ -237,7 +237,7 @@ fn check_order(event: &Event, around: &Around<'_>, rules: Rules, falls: &mut Vio
                 Order::Equal => &notes::EXACT_ORDER_VIOLATED_EQUAL,
                 Order::Before | Order::After => &notes::EXACT_ORDER_VIOLATED_ORDERED,
             };
-            violated(event, PropertyId::ExactOrder, kind, other, around.event, falls);
+            violated(event, PropertyId::ExactOrder, kind, other, around.event, violations);
         }
     }
 }
@@ -254,11 +254,11 @@ fn numbers_grow(a: &Stamp, b: &Stamp) -> bool {
     a.lamport.zip(b.lamport).is_none_or(|(a, b)| a < b) && a.hybrid.zip(b.hybrid).is_none_or(|(a, b)| a < b)
 }
 
-fn violated(event: &Event, property: PropertyId, kind: &'static NoteKind, a: &Seen, b: &Seen, falls: &mut Violations) {
+fn violated(event: &Event, property: PropertyId, kind: &'static NoteKind, a: &Seen, b: &Seen, violations: &mut Violations) {
     let (a_node, b_node) = (a.event.place().node(), b.event.place().node());
     let note = Note::new(kind, [event.at_us, u64::from(a_node.0), u64::from(b_node.0), a.at_us]);
     let nodes = if a_node == b_node { vec![a_node] } else { vec![a_node, b_node] };
-    falls.at(property, event, note, &[a.event], &nodes);
+    violations.at(property, event, note, &[a.event], &nodes);
 }
 
 #[cfg(test)]
@@ -272,9 +272,9 @@ mod tests {
     use std::sync::Arc;
 
     /// Whether `identities` is violated when each process starts with the given member count.
-    fn falls(members: &[u16]) -> bool {
+    fn is_violated(members: &[u16]) -> bool {
         let servers = members.len() as u16;
-        let (mut memory, mut falls) = (Processes::new(servers), Violations::default());
+        let (mut memory, mut violations) = (Processes::new(servers), Violations::default());
         for (node, members) in (0..servers).zip(members) {
             let mode = Mode::Processes(Carried { itc: true, ..Carried::NONE });
             let config = Arc::new(Config { mode, servers, members: *members, ..Config::default() });
@@ -284,15 +284,15 @@ mod tests {
             let id = EventId::new(Place::of_node(PlaceKind::Node, NodeId(node)), 0);
             let (cause, item, peer) = (EventId::NONE, EventId::NONE, NodeId(0));
             let event = Event { id, at_us: 0, cause, item, kind: EventKind::Started, sub: 0, peer, detail: 0 };
-            memory.step(&event, NodeId(node), process, 0, |_| true, &mut falls);
+            memory.step(&event, NodeId(node), process, 0, |_| true, &mut violations);
         }
-        falls.has(PropertyId::Identities)
+        violations.has(PropertyId::Identities)
     }
 
     #[test]
     fn the_first_parts_are_disjoint_and_the_whole() {
-        assert!(!falls(&[2, 2]) && !falls(&[2, 2, 2]) && !falls(&[1, 1]), "the others join later");
-        assert!(falls(&[1, 2]), "the second one's half is the first one's, too");
-        assert!(falls(&[4, 4]), "nobody has the other half");
+        assert!(!is_violated(&[2, 2]) && !is_violated(&[2, 2, 2]) && !is_violated(&[1, 1]), "the others join later");
+        assert!(is_violated(&[1, 2]), "the second one's half is the first one's, too");
+        assert!(is_violated(&[4, 4]), "nobody has the other half");
     }
 }

@@ -33,7 +33,7 @@ encode_fields!(Transactions {
 
 impl Transactions {
     /// Something happened at a client.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Violations) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, violations: &mut Violations) {
         let now = client.open().map(|(op, ..)| *op);
         let before = self.open.get(&node).copied();
         if before.map(|(op, _)| op) == now {
@@ -43,7 +43,7 @@ impl Transactions {
             && let Some((done, ClockResponse::Committed(at_us))) = client.done()
             && *done == op
         {
-            self.committed(event, node, *at_us, earlier, falls);
+            self.committed(event, node, *at_us, earlier, violations);
         }
         match now {
             Some(op) => drop(self.open.insert(node, (op, self.latest))),
@@ -51,13 +51,13 @@ impl Transactions {
         }
     }
 
-    fn committed(&mut self, event: &Event, node: NodeId, at_us: i64, earlier: Option<Acknowledged>, falls: &mut Violations) {
+    fn committed(&mut self, event: &Event, node: NodeId, at_us: i64, earlier: Option<Acknowledged>, violations: &mut Violations) {
         if let Some((first, told, by)) = earlier
             && first >= at_us
         {
             let args = [event.at_us, u64::from(by.0), u64::from(node.0), first.abs_diff(at_us)];
             let note = Note::new(&notes::EXTERNAL_CONSISTENCY_VIOLATED, args);
-            falls.at(PropertyId::ExternalConsistency, event, note, &[told], &[by, node]);
+            violations.at(PropertyId::ExternalConsistency, event, note, &[told], &[by, node]);
         }
         if self.latest.is_none_or(|(latest, ..)| latest < at_us) {
             self.latest = Some((at_us, event.id, node));
@@ -65,13 +65,13 @@ impl Transactions {
     }
 
     /// Checks an event at a server that reports this TrueTime interval.
-    pub(super) fn server(&self, event: &Event, node: NodeId, interval: Interval, falls: &mut Violations) {
+    pub(super) fn server(&self, event: &Event, node: NodeId, interval: Interval, violations: &mut Violations) {
         let now = i64::try_from(event.at_us).unwrap_or(i64::MAX);
         if !interval.contains(now) {
             let middle = interval.earliest_us / 2 + interval.latest_us / 2;
             let half = interval.latest_us.abs_diff(interval.earliest_us) / 2;
             let note = Note::new(&notes::INTERVAL_VIOLATED, [event.at_us, u64::from(node.0), middle.abs_diff(now), half]);
-            falls.at(PropertyId::Interval, event, note, &[], &[node]);
+            violations.at(PropertyId::Interval, event, note, &[], &[node]);
         }
     }
 }

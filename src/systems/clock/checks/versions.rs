@@ -66,7 +66,7 @@ impl Versions {
         node: NodeId,
         client: &Client,
         object: impl Fn(NodeId, u32) -> Option<Arc<Object>>,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let now = client.open().map(|(op, request, server)| (*op, request.ask, *server));
         let before = self.open.get(&node).copied();
@@ -79,7 +79,7 @@ impl Versions {
             if let Some(known) = self.acknowledged.get_mut(asked.index()).filter(|known| known.len() < WRITES_MAX) {
                 known.insert((key, value));
             }
-            self.check_kept(event, asked, key, value, object(asked, key).as_deref(), falls);
+            self.check_kept(event, asked, key, value, object(asked, key).as_deref(), violations);
         }
         match now {
             Some(open) => drop(self.open.insert(node, open)),
@@ -110,18 +110,26 @@ impl Versions {
         self.writes.get(&(key, by)).is_some_and(|write| write.replaces.contains(&value))
     }
 
-    fn check_kept(&mut self, event: &Event, node: NodeId, key: u32, value: u64, object: Option<&Object>, falls: &mut Violations) {
+    fn check_kept(
+        &mut self,
+        event: &Event,
+        node: NodeId,
+        key: u32,
+        value: u64,
+        object: Option<&Object>,
+        violations: &mut Violations,
+    ) {
         if object.is_some_and(|object| self.has(object, key, value)) {
             return;
         }
         match self.spoiled.contains(&node) {
             true => self.spoiled_values = true,
-            false => self.lost_value(event, node, key, value, falls),
+            false => self.lost_value(event, node, key, value, violations),
         }
     }
 
     /// Something happened at a replica. `spoiled`: its disk has lost something.
-    pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, spoiled: bool, falls: &mut Violations) {
+    pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, spoiled: bool, violations: &mut Violations) {
         if node.index() >= self.replicas.len() {
             return;
         }
@@ -131,7 +139,7 @@ impl Versions {
         }
         if starts {
             for (key, value) in self.acknowledged[node.index()].clone() {
-                self.check_kept(event, node, key, value, replica.object(key).map(|object| &**object), falls);
+                self.check_kept(event, node, key, value, replica.object(key).map(|object| &**object), violations);
             }
         }
         let (changes, known) = &self.replicas[node.index()];
@@ -146,38 +154,38 @@ impl Versions {
             now.insert(key, object.clone());
             let before = known.get(&key).filter(|_| !starts);
             if before.is_none_or(|before| !Arc::ptr_eq(before, object)) && !self.lost {
-                self.check(event, node, key, before.map(|before| &**before), object, falls);
+                self.check(event, node, key, before.map(|before| &**before), object, violations);
             }
         }
         self.replicas[node.index()] = (replica.changes(), now);
     }
 
-    fn check(&self, event: &Event, node: NodeId, key: u32, before: Option<&Object>, now: &Object, falls: &mut Violations) {
+    fn check(&self, event: &Event, node: NodeId, key: u32, before: Option<&Object>, now: &Object, violations: &mut Violations) {
         let values: Vec<u64> = now.iter().map(|(_, value)| *value).collect();
         let again = |at: usize| values[..at].contains(&values[at]);
         let replaced = |value: u64| values.iter().any(|by| self.replaced_by(key, value, *by));
         if let Some(at) = (0..values.len()).find(|at| again(*at) || replaced(values[*at])) {
-            self.fall(event, &notes::SIBLINGS_VIOLATED_FALSE, node, key, values[at], falls);
+            self.violation(event, &notes::SIBLINGS_VIOLATED_FALSE, node, key, values[at], violations);
         }
         let gone = before
             .into_iter()
             .flat_map(|before| before.iter().map(|(_, value)| *value))
             .find(|value| !self.has(now, key, *value));
         if let Some(value) = gone {
-            self.lost_value(event, node, key, value, falls);
+            self.lost_value(event, node, key, value, violations);
         }
     }
 
-    fn lost_value(&self, event: &Event, node: NodeId, key: u32, value: u64, falls: &mut Violations) {
+    fn lost_value(&self, event: &Event, node: NodeId, key: u32, value: u64, violations: &mut Violations) {
         if !self.lost {
-            self.fall(event, &notes::SIBLINGS_VIOLATED_LOST, node, key, value, falls);
+            self.violation(event, &notes::SIBLINGS_VIOLATED_LOST, node, key, value, violations);
         }
     }
 
-    fn fall(&self, event: &Event, kind: &'static NoteKind, node: NodeId, key: u32, value: u64, falls: &mut Violations) {
+    fn violation(&self, event: &Event, kind: &'static NoteKind, node: NodeId, key: u32, value: u64, violations: &mut Violations) {
         let note = Note::new(kind, [event.at_us, u64::from(node.0), value, u64::from(key)]);
         let written: Vec<EventId> = self.writes.get(&(key, value)).iter().map(|write| write.event).collect();
-        falls.at(PropertyId::Siblings, event, note, &written, &[node]);
+        violations.at(PropertyId::Siblings, event, note, &written, &[node]);
     }
 }
 
@@ -192,8 +200,8 @@ mod tests {
 
     #[test]
     fn losing_an_acknowledged_write_in_a_restart_is_a_violation() {
-        for (kept, spoiled, falls) in [(true, false, false), (false, false, true), (false, true, false)] {
-            let (mut memory, mut fallen) = (Versions::new(1), Violations::default());
+        for (kept, spoiled, is_violated) in [(true, false, false), (false, false, true), (false, true, false)] {
+            let (mut memory, mut violations) = (Versions::new(1), Violations::default());
             memory.writes.insert((0, 7), Write { event: EventId::NONE, replaces: Arc::default() });
             memory.acknowledged[0].insert((0, 7));
             let config = Arc::new(Config { mode: Mode::Versions, servers: 1, ..Config::default() });
@@ -208,8 +216,8 @@ mod tests {
             let id = EventId::new(Place::of_node(PlaceKind::Node, NodeId(0)), 3);
             let (cause, item, peer) = (EventId::NONE, EventId::NONE, NodeId(0));
             let event = Event { id, at_us: 0, cause, item, kind: EventKind::Started, sub: 0, peer, detail: 1 };
-            memory.replica(&event, NodeId(0), replica, spoiled, &mut fallen);
-            assert_eq!(fallen.has(PropertyId::Siblings), falls, "kept: {kept}, spoiled: {spoiled}");
+            memory.replica(&event, NodeId(0), replica, spoiled, &mut violations);
+            assert_eq!(violations.has(PropertyId::Siblings), is_violated, "kept: {kept}, spoiled: {spoiled}");
             assert_eq!(memory.spoiled_values, !kept && spoiled, "a disk that has lost it leaves it unknown");
         }
     }

@@ -32,7 +32,7 @@ impl Beliefs {
         node: NodeId,
         client: Holder<'_>,
         all: impl Fn() -> I,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         for observation in client.deeds {
             let begins = match observation {
@@ -63,7 +63,7 @@ impl Beliefs {
             if let Some((other, theirs, _)) = others.into_iter().nth(room) {
                 let note = Note::new(&notes::BELIEF_VIOLATED, [event.at_us, node.0.into(), other.0.into(), key.into()]);
                 let earlier: Vec<EventId> = self.granted.get(&theirs).copied().into_iter().collect();
-                falls.at(PropertyId::Belief, event, note, &earlier, &[node, other]);
+                violations.at(PropertyId::Belief, event, note, &earlier, &[node, other]);
             }
         }
     }

@@ -16,12 +16,12 @@ pub(super) fn step<'a, C, N>(
     config: &Config,
     clients: impl Fn() -> C,
     nodes: impl Fn() -> N,
-    falls: &mut Violations,
+    violations: &mut Violations,
 ) where
     C: Iterator<Item = (NodeId, Holder<'a>, LocalTime)>,
     N: Iterator<Item = (NodeId, &'a LockNode, LocalTime)>,
 {
-    if falls.has(PropertyId::Covered) {
+    if violations.has(PropertyId::Covered) {
         return;
     }
     for (holder, client, now) in clients() {
@@ -29,7 +29,7 @@ pub(super) fn step<'a, C, N>(
             let free = nodes().filter(|(_, node, now)| node.would_grant(session.key, *now, session.token)).count();
             if free >= majority(config.nodes()) {
                 let args = [event.at_us, holder.0.into(), free as u64, config.nodes().into(), session.key.into()];
-                falls.at(PropertyId::Covered, event, Note::new(&notes::COVERED_VIOLATED, args), &[], &[holder]);
+                violations.at(PropertyId::Covered, event, Note::new(&notes::COVERED_VIOLATED, args), &[], &[holder]);
             }
         }
     }

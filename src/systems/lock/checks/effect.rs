@@ -69,7 +69,14 @@ impl Effects {
     }
 
     /// Checks the resource's last step, after which its disk has this many `records`. It writes one for each accepted write.
-    pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, records: u32, falls: &mut Violations) {
+    pub(super) fn resource(
+        &mut self,
+        event: &Event,
+        node: NodeId,
+        resource: &Resource,
+        records: u32,
+        violations: &mut Violations,
+    ) {
         if resource.config().consensus.permits > 1 {
             // Holders of a semaphore write side by side.
             return;
@@ -78,7 +85,7 @@ impl Effects {
         let saved = records.saturating_sub(std::mem::replace(&mut self.records, records));
         for _ in 0..saved {
             let Some(write) = self.unsynced.pop_front() else { break };
-            self.accepted(event, node, write, falls);
+            self.accepted(event, node, write, violations);
         }
         if event.kind == EventKind::Started {
             self.unsynced.clear();
@@ -87,14 +94,14 @@ impl Effects {
         self.unsynced.extend(accepted.map(|observation| observation.write));
     }
 
-    fn accepted(&mut self, event: &Event, node: NodeId, write: Accepted, falls: &mut Violations) {
+    fn accepted(&mut self, event: &Event, node: NodeId, write: Accepted, violations: &mut Violations) {
         let nth = self.nth(write.token);
         if let Some((newest, token, accepted)) = self.newest.get(&write.key).filter(|(_, token, _)| *token != write.token) {
             // A forgotten grant is older than any remembered one.
             if nth.map_or(*newest > self.forgotten, |nth| nth < *newest) {
                 let (client, by) = (write.token.client, token.client);
                 let note = Note::new(&notes::EFFECT_VIOLATED, [event.at_us, client.0.into(), by.0.into(), write.key.into()]);
-                return falls.at(PropertyId::Effect, event, note, &[*accepted], &[client, by, node]);
+                return violations.at(PropertyId::Effect, event, note, &[*accepted], &[client, by, node]);
             }
             self.lost |= nth.is_none();
         }
@@ -116,20 +123,20 @@ mod tests {
         let event = Event { id, at_us: 1, cause, item, kind: EventKind::Persisted, sub: 0, peer: NodeId(5), detail: 0 };
         let (first, second, newest) = (token(6, 0), token(7, 0), |others| token(8, others - 1));
         let many = GRANTS_MAX as u32 + 1;
-        for (others, writes, fallen, lost) in [
+        for (others, writes, is_violated, lost) in [
             (1, [second, first], true, false),
             (many, [second, first], false, true),
             (many, [first, first], false, false),
             (many, [newest(many), first], true, false),
             (many, [first, newest(many)], false, false),
         ] {
-            let (mut effects, mut falls) = (Effects::default(), Violations::default());
+            let (mut effects, mut violations) = (Effects::default(), Violations::default());
             let grants = [first, second].into_iter().chain((0..others).map(|op| token(8, op)));
             grants.for_each(|token| effects.granted(token));
             for token in writes {
-                effects.accepted(&event, NodeId(5), Accepted { key: 0, token, fence: 0, value: 0 }, &mut falls);
+                effects.accepted(&event, NodeId(5), Accepted { key: 0, token, fence: 0, value: 0 }, &mut violations);
             }
-            assert_eq!((falls.has(PropertyId::Effect), effects.lost), (fallen, lost), "{others}: {writes:?}");
+            assert_eq!((violations.has(PropertyId::Effect), effects.lost), (is_violated, lost), "{others}: {writes:?}");
         }
     }
 }

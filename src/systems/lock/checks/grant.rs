@@ -89,10 +89,17 @@ impl Grants {
     }
 
     /// Checks a client's last step, before its new requests are recorded.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, now: LocalTime, falls: &mut Violations) {
+    pub(super) fn client(
+        &mut self,
+        event: &Event,
+        node: NodeId,
+        client: Holder<'_>,
+        now: LocalTime,
+        violations: &mut Violations,
+    ) {
         let config = client.config;
         let (at, who) = (event.at_us, u64::from(node.0));
-        let mut violated = |property, note| falls.at(property, event, note, &[], &[node]);
+        let mut violated = |property, note| violations.at(property, event, note, &[], &[node]);
         for observation in client.deeds {
             let (token, since_us, valid_until_us, votes) = match *observation {
                 SessionEvent::Extends(token) => {
@@ -149,12 +156,12 @@ mod tests {
         let granted = SessionEvent::Granted { key: 0, token, fence: 1, since_us, valid_until_us, votes };
         let renewed = SessionEvent::Extended { token, nth: 1, since_us, before_us: u64::MAX, valid_until_us, votes };
         for (renewals, monotonic_us, violated) in [(2, 999, [false, false]), (3, 999, [true, false]), (1, 1_000, [false, true])] {
-            let (mut grants, mut falls) = (Grants::default(), Violations::default());
+            let (mut grants, mut violations) = (Grants::default(), Violations::default());
             grants.of.entry(token).or_default().votes.insert(NodeId(0));
             let deeds = [vec![granted.clone()], vec![renewed.clone(); renewals]].concat();
             let client = Holder { sessions: &[], deeds: &deeds, config: &config, writing: 0 };
-            grants.client(&test_event(), token.client, client, LocalTime { monotonic_us, wall_us: 0 }, &mut falls);
-            assert_eq!([PropertyId::BoundedExtension, PropertyId::ValidGrant].map(|property| falls.has(property)), violated);
+            grants.client(&test_event(), token.client, client, LocalTime { monotonic_us, wall_us: 0 }, &mut violations);
+            assert_eq!([PropertyId::BoundedExtension, PropertyId::ValidGrant].map(|property| violations.has(property)), violated);
         }
     }
 }

@@ -44,7 +44,7 @@ pub struct Belief {
 pub struct Write {
     /// The write's position in arrival order since the resource started.
     nth: u64,
-    /// When it came, microseconds of true time.
+    /// The arrival time, microseconds of true time.
     pub came_us: u64,
     /// When the resource accepted or rejected it, microseconds of true time; `None` while the lock service is being asked.
     pub ruled_us: Option<u64>,
@@ -178,8 +178,8 @@ impl Leases {
     /// Records the resource's last step.
     pub(super) fn resource(&mut self, event: &Event, resource: &Resource) {
         for observation in resource.observations() {
-            let came = self.writes.iter().position(|write| write.ruled_us.is_none() && write.nth == observation.nth);
-            let came_us = came.and_then(|at| self.writes.remove(at)).map_or(event.at_us, |write| write.came_us);
+            let pending = self.writes.iter().position(|write| write.ruled_us.is_none() && write.nth == observation.nth);
+            let came_us = pending.and_then(|at| self.writes.remove(at)).map_or(event.at_us, |write| write.came_us);
             let shown = observation.shown.map(|shown| shown.generation);
             let (nth, write, accepted) = (observation.nth, observation.write, observation.ruling == WriteDecision::Accepted);
             self.writes.push_back(Write { nth, came_us, ruled_us: Some(event.at_us), write, shown, accepted });

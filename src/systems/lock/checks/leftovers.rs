@@ -43,7 +43,7 @@ impl Leftovers {
         event: &Event,
         client: Holder<'_>,
         world: &World<D>,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         for observation in client.deeds {
             match observation {
@@ -52,7 +52,7 @@ impl Leftovers {
                     let failed = Failed { event: event.id, asked: asked(world, event.id, *key, *token) };
                     for (node, lock, now) in nodes(world) {
                         if let Some(entry) = lock.entry(*key, now).filter(|entry| entry.token == *token) {
-                            check(event, node, entry, &failed, falls);
+                            check(event, node, entry, &failed, violations);
                         }
                     }
                     self.failed.insert(*token, failed);
@@ -68,13 +68,13 @@ impl Leftovers {
     }
 
     /// Checks a lock node's last step: it may have stored a key late, or found it on its disk.
-    pub(super) fn node(&self, event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, falls: &mut Violations) {
+    pub(super) fn node(&self, event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, violations: &mut Violations) {
         if self.failed.is_empty() || !matches!(event.kind, EventKind::Started | EventKind::Delivered) {
             return;
         }
         for (_, entry) in lock.keys().filter(|(_, entry)| lock.left_us(entry, now) > 0) {
             if let Some(failed) = self.failed.get(&entry.token) {
-                check(event, node, entry, failed, falls);
+                check(event, node, entry, failed, violations);
             }
         }
     }
@@ -106,12 +106,12 @@ impl Leftovers {
     }
 }
 
-fn check(event: &Event, node: NodeId, entry: &Entry, failed: &Failed, falls: &mut Violations) {
+fn check(event: &Event, node: NodeId, entry: &Entry, failed: &Failed, violations: &mut Violations) {
     if !failed.asked.contains(&node) {
         let client = entry.token.client;
         let note = Note::new(&notes::CLEAN_FAILURE_VIOLATED, [event.at_us, client.0.into(), node.0.into()]);
         let earlier: &[EventId] = if failed.event == event.id { &[] } else { &[failed.event] };
-        falls.at(PropertyId::CleanFailure, event, note, earlier, &[client, node]);
+        violations.at(PropertyId::CleanFailure, event, note, earlier, &[client, node]);
     }
 }
 

@@ -41,20 +41,20 @@ impl Liveness {
         node: NodeId,
         client: Holder<'_>,
         is_leased: impl Fn(u32) -> bool,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         for observation in client.deeds {
             match observation {
                 SessionEvent::Began(_, asked) if *asked < client.config.nodes() => {
                     let args = [event.at_us, node.0.into(), u64::from(*asked), client.config.nodes().into()];
                     let note = Note::new(&notes::BOUNDED_ATTEMPT_VIOLATED_ASKED, args);
-                    falls.at(PropertyId::BoundedAttempt, event, note, &[], &[node]);
+                    violations.at(PropertyId::BoundedAttempt, event, note, &[], &[node]);
                 }
                 SessionEvent::Failed(key, _, yes, refused) => {
                     if is_leased(*key) {
                         self.splits.remove(key);
                     } else {
-                        self.splits(event, (node, client), *key, (*yes, *refused), falls);
+                        self.splits(event, (node, client), *key, (*yes, *refused), violations);
                     }
                 }
                 SessionEvent::Granted { key, .. } => drop(self.splits.remove(key)),
@@ -63,7 +63,7 @@ impl Liveness {
         }
     }
 
-    fn splits(&mut self, event: &Event, who: (NodeId, Holder<'_>), key: u32, votes: (usize, bool), falls: &mut Violations) {
+    fn splits(&mut self, event: &Event, who: (NodeId, Holder<'_>), key: u32, votes: (usize, bool), violations: &mut Violations) {
         let ((node, client), (yes, refused)) = (who, votes);
         if yes == 0 || !refused || yes >= majority(client.config.nodes()) {
             return;
@@ -72,7 +72,7 @@ impl Liveness {
         *splits += 1;
         if *splits > SPLITS_MAX {
             let note = Note::new(&notes::NO_LIVELOCK_VIOLATED, [event.at_us, u64::from(*splits), key.into()]);
-            falls.at(PropertyId::NoLivelock, event, note, &[], &[node]);
+            violations.at(PropertyId::NoLivelock, event, note, &[], &[node]);
         }
     }
 
@@ -82,12 +82,12 @@ impl Liveness {
         event: &Event,
         config: &Config,
         (all, clock): (impl Fn() -> I, impl Fn(NodeId) -> LocalTime),
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         if let Some(node) = event.node() {
             self.pauses.event(event.kind, node, || clock(node).monotonic_us);
         }
-        if falls.has(PropertyId::BoundedAttempt) {
+        if violations.has(PropertyId::BoundedAttempt) {
             return;
         }
         for (node, client, now) in all() {
@@ -97,22 +97,28 @@ impl Liveness {
                 let due_us = round.began_us.saturating_add(config.node_timeout_us);
                 if now.monotonic_us > self.pauses.latest_us(node, due_us) {
                     let args = [event.at_us, node.0.into(), open_us, config.node_timeout_us];
-                    falls.at(PropertyId::BoundedAttempt, event, Note::new(&notes::BOUNDED_ATTEMPT_VIOLATED, args), &[], &[node]);
+                    violations.at(
+                        PropertyId::BoundedAttempt,
+                        event,
+                        Note::new(&notes::BOUNDED_ATTEMPT_VIOLATED, args),
+                        &[],
+                        &[node],
+                    );
                 }
             }
         }
     }
 
     /// Checks the decisions of the resource's last step, whatever it says that its highest fencing token is.
-    pub(super) fn resource(&mut self, event: &Event, node: NodeId, decisions: &[WriteEvent], falls: &mut Violations) {
-        for WriteEvent { write, ruling, .. } in decisions {
+    pub(super) fn resource(&mut self, event: &Event, node: NodeId, decisions: &[WriteEvent], violations: &mut Violations) {
+        for WriteEvent { write, ruling: decision, .. } in decisions {
             let (client, greatest) = (write.token.client, self.fences.entry(write.key).or_default());
-            match *ruling {
+            match *decision {
                 WriteDecision::Accepted => *greatest = write.fence.max(*greatest),
                 // The resource's own figure is lower after a crash that lost a write.
                 WriteDecision::Overtaken(claimed) if write.fence >= claimed.min(*greatest) => {
                     let args = [event.at_us, node.0.into(), client.0.into(), write.fence];
-                    falls.at(
+                    violations.at(
                         PropertyId::HolderServed,
                         event,
                         Note::new(&notes::HOLDER_SERVED_VIOLATED, args),
@@ -127,12 +133,12 @@ impl Liveness {
 }
 
 /// Checks a lock node's last step.
-pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, falls: &mut Violations) {
+pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime, violations: &mut Violations) {
     if let Some(NodeEvent::Refused(entry)) = lock.observation() {
         let age_us = now.monotonic_us.saturating_sub(entry.since.monotonic_us);
         if age_us >= entry.ttl_us {
             let args = [event.at_us, node.0.into(), entry.token.client.0.into(), age_us - entry.ttl_us];
-            falls.at(
+            violations.at(
                 PropertyId::LeasesEnd,
                 event,
                 Note::new(&notes::LEASES_END_VIOLATED, args),
@@ -151,15 +157,15 @@ mod tests {
 
     #[test]
     fn a_resource_that_claims_a_token_it_never_accepted_denies_the_holder() {
-        let decision = |fence, ruling| {
+        let decision = |fence, decision| {
             let write = Accepted { key: 0, token: Token { client: NodeId(6), op: 0, attempt: 1 }, fence, value: 0 };
-            WriteEvent { nth: 0, write, shown: None, ruling }
+            WriteEvent { nth: 0, write, shown: None, ruling: decision }
         };
         for (accepted, is_violated) in [(9, false), (5, true)] {
-            let (mut liveness, mut falls) = (Liveness::default(), Violations::default());
+            let (mut liveness, mut violations) = (Liveness::default(), Violations::default());
             let decisions = [decision(accepted, WriteDecision::Accepted), decision(7, WriteDecision::Overtaken(9))];
-            liveness.resource(&test_event(), NodeId(5), &decisions, &mut falls);
-            assert_eq!(falls.has(PropertyId::HolderServed), is_violated, "after fencing token {accepted}");
+            liveness.resource(&test_event(), NodeId(5), &decisions, &mut violations);
+            assert_eq!(violations.has(PropertyId::HolderServed), is_violated, "after fencing token {accepted}");
         }
     }
 }

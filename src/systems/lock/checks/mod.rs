@@ -76,7 +76,7 @@ fn concerns(property: &str, config: &Config) -> bool {
 pub struct LockChecks {
     config: Arc<Config>,
     events_seen: EventsSeen,
-    falls: Violations,
+    violations: Violations,
     belief: belief::Beliefs,
     effect: effect::Effects,
     grants: grant::Grants,
@@ -101,7 +101,7 @@ impl LockChecks {
             shown: shown::Shown::default(),
             config,
             events_seen: EventsSeen::default(),
-            falls: Violations::default(),
+            violations: Violations::default(),
             belief: belief::Beliefs::default(),
             effect: effect::Effects::default(),
             grants: grant::Grants::default(),
@@ -172,42 +172,42 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
         {
             self.leases.crash(event, node, lock, world);
         }
-        let falls = &mut self.falls;
+        let violations = &mut self.violations;
         if let Some(node) = event.node().filter(|node| event.kind.is_step() && world.process(*node) == Process::Running) {
             match (world.core(node), world.core(node).holder()) {
                 (_, Some(client)) if !client.deeds.is_empty() => {
-                    self.queues.client(event, node, client, falls);
-                    self.tokens.client(event, node, client, falls);
-                    self.grants.client(event, node, client, clock(world, node), falls);
-                    release::client(event, node, client, falls);
-                    self.belief.client(event, node, client, || clients(world), falls);
+                    self.queues.client(event, node, client, violations);
+                    self.tokens.client(event, node, client, violations);
+                    self.grants.client(event, node, client, clock(world, node), violations);
+                    release::client(event, node, client, violations);
+                    self.belief.client(event, node, client, || clients(world), violations);
                     self.effect.client(event, client);
                     let leased = |key| is_leased(world, &self.config, key);
-                    self.liveness.client(event, node, client, leased, falls);
-                    self.leftovers.client(event, client, world, falls);
+                    self.liveness.client(event, node, client, leased, violations);
+                    self.leftovers.client(event, client, world, violations);
                 }
                 (Role::Client(_) | Role::Contender(_), _) => {}
-                (Role::Replica(replica), _) => self.queues.replica(event, node, replica, falls),
+                (Role::Replica(replica), _) => self.queues.replica(event, node, replica, violations),
                 (Role::Node(lock), _) => {
                     self.grants.node(node, lock);
-                    release::node(event, node, lock, falls);
-                    liveness::node(event, node, lock, clock(world, node), falls);
-                    self.leftovers.node(event, node, lock, clock(world, node), falls);
+                    release::node(event, node, lock, violations);
+                    liveness::node(event, node, lock, clock(world, node), violations);
+                    self.leftovers.node(event, node, lock, clock(world, node), violations);
                 }
                 (Role::Resource(resource), _) => {
                     let (intact, damaged, _) = world.hosts()[node.index()].disk.counts();
-                    self.effect.resource(event, node, resource, intact + damaged, falls);
+                    self.effect.resource(event, node, resource, intact + damaged, violations);
                     self.leases.resource(event, resource);
-                    self.shown.resource(event, node, resource, &self.queues, falls);
-                    self.liveness.resource(event, node, resource.observations(), falls);
+                    self.shown.resource(event, node, resource, &self.queues, violations);
+                    self.liveness.resource(event, node, resource.observations(), violations);
                 }
             }
             if world.plan().cluster.is_client(node) {
                 self.grants.requests(grant::requested(event, world), clock(world, node), || clients(world));
             }
         }
-        self.liveness.attempts(event, &self.config, (|| clients(world), |node| clock(world, node)), falls);
-        cover::step(event, &self.config, || clients(world), || nodes(world), falls);
+        self.liveness.attempts(event, &self.config, (|| clients(world), |node| clock(world, node)), violations);
+        cover::step(event, &self.config, || clients(world), || nodes(world), violations);
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
@@ -219,7 +219,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
             "clean-failure" => self.leftovers.open(world),
             _ => None,
         };
-        let own = self.falls.verdicts(&TABLE, unchecked).filter(|verdict| concerns(verdict.property, &self.config));
+        let own = self.violations.verdicts(&TABLE, unchecked).filter(|verdict| concerns(verdict.property, &self.config));
         let own = own.map(|mut verdict| {
             if self.raft.is_some() && std::ptr::eq(verdict.note.kind, &notes::VALID_GRANT_HOLDS) {
                 verdict.note = Note::new(&notes::VALID_GRANT_HOLDS_LEASE, []);
@@ -231,13 +231,13 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
     }
 
     fn fallen(&self) -> u32 {
-        self.falls.count() + self.raft.as_ref().map_or(0, |raft| Checker::<D>::fallen(&**raft))
+        self.violations.count() + self.raft.as_ref().map_or(0, |raft| Checker::<D>::fallen(&**raft))
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
         let unchecked = !self.events_seen.is_complete(world.kernel().executed());
         to.bool(unchecked);
-        self.falls.encode(to);
+        self.violations.encode(to);
         if !unchecked {
             to.put(&(&self.effect, &self.grants, &self.tokens, &self.liveness));
             self.leftovers.encode(world, to);

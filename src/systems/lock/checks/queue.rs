@@ -59,7 +59,7 @@ impl Encode for Queues {
 
 impl Queues {
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Violations) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, violations: &mut Violations) {
         for observation in client.deeds {
             let SessionEvent::Granted { key, token, .. } = observation else { continue };
             let session = client.sessions.iter().find(|session| session.token == *token);
@@ -68,7 +68,7 @@ impl Queues {
             if let Some(before) = self.in_the_way(client, *key, created, shared) {
                 let other = before.lease.client;
                 let args = [event.at_us, node.0.into(), created, before.created, other.0.into()];
-                falls.at(
+                violations.at(
                     PropertyId::QueueOrder,
                     event,
                     Note::new(&notes::QUEUE_ORDER_VIOLATED_BEFORE, args),
@@ -83,7 +83,7 @@ impl Queues {
                 && client.config.consensus.permits == 1
             {
                 let args = [event.at_us, node.0.into(), created, greatest, other.0.into()];
-                falls.at(
+                violations.at(
                     PropertyId::QueueOrder,
                     event,
                     Note::new(&notes::QUEUE_ORDER_VIOLATED, args),
@@ -116,11 +116,11 @@ impl Queues {
     }
 
     /// Checks a server's last step.
-    pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, falls: &mut Violations) {
+    pub(super) fn replica(&mut self, event: &Event, node: NodeId, replica: &Replica, violations: &mut Violations) {
         let observation = replica.observation();
         if observation.woken as u64 > observation.freed {
             let note = Note::new(&notes::ONE_WOKEN_VIOLATED, [event.at_us, node.0.into(), observation.woken as u64]);
-            falls.at(PropertyId::OneWoken, event, note, &[], &[node]);
+            violations.at(PropertyId::OneWoken, event, note, &[], &[node]);
         }
         let applied = replica.raft().last_applied();
         let Some(table) = replica.table().filter(|_| self.applied.insert(node, applied) != Some(applied)) else { return };
@@ -135,15 +135,15 @@ impl Queues {
             gone.into_iter().for_each(|created| set(&mut self.gone, created, (event.at_us, event.id)));
             self.newest = (applied, newest);
         }
-        orphans(event, node, table, falls);
-        if falls.has(PropertyId::SameTable) {
+        orphans(event, node, table, violations);
+        if violations.has(PropertyId::SameTable) {
             return;
         }
         let content = content(table);
         match self.tables.get(applied as usize).copied().flatten() {
             Some((known, earlier, other)) if known != content => {
                 let note = Note::new(&notes::SAME_TABLE_VIOLATED, [event.at_us, node.0.into(), other.0.into(), applied]);
-                falls.at(PropertyId::SameTable, event, note, &[earlier], &[node, other]);
+                violations.at(PropertyId::SameTable, event, note, &[earlier], &[node, other]);
             }
             Some(_) => {}
             None => set(&mut self.tables, applied, (content, event.id, node)),
@@ -181,8 +181,8 @@ fn content(table: &Table) -> u128 {
     to.fingerprint().0
 }
 
-fn orphans(event: &Event, node: NodeId, table: &Table, falls: &mut Violations) {
-    if falls.has(PropertyId::OneEntry) {
+fn orphans(event: &Event, node: NodeId, table: &Table, violations: &mut Violations) {
+    if violations.has(PropertyId::OneEntry) {
         return;
     }
     for name in table.names() {
@@ -191,7 +191,7 @@ fn orphans(event: &Event, node: NodeId, table: &Table, falls: &mut Violations) {
         if let Some(entry) = (0..queue.len()).find(|at| second(*at)).map(|at| queue[at]) {
             let client = entry.lease.client;
             let note = Note::new(&notes::ONE_ENTRY_VIOLATED, [event.at_us, node.0.into(), client.0.into(), name.into()]);
-            falls.at(PropertyId::OneEntry, event, note, &[], &[node, client]);
+            violations.at(PropertyId::OneEntry, event, note, &[], &[node, client]);
         }
     }
 }

@@ -9,24 +9,24 @@ use crate::systems::lock::core::role::Holder;
 use crate::systems::lock::core::session::SessionEvent;
 
 /// Checks a client's last step.
-pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Violations) {
+pub(super) fn client(event: &Event, node: NodeId, client: Holder<'_>, violations: &mut Violations) {
     for observation in client.deeds {
         if let SessionEvent::Released(asker, owner) = observation
             && asker != owner
         {
             let note = Note::new(&notes::OWN_RELEASE_VIOLATED_OWNER, [event.at_us, node.0.into(), *asker, *owner]);
-            falls.at(PropertyId::OwnRelease, event, note, &[], &[node]);
+            violations.at(PropertyId::OwnRelease, event, note, &[], &[node]);
         }
     }
 }
 
 /// Checks a lock node's last step.
-pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, falls: &mut Violations) {
+pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, violations: &mut Violations) {
     if let Some(NodeEvent::Removed { stored, asked }) = lock.observation()
         && stored != asked
     {
         let args = [event.at_us, node.0.into(), stored.client.0.into(), asked.client.0.into()];
         let note = Note::new(&notes::OWN_RELEASE_VIOLATED_TOKEN, args);
-        falls.at(PropertyId::OwnRelease, event, note, &[], &[node, stored.client, asked.client]);
+        violations.at(PropertyId::OwnRelease, event, note, &[], &[node, stored.client, asked.client]);
     }
 }

@@ -14,25 +14,32 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Shown {
     /// How many writes have come since the resource started.
-    came: u64,
+    arrivals: u64,
     /// Writes that arrived after their lock ended, by number, with the time (microseconds) and event at which it ended.
     late: BTreeMap<u64, (u64, EventId)>,
 }
 
-encode_fields!(Shown { late => items(late.keys().map(|nth| came - nth)); skip came });
+encode_fields!(Shown { late => items(late.keys().map(|nth| arrivals - nth)); skip arrivals });
 
 impl Shown {
     /// Checks the resource's last step.
-    pub(super) fn resource(&mut self, event: &Event, node: NodeId, resource: &Resource, queues: &Queues, falls: &mut Violations) {
+    pub(super) fn resource(
+        &mut self,
+        event: &Event,
+        node: NodeId,
+        resource: &Resource,
+        queues: &Queues,
+        violations: &mut Violations,
+    ) {
         if !resource.config().consensus.sequencers {
             return;
         }
         let open = resource.checks().iter().map(|check| (check.nth, check.shown));
         let ruled = resource.observations().iter().filter_map(|observation| Some((observation.nth, observation.shown?)));
-        let new = open.chain(ruled).filter(|(nth, _)| *nth > self.came);
+        let new = open.chain(ruled).filter(|(nth, _)| *nth > self.arrivals);
         self.late.extend(new.filter_map(|(nth, shown)| Some((nth, queues.gone(shown.generation)?))));
-        self.came = resource.came();
-        self.late.retain(|nth, _| *nth <= self.came);
+        self.arrivals = resource.came();
+        self.late.retain(|nth, _| *nth <= self.arrivals);
         for observation in resource.observations() {
             let Some((since_us, ended)) =
                 self.late.remove(&observation.nth).filter(|_| observation.ruling == WriteDecision::Accepted)
@@ -42,7 +49,7 @@ impl Shown {
             let client = observation.write.token.client;
             let args = [event.at_us, client.0.into(), observation.write.key.into(), event.at_us.saturating_sub(since_us)];
             let note = Note::new(&notes::VALID_SEQUENCER_VIOLATED, args);
-            falls.at(PropertyId::ValidSequencer, event, note, &[ended], &[client, node]);
+            violations.at(PropertyId::ValidSequencer, event, note, &[ended], &[client, node]);
         }
     }
 }

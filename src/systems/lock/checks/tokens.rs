@@ -40,12 +40,12 @@ impl Encode for Tokens {
 
 impl Tokens {
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, falls: &mut Violations) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: Holder<'_>, violations: &mut Violations) {
         let mut raising = None;
         for observation in client.deeds {
             // The consensus variant has no rounds: a token is used when it is granted.
             if let (SessionEvent::Granted { token, .. }, Variant::Raft) = (observation, client.config.variant) {
-                self.use_token(event, node, *token, falls);
+                self.use_token(event, node, *token, violations);
             }
             match observation {
                 SessionEvent::Began(token, _) => {
@@ -55,23 +55,25 @@ impl Tokens {
                         .iter()
                         .any(|s| s.token == *token && matches!(s.phase, crate::systems::lock::core::session::Phase::Raising(_)));
                     if !second && raising != Some(*token) {
-                        self.use_token(event, node, *token, falls);
+                        self.use_token(event, node, *token, violations);
                     }
                     raising = Some(*token);
                 }
                 // Readers hold a lock together: their grants have no order.
                 SessionEvent::Granted { token, .. } if client.sessions.iter().any(|s| s.token == *token && s.is_shared()) => {}
-                SessionEvent::Granted { key, fence, .. } if client.config.fencing => self.fence(event, node, *key, *fence, falls),
+                SessionEvent::Granted { key, fence, .. } if client.config.fencing => {
+                    self.fence(event, node, *key, *fence, violations)
+                }
                 _ => {}
             }
         }
     }
 
-    fn use_token(&mut self, event: &Event, node: NodeId, token: Token, falls: &mut Violations) {
+    fn use_token(&mut self, event: &Event, node: NodeId, token: Token, violations: &mut Violations) {
         let (used, forgotten) = self.used.entry(node).or_default();
         if let Some((_, earlier)) = used.iter().find(|(other, _)| *other == token) {
             let note = Note::new(&notes::UNIQUE_TOKENS_VIOLATED, [event.at_us, node.0.into(), token.op.into()]);
-            falls.at(PropertyId::UniqueTokens, event, note, &[*earlier], &[node]);
+            violations.at(PropertyId::UniqueTokens, event, note, &[*earlier], &[node]);
         } else {
             self.lost |= forgotten.is_some_and(|forgotten| token <= forgotten);
         }
@@ -81,13 +83,13 @@ impl Tokens {
         }
     }
 
-    fn fence(&mut self, event: &Event, node: NodeId, key: u32, fence: u64, falls: &mut Violations) {
+    fn fence(&mut self, event: &Event, node: NodeId, key: u32, fence: u64, violations: &mut Violations) {
         if let Some((greatest, earlier, other)) = self.fences.get(&key)
             && fence <= *greatest
         {
             let args = [event.at_us, node.0.into(), fence, *greatest, other.0.into()];
             let note = Note::new(&notes::UNIQUE_TOKENS_VIOLATED_FENCE, args);
-            falls.at(PropertyId::UniqueTokens, event, note, &[*earlier], &[node, *other]);
+            violations.at(PropertyId::UniqueTokens, event, note, &[*earlier], &[node, *other]);
         }
         self.fences.insert(key, (fence, event.id, node));
     }
@@ -104,14 +106,14 @@ mod tests {
         use crate::systems::lock::core::config::Config;
         let (config, client) = (Config { variant: Variant::Raft, ..Config::default() }, NodeId(6));
         for (ops, is_violated) in [([1, 2], false), ([1, 1], true)] {
-            let (mut tokens, mut falls) = (Tokens::default(), Violations::default());
+            let (mut tokens, mut violations) = (Tokens::default(), Violations::default());
             for (op, fence) in ops.into_iter().zip(1..) {
                 let token = Token { client, op, attempt: 1 };
                 let deeds = &[SessionEvent::Granted { key: 0, token, fence, since_us: 0, valid_until_us: 1, votes: None }];
                 let holder = Holder { sessions: &[], deeds, config: &config, writing: 0 };
-                tokens.client(&super::super::test_event(), client, holder, &mut falls);
+                tokens.client(&super::super::test_event(), client, holder, &mut violations);
             }
-            assert_eq!(falls.has(PropertyId::UniqueTokens), is_violated, "{ops:?}");
+            assert_eq!(violations.has(PropertyId::UniqueTokens), is_violated, "{ops:?}");
         }
     }
 
@@ -122,12 +124,12 @@ mod tests {
         let id = EventId::new(Place::of_node(PlaceKind::Node, client), 1);
         let (cause, item) = (EventId::NONE, EventId::NONE);
         let event = Event { id, at_us: 1, cause, item, kind: EventKind::Invoked, sub: 0, peer: client, detail: 0 };
-        for (between, fallen, lost) in [(10, true, false), (TOKENS_MAX as u32, false, true)] {
-            let (mut tokens, mut falls) = (Tokens::default(), Violations::default());
-            let mut uses = |op| tokens.use_token(&event, client, Token { client, op, attempt: 1 }, &mut falls);
+        for (between, is_violated, lost) in [(10, true, false), (TOKENS_MAX as u32, false, true)] {
+            let (mut tokens, mut violations) = (Tokens::default(), Violations::default());
+            let mut uses = |op| tokens.use_token(&event, client, Token { client, op, attempt: 1 }, &mut violations);
             (0..=between).for_each(&mut uses);
             uses(0);
-            assert_eq!((falls.has(PropertyId::UniqueTokens), tokens.lost), (fallen, lost), "{between}");
+            assert_eq!((violations.has(PropertyId::UniqueTokens), tokens.lost), (is_violated, lost), "{between}");
         }
     }
 }

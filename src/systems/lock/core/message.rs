@@ -221,7 +221,7 @@ pub struct Entry {
     pub token: Token,
     /// What the node's clocks showed when it was stored, or renewed.
     pub since: crate::base::LocalTime,
-    /// How long it lives from then on, microseconds.
+    /// The new time to live, microseconds.
     pub ttl_us: u64,
     /// When that ends by the client's wall clock, microseconds.
     pub until_wall_us: i64,

@@ -80,7 +80,7 @@ pub struct Resource {
     accepted: u64,
     rejected: u64,
     /// How many writes have come.
-    came: u64,
+    arrivals: u64,
     /// When it started, on its own clock, microseconds: an answer that was asked for before a crash belongs to nothing since.
     started_us: u64,
     checks: Vec<Check>,
@@ -90,7 +90,7 @@ pub struct Resource {
     /// What the timer is set to.
     armed: Option<u64>,
     observations: Vec<WriteEvent>,
-    /// Accepted writes on their way to the disk, and those that came there in the last step.
+    /// Accepted writes on their way to the disk, and those that reached it in the last step.
     writing: VecDeque<(WriteId, Accepted)>,
     kept: Vec<Accepted>,
 }
@@ -99,7 +99,7 @@ encode_fields!(Resource {
     fences,
     last => list(last.values()),
     recent,
-    came => when(config.consensus.sequencers, number(*started_us, *came)),
+    arrivals => when(config.consensus.sequencers, number(*started_us, *arrivals)),
     checks => when(config.consensus.sequencers, checks),
     valid => when(config.consensus.sequencers, list(valid.values())),
     finder => when(config.consensus.sequencers, finder);
@@ -116,7 +116,7 @@ impl Resource {
             recent: VecDeque::new(),
             accepted: 0,
             rejected: 0,
-            came: 0,
+            arrivals: 0,
             started_us: 0,
             checks: Vec::new(),
             valid: BTreeMap::new(),
@@ -156,7 +156,7 @@ impl Resource {
 
     /// How many writes have come since it started.
     pub fn came(&self) -> u64 {
-        self.came
+        self.arrivals
     }
 
     /// Writes awaiting verification, in arrival order.
@@ -169,7 +169,7 @@ impl Resource {
         &self.observations
     }
 
-    /// Writes that came on disk in its last step: no crash undoes them.
+    /// The writes that reached the disk in the last step. No crash undoes them.
     pub fn kept(&self) -> &[Accepted] {
         &self.kept
     }
@@ -247,8 +247,8 @@ impl Resource {
             return out.note(Note::new(&notes::IGNORES_COPY, [write.value, from.0.into(), write.key.into()]));
         }
         self.remember(write, Some(seq));
-        self.came += 1;
-        let (nth, consensus) = (self.came, &self.config.consensus);
+        self.arrivals += 1;
+        let (nth, consensus) = (self.arrivals, &self.config.consensus);
         if !consensus.sequencers {
             return self.judge((nth, from, seq), write, None, out);
         }

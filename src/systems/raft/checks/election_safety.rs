@@ -16,7 +16,7 @@ use crate::systems::raft::core::Term;
 pub(super) struct ElectionSafety {
     /// The first leader of each term, by term.
     leaders: Chunked<Elected>,
-    pub(super) fall: FirstViolation,
+    pub(super) violation: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -29,18 +29,18 @@ struct Elected {
 encode_fields!(Elected { term, node; skip event });
 
 impl ElectionSafety {
-    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
-        if !sight.is_elected() || self.fall.has_happened() {
+    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+        if !change.is_elected() || self.violation.has_happened() {
             return;
         }
-        let elected = Elected { term: sight.after.term, node: sight.node, event: sight.id() };
+        let elected = Elected { term: change.after.term, node: change.node, event: change.id() };
         let place = self.place_of(elected.term);
         match place.checked_sub(1).and_then(|last| self.leaders.get(last)) {
             Some(first) if first.term == elected.term => {
                 if first.node != elected.node {
-                    let args = [sight.event.at_us, first.node.0 as u64, elected.node.0 as u64, elected.term];
+                    let args = [change.event.at_us, first.node.0 as u64, elected.node.0 as u64, elected.term];
                     let note = Note::new(&notes::ELECTION_SAFETY_VIOLATED, args);
-                    self.fall.at(sight.event, note, &[first.event], &[first.node, elected.node], &[]);
+                    self.violation.at(change.event, note, &[first.event], &[first.node, elected.node], &[]);
                 }
             }
             _ => self.insert(place, elected),
@@ -49,8 +49,8 @@ impl ElectionSafety {
 
     /// Encodes the leader of each term.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        let ElectionSafety { leaders, fall } = self;
-        fall.encode_with(to, |to| to.put(leaders));
+        let ElectionSafety { leaders, violation } = self;
+        violation.encode_with(to, |to| to.put(leaders));
     }
 
     /// How many elections are of terms up to this one. Terms mostly come in order, so the search is from the end.

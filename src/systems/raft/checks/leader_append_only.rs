@@ -14,27 +14,27 @@ use crate::contract::violation::FirstViolation;
 /// The checker of Leader Append-Only.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeaderAppendOnly {
-    pub(super) fall: FirstViolation,
+    pub(super) violation: FirstViolation,
 }
 
 impl LeaderAppendOnly {
-    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
-        let (Some(before), after) = (sight.before, sight.after) else { return };
+    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+        let (Some(before), after) = (change.before, change.after) else { return };
         if !before.leads || !after.leads || before.term != after.term {
             return;
         }
-        let kept = sight.log.prefix_hash(before.last_index) == Some(before.last_hash);
+        let kept = change.log.prefix_hash(before.last_index) == Some(before.last_hash);
         if kept && before.truncations == after.truncations {
             return;
         }
-        let index = sight.log.first_changed().unwrap_or(after.last_index + 1).min(before.last_index);
-        let args = [sight.event.at_us, sight.node.0 as u64, after.term, index];
+        let index = change.log.first_changed().unwrap_or(after.last_index + 1).min(before.last_index);
+        let args = [change.event.at_us, change.node.0 as u64, after.term, index];
         let note = Note::new(&notes::LEADER_APPEND_ONLY_VIOLATED, args);
-        self.fall.at(sight.event, note, &[], &[sight.node], &[index]);
+        self.violation.at(change.event, note, &[], &[change.node], &[index]);
     }
 
     /// Encodes only whether the property is violated; the check needs no history beyond the server's previous state.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        self.fall.encode_with(to, |_| ());
+        self.violation.encode_with(to, |_| ());
     }
 }

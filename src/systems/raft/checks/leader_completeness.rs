@@ -38,7 +38,7 @@ pub(super) struct LeaderCompleteness {
     forgotten_term: Term,
     /// Set when a commit could not be checked because the relevant election is no longer remembered.
     pub(super) lost: bool,
-    pub(super) fall: FirstViolation,
+    pub(super) violation: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -72,16 +72,16 @@ impl Election {
 }
 
 impl LeaderCompleteness {
-    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
-        if self.fall.has_happened() {
+    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+        if self.violation.has_happened() {
             return;
         }
-        if sight.is_elected() {
-            self.check_leader(sight);
-            self.remember(sight);
+        if change.is_elected() {
+            self.check_leader(change);
+            self.remember(change);
         }
-        if sight.after.commit_index > sight.before.map_or(0, |before| before.commit_index) {
-            self.check_commitment(sight);
+        if change.after.commit_index > change.before.map_or(0, |before| before.commit_index) {
+            self.check_commitment(change);
         }
     }
 
@@ -95,13 +95,13 @@ impl LeaderCompleteness {
         let args = [event.at_us, node.0 as u64, leader, from, commit_index];
         let note = Note::new(&notes::LEADER_COMPLETENESS_VIOLATED_BY_REMOVAL, args);
         let earlier: Vec<EventId> = self.committed(from).map(|committed| committed.event).into_iter().collect();
-        self.fall.at(event, note, &earlier, &[node, NodeId(leader as u16)], &[from]);
+        self.violation.at(event, note, &earlier, &[node, NodeId(leader as u16)], &[from]);
     }
 
     /// Encodes the commits with their terms and the elections with their logs. The order of elections matters only when one is
     /// about to be evicted.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        self.fall.encode_with(to, |to| {
+        self.violation.encode_with(to, |to| {
             to.put(&self.committed);
             let mut elections: Vec<&Election> = self.elections.iter().collect();
             if elections.len() < REMEMBERED {
@@ -117,52 +117,52 @@ impl LeaderCompleteness {
     }
 
     /// A new leader has everything that was committed in earlier terms.
-    fn check_leader(&mut self, sight: &ServerChange<'_>) {
-        let term = sight.after.term;
+    fn check_leader(&mut self, change: &ServerChange<'_>) {
+        let term = change.after.term;
         let earlier = |index: &Index| self.committed(*index).is_some_and(|committed| committed.term < term);
         let Some(last) = (1..=self.committed.len() as Index).rev().find(earlier) else { return };
-        let agree = |index: Index| self.committed(index).map(|committed| committed.hash) == sight.log.prefix_hash(index);
+        let agree = |index: Index| self.committed(index).map(|committed| committed.hash) == change.log.prefix_hash(index);
         if agree(last) {
             return;
         }
         let first = first_difference(last, agree);
         let Some(index) = (first..=last).find(earlier) else { return };
         let committed = self.committed[index as usize - 1];
-        let args = [sight.event.at_us, sight.node.0 as u64, term, index, committed.term];
+        let args = [change.event.at_us, change.node.0 as u64, term, index, committed.term];
         let note = Note::new(&notes::LEADER_COMPLETENESS_VIOLATED, args);
-        self.fall.at(sight.event, note, &[committed.event], &[committed.node, sight.node], &[index]);
+        self.violation.at(change.event, note, &[committed.event], &[committed.node, change.node], &[index]);
     }
 
-    fn remember(&mut self, sight: &ServerChange<'_>) {
+    fn remember(&mut self, change: &ServerChange<'_>) {
         let elections = Arc::make_mut(&mut self.elections);
         if elections.len() == REMEMBERED {
             self.forgotten_term = self.forgotten_term.max(elections.remove(0).term);
         }
-        let (term, log) = (sight.after.term, sight.log.clone());
-        elections.push(Election { term, node: sight.node, event: sight.id(), log });
+        let (term, log) = (change.after.term, change.log.clone());
+        elections.push(Election { term, node: change.node, event: change.id(), log });
         self.highest_term = self.highest_term.max(term);
     }
 
     /// Checks that leaders of later terms had the newly committed entries when they were elected.
-    fn check_commitment(&mut self, sight: &ServerChange<'_>) {
-        let (term, commit_index) = (sight.after.term, sight.after.commit_index.min(sight.after.last_index));
+    fn check_commitment(&mut self, change: &ServerChange<'_>) {
+        let (term, commit_index) = (change.after.term, change.after.commit_index.min(change.after.last_index));
         if term < self.highest_term {
             // Earlier commits from this term or before were already checked against leaders of later terms.
             let known = self.committed(commit_index).filter(|known| known.term <= term);
-            let is_known = known.is_some_and(|known| sight.log.prefix_hash(commit_index) == Some(known.hash));
+            let is_known = known.is_some_and(|known| change.log.prefix_hash(commit_index) == Some(known.hash));
             self.lost |= term < self.forgotten_term && !is_known;
-            let agree = |log: &Log, index| log.prefix_hash(index) == sight.log.prefix_hash(index);
+            let agree = |log: &Log, index| log.prefix_hash(index) == change.log.prefix_hash(index);
             let lacks = |election: &&Election| election.term > term && !agree(&election.log, commit_index);
             if let Some(leader) = self.elections.iter().find(lacks) {
                 let index = first_difference(commit_index, |index| agree(&leader.log, index));
-                let args = [sight.event.at_us, leader.node.0 as u64, leader.term, index, term];
+                let args = [change.event.at_us, leader.node.0 as u64, leader.term, index, term];
                 let note = Note::new(&notes::LEADER_COMPLETENESS_VIOLATED, args);
-                return self.fall.at(sight.event, note, &[leader.event], &[sight.node, leader.node], &[index]);
+                return self.violation.at(change.event, note, &[leader.event], &[change.node, leader.node], &[index]);
             }
         }
         for index in self.committed.len() as Index + 1..=commit_index {
-            let hash = sight.log.prefix_hash(index).unwrap_or(0);
-            self.committed.push(Committed { hash, term, event: sight.id(), node: sight.node });
+            let hash = change.log.prefix_hash(index).unwrap_or(0);
+            self.committed.push(Committed { hash, term, event: change.id(), node: change.node });
         }
     }
 

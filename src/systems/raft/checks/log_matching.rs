@@ -21,7 +21,7 @@ pub(super) struct LogMatching {
     first: Chunked<Seen, 256>,
     /// Entries of other terms at an index that has one already.
     others: Chunked<Seen>,
-    pub(super) fall: FirstViolation,
+    pub(super) violation: FirstViolation,
 }
 
 /// The first occurrence of an entry.
@@ -36,27 +36,27 @@ struct Seen {
 }
 
 impl LogMatching {
-    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
-        let Some(first) = sight.first_changed() else { return };
-        if self.fall.has_happened() {
+    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+        let Some(first) = change.first_changed() else { return };
+        if self.violation.has_happened() {
             return;
         }
-        for (index, entry) in (first..).zip(sight.log.iter_from(first)) {
-            let hash = sight.log.prefix_hash(index).unwrap_or(0);
-            let seen = Seen { term: entry.term, hash, event: sight.id(), node: sight.node, next: 0 };
+        for (index, entry) in (first..).zip(change.log.iter_from(first)) {
+            let hash = change.log.prefix_hash(index).unwrap_or(0);
+            let seen = Seen { term: entry.term, hash, event: change.id(), node: change.node, next: 0 };
             if let Some(known) = self.look_up(index, seen)
                 && known.hash != hash
             {
-                let args = [sight.event.at_us, known.node.0 as u64, sight.node.0 as u64, index, entry.term];
+                let args = [change.event.at_us, known.node.0 as u64, change.node.0 as u64, index, entry.term];
                 let note = Note::new(&notes::LOG_MATCHING_VIOLATED, args);
-                return self.fall.at(sight.event, note, &[known.event], &[known.node, sight.node], &[index]);
+                return self.violation.at(change.event, note, &[known.event], &[known.node, change.node], &[index]);
             }
         }
     }
 
     /// Encodes the entries seen at each index, sorted by term. The order in which they appeared cannot affect the verdict.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        self.fall.encode_with(to, |to| {
+        self.violation.encode_with(to, |to| {
             to.len(self.first.len());
             for first in self.first.iter() {
                 let mut seen: Vec<(Term, u64)> = self.chain(first).map(|seen| (seen.term, seen.hash)).collect();

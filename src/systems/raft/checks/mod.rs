@@ -94,21 +94,21 @@ impl RaftChecks {
     /// Whether a log has every entry that any server has ever considered committed. `None` if some of the `executed` events
     /// went unchecked, or if Leader Completeness is violated.
     pub fn has_committed(&self, executed: u64, log: &Log) -> Option<bool> {
-        let known = self.events_seen.is_complete(executed) && !self.leader_completeness.fall.has_happened();
+        let known = self.events_seen.is_complete(executed) && !self.leader_completeness.violation.has_happened();
         known.then(|| self.leader_completeness.is_in(log))
     }
 
     /// In the order of [`PROPERTIES`].
-    fn falls(&self) -> [&FirstViolation; PROPERTIES.len()] {
+    fn violations(&self) -> [&FirstViolation; PROPERTIES.len()] {
         [
-            &self.election_safety.fall,
-            &self.leader_append_only.fall,
-            &self.log_matching.fall,
-            &self.leader_completeness.fall,
-            &self.state_machine_safety.fall,
-            &self.monotonic_term.fall,
-            &self.monotonic_commit.fall,
-            &self.monotonic_applied.fall,
+            &self.election_safety.violation,
+            &self.leader_append_only.violation,
+            &self.log_matching.violation,
+            &self.leader_completeness.violation,
+            &self.state_machine_safety.violation,
+            &self.monotonic_term.violation,
+            &self.monotonic_commit.violation,
+            &self.monotonic_applied.violation,
         ]
     }
 
@@ -116,15 +116,15 @@ impl RaftChecks {
     fn see(&mut self, event: &Event, node: NodeId, server: &Server, disk: DiskState) {
         let after = Digest::of(server);
         let before = self.servers[node.index()].replace(after);
-        let sight = ServerChange { event, node, before, after, log: server.log() };
-        self.election_safety.step(&sight);
-        self.leader_append_only.step(&sight);
-        self.log_matching.step(&sight);
-        self.leader_completeness.step(&sight);
-        self.state_machine_safety.step(&sight);
-        self.monotonic_term.step(&sight, disk);
-        self.monotonic_commit.step(&sight);
-        self.monotonic_applied.step(&sight);
+        let change = ServerChange { event, node, before, after, log: server.log() };
+        self.election_safety.step(&change);
+        self.leader_append_only.step(&change);
+        self.log_matching.step(&change);
+        self.leader_completeness.step(&change);
+        self.state_machine_safety.step(&change);
+        self.monotonic_term.step(&change, disk);
+        self.monotonic_commit.step(&change);
+        self.monotonic_applied.step(&change);
     }
 
     /// Fails the check that corresponds to a violation reported by a server.
@@ -189,19 +189,19 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         let lost = self.leader_completeness.lost.then(|| Note::new(&notes::LEADER_COMPLETENESS_UNKNOWN_FAR, []));
         let wiped = self.monotonic_term.wiped;
         let wiped = wiped.map(|(node, term)| Note::new(&notes::MONOTONIC_TERM_UNKNOWN_DISK, [node.0.into(), term]));
-        let verdict = |(property, fall): (&Property, &FirstViolation)| {
+        let verdict = |(property, violation): (&Property, &FirstViolation)| {
             let why = match property.id {
                 "leader-completeness" => lost,
                 "monotonic-term" => wiped,
                 _ => None,
             };
-            property.verdict(fall, unchecked).open_because(why)
+            property.verdict(violation, unchecked).open_because(why)
         };
-        TABLE.iter().zip(self.falls()).map(verdict).collect()
+        TABLE.iter().zip(self.violations()).map(verdict).collect()
     }
 
     fn fallen(&self) -> u32 {
-        self.falls().iter().filter(|fall| fall.has_happened()).count() as u32
+        self.violations().iter().filter(|violation| violation.has_happened()).count() as u32
     }
 
     /// The remembered state of each server is not encoded: it can be derived from a running server, and is discarded when a
@@ -211,7 +211,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         to.bool(unchecked);
         if unchecked {
             // Nothing more is checked.
-            return self.falls().iter().for_each(|fall| to.bool(fall.has_happened()));
+            return self.violations().iter().for_each(|violation| to.bool(violation.has_happened()));
         }
         self.election_safety.encode_state(to);
         self.leader_append_only.encode_state(to);

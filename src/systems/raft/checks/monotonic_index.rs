@@ -16,30 +16,30 @@ use crate::systems::raft::core::Index;
 pub(super) struct MonotonicIndex {
     index: fn(&Digest) -> Index,
     violated: &'static NoteKind,
-    pub(super) fall: FirstViolation,
+    pub(super) violation: FirstViolation,
 }
 
 impl MonotonicIndex {
     pub(super) fn commit() -> MonotonicIndex {
         let violated = &notes::MONOTONIC_COMMIT_VIOLATED;
-        MonotonicIndex { index: |digest| digest.commit_index, violated, fall: FirstViolation::default() }
+        MonotonicIndex { index: |digest| digest.commit_index, violated, violation: FirstViolation::default() }
     }
 
     pub(super) fn applied() -> MonotonicIndex {
         let violated = &notes::MONOTONIC_APPLIED_VIOLATED;
-        MonotonicIndex { index: |digest| digest.last_applied, violated, fall: FirstViolation::default() }
+        MonotonicIndex { index: |digest| digest.last_applied, violated, violation: FirstViolation::default() }
     }
 
-    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
-        let (before, after) = (sight.before.map_or(0, |before| (self.index)(&before)), (self.index)(&sight.after));
+    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+        let (before, after) = (change.before.map_or(0, |before| (self.index)(&before)), (self.index)(&change.after));
         if after < before {
-            let note = Note::new(self.violated, [sight.event.at_us, sight.node.0 as u64, before, after]);
-            self.fall.at(sight.event, note, &[], &[sight.node], &[before, after]);
+            let note = Note::new(self.violated, [change.event.at_us, change.node.0 as u64, before, after]);
+            self.violation.at(change.event, note, &[], &[change.node], &[before, after]);
         }
     }
 
     /// Encodes only whether the property is violated; the check needs no history beyond the server's previous state.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        self.fall.encode_with(to, |_| ());
+        self.violation.encode_with(to, |_| ());
     }
 }

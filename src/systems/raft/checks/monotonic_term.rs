@@ -30,7 +30,7 @@ pub(super) struct MonotonicTerm {
     servers: Vec<Promises>,
     /// The first server that lost a saved term with its disk, and that term.
     pub(super) wiped: Option<(NodeId, Term)>,
-    pub(super) fall: FirstViolation,
+    pub(super) violation: FirstViolation,
 }
 
 /// The term and vote that a server must not forget.
@@ -59,7 +59,7 @@ pub(super) struct DiskState {
 
 impl MonotonicTerm {
     pub(super) fn new(servers: u16) -> MonotonicTerm {
-        MonotonicTerm { servers: vec![Promises::default(); servers as usize], wiped: None, fall: FirstViolation::default() }
+        MonotonicTerm { servers: vec![Promises::default(); servers as usize], wiped: None, violation: FirstViolation::default() }
     }
 
     /// A server's write, and all before it, are on disk.
@@ -83,7 +83,7 @@ impl MonotonicTerm {
     /// Encodes each server's saved and pending promises. Write numbers are relative to `first_pending`, the server's first
     /// write that is not yet on disk.
     pub(super) fn encode_state(&self, first_pending: impl Fn(NodeId) -> u32, to: &mut Encoder) {
-        self.fall.encode_with(to, |to| {
+        self.violation.encode_with(to, |to| {
             to.bool(self.wiped.is_some());
             for (node, promises) in (0..).map(NodeId).zip(&self.servers) {
                 to.option(promises.persisted.map(|promise| promise.hard).as_ref());
@@ -96,20 +96,20 @@ impl MonotonicTerm {
         });
     }
 
-    pub(super) fn step(&mut self, sight: &ServerChange<'_>, disk: DiskState) {
-        let Some(promises) = self.servers.get_mut(sight.node.index()) else { return };
+    pub(super) fn step(&mut self, change: &ServerChange<'_>, disk: DiskState) {
+        let Some(promises) = self.servers.get_mut(change.node.index()) else { return };
         let hard = |digest: &super::server_change::Digest| HardState { term: digest.term, voted_for: digest.voted_for };
-        let (before, after) = (sight.before.as_ref().map(hard), hard(&sight.after));
-        let promise = Promise { hard: after, event: sight.id() };
+        let (before, after) = (change.before.as_ref().map(hard), hard(&change.after));
+        let promise = Promise { hard: after, event: change.id() };
         match before {
             None => {
                 if let Some(known) = promises.persisted {
-                    check(&mut self.fall, sight.event, sight.node, known.hard, after, &[known.event]);
+                    check(&mut self.violation, change.event, change.node, known.hard, after, &[known.event]);
                 }
                 promises.persisted = Some(promise);
             }
             Some(before) if before != after => {
-                check(&mut self.fall, sight.event, sight.node, before, after, &[]);
+                check(&mut self.violation, change.event, change.node, before, after, &[]);
                 match disk.idle {
                     true => promises.persisted = Some(promise),
                     false => promises.queue.push_back((disk.next_write, promise)),
@@ -117,7 +117,7 @@ impl MonotonicTerm {
             }
             Some(_) => {}
         }
-        if sight.is_elected() {
+        if change.is_elected() {
             promises.queue.clear();
             promises.persisted = Some(promise);
         }
@@ -125,17 +125,17 @@ impl MonotonicTerm {
 }
 
 /// Checks that `after` neither lowers the term nor withdraws the vote of `before`.
-fn check(fall: &mut FirstViolation, event: &Event, node: NodeId, before: HardState, after: HardState, earlier: &[EventId]) {
+fn check(violation: &mut FirstViolation, event: &Event, node: NodeId, before: HardState, after: HardState, earlier: &[EventId]) {
     let (at, who, term): (u64, u64, Term) = (event.at_us, node.0 as u64, before.term);
     if after.term < term {
         let note = Note::new(&notes::MONOTONIC_TERM_VIOLATED, [at, who, term, after.term]);
-        return fall.at(event, note, earlier, &[node], &[]);
+        return violation.at(event, note, earlier, &[node], &[]);
     }
     if let Some(voted_for) = before.voted_for
         && after.term == term
         && after.voted_for != before.voted_for
     {
         let note = Note::new(&notes::MONOTONIC_TERM_VIOLATED_VOTE, [at, who, term, voted_for.0 as u64]);
-        fall.at(event, note, earlier, &[node, voted_for], &[]);
+        violation.at(event, note, earlier, &[node, voted_for], &[]);
     }
 }

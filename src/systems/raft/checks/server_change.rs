@@ -1,10 +1,10 @@
-//! What the checkers see of an event: one server that has changed, before and after.
+//! The checkers' input: the state of one server before and after an event.
 
 use crate::base::{EventId, NodeId};
 use crate::sim::trace::Event;
 use crate::systems::raft::core::{Index, Log, Server, Term};
 
-/// What the checkers remember of a server from one event to the next.
+/// The part of a server's state that the checkers keep from one event to the next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Digest {
     pub(super) term: Term,
@@ -13,7 +13,7 @@ pub(super) struct Digest {
     pub(super) commit_index: Index,
     pub(super) last_applied: Index,
     pub(super) last_index: Index,
-    /// How often entries were removed in this incarnation: with the last index, it tells whether the log has changed.
+    /// The number of log truncations since the last start. With the last index, it shows whether the log has changed.
     pub(super) truncations: u32,
     /// Prefix hash of the last entry.
     pub(super) last_hash: u64,
@@ -52,19 +52,19 @@ impl Digest {
 pub(super) struct ServerChange<'a> {
     pub(super) event: &'a Event,
     pub(super) node: NodeId,
-    /// `None` in the event in which it starts.
+    /// The state before the event; `None` if the server starts in this event.
     pub(super) before: Option<Digest>,
     pub(super) after: Digest,
     pub(super) log: &'a Log,
 }
 
 impl ServerChange<'_> {
-    /// Whether it becomes the leader of a term in this event.
+    /// Whether the server becomes the leader of a term in this event.
     pub(super) fn is_elected(&self) -> bool {
         self.after.leads && !self.before.is_some_and(|before| before.leads && before.term == self.after.term)
     }
 
-    /// The lowest index at which its log has changed in this event, if it has.
+    /// The lowest index at which this event changed the server's log, if any.
     pub(super) fn first_changed(&self) -> Option<Index> {
         let same = |before: Digest| (before.last_index, before.truncations) == (self.after.last_index, self.after.truncations);
         match self.before {

@@ -22,7 +22,7 @@ use crate::systems::raft::core::Index;
 pub(super) struct StateMachineSafety {
     /// The first application of each entry, starting at index 1.
     applied: Chunked<Applied, 256>,
-    pub(super) fall: FirstViolation,
+    pub(super) violation: FirstViolation,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -35,45 +35,45 @@ struct Applied {
 encode_fields!(Applied { hash; skip event, node });
 
 impl StateMachineSafety {
-    pub(super) fn step(&mut self, sight: &ServerChange<'_>) {
-        let last_applied = sight.after.last_applied;
-        if last_applied <= sight.before.map_or(0, |before| before.last_applied) || self.fall.has_happened() {
+    pub(super) fn step(&mut self, change: &ServerChange<'_>) {
+        let last_applied = change.after.last_applied;
+        if last_applied <= change.before.map_or(0, |before| before.last_applied) || self.violation.has_happened() {
             return;
         }
         let known = (self.applied.len() as Index).min(last_applied);
         let agree = |index: Index| match self.applied.get((index as usize).wrapping_sub(1)) {
-            Some(applied) => sight.log.prefix_hash(index) == Some(applied.hash),
+            Some(applied) => change.log.prefix_hash(index) == Some(applied.hash),
             None => true,
         };
         if !agree(known) {
             let index = first_difference(known, agree);
             let first = self.applied[index as usize - 1];
-            let args = [sight.event.at_us, first.node.0 as u64, sight.node.0 as u64, index];
+            let args = [change.event.at_us, first.node.0 as u64, change.node.0 as u64, index];
             let note = Note::new(&notes::STATE_MACHINE_SAFETY_VIOLATED, args);
-            return self.fall.at(sight.event, note, &[first.event], &[first.node, sight.node], &[index]);
+            return self.violation.at(change.event, note, &[first.event], &[first.node, change.node], &[index]);
         }
         for index in known + 1..=last_applied {
-            let hash = sight.log.prefix_hash(index).unwrap_or(0);
-            self.applied.push(Applied { hash, event: sight.id(), node: sight.node });
+            let hash = change.log.prefix_hash(index).unwrap_or(0);
+            self.applied.push(Applied { hash, event: change.id(), node: change.node });
         }
     }
 
     /// What was applied at each index. Prefix hashes are a chain, but entries are kept as each was first applied, one by one.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        let StateMachineSafety { applied, fall } = self;
-        fall.encode_with(to, |to| to.put(applied));
+        let StateMachineSafety { applied, violation } = self;
+        violation.encode_with(to, |to| to.put(applied));
     }
 
     /// A server halts: it was asked to apply up to `commit_index`, beyond its log.
     pub(super) fn gap(&mut self, event: &Event, node: NodeId, commit_index: Index, last_index: Index) {
         let args = [event.at_us, node.0 as u64, commit_index, last_index];
         let note = Note::new(&notes::STATE_MACHINE_SAFETY_VIOLATED_BY_GAP, args);
-        self.fall.at(event, note, &[], &[node], &[commit_index]);
+        self.violation.at(event, note, &[], &[node], &[commit_index]);
     }
 
     /// Records that a server halted on another internal assertion.
     pub(super) fn assertion(&mut self, event: &Event, node: NodeId) {
         let note = Note::new(&notes::STATE_MACHINE_SAFETY_VIOLATED_BY_ASSERTION, [event.at_us, node.0 as u64]);
-        self.fall.at(event, note, &[], &[node], &[]);
+        self.violation.at(event, note, &[], &[node], &[]);
     }
 }

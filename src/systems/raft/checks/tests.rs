@@ -60,13 +60,13 @@ fn leader(term: Term, log: &Log) -> Digest {
     Digest { leads: true, ..follower(term, log) }
 }
 
-fn sight<'a>(event: &'a Event, before: Option<Digest>, after: Digest, log: &'a Log) -> ServerChange<'a> {
+fn change<'a>(event: &'a Event, before: Option<Digest>, after: Digest, log: &'a Log) -> ServerChange<'a> {
     ServerChange { event, node: event.node().unwrap(), before, after, log }
 }
 
 /// The verdict for an arbitrary property; only the violation and its evidence matter here.
-fn fallen(fall: &FirstViolation) -> Option<Verdict> {
-    let verdict = TABLE[0].verdict(fall, 0);
+fn violated(violation: &FirstViolation) -> Option<Verdict> {
+    let verdict = TABLE[0].verdict(violation, 0);
     (verdict.status == Status::Violated).then_some(verdict)
 }
 
@@ -97,16 +97,16 @@ fn election_safety_terms_may_come_in_any_order() {
     let empty = Log::new();
     let mut elect = |node, n, term| {
         let event = event(node, n);
-        checker.step(&sight(&event, Some(follower(term, &empty)), leader(term, &empty), &empty));
-        fallen(&checker.fall)
+        checker.step(&change(&event, Some(follower(term, &empty)), leader(term, &empty), &empty));
+        violated(&checker.violation)
     };
     for (n, term) in [5, 2, 9, 1, 7].into_iter().enumerate() {
         assert_eq!(elect(S1, n as u32, term), None);
     }
     assert_eq!(elect(S1, 10, 2), None, "the same leader of a term");
-    let witness = elect(S2, 11, 7).unwrap().witness.unwrap();
-    assert_eq!(witness.events, [event(S1, 4).id, event(S2, 11).id]);
-    assert_eq!(elect(S3, 12, 5).unwrap().witness.unwrap(), witness, "the first evidence is kept");
+    let evidence = elect(S2, 11, 7).unwrap().witness.unwrap();
+    assert_eq!(evidence.events, [event(S1, 4).id, event(S2, 11).id]);
+    assert_eq!(elect(S3, 12, 5).unwrap().witness.unwrap(), evidence, "the first evidence is kept");
 }
 
 #[test]
@@ -114,8 +114,8 @@ fn leader_append_only_a_leader_must_keep_what_it_has() {
     let (old, now) = (log(&[(1, &[1, 1, 2])]), event(S1, 1));
     let step = |before, after, log: &Log| {
         let mut checker = LeaderAppendOnly::default();
-        checker.step(&sight(&now, Some(before), after, log));
-        fallen(&checker.fall).map(|verdict| (verdict.note.args[..4].to_vec(), verdict.witness.unwrap().indexes))
+        checker.step(&change(&now, Some(before), after, log));
+        violated(&checker.violation).map(|verdict| (verdict.note.args[..4].to_vec(), verdict.witness.unwrap().indexes))
     };
     let appended = log(&[(1, &[1, 1, 2, 2])]);
     assert_eq!(step(leader(2, &old), leader(2, &appended), &appended), None);
@@ -134,8 +134,8 @@ fn log_matching_one_index_may_hold_entries_of_many_terms_but_one_of_each() {
     let mut checker = LogMatching::default();
     let mut see = |node, n, log: &Log| {
         let event = event(node, n);
-        checker.step(&sight(&event, None, follower(9, log), log));
-        fallen(&checker.fall).map(|verdict| verdict.note.args)
+        checker.step(&change(&event, None, follower(9, log), log));
+        violated(&checker.violation).map(|verdict| verdict.note.args)
     };
     for (n, terms) in [[1, 1], [1, 2], [1, 3], [2, 4], [1, 3]].into_iter().enumerate() {
         assert_eq!(see(S1, n as u32, &log(&[(1, &terms)])), None);
@@ -150,14 +150,14 @@ fn leader_completeness_a_late_commitment_meets_the_leaders_that_lack_it() {
     let (old, new) = (log(&[(1, &[1, 1])]), log(&[(1, &[1, 2])]));
     // S2 is elected in term 2 without entry 2 of term 1, and steps down.
     let elected = event(S2, 1);
-    checker.step(&sight(&elected, Some(follower(2, &new)), leader(2, &new), &new));
+    checker.step(&change(&elected, Some(follower(2, &new)), leader(2, &new), &new));
     // S1 still leads term 1, and commits it.
     let committed = event(S1, 2);
     let commits = |commit_index| Digest { commit_index, ..leader(1, &old) };
-    checker.step(&sight(&committed, Some(leader(1, &old)), commits(1), &old));
-    assert_eq!(fallen(&checker.fall), None, "entry 1 is in both logs");
-    checker.step(&sight(&committed, Some(commits(1)), commits(2), &old));
-    let verdict = fallen(&checker.fall).unwrap();
+    checker.step(&change(&committed, Some(leader(1, &old)), commits(1), &old));
+    assert_eq!(violated(&checker.violation), None, "entry 1 is in both logs");
+    checker.step(&change(&committed, Some(commits(1)), commits(2), &old));
+    let verdict = violated(&checker.violation).unwrap();
     assert_eq!(verdict.note.args, [2_000, 1, 2, 2, 1], "the leader of term 2 lacks entry 2, committed in term 1");
     assert_eq!(verdict.witness.unwrap().events, [elected.id, committed.id]);
 }
@@ -167,10 +167,10 @@ fn leader_completeness_a_stale_leader_need_not_have_what_is_committed_later() {
     let mut checker = LeaderCompleteness::default();
     let (old, new) = (log(&[(1, &[1, 1])]), log(&[(1, &[1, 3])]));
     let commits = Digest { commit_index: 2, ..leader(3, &new) };
-    checker.step(&sight(&event(S2, 1), Some(leader(3, &new)), commits, &new));
+    checker.step(&change(&event(S2, 1), Some(leader(3, &new)), commits, &new));
     // Its votes come late: it leads term 2 when term 3 has long begun.
-    checker.step(&sight(&event(S1, 2), Some(follower(2, &old)), leader(2, &old), &old));
-    assert_eq!(fallen(&checker.fall), None);
+    checker.step(&change(&event(S1, 2), Some(follower(2, &old)), leader(2, &old), &old));
+    assert_eq!(violated(&checker.violation), None);
 }
 
 /// S1 leads term 1 and does not hear of later leaders, the first of which lacks an entry that it then commits.
@@ -181,11 +181,11 @@ fn leader_completeness_is_unknown_if_the_election_that_counts_is_forgotten() {
         let mut checker = LeaderCompleteness::default();
         for term in 2..2 + elections {
             let log = if term == 2 { &new } else { &old };
-            checker.step(&sight(&event(S2, term as u32), Some(follower(term, log)), leader(term, log), log));
+            checker.step(&change(&event(S2, term as u32), Some(follower(term, log)), leader(term, log), log));
         }
         let commits = Digest { commit_index: 2, ..leader(1, &old) };
-        checker.step(&sight(&event(S1, 1), Some(leader(1, &old)), commits, &old));
-        (fallen(&checker.fall).is_some(), checker.lost)
+        checker.step(&change(&event(S1, 1), Some(leader(1, &old)), commits, &old));
+        (violated(&checker.violation).is_some(), checker.lost)
     };
     assert_eq!([1, 64, 65].map(late_commitment), [(true, false), (true, false), (false, true)]);
 }
@@ -195,11 +195,11 @@ fn monotonic_applied_restarts_at_zero_and_only_then() {
     let mut checker = MonotonicIndex::applied();
     let log = log(&[(1, &[1, 1])]);
     let applied = |last_applied| Digest { last_applied, ..follower(1, &log) };
-    checker.step(&sight(&event(S1, 1), Some(applied(2)), applied(2), &log));
-    checker.step(&sight(&event(S1, 2), None, applied(0), &log));
-    assert_eq!(fallen(&checker.fall), None);
-    checker.step(&sight(&event(S1, 3), Some(applied(2)), applied(1), &log));
-    assert_eq!(fallen(&checker.fall).unwrap().note.args, [3_000, 0, 2, 1, 0]);
+    checker.step(&change(&event(S1, 1), Some(applied(2)), applied(2), &log));
+    checker.step(&change(&event(S1, 2), None, applied(0), &log));
+    assert_eq!(violated(&checker.violation), None);
+    checker.step(&change(&event(S1, 3), Some(applied(2)), applied(1), &log));
+    assert_eq!(violated(&checker.violation).unwrap().note.args, [3_000, 0, 2, 1, 0]);
 }
 
 /// A server on its way through terms and restarts.
@@ -236,14 +236,14 @@ impl Terms {
     fn see(mut self, term: Term, voted_for: Option<NodeId>, idle: bool) -> Terms {
         let (log, now) = (Log::new(), event(S1, self.n));
         let after = Digest { voted_for, ..follower(term, &log) };
-        self.checker.step(&sight(&now, self.last, after, &log), DiskState { next_write: self.writes, idle });
+        self.checker.step(&change(&now, self.last, after, &log), DiskState { next_write: self.writes, idle });
         (self.last, self.n) = (Some(after), self.n + 1);
         self
     }
 
     /// The key and the arguments after time and node.
-    fn fallen(self) -> Option<(&'static str, u64, u64)> {
-        fallen(&self.checker.fall).map(|verdict| (verdict.note.kind.key, verdict.note.args[2], verdict.note.args[3]))
+    fn violated(self) -> Option<(&'static str, u64, u64)> {
+        violated(&self.checker.violation).map(|verdict| (verdict.note.kind.key, verdict.note.args[2], verdict.note.args[3]))
     }
 }
 
@@ -253,28 +253,28 @@ const VOTE: &str = "raft.monotonic-term.violated-vote";
 #[test]
 fn monotonic_term_what_is_synced_survives_a_crash_and_what_is_not_may_be_lost() {
     let synced = || Terms::new().write(1, None).write(2, Some(S2)).sync();
-    assert_eq!(synced().start(false, 2, Some(S2)).fallen(), None);
-    assert_eq!(synced().start(false, 1, None).fallen(), Some((BACK, 2, 1)));
-    assert_eq!(synced().start(false, 2, None).fallen(), Some((VOTE, 2, 1)));
-    assert_eq!(synced().start(false, 2, Some(S3)).fallen(), Some((VOTE, 2, 1)));
-    assert_eq!(synced().write(3, Some(S1)).start(false, 2, Some(S2)).fallen(), None, "term 3 was not on disk");
-    assert_eq!(synced().write(3, Some(S1)).start(false, 3, Some(S1)).fallen(), None, "or it was, by luck");
+    assert_eq!(synced().start(false, 2, Some(S2)).violated(), None);
+    assert_eq!(synced().start(false, 1, None).violated(), Some((BACK, 2, 1)));
+    assert_eq!(synced().start(false, 2, None).violated(), Some((VOTE, 2, 1)));
+    assert_eq!(synced().start(false, 2, Some(S3)).violated(), Some((VOTE, 2, 1)));
+    assert_eq!(synced().write(3, Some(S1)).start(false, 2, Some(S2)).violated(), None, "term 3 was not on disk");
+    assert_eq!(synced().write(3, Some(S1)).start(false, 3, Some(S1)).violated(), None, "or it was, by luck");
     let lucky = synced().write(3, Some(S1)).start(false, 3, Some(S1));
-    assert_eq!(lucky.start(false, 2, Some(S2)).fallen(), Some((BACK, 3, 2)), "what it found on its disk is there for good");
-    assert_eq!(synced().start(true, 0, None).write(1, Some(S3)).sync().fallen(), None, "an empty disk begins anew");
+    assert_eq!(lucky.start(false, 2, Some(S2)).violated(), Some((BACK, 3, 2)), "what it found on its disk is there for good");
+    assert_eq!(synced().start(true, 0, None).write(1, Some(S3)).sync().violated(), None, "an empty disk begins anew");
 }
 
 #[test]
 fn monotonic_term_what_is_not_even_written_is_missed_at_the_next_start() {
     let forgetful = Terms::new().write(1, None).sync().see(1, Some(S2), true);
-    assert_eq!(forgetful.start(false, 1, None).fallen(), Some((VOTE, 1, 1)));
+    assert_eq!(forgetful.start(false, 1, None).violated(), Some((VOTE, 1, 1)));
 }
 
 #[test]
 fn monotonic_term_a_running_server_never_goes_back() {
     let running = || Terms::new().write(4, None).write(4, Some(S2));
-    assert_eq!(running().write(5, None).fallen(), None);
-    assert_eq!(running().write(3, None).fallen(), Some((BACK, 4, 3)));
-    assert_eq!(running().write(4, None).fallen(), Some((VOTE, 4, 1)));
-    assert_eq!(running().write(4, Some(S3)).fallen(), Some((VOTE, 4, 1)));
+    assert_eq!(running().write(5, None).violated(), None);
+    assert_eq!(running().write(3, None).violated(), Some((BACK, 4, 3)));
+    assert_eq!(running().write(4, None).violated(), Some((VOTE, 4, 1)));
+    assert_eq!(running().write(4, Some(S3)).violated(), Some((VOTE, 4, 1)));
 }

@@ -99,7 +99,7 @@ impl Table {
 
     /// All active leases.
     pub fn leases(&self) -> impl Iterator<Item = (Lease, LeaseState)> + '_ {
-        self.leases.iter().map(|(lease, life)| (*lease, *life))
+        self.leases.iter().map(|(lease, state)| (*lease, *state))
     }
 
     /// The renewal state of a lease; `None` if it has ended.
@@ -204,7 +204,7 @@ impl Table {
                 CommandResult::Ended(lease)
             }
             Command::Expire { lease, renewed } => {
-                if self.life(lease).is_some_and(|life| life.renewed == renewed) {
+                if self.life(lease).is_some_and(|state| state.renewed == renewed) {
                     self.end(lease, Some(revision));
                 }
                 CommandResult::Done
@@ -306,7 +306,7 @@ mod tests {
 
     /// The last renewal, which an expiry must name.
     fn expire(table: &mut Table, revision: Revision, op: u32) {
-        let renewed = table.life(lease(op)).map_or(0, |life| life.renewed);
+        let renewed = table.life(lease(op)).map_or(0, |state| state.renewed);
         table.apply(revision, Command::Expire { lease: lease(op), renewed });
     }
 
@@ -330,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lease_that_has_ended_stays_so_however_late_a_sign_of_life_comes() {
+    fn a_lease_that_has_ended_stays_so_however_late_a_keep_alive_comes() {
         let refused = |op| CommandResult::Lives { lease: lease(op), nth: 0, lives: false };
         for expired in [true, false] {
             let mut table = queue_of(2);
@@ -477,7 +477,7 @@ mod tests {
                 // Give expiries and delay ends revisions that make them take effect.
                 let command = match command {
                     Command::Expire { lease, renewed } if renewed % 2 == 0 => {
-                        Command::Expire { lease, renewed: table.life(lease).map_or(0, |life| life.renewed) }
+                        Command::Expire { lease, renewed: table.life(lease).map_or(0, |state| state.renewed) }
                     }
                     Command::Undelay { name, .. } => Command::Undelay { name, since: table.delayed(name).unwrap_or(0) },
                     other => other,

@@ -55,7 +55,7 @@ impl Answers {
         config: &Config,
         (Answered { to, regions }, healthy): (Answered, Regions),
         unsaved: impl Iterator<Item = RecordSummary>,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         if let Some(named) = config.users_at(to).map(|at| &mut self.named[at]) {
             named.0 |= regions.0;
@@ -74,19 +74,19 @@ impl Answers {
         if let Some(wrong) = regions.without(allowed).iter().next().or(regions.iter().nth(count as usize)) {
             let node = config.region(wrong);
             let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED, [at_us, client, node.0.into()]);
-            falls.at(PropertyId::AnswersByPolicy, event, note, &[], &[to, node]);
+            violations.at(PropertyId::AnswersByPolicy, event, note, &[], &[to, node]);
         } else if regions.len() < count {
             let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED_NONE, [at_us, client]);
-            falls.at(PropertyId::AnswersByPolicy, event, note, &[], &[to]);
+            violations.at(PropertyId::AnswersByPolicy, event, note, &[], &[to]);
         }
     }
 
     /// Requests or a payment have arrived at a region. An answer must have named it, or a record must allow it now.
-    pub(super) fn arrival(&self, event: &Event, config: &Config, node: NodeId, healthy: Regions, falls: &mut Violations) {
+    pub(super) fn arrival(&self, event: &Event, config: &Config, node: NodeId, healthy: Regions, violations: &mut Violations) {
         let (Some(users), Some(region)) = (config.users_at(event.peer), config.region_at(node)) else { return };
         if !self.named[users].has(region) && !self.saved.serving(config, healthy, config.users[users].place).has(region) {
             let note = Note::new(&notes::ANSWERS_BY_POLICY_VIOLATED_ASTRAY, [event.at_us, event.peer.0.into(), node.0.into()]);
-            falls.at(PropertyId::AnswersByPolicy, event, note, &[], &[event.peer, node]);
+            violations.at(PropertyId::AnswersByPolicy, event, note, &[], &[event.peer, node]);
         }
     }
 }

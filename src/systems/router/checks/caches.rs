@@ -22,7 +22,7 @@ encode_fields!(Caches {
     skip first
 });
 
-/// When an answer came, and for how long it may be used, microseconds by the clock of its users.
+/// The arrival time of an answer and its maximum age, microseconds by the clock of its users.
 #[derive(Clone, Copy, Debug)]
 struct CacheEntry {
     at_us: u64,
@@ -46,7 +46,7 @@ impl Caches {
         node: NodeId,
         now_us: u64,
         users: &Users,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let Some(at) = config.users_at(node) else { return };
         let own = &mut self.cached[self.first[at] as usize..self.first[at + 1] as usize];
@@ -72,7 +72,7 @@ impl Caches {
             let is_wrong = if matches!(step, Step::Uses { .. }) { age_us > cached.most_us } else { age_us < cached.most_us };
             if is_wrong {
                 let args = [event.at_us, node.0.into(), age_us, cached.most_us];
-                falls.at(PropertyId::CachedForTtl, event, Note::new(kind, args), &[], &[node]);
+                violations.at(PropertyId::CachedForTtl, event, Note::new(kind, args), &[], &[node]);
             }
         }
     }

@@ -41,23 +41,23 @@ enum Fate {
 
 impl Charges {
     /// The payment service has written a record. It writes nothing but charges.
-    pub(super) fn charge(&mut self, event: &Event, record: RecordSummary, falls: &mut Violations) {
-        self.add(event, Payment { client: record.node, n: record.figure, fate: Fate::Charged, event: event.id }, falls);
+    pub(super) fn charge(&mut self, event: &Event, record: RecordSummary, violations: &mut Violations) {
+        self.add(event, Payment { client: record.node, n: record.figure, fate: Fate::Charged, event: event.id }, violations);
     }
 
     /// Users may have reported outcomes. Only payments can fail.
-    pub(super) fn outcomes(&mut self, event: &Event, history: &History<Request, Response>, falls: &mut Violations) {
+    pub(super) fn outcomes(&mut self, event: &Event, history: &History<Request, Response>, violations: &mut Violations) {
         let seen = std::mem::replace(&mut self.outcomes, history.returns().len());
         for place in history.returns().iter_from(seen) {
             let operation = &history.operations()[*place as usize];
             if matches!(operation.returned, Some((_, _, Outcome::Fail))) {
                 let (client, n) = (operation.op.client, operation.op.n + 1);
-                self.add(event, Payment { client, n, fate: Fate::Failed, event: event.id }, falls);
+                self.add(event, Payment { client, n, fate: Fate::Failed, event: event.id }, violations);
             }
         }
     }
 
-    fn add(&mut self, event: &Event, payment: Payment, falls: &mut Violations) {
+    fn add(&mut self, event: &Event, payment: Payment, violations: &mut Violations) {
         let Payment { client, n, fate, .. } = payment;
         let earlier = match self.payments.binary_search_by_key(&(client, n), |known| (known.client, known.n)) {
             Err(at) => return Arc::make_mut(&mut self.payments).insert(at, payment),
@@ -68,6 +68,6 @@ impl Charges {
         } else {
             Note::new(&notes::CHARGED_ONCE_VIOLATED_FAILED, [event.at_us, client.0.into(), n.into()])
         };
-        falls.at(PropertyId::ChargedOnce, event, note, &[earlier.event], &[client]);
+        violations.at(PropertyId::ChargedOnce, event, note, &[earlier.event], &[client]);
     }
 }

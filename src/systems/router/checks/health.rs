@@ -50,7 +50,7 @@ impl Health {
         node: NodeId,
         now_us: u64,
         checker: &Checker,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let Some(at) = config.checker_at(node) else { return };
         let (own, settings) = (&mut self.due[at * self.regions..][..self.regions], &config.checkers[at]);
@@ -83,7 +83,7 @@ impl Health {
             } else {
                 continue;
             };
-            falls.at(PropertyId::SteadyCheckers, event, note, &[], &[node, region]);
+            violations.at(PropertyId::SteadyCheckers, event, note, &[], &[node, region]);
         }
     }
 }

@@ -44,7 +44,7 @@ properties! {
 pub struct RouterChecks {
     config: Arc<Config>,
     events_seen: EventsSeen,
-    falls: Violations,
+    violations: Violations,
     charges: charges::Charges,
     health: health::Health,
     votes: votes::Votes,
@@ -58,7 +58,7 @@ pub struct RouterChecks {
 // Only the individual checkers: `encode_state` puts the violations first.
 encode_fields!(RouterChecks {
     charges, health, votes, answers, caches;
-    skip config, events_seen, falls, dns_writes, payments_writes, seconds
+    skip config, events_seen, violations, dns_writes, payments_writes, seconds
 });
 
 impl RouterChecks {
@@ -66,7 +66,7 @@ impl RouterChecks {
     pub fn new(config: Arc<Config>) -> RouterChecks {
         RouterChecks {
             events_seen: EventsSeen::default(),
-            falls: Violations::default(),
+            violations: Violations::default(),
             charges: charges::Charges::default(),
             health: health::Health::new(&config),
             votes: votes::Votes::new(&config),
@@ -98,7 +98,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         }
         self.seconds.passes(event);
         let Some(node) = event.node() else { return };
-        let (config, falls) = (&*self.config, &mut self.falls);
+        let (config, violations) = (&*self.config, &mut self.violations);
         if let Some(region) = config.region_at(node) {
             self.seconds.region(event, config, region, world.process(node) == Process::Running, world.core(node));
         }
@@ -108,7 +108,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
             self.payments_writes
                 .added(event, node, world)
                 .into_iter()
-                .for_each(|record| self.charges.charge(event, record, falls));
+                .for_each(|record| self.charges.charge(event, record, violations));
         }
         // A core keeps its last observations until its next step.
         if world.process(node) != Process::Running || !event.kind.is_step() {
@@ -116,22 +116,22 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         }
         let now_us = world.local_time(node).monotonic_us;
         match world.core(node) {
-            Role::Checker(checker) => self.health.checker(event, config, node, now_us, checker, falls),
+            Role::Checker(checker) => self.health.checker(event, config, node, now_us, checker, violations),
             Role::Dns(dns) => {
                 let unsaved = world.hosts()[node.index()].disk.pending().map(|write| write.record.told());
-                self.votes.step(event, config, now_us, (dns, unsaved.len() == 0), falls);
+                self.votes.step(event, config, now_us, (dns, unsaved.len() == 0), violations);
                 if let Some(answered) = dns.last() {
-                    self.answers.answer(event, config, (answered, dns.healthy()), unsaved, falls);
+                    self.answers.answer(event, config, (answered, dns.healthy()), unsaved, violations);
                 }
                 self.seconds.health(event, dns.healthy());
             }
             Role::Users(users) => {
-                self.caches.users(event, config, node, now_us, users, falls);
-                self.charges.outcomes(event, world.history(), falls);
+                self.caches.users(event, config, node, now_us, users, violations);
+                self.charges.outcomes(event, world.history(), violations);
                 self.seconds.users(event, config, node, users);
             }
             Role::Region(_) if arrives(event, "Requests") || arrives(event, "Pay") => {
-                self.answers.arrival(event, config, node, self.votes.healthy(), falls);
+                self.answers.arrival(event, config, node, self.votes.healthy(), violations);
             }
             Role::Region(_) | Role::Payments(_) => {}
         }
@@ -139,17 +139,17 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let unchecked = self.events_seen.unchecked(world);
-        self.falls.verdicts(&TABLE, unchecked).collect()
+        self.violations.verdicts(&TABLE, unchecked).collect()
     }
 
     fn fallen(&self) -> u32 {
-        self.falls.count()
+        self.violations.count()
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
         let unchecked = !self.events_seen.is_complete(world.kernel().executed());
         to.bool(unchecked);
-        self.falls.encode(to);
+        self.violations.encode(to);
         if !unchecked {
             to.put(self);
         }

@@ -31,7 +31,7 @@ pub struct Rate {
 pub struct PlaceSecond {
     /// Their requests.
     pub rate: Rate,
-    /// Within how long half of the good replies came, 95 and 99 of 100, microseconds; 0 if there was none.
+    /// The 50th, 95th and 99th percentile of the latency of successful replies, microseconds; 0 if there was none.
     pub latency_us: [u32; 3],
 }
 

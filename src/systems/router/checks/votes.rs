@@ -42,7 +42,7 @@ impl Votes {
         config: &Config,
         now_us: u64,
         (dns, is_saved): (&Dns, bool),
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let before = std::mem::replace(&mut self.healthy, dns.healthy());
         let was_saved = std::mem::replace(&mut self.is_saved, is_saved);
@@ -51,7 +51,7 @@ impl Votes {
             if let Some(region) = self.healthy.without(before).iter().next().filter(|_| was_saved) {
                 let node = config.region(region);
                 let note = Note::new(&notes::HEALTH_BY_VOTES_VIOLATED_FORGOT, [event.at_us, node.0.into()]);
-                falls.at(PropertyId::HealthByVotes, event, note, &[], &[node]);
+                violations.at(PropertyId::HealthByVotes, event, note, &[], &[node]);
             }
             return;
         }
@@ -77,7 +77,7 @@ impl Votes {
             if !is_right {
                 let node = config.region(region);
                 let args = [event.at_us, node.0.into(), votes.into(), (checkers - unheard).into()];
-                falls.at(PropertyId::HealthByVotes, event, Note::new(&notes::HEALTH_BY_VOTES_VIOLATED, args), &[], &[node]);
+                violations.at(PropertyId::HealthByVotes, event, Note::new(&notes::HEALTH_BY_VOTES_VIOLATED, args), &[], &[node]);
             }
         }
     }

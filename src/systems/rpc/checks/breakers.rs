@@ -40,7 +40,7 @@ impl Breakers {
     }
 
     /// Checks a client's last step; `now_us` is its monotonic clock.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Violations) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, violations: &mut Violations) {
         let settings = &client.config().breaker;
         if settings.percent == 0 {
             return;
@@ -48,8 +48,8 @@ impl Breakers {
         let watch = self.0.entry(node).or_default();
         for observation in client.observations() {
             match *observation {
-                CallEvent::Sent(attempt) => watch.sent(event, settings, attempt.id, now_us, falls),
-                CallEvent::KeptBack(id) => watch.kept_back(event, settings, id, now_us, falls),
+                CallEvent::Sent(attempt) => watch.sent(event, settings, attempt.id, now_us, violations),
+                CallEvent::KeptBack(id) => watch.kept_back(event, settings, id, now_us, violations),
                 CallEvent::Failed(id, failure) => {
                     let counts =
                         matches!(failure, Failure::Silence | Failure::Refused(Refusal::Overloaded | Refusal::Unreachable));
@@ -66,28 +66,28 @@ impl Breakers {
 }
 
 impl Watch {
-    fn sent(&mut self, event: &Event, settings: &Settings, id: CallId, now_us: u64, falls: &mut Violations) {
+    fn sent(&mut self, event: &Event, settings: &Settings, id: CallId, now_us: u64, violations: &mut Violations) {
         let Some(until_us) = self.rests_until_us else { return };
         let args = whose(event, id);
         if now_us < until_us {
             let note = Note::new(&notes::BREAKER_HOLDS_VIOLATED, args);
-            return falls.at(PropertyId::BreakerHolds, event, note, &[], &[id.client]);
+            return violations.at(PropertyId::BreakerHolds, event, note, &[], &[id.client]);
         }
         self.trials.insert(id);
         let [at, node, n] = args;
         let through = self.trials.len() as u64 + u64::from(self.succeeded);
         if through > u64::from(settings.probes) {
             let note = Note::new(&notes::BREAKER_HOLDS_VIOLATED_FLOOD, [at, node, n, through, settings.probes.into()]);
-            falls.at(PropertyId::BreakerHolds, event, note, &[], &[id.client]);
+            violations.at(PropertyId::BreakerHolds, event, note, &[], &[id.client]);
         }
     }
 
-    fn kept_back(&mut self, event: &Event, settings: &Settings, id: CallId, now_us: u64, falls: &mut Violations) {
+    fn kept_back(&mut self, event: &Event, settings: &Settings, id: CallId, now_us: u64, violations: &mut Violations) {
         let through = self.trials.len() as u64 + u64::from(self.succeeded);
         let may_try = self.rests_until_us.is_none_or(|until_us| now_us >= until_us) && through < u64::from(settings.probes);
         if may_try {
             let note = Note::new(&notes::BREAKER_TRIES_AGAIN_VIOLATED, whose(event, id));
-            falls.at(PropertyId::BreakerTriesAgain, event, note, &[], &[id.client]);
+            violations.at(PropertyId::BreakerTriesAgain, event, note, &[], &[id.client]);
         }
     }
 

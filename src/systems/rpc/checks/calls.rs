@@ -47,10 +47,10 @@ const LOOK_US: u64 = 100_000;
 
 impl Calls {
     /// Handles every event, at any node.
-    pub(super) fn event<D: Deployment>(&mut self, event: &Event, world: &World<D>, config: &Config, falls: &mut Violations) {
+    pub(super) fn event<D: Deployment>(&mut self, event: &Event, world: &World<D>, config: &Config, violations: &mut Violations) {
         if event.at_us / LOOK_US != self.looked {
             self.looked = event.at_us / LOOK_US;
-            self.look(event, world, config, falls);
+            self.look(event, world, config, violations);
         }
         let Some(node) = event.node() else { return };
         self.pauses.event(event.kind, node, || clock(world, node).monotonic_us);
@@ -61,8 +61,8 @@ impl Calls {
     }
 
     /// Finds overdue calls that no event ends.
-    fn look<D: Deployment>(&self, event: &Event, world: &World<D>, config: &Config, falls: &mut Violations) {
-        if falls.has(PropertyId::WithinDeadline) {
+    fn look<D: Deployment>(&self, event: &Event, world: &World<D>, config: &Config, violations: &mut Violations) {
+        if violations.has(PropertyId::WithinDeadline) {
             return;
         }
         let mut now = None;
@@ -73,13 +73,13 @@ impl Calls {
             };
             now = Some((client, now_us));
             if world.process(client) == Process::Running && now_us > self.pauses.latest_us(client, open.ends_us) {
-                return takes_long(event, *id, now_us.saturating_sub(open.ends_us), config, falls);
+                return takes_long(event, *id, now_us.saturating_sub(open.ends_us), config, violations);
             }
         }
     }
 
     /// Checks a client's last step; `now_us` is its monotonic clock.
-    pub(super) fn client(&mut self, event: &Event, client: &Client, now_us: u64, falls: &mut Violations) {
+    pub(super) fn client(&mut self, event: &Event, client: &Client, now_us: u64, violations: &mut Violations) {
         let config = client.config();
         for observation in client.observations() {
             match *observation {
@@ -90,7 +90,7 @@ impl Calls {
                 CallEvent::Joined { id, leader } => self.open.entry(id).or_default().leader = Some(leader),
                 // The second half of an update belongs to its attempt.
                 CallEvent::Sent(Attempt { ask: Ask::Update { .. }, .. }) => {}
-                CallEvent::Sent(attempt) => self.sent(event, config, attempt.id, falls),
+                CallEvent::Sent(attempt) => self.sent(event, config, attempt.id, violations),
                 CallEvent::Failed(id, Failure::Refused(Refusal::Invalid | Refusal::OtherPayload | Refusal::SetAside)) => {
                     self.open.entry(id).or_default().refused = true;
                 }
@@ -99,17 +99,17 @@ impl Calls {
                         |observation: &CallEvent| matches!(observation, CallEvent::Ended { id: ended, .. } if *ended == id);
                     if !client.observations().iter().any(ends) {
                         let note = Note::new(&notes::REPLIES_COUNT_VIOLATED, whose(event, id));
-                        falls.at(PropertyId::RepliesCount, event, note, &[], &[id.client]);
+                        violations.at(PropertyId::RepliesCount, event, note, &[], &[id.client]);
                     }
                 }
                 CallEvent::Ended { id, told: outcome, by, .. } => {
                     let open = self.open.remove(&id).unwrap_or_default();
                     if now_us > self.pauses.latest_us(id.client, open.ends_us) {
-                        takes_long(event, id, now_us.saturating_sub(open.ends_us), config, falls);
+                        takes_long(event, id, now_us.saturating_sub(open.ends_us), config, violations);
                     }
                     if matches!(outcome, CallOutcome::Ok(_)) && by != Some(open.leader.unwrap_or(id)) {
                         let note = Note::new(&notes::RIGHT_REPLY_VIOLATED, whose(event, id));
-                        falls.at(PropertyId::RightReply, event, note, &[], &[id.client]);
+                        violations.at(PropertyId::RightReply, event, note, &[], &[id.client]);
                     }
                 }
                 CallEvent::Failed(..)
@@ -121,17 +121,17 @@ impl Calls {
         }
     }
 
-    fn sent(&mut self, event: &Event, config: &Config, id: CallId, falls: &mut Violations) {
+    fn sent(&mut self, event: &Event, config: &Config, id: CallId, violations: &mut Violations) {
         let most = config.attempts;
         let open = self.open.entry(id).or_default();
         open.attempts += 1;
         let [at, node, n] = whose(event, id);
         if open.attempts > most {
             let note = Note::new(&notes::BOUNDED_ATTEMPTS_VIOLATED, [at, node, n, open.attempts.into(), most.into()]);
-            falls.at(PropertyId::BoundedAttempts, event, note, &[], &[id.client]);
+            violations.at(PropertyId::BoundedAttempts, event, note, &[], &[id.client]);
         }
         if open.refused {
-            falls.at(
+            violations.at(
                 PropertyId::FinalRefusals,
                 event,
                 Note::new(&notes::FINAL_REFUSALS_VIOLATED, [at, node, n]),
@@ -143,9 +143,9 @@ impl Calls {
 }
 
 /// Reports a call that has exceeded its deadline.
-fn takes_long(event: &Event, id: CallId, more_us: u64, config: &Config, falls: &mut Violations) {
+fn takes_long(event: &Event, id: CallId, more_us: u64, config: &Config, violations: &mut Violations) {
     let [at, node, n] = whose(event, id);
     let took_us = config.deadline_us.saturating_add(more_us);
     let note = Note::new(&notes::WITHIN_DEADLINE_VIOLATED, [at, node, n, took_us, config.deadline_us]);
-    falls.at(PropertyId::WithinDeadline, event, note, &[], &[id.client]);
+    violations.at(PropertyId::WithinDeadline, event, note, &[], &[id.client]);
 }

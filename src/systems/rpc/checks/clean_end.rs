@@ -38,7 +38,7 @@ impl CleanEnd {
         node: NodeId,
         observations: &[CallEvent],
         has_cancelled: impl Fn(CallId) -> bool,
-        falls: &Violations,
+        violations: &Violations,
     ) {
         match event.kind {
             EventKind::Started => self.unanswered.retain(|id, _| id.client != node),
@@ -55,7 +55,7 @@ impl CleanEnd {
                 // The client's own count is the higher one if a reply came twice.
                 CallEvent::Ended { id, unanswered, .. } => {
                     let unanswered = self.unanswered.remove(&id).unwrap_or(0).max(unanswered);
-                    if unanswered > 0 && !falls.has(PropertyId::CleanEnd) && !has_cancelled(id) {
+                    if unanswered > 0 && !violations.has(PropertyId::CleanEnd) && !has_cancelled(id) {
                         self.abandoned.insert(id, event.id);
                     }
                 }
@@ -70,13 +70,13 @@ impl CleanEnd {
     }
 
     /// Checks the work that the server continued or started in its last step.
-    pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Violations) {
+    pub(super) fn server(&mut self, event: &Event, server: &Server, violations: &mut Violations) {
         let working = server.working().map(|job| job.attempt.origin);
         let until_now = std::mem::replace(&mut self.working, working);
         for id in until_now.into_iter().chain(working) {
             if let Some(ended) = self.abandoned.get(&id).copied() {
                 let note = Note::new(&notes::CLEAN_END_VIOLATED, whose(event, id));
-                falls.at(PropertyId::CleanEnd, event, note, &[ended], &[id.client, server.config().worker()]);
+                violations.at(PropertyId::CleanEnd, event, note, &[ended], &[id.client, server.config().worker()]);
                 self.abandoned.clear();
             }
         }
@@ -92,12 +92,12 @@ mod tests {
     #[test]
     fn a_client_that_claims_to_have_all_replies_still_abandons_its_call() {
         let attempt = test_attempt();
-        let (id, falls) = (attempt.id, Violations::default());
+        let (id, violations) = (attempt.id, Violations::default());
         let ended = CallEvent::Ended { id, told: CallOutcome::Fail, took_us: 1, unanswered: 0, by: None };
         for (kind, is_abandoned) in [(EventKind::Delivered, false), (EventKind::TimerFired, true)] {
             let mut check = CleanEnd::default();
-            check.client(&test_event(EventKind::Invoked), id.client, &[CallEvent::Sent(attempt)], |_| false, &falls);
-            check.client(&Event { detail: id.seq + 1, ..test_event(kind) }, id.client, &[ended], |_| false, &falls);
+            check.client(&test_event(EventKind::Invoked), id.client, &[CallEvent::Sent(attempt)], |_| false, &violations);
+            check.client(&Event { detail: id.seq + 1, ..test_event(kind) }, id.client, &[ended], |_| false, &violations);
             assert_eq!(check.abandoned.contains_key(&id), is_abandoned, "{kind:?}");
         }
     }

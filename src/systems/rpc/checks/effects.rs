@@ -104,11 +104,11 @@ impl Effects {
     }
 
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Violations) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, violations: &mut Violations) {
         for observation in client.observations() {
             match observation {
                 CallEvent::Sent(attempt) if attempt.ask.has_effect() => self.sent(attempt),
-                CallEvent::Ended { id, told, .. } => self.ended(event, node, *id, *told, falls),
+                CallEvent::Ended { id, told, .. } => self.ended(event, node, *id, *told, violations),
                 _ => {}
             }
         }
@@ -138,7 +138,7 @@ impl Effects {
         self.same.get(&id).copied().unwrap_or(id)
     }
 
-    fn ended(&mut self, event: &Event, node: NodeId, id: CallId, told: CallOutcome, falls: &mut Violations) {
+    fn ended(&mut self, event: &Event, node: NodeId, id: CallId, told: CallOutcome, violations: &mut Violations) {
         let owner = self.owner(id);
         if !self.is_known(owner) || (owner != id && told == CallOutcome::Fail) {
             // The failure of a call that reuses an id says nothing about the original.
@@ -156,20 +156,20 @@ impl Effects {
         match told {
             CallOutcome::Ok(_) if known.times == 0 => {
                 let note = Note::new(&notes::OK_MEANS_DONE_VIOLATED, [event.at_us, client, n]);
-                falls.at(PropertyId::OkMeansDone, event, note, &first, &[node]);
+                violations.at(PropertyId::OkMeansDone, event, note, &first, &[node]);
             }
             CallOutcome::Ok(value) if value != known.result => {
                 let note = Note::new(&notes::OK_MEANS_DONE_VIOLATED_OTHER, [event.at_us, client, n, value, known.result]);
-                falls.at(PropertyId::OkMeansDone, event, note, &first, &[node]);
+                violations.at(PropertyId::OkMeansDone, event, note, &first, &[node]);
             }
-            CallOutcome::Fail if known.times > 0 => self.fails(event, id, &first, falls),
+            CallOutcome::Fail if known.times > 0 => self.fails(event, id, &first, violations),
             CallOutcome::Ok(_) | CallOutcome::Fail | CallOutcome::Unknown => {}
         }
     }
 
-    fn fails(&self, event: &Event, id: CallId, first: &[EventId], falls: &mut Violations) {
+    fn fails(&self, event: &Event, id: CallId, first: &[EventId], violations: &mut Violations) {
         let note = Note::new(&notes::FAIL_MEANS_NONE_VIOLATED, whose(event, id));
-        falls.at(PropertyId::FailMeansNone, event, note, first, &[id.client]);
+        violations.at(PropertyId::FailMeansNone, event, note, first, &[id.client]);
     }
 
     /// A server starts.
@@ -179,14 +179,14 @@ impl Effects {
     }
 
     /// Checks the server's last step.
-    pub(super) fn server(&mut self, event: &Event, node: NodeId, server: &Server, falls: &mut Violations) {
+    pub(super) fn server(&mut self, event: &Event, node: NodeId, server: &Server, violations: &mut Violations) {
         // A crash may fall between a write and its confirmation, so count what is on disk.
         let mut found: BTreeMap<CallId, u32> = BTreeMap::new();
         for observation in server.observations() {
             match *observation {
                 ServerEvent::Charged(id, result) => {
                     self.saved += 1;
-                    self.charged(event, node, (id, self.starts), result, falls);
+                    self.charged(event, node, (id, self.starts), result, violations);
                 }
                 ServerEvent::Found(id, result) => {
                     let times = found.entry(id).or_default();
@@ -194,7 +194,7 @@ impl Effects {
                     self.saved += 1;
                     if self.saved > self.saved_before || self.of(id).is_some_and(|known| known.times < *times) {
                         // It was done before this start.
-                        self.charged(event, node, (id, self.starts.saturating_sub(1)), result, falls);
+                        self.charged(event, node, (id, self.starts.saturating_sub(1)), result, violations);
                     }
                 }
                 _ => {}
@@ -203,7 +203,7 @@ impl Effects {
     }
 
     /// Counts an effect that reached the disk, given the number of server starts at that time.
-    fn charged(&mut self, event: &Event, node: NodeId, (id, starts): (CallId, u32), result: u64, falls: &mut Violations) {
+    fn charged(&mut self, event: &Event, node: NodeId, (id, starts): (CallId, u32), result: u64, violations: &mut Violations) {
         let owner = self.owner(id);
         let once_more = |known: &mut Known| {
             known.times = known.times.saturating_add(1);
@@ -217,11 +217,17 @@ impl Effects {
         let first: Vec<EventId> = first.into_iter().collect();
         if times > 1 {
             let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), times.into()];
-            falls.at(PropertyId::EffectOnce, event, Note::new(&notes::EFFECT_ONCE_VIOLATED, args), &first, &[node, id.client]);
+            violations.at(
+                PropertyId::EffectOnce,
+                event,
+                Note::new(&notes::EFFECT_ONCE_VIOLATED, args),
+                &first,
+                &[node, id.client],
+            );
         }
         if told == Some(CallOutcome::Fail) && owner == id {
             if remembers {
-                self.fails(event, id, &first, falls);
+                self.fails(event, id, &first, violations);
             }
             self.forgot |= !remembers;
         }

@@ -87,7 +87,7 @@ impl Goodput {
         event: &Event,
         config: &Config,
         (has_trouble, server_us): (impl Fn() -> bool, impl Fn(u64) -> u64),
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let now = event.at_us / SECOND;
         let acted = matches!(event.kind, EventKind::Crashed | EventKind::Paused | EventKind::Acted | EventKind::Resumed);
@@ -102,13 +102,13 @@ impl Goodput {
             let is_on = |n: u64| config.trigger.is_on_within(begin_us(n), begin_us(n + 1));
             if now - last > MOST as u64 {
                 // A long gap without calls: keep only its end.
-                self.ends(event, config, trouble || is_on(last), falls);
+                self.ends(event, config, trouble || is_on(last), violations);
                 self.seconds = std::iter::once(Arc::new(Second { trouble, ..Second::default() })).collect();
                 last = now - MOST as u64;
                 self.first = last;
             }
             while last < now {
-                self.ends(event, config, trouble || is_on(last), falls);
+                self.ends(event, config, trouble || is_on(last), violations);
                 self.seconds.push_back(Arc::new(Second { trouble, ..Second::default() }));
                 last += 1;
             }
@@ -123,7 +123,7 @@ impl Goodput {
     }
 
     /// A second is over.
-    fn ends(&mut self, event: &Event, config: &Config, trouble: bool, falls: &mut Violations) {
+    fn ends(&mut self, event: &Event, config: &Config, trouble: bool, violations: &mut Violations) {
         let latency_us = percentiles(&mut self.times_us);
         self.times_us.clear();
         let Some(second) = self.now() else { return };
@@ -144,7 +144,7 @@ impl Goodput {
         let bad_us = self.bad_us();
         if bad_us > config.recovery_us {
             let args = [event.at_us, bad_us, second.goodput.into(), second.demand.into(), second.offered.into()];
-            falls.at(PropertyId::Recovers, event, Note::new(&notes::RECOVERS_VIOLATED, args), &[], &[config.worker()]);
+            violations.at(PropertyId::Recovers, event, Note::new(&notes::RECOVERS_VIOLATED, args), &[], &[config.worker()]);
         }
     }
 

@@ -65,7 +65,7 @@ properties! {
 pub struct RpcChecks {
     config: Arc<Config>,
     events_seen: EventsSeen,
-    falls: Violations,
+    violations: Violations,
     effects: effects::Effects,
     calls: calls::Calls,
     clean_end: clean_end::CleanEnd,
@@ -81,7 +81,7 @@ pub struct RpcChecks {
 // Only the individual checkers: `encode_state` puts the violations first.
 encode_fields!(RpcChecks {
     effects, calls, clean_end, retries, breakers, rates, work, reads, goodput, tiers;
-    skip config, events_seen, falls
+    skip config, events_seen, violations
 });
 
 impl RpcChecks {
@@ -90,7 +90,7 @@ impl RpcChecks {
         RpcChecks {
             config,
             events_seen: EventsSeen::default(),
-            falls: Violations::default(),
+            violations: Violations::default(),
             effects: effects::Effects::default(),
             calls: calls::Calls::default(),
             clean_end: clean_end::CleanEnd::default(),
@@ -151,10 +151,10 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
         if !self.events_seen.advance(world) {
             return;
         }
-        let falls = &mut self.falls;
+        let violations = &mut self.violations;
         let server = self.config.worker();
-        self.goodput.passes(event, &self.config, (|| has_trouble(world), |at_us| clock_at(world, server, at_us)), falls);
-        self.calls.event(event, world, &self.config, falls);
+        self.goodput.passes(event, &self.config, (|| has_trouble(world), |at_us| clock_at(world, server, at_us)), violations);
+        self.calls.event(event, world, &self.config, violations);
         let Some(node) = event.node().filter(|node| event.kind.is_step() && world.process(*node) == Process::Running) else {
             return;
         };
@@ -177,32 +177,38 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
             }
         }
         if let Role::Client(client) = world.core(node) {
-            self.clean_end.client(event, node, client.observations(), |id| has_cancelled(world, event.id, node, id), falls);
+            self.clean_end.client(event, node, client.observations(), |id| has_cancelled(world, event.id, node, id), violations);
         }
         match world.core(node) {
             Role::Client(client) if !client.observations().is_empty() => {
-                self.effects.client(event, node, client, falls);
+                self.effects.client(event, node, client, violations);
                 let now_us = clock(world, node).monotonic_us;
-                self.calls.client(event, client, now_us, falls);
-                self.breakers.client(event, node, client, now_us, falls);
-                self.rates.client(event, node, client, now_us, falls);
-                self.reads.client(event, node, client, falls);
-                self.retries.client(event, node, client, now_us, falls);
+                self.calls.client(event, client, now_us, violations);
+                self.breakers.client(event, node, client, now_us, violations);
+                self.rates.client(event, node, client, now_us, violations);
+                self.reads.client(event, node, client, violations);
+                self.retries.client(event, node, client, now_us, violations);
                 self.goodput.client(client);
                 self.tiers.client(client);
             }
             Role::Relay(relay) => {
                 let Some(client) = relay.asking() else { return };
                 let now_us = clock(world, node).monotonic_us;
-                self.calls.client(event, client, now_us, falls);
-                self.retries.client(event, node, client, now_us, falls);
+                self.calls.client(event, client, now_us, violations);
+                self.retries.client(event, node, client, now_us, violations);
             }
             Role::Server(server) => {
-                self.clean_end.server(event, server, falls);
+                self.clean_end.server(event, server, violations);
                 if !server.observations().is_empty() {
-                    self.tiers.server(event, server, falls);
-                    self.effects.server(event, node, server, falls);
-                    self.work.server(event, node, (server.observations(), self.config.max_receives), clock(world, node), falls);
+                    self.tiers.server(event, server, violations);
+                    self.effects.server(event, node, server, violations);
+                    self.work.server(
+                        event,
+                        node,
+                        (server.observations(), self.config.max_receives),
+                        clock(world, node),
+                        violations,
+                    );
                     self.goodput.server(server);
                 }
             }
@@ -213,7 +219,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let unchecked = self.events_seen.unchecked(world);
         let not_due = if unchecked == 0 { self.recovery_not_due(world) } else { None };
-        let mut verdicts: Vec<Verdict> = self.falls.verdicts(&TABLE, unchecked).collect();
+        let mut verdicts: Vec<Verdict> = self.violations.verdicts(&TABLE, unchecked).collect();
         let open = |verdicts: &mut Vec<Verdict>, property: PropertyId, why| {
             let verdict = verdicts.remove(property as usize).open_because(why);
             verdicts.insert(property as usize, verdict);
@@ -240,13 +246,13 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
     }
 
     fn fallen(&self) -> u32 {
-        self.falls.count()
+        self.violations.count()
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
         let unchecked = !self.events_seen.is_complete(world.kernel().executed());
         to.bool(unchecked);
-        self.falls.encode(to);
+        self.violations.encode(to);
         if !unchecked {
             to.put(self);
         }

@@ -70,11 +70,11 @@ impl Rates {
     }
 
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Violations) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, violations: &mut Violations) {
         let Some(watch) = self.0.get_mut(&node).filter(|_| client.config().adaptive) else { return };
         for observation in client.observations() {
             match *observation {
-                CallEvent::Sent(attempt) => watch.sent(event, attempt.id, now_us, falls),
+                CallEvent::Sent(attempt) => watch.sent(event, attempt.id, now_us, violations),
                 CallEvent::Failed(_, failure) => watch.hears(failure == Failure::Refused(Refusal::Overloaded), now_us),
                 CallEvent::Saw(_) => watch.hears(false, now_us),
                 CallEvent::Ended { id, told: CallOutcome::Ok(_), by, .. } if by == Some(id) => watch.hears(false, now_us),
@@ -85,7 +85,7 @@ impl Rates {
 }
 
 impl Watch {
-    fn sent(&mut self, event: &Event, id: CallId, now_us: u64, falls: &mut Violations) {
+    fn sent(&mut self, event: &Event, id: CallId, now_us: u64, violations: &mut Violations) {
         if !self.limits {
             return;
         }
@@ -95,15 +95,15 @@ impl Watch {
             let every_us = MILLION * MILLION / self.rate.max(1);
             let [at, node, n] = whose(event, id);
             let args = [at, node, n, every_us];
-            falls.at(PropertyId::WithinRate, event, Note::new(&notes::WITHIN_RATE_VIOLATED, args), &[], &[id.client]);
+            violations.at(PropertyId::WithinRate, event, Note::new(&notes::WITHIN_RATE_VIOLATED, args), &[], &[id.client]);
         }
     }
 
     /// Refills tokens up to one second's worth, or one token if that is more.
     fn come_in(&mut self, now_us: u64) {
-        let came = i128::from(self.rate) * i128::from(now_us.saturating_sub(self.at_us));
+        let refill = i128::from(self.rate) * i128::from(now_us.saturating_sub(self.at_us));
         self.at_us = now_us;
-        self.tokens = self.tokens.saturating_add(came);
+        self.tokens = self.tokens.saturating_add(refill);
         self.keep();
     }
 

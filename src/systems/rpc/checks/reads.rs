@@ -48,20 +48,20 @@ impl Reads {
     }
 
     /// Checks a client's last step.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, falls: &mut Violations) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, violations: &mut Violations) {
         for observation in client.observations() {
             match *observation {
                 CallEvent::Began(id) => {
                     let Some(ask) = client.call(id.seq).map(|call| call.request.ask) else { continue };
                     self.open.insert(id, (ask, self.written.get(&(node, ask.account())).copied()));
                 }
-                CallEvent::Ended { id, told, .. } => self.ended(event, id, told, falls),
+                CallEvent::Ended { id, told, .. } => self.ended(event, id, told, violations),
                 _ => {}
             }
         }
     }
 
-    fn ended(&mut self, event: &Event, id: CallId, told: CallOutcome, falls: &mut Violations) {
+    fn ended(&mut self, event: &Event, id: CallId, told: CallOutcome, violations: &mut Violations) {
         let (Some((ask, least)), CallOutcome::Ok(value)) = (self.open.remove(&id), told) else { return };
         if ask.has_effect() {
             let known = self.written.entry((id.client, ask.account())).or_insert(Least { value, since: event.id });
@@ -72,7 +72,7 @@ impl Reads {
             let [at, node, n] = whose(event, id);
             let args = [at, node, n, value, least.value];
             let note = Note::new(&notes::READS_OWN_WRITES_VIOLATED, args);
-            falls.at(PropertyId::ReadsOwnWrites, event, note, &[least.since], &[id.client]);
+            violations.at(PropertyId::ReadsOwnWrites, event, note, &[least.since], &[id.client]);
         }
     }
 }

@@ -61,21 +61,21 @@ impl Retries {
     }
 
     /// Checks a client's last step; `now_us` is its monotonic clock.
-    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, falls: &mut Violations) {
+    pub(super) fn client(&mut self, event: &Event, node: NodeId, client: &Client, now_us: u64, violations: &mut Violations) {
         let config = client.config();
         let full = || Account { tokens: config.budget.capacity, calls: BTreeMap::new() };
         let account = self.0.entry(node).or_insert_with(full);
         for observation in client.observations() {
             match *observation {
                 CallEvent::Waits { id, range_us, delay_us, asked_us, .. } => {
-                    account.sleeps(event, config, id, (range_us, delay_us, asked_us), falls);
-                    account.spends(event, config, id, account.retry_costs(config, id), falls);
+                    account.sleeps(event, config, id, (range_us, delay_us, asked_us), violations);
+                    account.spends(event, config, id, account.retry_costs(config, id), violations);
                     account.calls.entry(id.seq).or_default().rests_until_us = now_us.saturating_add(delay_us);
                 }
-                CallEvent::Hedged(id) => account.spends(event, config, id, config.budget.timeout, falls),
+                CallEvent::Hedged(id) => account.spends(event, config, id, config.budget.timeout, violations),
                 _ => {
                     if let CallEvent::Sent(attempt) = observation {
-                        account.leaves(event, attempt.id, now_us, falls);
+                        account.leaves(event, attempt.id, now_us, violations);
                     }
                     account.moves(config, observation);
                 }
@@ -128,7 +128,7 @@ impl Account {
         if cheap { config.budget.retry } else { config.budget.timeout }
     }
 
-    fn spends(&mut self, event: &Event, config: &Config, id: CallId, cost: u64, falls: &mut Violations) {
+    fn spends(&mut self, event: &Event, config: &Config, id: CallId, cost: u64, violations: &mut Violations) {
         let budget = &config.budget;
         if budget.capacity == 0 {
             return;
@@ -140,7 +140,7 @@ impl Account {
         if !enough {
             let [at, node, n] = whose(event, id);
             let args = [at, node, n, had / 1_000, cost / 1_000];
-            falls.at(
+            violations.at(
                 PropertyId::RetryBudget,
                 event,
                 Note::new(&notes::RETRY_BUDGET_VIOLATED, args),
@@ -151,12 +151,18 @@ impl Account {
     }
 
     /// Checks that the backoff has elapsed when an attempt is sent.
-    fn leaves(&self, event: &Event, id: CallId, now_us: u64, falls: &mut Violations) {
+    fn leaves(&self, event: &Event, id: CallId, now_us: u64, violations: &mut Violations) {
         let Some(call) = self.calls.get(&id.seq) else { return };
         let early_us = call.rests_until_us.saturating_sub(now_us);
         if early_us > ROUNDING_US {
             let args = [event.at_us, id.client.0.into(), call.slept_us.saturating_sub(early_us), call.slept_us];
-            falls.at(PropertyId::BackoffBounds, event, Note::new(&notes::BACKOFF_BOUNDS_VIOLATED_EARLY, args), &[], &[id.client]);
+            violations.at(
+                PropertyId::BackoffBounds,
+                event,
+                Note::new(&notes::BACKOFF_BOUNDS_VIOLATED_EARLY, args),
+                &[],
+                &[id.client],
+            );
         }
     }
 
@@ -166,7 +172,7 @@ impl Account {
         config: &Config,
         id: CallId,
         (drawn_from_us, delay_us, asked_us): ((u64, u64), u64, u64),
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let call = self.calls.entry(id.seq).or_default();
         let base_us =
@@ -181,7 +187,7 @@ impl Account {
             let args = [event.at_us, id.client.0.into(), delay_us, least, most];
             let is_within = least < most && (least..=most).contains(&delay_us);
             let kind = if is_within { &notes::BACKOFF_BOUNDS_VIOLATED_DRAW } else { &notes::BACKOFF_BOUNDS_VIOLATED };
-            falls.at(PropertyId::BackoffBounds, event, Note::new(kind, args), &[], &[id.client]);
+            violations.at(PropertyId::BackoffBounds, event, Note::new(kind, args), &[], &[id.client]);
         }
     }
 }
@@ -224,9 +230,9 @@ mod tests {
         let call = Retried { slept_us: 50_000, rests_until_us: 150_000, ..Retried::default() };
         let account = Account { tokens: 0, calls: BTreeMap::from([(0, call)]) };
         for (now_us, early) in [(120_000, true), (150_000, false), (400_000, false)] {
-            let mut falls = Violations::default();
-            account.leaves(&event, id, now_us, &mut falls);
-            assert_eq!(falls.has(PropertyId::BackoffBounds), early, "{now_us}");
+            let mut violations = Violations::default();
+            account.leaves(&event, id, now_us, &mut violations);
+            assert_eq!(violations.has(PropertyId::BackoffBounds), early, "{now_us}");
         }
     }
 }

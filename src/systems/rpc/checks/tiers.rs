@@ -28,7 +28,7 @@ encode_fields!(Arrivals { attempts => attempts.len(), retried });
 /// Attempts at the last tier, by call.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tiers {
-    came: BTreeMap<CallId, Arrivals>,
+    arrivals: BTreeMap<CallId, Arrivals>,
     /// Finished calls, oldest first.
     over: VecDeque<CallId>,
     /// By client: the newest call whose count was discarded.
@@ -41,15 +41,16 @@ pub(super) struct Tiers {
 
 impl Encode for Tiers {
     fn encode(&self, to: &mut Encoder) {
-        let Tiers { came, over: _, forgotten: _, retries: _, lost: _ } = self;
-        to.put(&(self.is_lost(), came));
+        let Tiers { arrivals, over: _, forgotten: _, retries: _, lost: _ } = self;
+        to.put(&(self.is_lost(), arrivals));
     }
 }
 
 impl Tiers {
     /// Discards the open calls of a client that restarts.
     pub(super) fn starts(&mut self, node: NodeId) {
-        let calls: Vec<CallId> = self.came.keys().filter(|id| id.client == node && !self.over.contains(id)).copied().collect();
+        let calls: Vec<CallId> =
+            self.arrivals.keys().filter(|id| id.client == node && !self.over.contains(id)).copied().collect();
         calls.into_iter().for_each(|id| self.ends(id));
     }
 
@@ -69,7 +70,7 @@ impl Tiers {
         if self.over.len() > OVER_MAX
             && let Some(oldest) = self.over.pop_front()
         {
-            self.came.remove(&oldest);
+            self.arrivals.remove(&oldest);
             let newest = self.forgotten.entry(oldest.client).or_default();
             *newest = (*newest).max(oldest.seq);
         }
@@ -81,26 +82,26 @@ impl Tiers {
     }
 
     /// Checks the last tier's latest step.
-    pub(super) fn server(&mut self, event: &Event, server: &Server, falls: &mut Violations) {
+    pub(super) fn server(&mut self, event: &Event, server: &Server, violations: &mut Violations) {
         let config = server.config();
         let most = config.attempts;
         for observation in server.observations() {
             let ServerEvent::Arrived(attempt) = observation else { continue };
-            if config.tiers == 1 || falls.has(PropertyId::BoundedWork) {
+            if config.tiers == 1 || violations.has(PropertyId::BoundedWork) {
                 continue;
             }
             let CallId { client, seq } = attempt.origin;
-            let is_known = self.came.contains_key(&attempt.origin);
+            let is_known = self.arrivals.contains_key(&attempt.origin);
             self.lost |= !is_known && self.forgotten.get(&client).is_some_and(|newest| seq <= *newest);
-            let came = self.came.entry(attempt.origin).or_default();
-            came.attempts.insert((attempt.id, attempt.attempt));
-            came.retried |= attempt.retries > 0;
-            self.retries |= came.retried;
-            let count = came.attempts.len() as u64;
-            if came.retried && count > u64::from(most) {
+            let arrivals = self.arrivals.entry(attempt.origin).or_default();
+            arrivals.attempts.insert((attempt.id, attempt.attempt));
+            arrivals.retried |= attempt.retries > 0;
+            self.retries |= arrivals.retried;
+            let count = arrivals.attempts.len() as u64;
+            if arrivals.retried && count > u64::from(most) {
                 let args = [event.at_us, client.0.into(), u64::from(seq) + 1, count, most.into()];
                 let note = Note::new(&notes::BOUNDED_WORK_VIOLATED, args);
-                falls.at(PropertyId::BoundedWork, event, note, &[], &[config.worker(), client]);
+                violations.at(PropertyId::BoundedWork, event, note, &[], &[config.worker(), client]);
             }
         }
     }

@@ -44,7 +44,7 @@ impl Work {
         node: NodeId,
         (observations, most): (&[ServerEvent], u32),
         now: LocalTime,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         for observation in observations {
             match *observation {
@@ -54,7 +54,7 @@ impl Work {
                     let limit_us = self.limits.get(&id).map_or(now.monotonic_us, |(until_us, ends_us)| *until_us.min(ends_us));
                     let Some(late_us) = now.monotonic_us.checked_sub(limit_us.min(until_us).min(ends_us)) else { continue };
                     let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), late_us];
-                    falls.at(
+                    violations.at(
                         PropertyId::NoLateWork,
                         event,
                         Note::new(&notes::NO_LATE_WORK_VIOLATED, args),
@@ -62,7 +62,7 @@ impl Work {
                         &[node, id.client],
                     );
                 }
-                ServerEvent::Failed(id) => self.fails(event, node, id, most, falls),
+                ServerEvent::Failed(id) => self.fails(event, node, id, most, violations),
                 ServerEvent::LetGo(id) | ServerEvent::Charged(id, _) => {
                     self.failures.remove(&id);
                 }
@@ -86,13 +86,13 @@ impl Work {
         *ends_us = now_us.saturating_add(attempt.call_left_us).max(*ends_us);
     }
 
-    fn fails(&mut self, event: &Event, node: NodeId, id: CallId, most: u32, falls: &mut Violations) {
+    fn fails(&mut self, event: &Event, node: NodeId, id: CallId, most: u32, violations: &mut Violations) {
         let times = self.failures.entry(id).or_default();
         *times = times.saturating_add(1);
         if *times > most {
             let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), u64::from(*times)];
             let note = Note::new(&notes::BOUNDED_DELIVERIES_VIOLATED, args);
-            falls.at(PropertyId::BoundedDeliveries, event, note, &[], &[node, id.client]);
+            violations.at(PropertyId::BoundedDeliveries, event, note, &[], &[node, id.client]);
         }
     }
 }
@@ -106,9 +106,9 @@ mod tests {
     const S1: NodeId = NodeId(0);
     const CALL: CallId = CallId { client: NodeId(1), seq: 0 };
 
-    fn fails(work: &mut Work, times: u32, falls: &mut Violations) {
+    fn fails(work: &mut Work, times: u32, violations: &mut Violations) {
         let event = test_event(EventKind::TimerFired);
-        (0..times).for_each(|_| work.fails(&event, S1, CALL, 3, falls));
+        (0..times).for_each(|_| work.fails(&event, S1, CALL, 3, violations));
     }
 
     #[test]
@@ -116,24 +116,24 @@ mod tests {
         let attempt = Attempt { left_us: 100, call_left_us: 500, ..test_attempt() };
         let started = ServerEvent::Started { id: attempt.id, arrived_us: 0, until_us: FOR_EVER, ends_us: FOR_EVER };
         for (start_us, is_late) in [(99, false), (100, true)] {
-            let (mut work, mut falls, event) = (Work::default(), Violations::default(), test_event(EventKind::TimerFired));
+            let (mut work, mut violations, event) = (Work::default(), Violations::default(), test_event(EventKind::TimerFired));
             for (monotonic_us, observation) in [(0, ServerEvent::Arrived(attempt)), (start_us, started)] {
-                work.server(&event, S1, (&[observation], 3), LocalTime { monotonic_us, wall_us: 0 }, &mut falls);
+                work.server(&event, S1, (&[observation], 3), LocalTime { monotonic_us, wall_us: 0 }, &mut violations);
             }
-            assert_eq!(falls.has(PropertyId::NoLateWork), is_late, "{start_us}");
+            assert_eq!(violations.has(PropertyId::NoLateWork), is_late, "{start_us}");
         }
     }
 
     /// The checker does not rely on the server's own count.
     #[test]
     fn deliveries_are_counted_by_those_who_watch() {
-        let (mut work, mut falls) = (Work::default(), Violations::default());
-        fails(&mut work, 3, &mut falls);
-        assert!(!falls.has(PropertyId::BoundedDeliveries));
+        let (mut work, mut violations) = (Work::default(), Violations::default());
+        fails(&mut work, 3, &mut violations);
+        assert!(!violations.has(PropertyId::BoundedDeliveries));
         work.server_starts();
-        fails(&mut work, 3, &mut falls);
-        assert!(!falls.has(PropertyId::BoundedDeliveries), "who starts anew counts anew");
-        fails(&mut work, 1, &mut falls);
-        assert!(falls.has(PropertyId::BoundedDeliveries));
+        fails(&mut work, 3, &mut violations);
+        assert!(!violations.has(PropertyId::BoundedDeliveries), "who starts anew counts anew");
+        fails(&mut work, 1, &mut violations);
+        assert!(violations.has(PropertyId::BoundedDeliveries));
     }
 }

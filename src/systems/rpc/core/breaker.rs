@@ -132,12 +132,12 @@ impl Breaker {
             self.round = self.round.wrapping_add(1);
             change = Some(Change::HalfOpens);
         }
-        let door = match self.state {
+        let admission = match self.state {
             State::Closed => BreakerAdmission::Open,
             State::Open(_) => BreakerAdmission::Shut,
             State::HalfOpen { out, ok } => BreakerAdmission::Ajar { through: out.saturating_add(ok), most: self.settings.probes },
         };
-        (rules.lets_through(door), change)
+        (rules.lets_through(admission), change)
     }
 
     /// Records a sent attempt and returns its round if it is a trial.

@@ -166,7 +166,7 @@ pub enum CallEvent {
         /// The server's Retry-After, microseconds; 0 for none.
         asked_us: u64,
     },
-    /// A result came for a call that was not over.
+    /// A result arrived for a call that was still open.
     Heard(CallId),
     /// The first half of an update is done.
     Saw(CallId),

@@ -123,8 +123,8 @@ impl Limiter {
     }
 
     fn refill(&mut self, now_us: u64) {
-        let came = self.rate.saturating_mul(now_us.saturating_sub(self.has_at_us));
-        self.has = self.has.saturating_add(came).min(self.holds());
+        let refill = self.rate.saturating_mul(now_us.saturating_sub(self.has_at_us));
+        self.has = self.has.saturating_add(refill).min(self.holds());
         self.has_at_us = now_us;
     }
 }

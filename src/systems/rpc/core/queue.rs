@@ -30,7 +30,7 @@ pub struct Job {
     pub from: NodeId,
     /// The latest attempt received for this call.
     pub attempt: Attempt,
-    /// When it came, microseconds of the server's monotonic clock.
+    /// The arrival time, microseconds of the server's monotonic clock.
     pub arrived_us: u64,
     /// When the attempt times out, by the same clock.
     pub until_us: u64,

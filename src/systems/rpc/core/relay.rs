@@ -25,7 +25,7 @@ struct Above {
     attempt: Attempt,
     /// The attempt for which it was passed on.
     first: u32,
-    /// When the newest came, microseconds of the tier's monotonic clock.
+    /// The arrival time of the newest attempt, microseconds of the tier's monotonic clock.
     arrived_us: u64,
     /// The next tier's rejection, if any.
     refusal: Option<Refusal>,

@@ -45,18 +45,18 @@ impl Refusal {
     }
 }
 
-/// A circuit breaker pictured as a door, which is open when the circuit is closed.
+/// The calls that a circuit breaker admits. The variants describe the way through, so `Open` is a *closed* circuit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BreakerAdmission {
-    /// The circuit is closed: everything passes.
+    /// The circuit is closed: all calls pass.
     Open,
-    /// The circuit is open: nothing does.
+    /// The circuit is open: no call passes.
     Shut,
-    /// The circuit is half-open.
+    /// The circuit is half-open: a limited number of trial calls pass.
     Ajar {
-        /// How many trials have passed.
+        /// The number of trial calls admitted so far.
         through: u32,
-        /// Maximum number of trials.
+        /// The maximum number of trial calls.
         most: u32,
     },
 }

@@ -24,7 +24,7 @@ const RESTART_US: u64 = 1_000;
 /// An observation from a server's last step, for the checkers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerEvent {
-    /// An attempt came.
+    /// An attempt arrived.
     Arrived(Attempt),
     /// Work on a request began. Times are microseconds of the server's monotonic clock.
     Started {

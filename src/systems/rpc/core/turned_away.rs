@@ -18,7 +18,7 @@ pub const MOST: usize = 4_096;
 pub struct TurnedAway {
     /// The latest rejected attempt of each call.
     calls: BTreeMap<CallId, u32>,
-    /// The same calls in the order in which they came.
+    /// The same calls in the order of arrival.
     order: VecDeque<CallId>,
     /// By client: every attempt up to this call counts as rejected.
     up_to: BTreeMap<NodeId, u32>,

@@ -149,7 +149,7 @@ impl Contender {
         let Some(place) = &mut self.sessions[at].place else { return };
         match (answer, place.step) {
             (command::CommandResult::Lives { lease, nth, lives: true }, step) if lease == place.lease && step != Step::End => {
-                self.lives_on(at, nth, now, out);
+                self.on_renewed(at, nth, now, out);
             }
             // A lease ended before it was known to have begun, or while the lock was held.
             (command::CommandResult::Lives { lease, lives: false, .. }, Step::Grant | Step::Hold) if lease == place.lease => {
@@ -346,7 +346,7 @@ impl Contender {
     }
 
     /// A keep-alive is acknowledged.
-    fn lives_on(&mut self, at: usize, nth: u32, now: LocalTime, out: &mut Effects<Role>) {
+    fn on_renewed(&mut self, at: usize, nth: u32, now: LocalTime, out: &mut Effects<Role>) {
         let (config, session) = (&self.config, &mut self.sessions[at]);
         let Some(place) = &mut session.place else { return };
         let Some(since_us) = place.confirmed(nth) else { return };

@@ -55,10 +55,10 @@ impl Lessor {
     }
 
     /// How long a lease has left by this server's measure, microseconds; `None` if it is not measured.
-    pub fn left_us(&self, lease: Lease, life: LeaseState, config: &Config, now: LocalTime) -> Option<u64> {
+    pub fn left_us(&self, lease: Lease, state: LeaseState, config: &Config, now: LocalTime) -> Option<u64> {
         let measured = self.leases.get(&lease)?;
         let token = Token { client: lease.client, op: lease.op, attempt: 0 };
-        let entry = Entry { token, since: measured.since, ttl_us: config.ttl_us, until_wall_us: life.until_wall_us };
+        let entry = Entry { token, since: measured.since, ttl_us: config.ttl_us, until_wall_us: state.until_wall_us };
         Some(config.rules.left_us(&entry, now))
     }
 
@@ -69,9 +69,9 @@ impl Lessor {
 
     /// Expired leases whose expiry has not been proposed yet, each with its last keep-alive.
     pub(super) fn take_expired(&mut self, table: &Table, config: &Config, now: LocalTime) -> Vec<(Lease, Revision)> {
-        let over = |(lease, life): (Lease, LeaseState)| {
+        let over = |(lease, state): (Lease, LeaseState)| {
             let open = self.leases.get(&lease).is_some_and(|measured| !measured.proposed);
-            (open && self.left_us(lease, life, config, now) == Some(0)).then_some((lease, life.renewed))
+            (open && self.left_us(lease, state, config, now) == Some(0)).then_some((lease, state.renewed))
         };
         let expired: Vec<_> = table.leases().filter_map(over).collect();
         for (lease, _) in &expired {
@@ -95,7 +95,7 @@ impl Lessor {
     pub(super) fn next_us(&self, table: &Table, config: &Config, lock_delay_us: u64, now: LocalTime) -> Option<u64> {
         let open = |lease: &Lease| self.leases.get(lease).is_some_and(|measured| !measured.proposed);
         let leases = table.leases().filter(|(lease, _)| open(lease));
-        let leases = leases.filter_map(|(lease, life)| self.left_us(lease, life, config, now));
+        let leases = leases.filter_map(|(lease, state)| self.left_us(lease, state, config, now));
         let delays = self.delays.values().filter(|(_, measured)| !measured.proposed);
         let delays = delays.map(|(_, measured)| end_us(measured, lock_delay_us).saturating_sub(now.monotonic_us));
         leases.chain(delays).min()

@@ -331,17 +331,17 @@ fn draw_writes(scene: &mut Scene, input: &LeasesInput<'_>, top: f64, metrics: &M
     let mut free_from = metrics.left;
     while let Some(write) = writes.next() {
         let x = place(at_us(write));
-        let came = place(write.came_us as f64);
-        if x - came > 1.0 {
+        let arrival = place(write.came_us as f64);
+        if x - arrival > 1.0 {
             let hue = client_hue(input, write.client);
-            scene.push(Shape::line(Point::new(came, middle), Point::new(x, middle)).stroked(hue, 1.5, Dash::Dashed));
+            scene.push(Shape::line(Point::new(arrival, middle), Point::new(x, middle)).stroked(hue, 1.5, Dash::Dashed));
         }
         let end = writes.peek().map_or(metrics.right, |next| place(next.came_us as f64) - 10.0);
         draw_write(scene, input, write, Point::new(x, middle));
         // The label goes on the right, or else on the left, and drops the fencing token if space is short.
         let label = [write_text(write), format!("= {}", write.value)].into_iter().find_map(|text| {
             let width = Text::width_of(&text, 12.0);
-            let left = [x + 9.0, came - 9.0 - width].into_iter().find(|left| *left >= free_from && left + width <= end)?;
+            let left = [x + 9.0, arrival - 9.0 - width].into_iter().find(|left| *left >= free_from && left + width <= end)?;
             Some((text, left, left + width))
         });
         free_from = x + 9.0;

@@ -165,7 +165,7 @@ fn the_properties_hold_in_random_schedules() {
     for seed in 0..SEEDS {
         match run_with(seed, Rules::RIGHT) {
             Ok(entries) => committed += entries,
-            Err(fallen) => panic!("seed {seed}: {fallen}"),
+            Err(violation) => panic!("seed {seed}: {violation}"),
         }
     }
     assert!(committed > 5 * SEEDS, "only {committed} entries were committed: the schedules are too hard");

@@ -6,7 +6,7 @@ use crate::systems::replicated::kv;
 
 fn both(of: Mutant, story: impl Fn(Config) -> bool) {
     assert!(story(paper()), "{of:?}: the right rule must hold");
-    assert!(!story(mutant(of)), "{of:?}: the mutant must fall");
+    assert!(!story(mutant(of)), "{of:?}: the mutant must violate the property");
 }
 
 fn at_most_one_leader(cluster: &Cluster) -> bool {

@@ -89,7 +89,7 @@ pub enum Step {
         /// Number of requests.
         count: u32,
     },
-    /// Replies came.
+    /// Replies arrived.
     Gets {
         /// Index of the region.
         region: u8,
@@ -100,7 +100,7 @@ pub enum Step {
         /// After how long, microseconds.
         after_us: u64,
     },
-    /// No reply came in time.
+    /// No reply arrived in time.
     Misses {
         /// Index of the region.
         region: u8,
@@ -270,7 +270,7 @@ impl Users {
         let (at, rules) = (resolver as usize, self.config.rules);
         let &UsersConfig { late_resolvers, least_ttl_us, .. } = self.config();
         let least_us = if resolver < late_resolvers { least_ttl_us } else { 0 };
-        // A resolver that others have asked before tells how much is left of its answer's life.
+        // A resolver that others have asked before reports the remaining TTL of its answer.
         let luck = mix(self.config.luck, Purpose::Answer, self.node().0.into(), u64::MAX - u64::from(resolver));
         let Some(known) = self.resolvers.get_mut(at) else { return };
         let ttl_us = if known.is_new() { in_range(luck, 0, ttl_us) } else { ttl_us };

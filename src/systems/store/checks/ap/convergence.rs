@@ -28,7 +28,7 @@ impl Quiet {
         self.rounds.clear();
     }
 
-    pub(super) fn round(&mut self, &Step { event, node, world }: &Step<'_, impl AnyStore>, falls: &mut Violations) {
+    pub(super) fn round(&mut self, &Step { event, node, world }: &Step<'_, impl AnyStore>, violations: &mut Violations) {
         let config = world.deployment().config();
         if !is_healthy(world) {
             return self.disturb();
@@ -50,7 +50,7 @@ impl Quiet {
         ];
         for (property, kind, found) in findings {
             if let Some((key, a, b)) = found {
-                falls.at(
+                violations.at(
                     property,
                     event,
                     Note::new(kind, [event.at_us, key.into(), a.0.into(), b.0.into(), bound.into()]),

@@ -42,11 +42,11 @@ pub struct Checks {
     quiet: convergence::Quiet,
     versions: versions::Versions,
     sessions: sessions::Sessions,
-    falls: Violations,
+    violations: Violations,
 }
 
 // Only the individual checkers: `encode_state` puts the violations first.
-encode_fields!(Checks { durability, lost_records, quiet, versions, sessions; skip events_seen, returns, falls });
+encode_fields!(Checks { durability, lost_records, quiet, versions, sessions; skip events_seen, returns, violations });
 
 /// An event, the node at which it happened, and the world after it.
 struct Step<'a, D: AnyStore> {
@@ -72,23 +72,23 @@ impl Checks {
 
     fn at_replica(&mut self, step: &Step<'_, impl AnyStore>, replica: &Replica) {
         for change in replica.changes() {
-            self.versions.changed(step, change, &mut self.falls);
+            self.versions.changed(step, change, &mut self.violations);
             self.lost_records.changed(step.node, change);
             match change.cause {
                 Cause::Write { op, dot, .. } => {
                     self.quiet.disturb();
                     self.sessions.written(op, change.key, dot);
                 }
-                Cause::Cleanup if change.hint_for.is_some() => self.durability.check(step, change.key, &mut self.falls),
+                Cause::Cleanup if change.hint_for.is_some() => self.durability.check(step, change.key, &mut self.violations),
                 _ => {}
             }
         }
         if step.event.kind == EventKind::Started {
             self.versions.restarted(step.node, replica);
             self.lost_records.restarted(step.node, replica);
-            self.durability.check_all(step, &mut self.falls);
+            self.durability.check_all(step, &mut self.violations);
         } else if step.event.kind == EventKind::TimerFired && step.event.sub == Timer::Sync as u8 {
-            self.quiet.round(step, &mut self.falls);
+            self.quiet.round(step, &mut self.violations);
         }
     }
 
@@ -105,11 +105,11 @@ impl Checks {
             let operation = &history.operations()[place as usize];
             let served = matches!(operation.returned, Some((_, _, Outcome::Ok(_))));
             let (key, answer) = (operation.request.key, client.last_answer().filter(|_| served));
-            self.sessions.returned(step, operation.op, key, answer, &mut self.falls);
+            self.sessions.returned(step, operation.op, key, answer, &mut self.violations);
             if let Some((object, None)) = answer {
                 self.versions.read(step.node, key, object);
             } else if served {
-                self.durability.acknowledged(step, key, answer.and_then(|(_, dot)| *dot), &mut self.falls);
+                self.durability.acknowledged(step, key, answer.and_then(|(_, dot)| *dot), &mut self.violations);
             }
         }
     }
@@ -139,7 +139,7 @@ impl<D: AnyStore> Checker<D> for Checks {
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let config = &world.deployment().config().ap;
-        let verdicts = self.falls.verdicts(&TABLE, self.events_seen.unchecked(world));
+        let verdicts = self.violations.verdicts(&TABLE, self.events_seen.unchecked(world));
         let shown = verdicts.filter_map(|verdict| match verdict.property {
             "convergence" => Some(convergence::of_copies(verdict, world)),
             "hints-drain" => Some(verdict.open_because(convergence::hints_pending(world))),
@@ -155,11 +155,11 @@ impl<D: AnyStore> Checker<D> for Checks {
     }
 
     fn fallen(&self) -> u32 {
-        self.falls.count()
+        self.violations.count()
     }
 
     fn encode_state(&self, _: &World<D>, to: &mut Encoder) {
-        self.falls.encode(to);
+        self.violations.encode(to);
         to.put(self);
     }
 }

@@ -81,7 +81,7 @@ impl Sessions {
         op: OpId,
         key: u32,
         answer: Option<&(Arc<Object>, Option<Dot>)>,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let (Some(at_call), Some((object, dot))) = (self.open.remove(&op), answer) else { return };
         let session = Arc::make_mut(self.clients.entry(op.client).or_default());
@@ -94,7 +94,7 @@ impl Sessions {
             (&at_call.inherited, &notes::SESSIONS_CAUSE),
         ] {
             if !object.seen.includes(&required.of_key(key)) {
-                falls.at(
+                violations.at(
                     PropertyId::Sessions,
                     event,
                     Note::new(kind, [event.at_us, key.into(), op.client.0.into()]),

@@ -73,7 +73,7 @@ impl Versions {
             || latest_first.find(|it| it.op == op).is_none_or(|it| !matches!(it.request.op, Op::Put(_) | Op::Delete))
     }
 
-    pub(super) fn changed(&mut self, step: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Violations) {
+    pub(super) fn changed(&mut self, step: &Step<'_, impl AnyStore>, change: &Change, violations: &mut Violations) {
         let incoming = match &change.cause {
             Cause::Write { op, dot, intended } => {
                 if self.latest.insert((op.client, change.key), op.n) == Some(op.n) {
@@ -95,15 +95,15 @@ impl Versions {
             Cause::Merge(theirs) => theirs,
             Cause::Cleanup => return,
         };
-        self.check_losses(step, change, incoming, falls);
-        if !self.has_false_conflict(step, change, falls) && change.hint_for.is_none() {
-            self.check_returns(step, change, falls);
+        self.check_losses(step, change, incoming, violations);
+        if !self.has_false_conflict(step, change, violations) && change.hint_for.is_none() {
+            self.check_returns(step, change, violations);
         }
         self.count_siblings(change);
         if matches!(change.cause, Cause::Merge(_)) && !step.world.deployment().config().ap.conflicts.by_clock() {
             self.merges += 1;
             if self.merges < SAMPLE || self.merges.is_multiple_of(SAMPLE) {
-                check_laws(step, change, incoming, falls);
+                check_laws(step, change, incoming, violations);
             }
         }
     }
@@ -113,7 +113,7 @@ impl Versions {
         &Step { event, node, world }: &Step<'_, impl AnyStore>,
         change: &Change,
         incoming: &Object,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let Change { key, before, after, .. } = change;
         for lost in before.versions.iter().chain(&incoming.versions).filter(|version| after.has_replaced(version)) {
@@ -126,7 +126,7 @@ impl Versions {
                 }
                 let note =
                     Note::new(&notes::NO_LOSS_VIOLATED, [event.at_us, (*key).into(), node.0.into(), lost.op.client.0.into()]);
-                falls.at(PropertyId::NoLoss, event, note, write.earlier_than(event), &[node, lost.op.client]);
+                violations.at(PropertyId::NoLoss, event, note, write.earlier_than(event), &[node, lost.op.client]);
             }
         }
     }
@@ -135,7 +135,7 @@ impl Versions {
         &self,
         &Step { event, node, .. }: &Step<'_, impl AnyStore>,
         change: &Change,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) -> bool {
         let siblings = change.after.versions.iter().filter(|version| version.is_register());
         let mut writes = siblings.clone().filter_map(|version| self.current.get(&(change.key, version.dot)));
@@ -143,11 +143,16 @@ impl Versions {
             return false;
         };
         let note = Note::new(&notes::TRUE_CONFLICTS_VIOLATED, [event.at_us, change.key.into(), node.0.into()]);
-        falls.at(PropertyId::TrueConflicts, event, note, newer.earlier_than(event), &[node]);
+        violations.at(PropertyId::TrueConflicts, event, note, newer.earlier_than(event), &[node]);
         true
     }
 
-    fn check_returns(&mut self, &Step { event, node, .. }: &Step<'_, impl AnyStore>, change: &Change, falls: &mut Violations) {
+    fn check_returns(
+        &mut self,
+        &Step { event, node, .. }: &Step<'_, impl AnyStore>,
+        change: &Change,
+        violations: &mut Violations,
+    ) {
         let reflected = self.reflected.entry((node, change.key)).or_default();
         let is_back = |version: &Version| {
             reflected.covers(version.dot)
@@ -156,7 +161,7 @@ impl Versions {
         };
         if change.after.versions.iter().any(is_back) {
             let note = Note::new(&notes::NO_RESURRECTION_VIOLATED, [event.at_us, change.key.into(), node.0.into()]);
-            falls.at(PropertyId::NoResurrection, event, note, &[], &[node]);
+            violations.at(PropertyId::NoResurrection, event, note, &[], &[node]);
         }
         reflected.join(&change.after.seen);
     }
@@ -174,7 +179,12 @@ impl Versions {
 }
 
 /// Tests the two merged copies, with another replica's copy as the third.
-fn check_laws(&Step { event, node, world }: &Step<'_, impl AnyStore>, change: &Change, b: &Arc<Object>, falls: &mut Violations) {
+fn check_laws(
+    &Step { event, node, world }: &Step<'_, impl AnyStore>,
+    change: &Change,
+    b: &Arc<Object>,
+    violations: &mut Violations,
+) {
     let (config, a) = (world.deployment().config(), &change.before);
     let merge = |a: &Arc<Object>, b: &Arc<Object>| config.rules.merged(config.ap.conflicts, a, b);
     let others = replicas(world).filter(|(other, _)| *other != node && world.process(*other) == Process::Running);
@@ -186,5 +196,5 @@ fn check_laws(&Step { event, node, world }: &Step<'_, impl AnyStore>, change: &C
     } else {
         return;
     };
-    falls.at(PropertyId::Laws, event, Note::new(kind, [event.at_us, change.key.into(), node.0.into()]), &[], &[node]);
+    violations.at(PropertyId::Laws, event, Note::new(kind, [event.at_us, change.key.into(), node.0.into()]), &[], &[node]);
 }

@@ -33,7 +33,7 @@ pub struct Checks {
     events_seen: EventsSeen,
     tags: tags::Tags,
     reach: reach::Reach,
-    falls: Violations,
+    violations: Violations,
 }
 
 fn replicas(world: &World<impl AnyStore>) -> impl Iterator<Item = (NodeId, &Replica)> {
@@ -54,17 +54,17 @@ impl<D: AnyStore> Checker<D> for Checks {
         }
         self.reach.observe(event, world);
         let Some(node) = event.node() else { return };
-        let falls = &mut self.falls;
+        let violations = &mut self.violations;
         match (world.core(node).cp(), event.kind) {
-            (Some(Node::Replica(replica)), EventKind::Persisted) => self.tags.on_saved(node, replica, event, world, falls),
-            (Some(Node::Replica(replica)), EventKind::Started) => self.tags.on_started(node, replica, event, world, falls),
+            (Some(Node::Replica(replica)), EventKind::Persisted) => self.tags.on_saved(node, replica, event, world, violations),
+            (Some(Node::Replica(replica)), EventKind::Started) => self.tags.on_started(node, replica, event, world, violations),
             (Some(Node::Client(client)), _) => {
                 let Some((operation, served)) = ended(event, world) else { return };
                 if served {
-                    self.tags.on_served(operation, client.served(), event, world, falls);
-                    self.reach.on_served(operation, event, world, falls);
+                    self.tags.on_served(operation, client.served(), event, world, violations);
+                    self.reach.on_served(operation, event, world, violations);
                 } else if event.kind == EventKind::TimerFired {
-                    self.reach.on_timeout(operation, event, world, falls);
+                    self.reach.on_timeout(operation, event, world, violations);
                 }
             }
             _ => {}
@@ -72,15 +72,15 @@ impl<D: AnyStore> Checker<D> for Checks {
     }
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
-        self.falls.verdicts(&TABLE, self.events_seen.unchecked(world)).collect()
+        self.violations.verdicts(&TABLE, self.events_seen.unchecked(world)).collect()
     }
 
     fn fallen(&self) -> u32 {
-        self.falls.count()
+        self.violations.count()
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
-        self.falls.encode(to);
+        self.violations.encode(to);
         to.put(&self.tags);
         self.reach.encode_state(world, to);
     }

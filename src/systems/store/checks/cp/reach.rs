@@ -68,12 +68,18 @@ impl Reach {
         self.clients.get(&client).map_or(&[], |(_, connections)| connections)
     }
 
-    pub(super) fn on_served(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Violations) {
+    pub(super) fn on_served(
+        &self,
+        operation: &Operation,
+        event: &Event,
+        world: &World<impl AnyStore>,
+        violations: &mut Violations,
+    ) {
         let OpId { client, n } = operation.op;
         let heard = self.connections(client).iter().filter(|connection| connection.heard > n).count();
         if heard < majority(world.plan().cluster.servers) {
             let args = [event.at_us, client.0.into(), heard as u64, world.plan().cluster.servers.into()];
-            falls.at(
+            violations.at(
                 PropertyId::MinorityRefuses,
                 event,
                 Note::new(&notes::MINORITY_VIOLATED, args),
@@ -85,7 +91,13 @@ impl Reach {
 
     /// A replica excuses a timeout if it was down or has lost records, if a message was lost, or if a message or a disk write is
     /// still on its way.
-    pub(super) fn on_timeout(&self, operation: &Operation, event: &Event, world: &World<impl AnyStore>, falls: &mut Violations) {
+    pub(super) fn on_timeout(
+        &self,
+        operation: &Operation,
+        event: &Event,
+        world: &World<impl AnyStore>,
+        violations: &mut Violations,
+    ) {
         let OpId { client, n } = operation.op;
         let idle = |id: NodeId| world.process(id) == Process::Running && world.hosts()[id.index()].disk.head().is_none();
         let mut connected: Vec<NodeId> = replicas(world)
@@ -99,7 +111,7 @@ impl Reach {
                 let args = [event.at_us, client.0.into(), connected.len() as u64, world.plan().cluster.servers.into()];
                 let note = Note::new(&notes::MAJORITY_VIOLATED, args);
                 connected.insert(0, client);
-                return falls.at(PropertyId::MajorityServes, event, note, &[operation.invoked.1], &connected);
+                return violations.at(PropertyId::MajorityServes, event, note, &[operation.invoked.1], &connected);
             };
             let ends = [flight.envelope.from, flight.envelope.to];
             if ends.contains(&client) {

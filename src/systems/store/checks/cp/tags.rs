@@ -30,12 +30,12 @@ impl Tags {
         replica: &Replica,
         event: &Event,
         world: &World<impl AnyStore>,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let (key, tagged) = (event.detail, replica.saved(event.detail));
-        self.check_growth(id, key, tagged.tag, event, world, falls);
+        self.check_growth(id, key, tagged.tag, event, world, violations);
         self.saved.insert((id, key), (tagged.tag, event.id));
-        check_unique(id, key, tagged, event, world, falls);
+        check_unique(id, key, tagged, event, world, violations);
     }
 
     pub(super) fn on_started(
@@ -44,11 +44,11 @@ impl Tags {
         replica: &Replica,
         event: &Event,
         world: &World<impl AnyStore>,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         if replica.is_serving() {
             for (&(_, key), _) in self.saved.range((id, 0)..=(id, u32::MAX)) {
-                self.check_growth(id, key, replica.saved(key).tag, event, world, falls);
+                self.check_growth(id, key, replica.saved(key).tag, event, world, violations);
             }
             // A write that was on its way to the disk can survive a crash.
             for (key, found) in replica.entries() {
@@ -65,20 +65,28 @@ impl Tags {
         tagged: Tagged,
         event: &Event,
         world: &World<impl AnyStore>,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let (key, read) = (operation.request.key, operation.request.op.is_read());
-        self.check_copies((key, read), (tagged.tag, operation.invoked.1), event, world, falls);
-        check_unique(operation.op.client, key, tagged, event, world, falls);
+        self.check_copies((key, read), (tagged.tag, operation.invoked.1), event, world, violations);
+        check_unique(operation.op.client, key, tagged, event, world, violations);
         if self.served.get(&(key, read)).is_none_or(|(highest, _)| *highest < tagged.tag) {
             self.served.insert((key, read), (tagged.tag, event.id));
         }
     }
 
     /// Only a tag that goes back can take a served value off a majority.
-    fn check_growth(&self, id: NodeId, key: u32, tag: Tag, event: &Event, world: &World<impl AnyStore>, falls: &mut Violations) {
+    fn check_growth(
+        &self,
+        id: NodeId,
+        key: u32,
+        tag: Tag,
+        event: &Event,
+        world: &World<impl AnyStore>,
+        violations: &mut Violations,
+    ) {
         let Some(&(_, earlier)) = self.saved.get(&(id, key)).filter(|(before, _)| tag < *before) else { return };
-        falls.at(
+        violations.at(
             PropertyId::TagsGrow,
             event,
             Note::new(&notes::GROW_VIOLATED, [event.at_us, id.0.into(), key.into()]),
@@ -86,7 +94,7 @@ impl Tags {
             &[id],
         );
         for (access, served) in self.served.range((key, false)..=(key, true)) {
-            self.check_copies(*access, *served, event, world, falls);
+            self.check_copies(*access, *served, event, world, violations);
         }
     }
 
@@ -97,7 +105,7 @@ impl Tags {
         (tag, earlier): (Tag, EventId),
         event: &Event,
         world: &World<impl AnyStore>,
-        falls: &mut Violations,
+        violations: &mut Violations,
     ) {
         let saved = |id: NodeId, replica: &Replica| match self.saved.get(&(id, key)) {
             Some((before, _)) if !replica.is_serving() => *before,
@@ -112,15 +120,15 @@ impl Tags {
                 (PropertyId::WriteOnMajority, &notes::WRITE_VIOLATED)
             };
             let note = Note::new(kind, [event.at_us, key.into(), count as u64, of as u64]);
-            falls.at(property, event, note, &[earlier], &behind().collect::<Vec<_>>());
+            violations.at(property, event, note, &[earlier], &behind().collect::<Vec<_>>());
         }
     }
 }
 
-fn check_unique(id: NodeId, key: u32, tagged: Tagged, event: &Event, world: &World<impl AnyStore>, falls: &mut Violations) {
+fn check_unique(id: NodeId, key: u32, tagged: Tagged, event: &Event, world: &World<impl AnyStore>, violations: &mut Violations) {
     let clashes = |saved: Tagged| saved.tag == tagged.tag && saved.value != tagged.value;
     if let Some((other, _)) = replicas(world).find(|(_, replica)| clashes(replica.saved(key))) {
         let note = Note::new(&notes::UNIQUE_VIOLATED, [event.at_us, id.0.into(), other.0.into(), key.into(), tagged.tag.counter]);
-        falls.at(PropertyId::UniqueTags, event, note, &[], &[id, other]);
+        violations.at(PropertyId::UniqueTags, event, note, &[], &[id, other]);
     }
 }

@@ -1,20 +1,20 @@
 //! A running system: a world with its live checkers, behind the object-safe [`Run`].
 
-use super::consistency::{Consistency, Meaning, is_unsupported};
-use super::inspect::{
-    Detail, Enabled, EntryView, Field, LinkView, LogSummary, MessageView, NodeStatus, NodeView, OperationView, PeerView,
-    RoleView, SystemInfo, TimerView, Verdict,
-};
-use super::requirements::Requirement;
-use super::run::Run;
-use super::stored::Stored;
-use super::tally::{Anomalies, Tally};
-use super::validate::OpenError;
+use super::{NodeDisplay, System};
 use crate::base::ids::PlaceKind;
 use crate::base::{Encoder, EventId, Fingerprint, NodeId, Note, OpId, sorted};
 use crate::contract::checker::Checker;
-use crate::judge::Model;
+use crate::contract::consistency::{Consistency, is_unsupported};
+use crate::contract::inspect::{
+    Detail, Enabled, EntryView, LinkView, MessageView, NodeStatus, NodeView, OperationView, SystemInfo, TimerView, Verdict,
+};
+use crate::contract::requirements::Requirement;
+use crate::contract::run::Run;
+use crate::contract::stored::Stored;
+use crate::contract::tally::Tally;
+use crate::contract::validate::OpenError;
 use crate::node::{Class, Core, Outcome, TimerName};
+use crate::sim::World;
 use crate::sim::choices::{Budgets, Choice};
 use crate::sim::fault_counts::FaultCounts;
 use crate::sim::history::{self, PENDING};
@@ -22,169 +22,8 @@ use crate::sim::kernel::{Flight, Process, timer_item};
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Plan, Refusal};
 use crate::sim::trace::{Event, EventKind, Sink};
-use crate::sim::world::MessageOf;
-use crate::sim::{Deployment, World};
 use std::any::Any;
 use std::sync::Arc;
-
-/// What a catalog entry adds to a deployment: its checkers, and how its state is shown.
-pub trait System: Deployment + 'static {
-    /// Its live checkers.
-    type Checks: Checker<Self> + 'static;
-
-    /// The conditions under which its settings, broken rules and faults take effect. Those not listed always do.
-    const REQUIREMENTS: &'static [Requirement] = &[];
-
-    /// Whether a list that a read returns holds concurrent values of a register.
-    const READS_SIBLINGS: bool = false;
-
-    /// Whether a client refuses requests of unsupported data types at once. They are neither judged nor counted as refused.
-    const REFUSES_UNSUPPORTED: bool = false;
-
-    /// The static description of the system.
-    fn info() -> &'static SystemInfo;
-
-    /// The deployment of a plan whose common parts have been checked.
-    fn deploy(plan: &Plan) -> Result<Self, OpenError>;
-
-    /// Checkers that have seen nothing yet.
-    fn checks(&self, cluster: Cluster) -> Self::Checks;
-
-    /// The consistency models promised with these settings; `None` if the history is not judged. Their verdicts follow those of
-    /// the checkers, and [`SystemInfo::properties`] must list their names. All other models are only measured.
-    fn promised_models(&self) -> Option<&'static [Model]> {
-        None
-    }
-
-    /// Whether a counter or a set is stored as one value, so that an update may overwrite a concurrent one.
-    fn overwrites_concurrent_updates(&self) -> bool {
-        false
-    }
-
-    /// Corrects verdicts of the checkers that the judge's findings contradict. It must not add or remove a violation.
-    fn reconcile(_: &mut [Verdict], _: &Consistency) {}
-
-    /// What a request is to the judge. Asked at the call and again at the return, then with the response if there is one.
-    fn meaning(_: &<Self::Node as Core>::Request, _: Option<&<Self::Node as Core>::Response>) -> Meaning {
-        Meaning::Unsupported
-    }
-
-    /// A short name for these settings, the same in every language, and a line about them. They head a run in a pair.
-    fn label(&self) -> Option<(&'static str, Note)> {
-        None
-    }
-
-    /// Stale reads and conflicts so far, if the system counts them. Asked in every frame.
-    fn anomalies(_: &World<Self>, _: &Self::Checks) -> Option<Anomalies> {
-        None
-    }
-
-    /// How a node is shown.
-    fn portray(world: &World<Self>, node: NodeId) -> NodeDisplay;
-
-    /// How all nodes are shown, by number: for systems that can do it faster than one by one.
-    fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
-        let _ = detail;
-        (0..world.hosts().len() as u16).map(|node| Self::portray(world, NodeId(node))).collect()
-    }
-
-    /// What only the checkers know of a node: it follows the fields of its portrait.
-    fn checked_fields(_: &World<Self>, _: &Self::Checks, _node: NodeId) -> Vec<Field> {
-        Vec::new()
-    }
-
-    /// Entries `first..=last` of a node's log, as far as they exist; none if nodes have no logs.
-    fn entries(_: &World<Self>, _node: NodeId, _first: u64, _last: u64) -> Vec<EntryView> {
-        Vec::new()
-    }
-
-    /// The servers on whose disks the last write of a node's log is; `None` if there is no such write.
-    fn last_write(_: &World<Self>, _node: NodeId) -> Option<Vec<NodeId>> {
-        None
-    }
-
-    /// A node's stored data: the cluster view draws it beside the node.
-    fn stored(_: &World<Self>, _node: NodeId) -> Stored {
-        Stored::default()
-    }
-
-    /// Whether an operation is a stale read. The cluster view says so beside its client.
-    fn is_stale(_: &Self::Checks, _: OpId) -> bool {
-        false
-    }
-
-    /// The server that was asked first and the one that answered, if they differ and the operation is a client's latest such one.
-    /// The cluster view names both in the result.
-    fn detour(_: &World<Self>, _: OpId) -> Option<[NodeId; 2]> {
-        None
-    }
-
-    /// Whether a node counts toward a majority. The sides of a partition then say which of them has one.
-    fn is_voter(_: &World<Self>, _node: NodeId) -> bool {
-        false
-    }
-
-    /// How a message is shown.
-    fn describe(_: &MessageOf<Self>) -> Description {
-        Description::default()
-    }
-
-    /// How a message is shown without its fields, for systems that can do that faster.
-    fn describe_sketch(message: &MessageOf<Self>) -> Description {
-        Self::describe(message)
-    }
-
-    /// Whether each server calls the next one, so that they are laid out in a row.
-    fn is_chain(_: &World<Self>) -> bool {
-        false
-    }
-
-    /// A request in short: `put x 7`.
-    fn request_text(request: &<Self::Node as Core>::Request) -> String;
-
-    /// A response in short: `7`.
-    fn response_text(response: &<Self::Node as Core>::Response) -> String;
-}
-
-/// The system-specific part of a node's view.
-#[derive(Clone, Debug)]
-pub struct NodeDisplay {
-    /// The node's current role.
-    pub role: RoleView,
-    /// Term, ballot, view.
-    pub epoch: Option<u64>,
-    /// Its state, in the order to be read.
-    pub fields: Vec<Field>,
-    /// A summary of the node's log, if it keeps one.
-    pub log: Option<LogSummary>,
-    /// Its view of the others' logs.
-    pub peers: Vec<PeerView>,
-    /// Nodes that voted for it.
-    pub votes: Vec<NodeId>,
-    /// Number of the timer that the ring shows.
-    pub main_timer: Option<u8>,
-}
-
-impl NodeDisplay {
-    /// The portrait of a node without epochs, log or votes.
-    pub fn plain(role: RoleView, fields: Vec<Field>, main_timer: Option<impl TimerName>) -> NodeDisplay {
-        let main_timer = main_timer.map(TimerName::index);
-        NodeDisplay { role, epoch: None, fields, log: None, peers: Vec::new(), votes: Vec::new(), main_timer }
-    }
-}
-
-/// The system-specific part of a message's view.
-#[derive(Clone, Debug, Default)]
-pub struct Description {
-    /// The term, ballot or view that the message belongs to.
-    pub epoch: Option<u64>,
-    /// Routine traffic.
-    pub faint: bool,
-    /// For replies: whether the answer is yes or no.
-    pub answer: Option<bool>,
-    /// The payload fields.
-    pub fields: Vec<Field>,
-}
 
 /// A world and its checkers.
 #[derive(Clone)]
@@ -195,18 +34,19 @@ pub struct CheckedWorld<S: System> {
     checking: bool,
     /// The number of requests for a data type that the system does not have.
     unsupported: u64,
-    /// The viewer's most recent actions, kept so that their events can be described.
+    /// The user's most recent actions, kept so that their events can be described.
     user_actions: Vec<(u32, Action)>,
 }
 
 impl<S: System> CheckedWorld<S> {
-    /// The run of a plan with its types, for benchmarks and searches; [`open`](crate::systems::open) checks what is common, too.
+    /// Opens a plan with concrete types, for benchmarks and searches. Unlike [`open`](crate::systems::open), it does not validate the
+    /// parts that all systems share.
     pub fn open(plan: &Plan) -> Result<CheckedWorld<S>, OpenError> {
         let deployment = S::deploy(plan)?;
         Ok(CheckedWorld::new(World::new(Arc::new(plan.clone()), deployment)))
     }
 
-    /// A world before its first event.
+    /// Adds checkers to a world that has not executed an event yet.
     pub fn new(world: World<S>) -> CheckedWorld<S> {
         let checks = world.deployment().checks(world.plan().cluster);
         let promised = world.deployment().promised_models();
@@ -214,7 +54,7 @@ impl<S: System> CheckedWorld<S> {
         CheckedWorld { world, checks, consistency, checking: true, unsupported: 0, user_actions: Vec::new() }
     }
 
-    /// A run with its types, if it is one of this system.
+    /// Downcasts a run; `None` if it belongs to another system.
     pub fn of(run: &dyn Run) -> Option<&CheckedWorld<S>> {
         run.as_any()?.downcast_ref()
     }
@@ -332,8 +172,9 @@ impl<S: System> CheckedWorld<S> {
         };
         let kernel = self.world.kernel();
         let link = (flight.envelope.from, flight.envelope.to);
-        let stands = kernel.node(link.1).is_some_and(|node| node.process == Process::Paused) && flight.due_us <= kernel.now_us();
-        let waiting = flight.held || flight.queued || stands;
+        let is_paused =
+            kernel.node(link.1).is_some_and(|node| node.process == Process::Paused) && flight.due_us <= kernel.now_us();
+        let waiting = flight.held || flight.queued || is_paused;
         let clogged = kernel.links.clogged_until(link, kernel.now_us()).is_some();
         Some(MessageView {
             id: flight.id,
@@ -407,8 +248,8 @@ impl<S: System> CheckedWorld<S> {
     }
 }
 
-/// How many of the viewer's actions are kept for their descriptions. A timeline keeps all of them.
-const HAND_MEMORY: usize = 32;
+/// The number of user actions that are kept to describe their events. A timeline keeps all of them.
+const USER_ACTIONS_KEPT: usize = 32;
 
 impl<S: System> Run for CheckedWorld<S> {
     fn boxed_clone(&self) -> Box<dyn Run> {
@@ -453,7 +294,7 @@ impl<S: System> Run for CheckedWorld<S> {
 
     fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal> {
         let event = self.world.act(n, action, sink)?;
-        if self.user_actions.len() == HAND_MEMORY {
+        if self.user_actions.len() == USER_ACTIONS_KEPT {
             self.user_actions.remove(0);
         }
         self.user_actions.push((n, action.clone()));

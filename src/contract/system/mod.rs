@@ -1,0 +1,178 @@
+//! The trait that every system implements. [`CheckedWorld`] turns an implementation into a [`Run`](super::run::Run).
+
+mod checked_world;
+
+pub use checked_world::CheckedWorld;
+
+use super::checker::Checker;
+use super::consistency::{Consistency, Meaning};
+use super::inspect::{Detail, EntryView, Field, LogSummary, PeerView, RoleView, SystemInfo, Verdict};
+use super::requirements::Requirement;
+use super::stored::Stored;
+use super::tally::Anomalies;
+use super::validate::OpenError;
+use crate::base::{NodeId, Note, OpId};
+use crate::judge::Model;
+use crate::node::{Core, TimerName};
+use crate::sim::plan::{Cluster, Plan};
+use crate::sim::world::MessageOf;
+use crate::sim::{Deployment, World};
+
+/// A deployment with its checkers and with the functions that describe its state for display.
+pub trait System: Deployment + 'static {
+    /// The checkers, which run after every event.
+    type Checks: Checker<Self> + 'static;
+
+    /// The conditions under which its settings, broken rules and faults take effect. Those not listed always do.
+    const REQUIREMENTS: &'static [Requirement] = &[];
+
+    /// Whether a list that a read returns holds concurrent values of a register.
+    const READS_SIBLINGS: bool = false;
+
+    /// Whether a client refuses requests of unsupported data types at once. They are neither judged nor counted as refused.
+    const REFUSES_UNSUPPORTED: bool = false;
+
+    /// The static description of the system.
+    fn info() -> &'static SystemInfo;
+
+    /// Builds the deployment of a plan. The parts that all systems share are already validated.
+    fn deploy(plan: &Plan) -> Result<Self, OpenError>;
+
+    /// Creates the checkers for a new run.
+    fn checks(&self, cluster: Cluster) -> Self::Checks;
+
+    /// The consistency models promised with these settings; `None` if the history is not judged. Their verdicts follow those of
+    /// the checkers, and [`SystemInfo::properties`] must list their names. All other models are only measured.
+    fn promised_models(&self) -> Option<&'static [Model]> {
+        None
+    }
+
+    /// Whether a counter or a set is stored as one value, so that an update may overwrite a concurrent one.
+    fn overwrites_concurrent_updates(&self) -> bool {
+        false
+    }
+
+    /// Corrects verdicts of the checkers that the judge's findings contradict. It must not add or remove a violation.
+    fn reconcile(_: &mut [Verdict], _: &Consistency) {}
+
+    /// Translates a request for the consistency judge. It is called at the invocation, and again at the return with any response.
+    fn meaning(_: &<Self::Node as Core>::Request, _: Option<&<Self::Node as Core>::Response>) -> Meaning {
+        Meaning::Unsupported
+    }
+
+    /// The heading of this run in a pair: a short name for its settings, the same in every language, and a line about them.
+    fn label(&self) -> Option<(&'static str, Note)> {
+        None
+    }
+
+    /// The numbers of stale reads and conflicts so far, if the system counts them. It is called in every frame.
+    fn anomalies(_: &World<Self>, _: &Self::Checks) -> Option<Anomalies> {
+        None
+    }
+
+    /// Describes a node for display: its role, its fields and its log.
+    fn portray(world: &World<Self>, node: NodeId) -> NodeDisplay;
+
+    /// Describes all nodes, in the order of their ids. Override it if that is faster than describing them one by one.
+    fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
+        let _ = detail;
+        (0..world.hosts().len() as u16).map(|node| Self::portray(world, NodeId(node))).collect()
+    }
+
+    /// The fields of a node that only the checkers know. They are shown after those of [`System::portray`].
+    fn checked_fields(_: &World<Self>, _: &Self::Checks, _node: NodeId) -> Vec<Field> {
+        Vec::new()
+    }
+
+    /// Entries `first..=last` of a node's log, as far as they exist; none if nodes have no logs.
+    fn entries(_: &World<Self>, _node: NodeId, _first: u64, _last: u64) -> Vec<EntryView> {
+        Vec::new()
+    }
+
+    /// The servers that have saved the last write in a node's log; `None` if there is no such write.
+    fn last_write(_: &World<Self>, _node: NodeId) -> Option<Vec<NodeId>> {
+        None
+    }
+
+    /// A node's stored data, which the cluster view draws beside the node.
+    fn stored(_: &World<Self>, _node: NodeId) -> Stored {
+        Stored::default()
+    }
+
+    /// Whether an operation is a stale read. The cluster view says so beside its client.
+    fn is_stale(_: &Self::Checks, _: OpId) -> bool {
+        false
+    }
+
+    /// The server that was asked first and the server that replied, if they differ. Only a client's latest redirected operation
+    /// has them. The cluster view names both in the result.
+    fn detour(_: &World<Self>, _: OpId) -> Option<[NodeId; 2]> {
+        None
+    }
+
+    /// Whether a node counts toward a majority. The sides of a partition then say which of them has one.
+    fn is_voter(_: &World<Self>, _node: NodeId) -> bool {
+        false
+    }
+
+    /// Describes a message for display.
+    fn describe(_: &MessageOf<Self>) -> Description {
+        Description::default()
+    }
+
+    /// Describes a message without its fields. Override it if that is faster than [`System::describe`].
+    fn describe_sketch(message: &MessageOf<Self>) -> Description {
+        Self::describe(message)
+    }
+
+    /// Whether each server calls the next one, so that they are laid out in a row.
+    fn is_chain(_: &World<Self>) -> bool {
+        false
+    }
+
+    /// The short text of a request: `put x 7`.
+    fn request_text(request: &<Self::Node as Core>::Request) -> String;
+
+    /// The short text of a response: `7`.
+    fn response_text(response: &<Self::Node as Core>::Response) -> String;
+}
+
+/// The system-specific part of a node's view.
+#[derive(Clone, Debug)]
+pub struct NodeDisplay {
+    /// The node's current role.
+    pub role: RoleView,
+    /// The node's term, ballot or view number.
+    pub epoch: Option<u64>,
+    /// The node's state, in display order.
+    pub fields: Vec<Field>,
+    /// A summary of the node's log, if it keeps one.
+    pub log: Option<LogSummary>,
+    /// The node's knowledge of its peers' logs.
+    pub peers: Vec<PeerView>,
+    /// The nodes that voted for this node.
+    pub votes: Vec<NodeId>,
+    /// The index of the timer that is drawn as a ring around the node.
+    pub main_timer: Option<u8>,
+}
+
+impl NodeDisplay {
+    /// The description of a node without an epoch, a log or votes.
+    pub fn plain(role: RoleView, fields: Vec<Field>, main_timer: Option<impl TimerName>) -> NodeDisplay {
+        let main_timer = main_timer.map(TimerName::index);
+        NodeDisplay { role, epoch: None, fields, log: None, peers: Vec::new(), votes: Vec::new(), main_timer }
+    }
+}
+
+/// The system-specific part of a message's view.
+#[derive(Clone, Debug, Default)]
+pub struct Description {
+    /// The term, ballot or view that the message belongs to.
+    pub epoch: Option<u64>,
+    /// Whether the message is routine traffic, which is drawn faintly.
+    pub faint: bool,
+    /// For replies: whether the answer is yes or no.
+    pub answer: Option<bool>,
+    /// The payload fields.
+    pub fields: Vec<Field>,
+}
