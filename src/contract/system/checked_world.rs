@@ -172,9 +172,8 @@ impl<S: System> CheckedWorld<S> {
         };
         let kernel = self.world.kernel();
         let link = (flight.envelope.from, flight.envelope.to);
-        let is_paused =
-            kernel.node(link.1).is_some_and(|node| node.process == Process::Paused) && flight.due_us <= kernel.now_us();
-        let waiting = flight.held || flight.queued || is_paused;
+        let paused = kernel.node(link.1).is_some_and(|node| node.process == Process::Paused) && flight.due_us <= kernel.now_us();
+        let waiting = flight.held || flight.queued || paused;
         let clogged = kernel.links.clogged_until(link, kernel.now_us()).is_some();
         Some(MessageView {
             id: flight.id,

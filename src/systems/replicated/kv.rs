@@ -102,10 +102,7 @@ impl Op {
 impl Encode for Op {
     fn encode(&self, to: &mut Encoder) {
         let (tag, a, b) = self.parts();
-        to.u8(tag);
-        to.u32(self.key().0);
-        to.u64(a);
-        to.u64(b);
+        to.put(&(tag, self.key(), a, b));
     }
 }
 

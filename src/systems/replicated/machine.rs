@@ -14,12 +14,7 @@ pub enum Op {
     Lock(command::Command),
 }
 
-encode_fields!(
-    enum Op {
-        Kv(op),
-        Lock(command),
-    }
-);
+encode_fields! { enum Op { Kv(op), Lock(command) } }
 
 impl Op {
     /// The key that the operation reads or writes, if any.
@@ -73,12 +68,7 @@ pub enum ApplyResult {
     Lock(command::CommandResult),
 }
 
-encode_fields!(
-    enum ApplyResult {
-        Kv(result),
-        Lock(result),
-    }
-);
+encode_fields! { enum ApplyResult { Kv(result), Lock(result) } }
 
 impl ApplyResult {
     /// Size on the wire in bytes.

@@ -1,5 +1,6 @@
 //! Quorums: sets of nodes, such as votes and voters, and the size of a majority.
 
+use crate::base::encode::items;
 use crate::base::{Encode, Encoder, NodeId, NodesArg};
 use std::fmt;
 use std::sync::Arc;
@@ -162,11 +163,8 @@ impl fmt::Debug for NodeSet {
 impl Encode for NodeSet {
     /// Encodes the first word and any others. The caller must first encode whether the set is wide.
     fn encode(&self, to: &mut Encoder) {
-        to.u64(self.low);
-        if let Some(words) = &self.high {
-            to.len(words.len());
-            words.iter().for_each(|word| to.u64(*word));
-        }
+        let NodeSet { low, high } = self;
+        to.put(&(low, items(high)));
     }
 }
 

@@ -64,15 +64,7 @@ enum Memory {
     Sync(Offsets),
 }
 
-encode_fields!(
-    enum Memory {
-        Processes(memory),
-        Broadcast(memory),
-        Versions(memory),
-        TrueTime(memory),
-        Sync(memory),
-    }
-);
+encode_fields! { enum Memory { Processes(memory), Broadcast(memory), Versions(memory), TrueTime(memory), Sync(memory) } }
 
 /// All checkers of clocks.
 #[derive(Clone, Debug)]

@@ -216,15 +216,13 @@ impl Encode for Matrix {
 
 impl Encode for Act {
     fn encode(&self, to: &mut Encoder) {
-        let (code, number) = match self {
-            Act::Local => (0, 0),
+        to.put(&match self {
+            Act::Local => (0u8, 0),
             Act::Send(node) => (1, u64::from(node.0)),
             Act::Join(node) => (2, u64::from(node.0)),
             Act::Leave(node) => (3, u64::from(node.0)),
             Act::Broadcast(value) => (4, *value),
-        };
-        to.u8(code);
-        to.u64(number);
+        });
     }
 }
 

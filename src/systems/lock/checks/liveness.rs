@@ -97,13 +97,8 @@ impl Liveness {
                 let due_us = round.began_us.saturating_add(config.node_timeout_us);
                 if now.monotonic_us > self.pauses.latest_us(node, due_us) {
                     let args = [event.at_us, node.0.into(), open_us, config.node_timeout_us];
-                    violations.at(
-                        PropertyId::BoundedAttempt,
-                        event,
-                        Note::new(&notes::BOUNDED_ATTEMPT_VIOLATED, args),
-                        &[],
-                        &[node],
-                    );
+                    let note = Note::new(&notes::BOUNDED_ATTEMPT_VIOLATED, args);
+                    violations.at(PropertyId::BoundedAttempt, event, note, &[], &[node]);
                 }
             }
         }
@@ -118,13 +113,8 @@ impl Liveness {
                 // The resource's own figure is lower after a crash that lost a write.
                 WriteDecision::Overtaken(claimed) if write.fence >= claimed.min(*greatest) => {
                     let args = [event.at_us, node.0.into(), client.0.into(), write.fence];
-                    violations.at(
-                        PropertyId::HolderServed,
-                        event,
-                        Note::new(&notes::HOLDER_SERVED_VIOLATED, args),
-                        &[],
-                        &[client, node],
-                    );
+                    let note = Note::new(&notes::HOLDER_SERVED_VIOLATED, args);
+                    violations.at(PropertyId::HolderServed, event, note, &[], &[client, node]);
                 }
                 WriteDecision::Overtaken(_) | WriteDecision::Unproved => {}
             }
@@ -138,13 +128,8 @@ pub(super) fn node(event: &Event, node: NodeId, lock: &LockNode, now: LocalTime,
         let age_us = now.monotonic_us.saturating_sub(entry.since.monotonic_us);
         if age_us >= entry.ttl_us {
             let args = [event.at_us, node.0.into(), entry.token.client.0.into(), age_us - entry.ttl_us];
-            violations.at(
-                PropertyId::LeasesEnd,
-                event,
-                Note::new(&notes::LEASES_END_VIOLATED, args),
-                &[],
-                &[node, entry.token.client],
-            );
+            let note = Note::new(&notes::LEASES_END_VIOLATED, args);
+            violations.at(PropertyId::LeasesEnd, event, note, &[], &[node, entry.token.client]);
         }
     }
 }

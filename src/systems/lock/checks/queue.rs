@@ -68,13 +68,8 @@ impl Queues {
             if let Some(before) = self.in_the_way(client, *key, created, shared) {
                 let other = before.lease.client;
                 let args = [event.at_us, node.0.into(), created, before.created, other.0.into()];
-                violations.at(
-                    PropertyId::QueueOrder,
-                    event,
-                    Note::new(&notes::QUEUE_ORDER_VIOLATED_BEFORE, args),
-                    &[],
-                    &[node, other],
-                );
+                let note = Note::new(&notes::QUEUE_ORDER_VIOLATED_BEFORE, args);
+                violations.at(PropertyId::QueueOrder, event, note, &[], &[node, other]);
             }
             let [any, alone] = self.granted.entry(*key).or_default();
             // A semaphore's holders hear of it in any order, and so do readers.
@@ -83,13 +78,8 @@ impl Queues {
                 && client.config.consensus.permits == 1
             {
                 let args = [event.at_us, node.0.into(), created, greatest, other.0.into()];
-                violations.at(
-                    PropertyId::QueueOrder,
-                    event,
-                    Note::new(&notes::QUEUE_ORDER_VIOLATED, args),
-                    &[earlier],
-                    &[node, other],
-                );
+                let note = Note::new(&notes::QUEUE_ORDER_VIOLATED, args);
+                violations.at(PropertyId::QueueOrder, event, note, &[earlier], &[node, other]);
             }
             let grant = Some((created, event.id, node));
             *any = (*any).max(grant);

@@ -274,8 +274,8 @@ impl Record {
             Record::Key { key, .. } => RecordSummary::plain(2, *key),
             Record::Accepted(write) => RecordSummary { kind: 3, node: write.token.client, figure: write.value as u32 },
             Record::Raft(record) => {
-                let told = record.told();
-                RecordSummary { kind: told.kind + 4, ..told }
+                let summary = record.told();
+                RecordSummary { kind: summary.kind + 4, ..summary }
             }
         }
     }

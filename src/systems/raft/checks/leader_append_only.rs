@@ -35,6 +35,7 @@ impl LeaderAppendOnly {
 
     /// Encodes only whether the property is violated; the check needs no history beyond the server's previous state.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        self.violation.encode_with(to, |_| ());
+        let LeaderAppendOnly { violation } = self;
+        violation.encode_with(to, |_| ());
     }
 }

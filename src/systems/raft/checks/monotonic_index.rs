@@ -40,6 +40,7 @@ impl MonotonicIndex {
 
     /// Encodes only whether the property is violated; the check needs no history beyond the server's previous state.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        self.violation.encode_with(to, |_| ());
+        let MonotonicIndex { violation, index: _, violated: _ } = self;
+        violation.encode_with(to, |_| ());
     }
 }

@@ -17,6 +17,7 @@
 
 use super::notes;
 use super::server_change::ServerChange;
+use crate::base::encode::list;
 use crate::base::{Encoder, EventId, NodeId, Note, WriteId};
 use crate::contract::violation::FirstViolation;
 use crate::sim::trace::Event;
@@ -86,12 +87,9 @@ impl MonotonicTerm {
         self.violation.encode_with(to, |to| {
             to.bool(self.wiped.is_some());
             for (node, promises) in (0..).map(NodeId).zip(&self.servers) {
-                to.option(promises.persisted.map(|promise| promise.hard).as_ref());
-                to.len(promises.queue.len());
-                for (after, promise) in &promises.queue {
-                    to.u32(after.saturating_sub(first_pending(node)));
-                    to.put(&promise.hard);
-                }
+                let queue =
+                    promises.queue.iter().map(|(after, promise)| (after.saturating_sub(first_pending(node)), promise.hard));
+                to.put(&(promises.persisted.map(|promise| promise.hard), list(queue)));
             }
         });
     }

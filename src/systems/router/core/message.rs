@@ -45,15 +45,12 @@ pub enum Order {
 
 impl Encode for Order {
     fn encode(&self, to: &mut Encoder) {
-        let (kind, region, value) = match *self {
-            Order::Weigh(region, weight) => (0, region, u64::from(weight)),
+        to.put(&match *self {
+            Order::Weigh(region, weight) => (0u8, region, u64::from(weight)),
             Order::Drain(region, on) => (1, region, u64::from(on)),
             Order::Fail(percent) => (2, 0, u64::from(percent)),
             Order::Slow(by_us) => (3, 0, by_us),
-        };
-        to.u8(kind);
-        to.u8(region);
-        to.u64(value);
+        });
     }
 }
 

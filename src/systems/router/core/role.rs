@@ -26,15 +26,7 @@ pub enum Role {
     Users(Box<Users>),
 }
 
-encode_fields!(
-    enum Role {
-        Dns(dns),
-        Payments(payments),
-        Region(region),
-        Checker(checker),
-        Users(users),
-    }
-);
+encode_fields! { enum Role { Dns(dns), Payments(payments), Region(region), Checker(checker), Users(users) } }
 
 impl Role {
     /// A node before its first start.

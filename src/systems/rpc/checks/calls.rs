@@ -131,13 +131,8 @@ impl Calls {
             violations.at(PropertyId::BoundedAttempts, event, note, &[], &[id.client]);
         }
         if open.refused {
-            violations.at(
-                PropertyId::FinalRefusals,
-                event,
-                Note::new(&notes::FINAL_REFUSALS_VIOLATED, [at, node, n]),
-                &[],
-                &[id.client],
-            );
+            let note = Note::new(&notes::FINAL_REFUSALS_VIOLATED, [at, node, n]);
+            violations.at(PropertyId::FinalRefusals, event, note, &[], &[id.client]);
         }
     }
 }

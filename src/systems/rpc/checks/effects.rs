@@ -217,13 +217,8 @@ impl Effects {
         let first: Vec<EventId> = first.into_iter().collect();
         if times > 1 {
             let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), times.into()];
-            violations.at(
-                PropertyId::EffectOnce,
-                event,
-                Note::new(&notes::EFFECT_ONCE_VIOLATED, args),
-                &first,
-                &[node, id.client],
-            );
+            let note = Note::new(&notes::EFFECT_ONCE_VIOLATED, args);
+            violations.at(PropertyId::EffectOnce, event, note, &first, &[node, id.client]);
         }
         if told == Some(CallOutcome::Fail) && owner == id {
             if remembers {

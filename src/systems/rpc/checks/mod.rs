@@ -202,13 +202,8 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
                 if !server.observations().is_empty() {
                     self.tiers.server(event, server, violations);
                     self.effects.server(event, node, server, violations);
-                    self.work.server(
-                        event,
-                        node,
-                        (server.observations(), self.config.max_receives),
-                        clock(world, node),
-                        violations,
-                    );
+                    let observed = (server.observations(), self.config.max_receives);
+                    self.work.server(event, node, observed, clock(world, node), violations);
                     self.goodput.server(server);
                 }
             }
@@ -220,28 +215,20 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
         let unchecked = self.events_seen.unchecked(world);
         let not_due = if unchecked == 0 { self.recovery_not_due(world) } else { None };
         let mut verdicts: Vec<Verdict> = self.violations.verdicts(&TABLE, unchecked).collect();
-        let open = |verdicts: &mut Vec<Verdict>, property: PropertyId, why| {
-            let verdict = verdicts.remove(property as usize).open_because(why);
-            verdicts.insert(property as usize, verdict);
-        };
-        let forgot = self.effects.has_forgotten().then(|| Note::new(&notes::FAIL_MEANS_NONE_UNKNOWN_CRASH, []));
-        open(&mut verdicts, PropertyId::FailMeansNone, forgot);
-        open(&mut verdicts, PropertyId::Recovers, not_due);
+        let note_if = |condition: bool, kind| condition.then(|| Note::new(kind, []));
+        for (property, why) in [
+            (PropertyId::FailMeansNone, note_if(self.effects.has_forgotten(), &notes::FAIL_MEANS_NONE_UNKNOWN_CRASH)),
+            (PropertyId::Recovers, not_due),
+            (PropertyId::ReadsOwnWrites, note_if(self.reads.has_lost, &notes::READS_OWN_WRITES_UNKNOWN_DISK)),
+            (PropertyId::BoundedWork, note_if(self.tiers.is_lost(), &notes::BOUNDED_WORK_UNKNOWN_FAR)),
+        ] {
+            verdicts[property as usize] = verdicts[property as usize].clone().open_because(why);
+        }
         if let (Verdict { status: Status::Holds, note, .. }, Some(at_us)) =
             (&mut verdicts[PropertyId::Recovers as usize], self.goodput.recovered_us())
         {
             *note = Note::new(&notes::RECOVERS_AT, [at_us]);
         }
-        open(
-            &mut verdicts,
-            PropertyId::ReadsOwnWrites,
-            self.reads.has_lost.then(|| Note::new(&notes::READS_OWN_WRITES_UNKNOWN_DISK, [])),
-        );
-        open(
-            &mut verdicts,
-            PropertyId::BoundedWork,
-            self.tiers.is_lost().then(|| Note::new(&notes::BOUNDED_WORK_UNKNOWN_FAR, [])),
-        );
         verdicts
     }
 

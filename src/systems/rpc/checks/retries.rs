@@ -140,13 +140,8 @@ impl Account {
         if !enough {
             let [at, node, n] = whose(event, id);
             let args = [at, node, n, had / 1_000, cost / 1_000];
-            violations.at(
-                PropertyId::RetryBudget,
-                event,
-                Note::new(&notes::RETRY_BUDGET_VIOLATED, args),
-                &[] as &[EventId],
-                &[id.client],
-            );
+            let note = Note::new(&notes::RETRY_BUDGET_VIOLATED, args);
+            violations.at(PropertyId::RetryBudget, event, note, &[] as &[EventId], &[id.client]);
         }
     }
 
@@ -156,13 +151,8 @@ impl Account {
         let early_us = call.rests_until_us.saturating_sub(now_us);
         if early_us > ROUNDING_US {
             let args = [event.at_us, id.client.0.into(), call.slept_us.saturating_sub(early_us), call.slept_us];
-            violations.at(
-                PropertyId::BackoffBounds,
-                event,
-                Note::new(&notes::BACKOFF_BOUNDS_VIOLATED_EARLY, args),
-                &[],
-                &[id.client],
-            );
+            let note = Note::new(&notes::BACKOFF_BOUNDS_VIOLATED_EARLY, args);
+            violations.at(PropertyId::BackoffBounds, event, note, &[], &[id.client]);
         }
     }
 

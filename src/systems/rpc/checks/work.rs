@@ -54,13 +54,8 @@ impl Work {
                     let limit_us = self.limits.get(&id).map_or(now.monotonic_us, |(until_us, ends_us)| *until_us.min(ends_us));
                     let Some(late_us) = now.monotonic_us.checked_sub(limit_us.min(until_us).min(ends_us)) else { continue };
                     let args = [event.at_us, node.0.into(), u64::from(id.seq) + 1, id.client.0.into(), late_us];
-                    violations.at(
-                        PropertyId::NoLateWork,
-                        event,
-                        Note::new(&notes::NO_LATE_WORK_VIOLATED, args),
-                        &[],
-                        &[node, id.client],
-                    );
+                    let note = Note::new(&notes::NO_LATE_WORK_VIOLATED, args);
+                    violations.at(PropertyId::NoLateWork, event, note, &[], &[node, id.client]);
                 }
                 ServerEvent::Failed(id) => self.fails(event, node, id, most, violations),
                 ServerEvent::LetGo(id) | ServerEvent::Charged(id, _) => {

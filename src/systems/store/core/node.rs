@@ -16,12 +16,7 @@ pub enum Either<A, C> {
     Cp(C),
 }
 
-encode_fields!(
-    enum Either<A, C> {
-        Ap(part),
-        Cp(part),
-    }
-);
+encode_fields! { enum Either<A, C> { Ap(part), Cp(part) } }
 
 /// A replica or a client.
 pub type Node = Either<ap::Node, cp::Node>;

@@ -50,13 +50,8 @@ impl Quiet {
         ];
         for (property, kind, found) in findings {
             if let Some((key, a, b)) = found {
-                violations.at(
-                    property,
-                    event,
-                    Note::new(kind, [event.at_us, key.into(), a.0.into(), b.0.into(), bound.into()]),
-                    &[],
-                    &[a, b],
-                );
+                let note = Note::new(kind, [event.at_us, key.into(), a.0.into(), b.0.into(), bound.into()]);
+                violations.at(property, event, note, &[], &[a, b]);
             }
         }
     }

@@ -33,13 +33,8 @@ impl Durability {
     pub(super) fn check(&self, step: &Step<'_, impl AnyStore>, key: u32, violations: &mut Violations) {
         let is_stored = |dot| replicas(step.world).any(|(_, replica)| replica.copies(key).any(|copy| copy.seen.covers(dot)));
         if self.0.get(&key).is_some_and(|writes| writes.iter().any(|(actor, n)| !is_stored(Dot { actor, n }))) {
-            violations.at(
-                PropertyId::Stored,
-                step.event,
-                Note::new(&notes::STORED_VIOLATED, [step.event.at_us, key.into()]),
-                &[],
-                &[step.node],
-            );
+            let note = Note::new(&notes::STORED_VIOLATED, [step.event.at_us, key.into()]);
+            violations.at(PropertyId::Stored, step.event, note, &[], &[step.node]);
         }
     }
 

@@ -94,13 +94,8 @@ impl Sessions {
             (&at_call.inherited, &notes::SESSIONS_CAUSE),
         ] {
             if !object.seen.includes(&required.of_key(key)) {
-                violations.at(
-                    PropertyId::Sessions,
-                    event,
-                    Note::new(kind, [event.at_us, key.into(), op.client.0.into()]),
-                    &[],
-                    &[op.client],
-                );
+                let note = Note::new(kind, [event.at_us, key.into(), op.client.0.into()]);
+                violations.at(PropertyId::Sessions, event, note, &[], &[op.client]);
             }
         }
         session.read.add(key, &object.seen);

@@ -80,8 +80,9 @@ impl<D: AnyStore> Checker<D> for Checks {
     }
 
     fn encode_state(&self, world: &World<D>, to: &mut Encoder) {
-        self.violations.encode(to);
-        to.put(&self.tags);
-        self.reach.encode_state(world, to);
+        let Checks { tags, reach, violations, events_seen: _ } = self;
+        violations.encode(to);
+        to.put(tags);
+        reach.encode_state(world, to);
     }
 }

@@ -79,13 +79,8 @@ impl Reach {
         let heard = self.connections(client).iter().filter(|connection| connection.heard > n).count();
         if heard < majority(world.plan().cluster.servers) {
             let args = [event.at_us, client.0.into(), heard as u64, world.plan().cluster.servers.into()];
-            violations.at(
-                PropertyId::MinorityRefuses,
-                event,
-                Note::new(&notes::MINORITY_VIOLATED, args),
-                &[operation.invoked.1],
-                &[client],
-            );
+            let note = Note::new(&notes::MINORITY_VIOLATED, args);
+            violations.at(PropertyId::MinorityRefuses, event, note, &[operation.invoked.1], &[client]);
         }
     }
 

@@ -86,13 +86,8 @@ impl Tags {
         violations: &mut Violations,
     ) {
         let Some(&(_, earlier)) = self.saved.get(&(id, key)).filter(|(before, _)| tag < *before) else { return };
-        violations.at(
-            PropertyId::TagsGrow,
-            event,
-            Note::new(&notes::GROW_VIOLATED, [event.at_us, id.0.into(), key.into()]),
-            &[earlier],
-            &[id],
-        );
+        let note = Note::new(&notes::GROW_VIOLATED, [event.at_us, id.0.into(), key.into()]);
+        violations.at(PropertyId::TagsGrow, event, note, &[earlier], &[id]);
         for (access, served) in self.served.range((key, false)..=(key, true)) {
             self.check_copies(*access, *served, event, world, violations);
         }

@@ -42,12 +42,7 @@ pub enum Node {
     Client(Box<Client>),
 }
 
-encode_fields!(
-    enum Node {
-        Replica(replica),
-        Client(client),
-    }
-);
+encode_fields! { enum Node { Replica(replica), Client(client) } }
 
 impl Node {
     /// A node before it starts.

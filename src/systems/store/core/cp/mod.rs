@@ -27,12 +27,7 @@ pub enum Node {
     Client(Client),
 }
 
-encode_fields!(
-    enum Node {
-        Replica(replica),
-        Client(client),
-    }
-);
+encode_fields! { enum Node { Replica(replica), Client(client) } }
 
 impl Node {
     /// A node before its first or next start.
