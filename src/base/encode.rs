@@ -157,7 +157,8 @@ impl Encode for () {
 /// assert_eq!(to.bytes(), [7, 0, 1, 2, 0]);
 /// ```
 ///
-/// A forgotten field would give two different states the same fingerprint, so it does not compile:
+/// A forgotten field would give two different states the same fingerprint, so it does not compile. The compiler's message for it
+/// is misleading: "pattern requires `..` due to inaccessible fields".
 ///
 /// ```compile_fail
 /// struct Server { term: u64, voted: bool }
