@@ -1,4 +1,4 @@
-//! Phrases that must not come back, in anything that is read in English: texts, scenarios, comments and the manual.
+//! Phrases that must not come back in English texts, scenarios, comments and the manual, and names that must not come back in the code.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -51,6 +51,53 @@ fn texts_use_the_words_of_the_field() {
                 found.extend(lines.map(|line| format!("{}:{line}: \"{phrase}\"; write: {better}", file.display())));
             }
         }
+    }
+    assert!(found.is_empty(), "\n{}", found.join("\n"));
+}
+
+/// Names that the code once used, and the field's term for each.
+const OLD_NAMES: [(&str, &str); 23] = [
+    ("Fall|Falls|fall", "violation"),
+    ("Witness", "evidence"),
+    ("Portrait", "NodeDisplay"),
+    ("Future|Futures|futures", "trial, branch"),
+    ("Fired|fired", "fault counts"),
+    ("Which|which", "RunSide"),
+    ("Speech", "RowContext"),
+    ("Ear|Ears|News", "sink, result"),
+    ("Door", "BreakerAdmission"),
+    ("Onlies", "UniqueEvents"),
+    ("Sought", "SearchState"),
+    ("Through", "HiddenPaths"),
+    ("Elsewhere", "SavedCursors"),
+    ("Sight|sight", "ServerChange"),
+    ("Truth|truth", "HappensBefore"),
+    ("Came", "Arrivals"),
+    ("Says|Ruling|Told|Deed|Answer", "result, decision, event"),
+    ("Life", "LeaseState, incarnation"),
+    ("Thing|thing|Spot|Look", "Selectable, Placement, ViewInput"),
+    ("Shelf", "Category"),
+    ("Usual", "DefaultValue"),
+    ("Standing", "ModelStatus"),
+    ("islands|everyday|bare", "sides, routine_events, clock_lines"),
+];
+
+/// The old names among the types and modules that a source declares, each with the better term.
+fn old_names(source: &str) -> Vec<(&str, &'static str)> {
+    let code = source.lines().filter_map(|line| line.split("//").next());
+    let words: Vec<&str> = code.flat_map(|line| line.split(|c: char| !c.is_alphanumeric() && c != '_')).collect();
+    let declared = words.windows(2).filter(|pair| ["struct", "enum", "trait", "type", "mod"].contains(&pair[0]));
+    let better = |name| OLD_NAMES.iter().find(|(old, _)| old.split('|').any(|old| old == name));
+    declared.filter_map(|pair| Some((pair[1], better(pair[1])?.1))).collect()
+}
+
+#[test]
+fn no_type_or_module_has_an_old_name() {
+    assert_eq!(old_names("pub(super) struct Door(u8); // enum Ear"), [("Door", "BreakerAdmission")]);
+    let mut found = Vec::new();
+    for file in files(Path::new("src")).iter().filter(|file| file.extension().is_some_and(|ending| ending == "rs")) {
+        let source = if file.ends_with("released.rs") { String::new() } else { fs::read_to_string(file).unwrap() };
+        found.extend(old_names(&source).iter().map(|(old, better)| format!("{}: {old}; write: {better}", file.display())));
     }
     assert!(found.is_empty(), "\n{}", found.join("\n"));
 }

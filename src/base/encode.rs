@@ -239,6 +239,7 @@ encode_containers! {
         values.iter().for_each(|value| to.put(value))
     };
     [K: Encode, V: Encode] BTreeMap<K, V>, |map, to| list(map.iter()).encode(to);
+    [V: Encode] super::NodeMap<V>, |map, to| list(map.iter()).encode(to);
     [A: Encode, B: Encode] (A, B), |(a, b), to| { to.put(a); to.put(b) };
     [A: Encode, B: Encode, C: Encode] (A, B, C), |(a, b, c), to| { to.put(a); to.put(b); to.put(c) };
     [A: Encode, B: Encode, C: Encode, D: Encode] (A, B, C, D), |(a, b, c, d), to| { to.put(a); to.put(b); to.put(c); to.put(d) };

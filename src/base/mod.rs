@@ -18,6 +18,7 @@ pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest, encode_fields};
 pub use ids::{EventId, NoSuchId, NodeId, OpId, Place, WriteId};
 pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind, note_kinds};
 pub use pair::RunSide;
+pub(crate) use sorted::NodeMap;
 pub use sorted::Sorted;
 pub use time::LocalTime;
 

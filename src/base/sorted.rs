@@ -7,6 +7,9 @@ use super::{EventId, NodeId};
 use std::cmp::Ordering;
 use std::marker::PhantomData;
 
+/// A map by node, as a sorted list. A plan has few enough nodes for that, and it needs a fraction of the code of a `BTreeMap`.
+pub(crate) type NodeMap<V> = litemap::LiteMap<NodeId, V>;
+
 /// Something that is known by a number, and sorted as that number.
 pub trait Numbered: Copy {
     /// The value as a number with the same ordering.

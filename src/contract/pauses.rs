@@ -1,15 +1,14 @@
 //! Tracks when nodes were paused. Work that came due during a pause may be late until the node resumes, but no longer.
 
-use crate::base::{NodeId, encode_fields};
+use crate::base::{NodeId, NodeMap, encode_fields};
 use crate::sim::trace::EventKind;
-use std::collections::BTreeMap;
 
 /// Tolerance for timer rounding, microseconds.
 pub(crate) const ROUNDING_US: u64 = 1_000;
 
 /// The last pause of each node, by its monotonic clock: from, to, microseconds.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Pauses(BTreeMap<NodeId, (u64, u64)>);
+pub(crate) struct Pauses(NodeMap<(u64, u64)>);
 
 encode_fields!(Pauses(spans));
 

@@ -245,11 +245,11 @@ mod tests {
         EventId::new(Place::of_node(PlaceKind::Node, NodeId(node)), n)
     }
 
-    type Life = (u16, u32);
+    type Incarnation = (u16, u32);
 
     /// An event of the model: its id, its process and incarnation, and its causal past.
     #[derive(Clone)]
-    struct ModelEvent(EventId, Life, BTreeSet<EventId>);
+    struct ModelEvent(EventId, Incarnation, BTreeSet<EventId>);
 
     proptest! {
         /// Against sets of events, with restarts: the neighbours are those that they should be.

@@ -7,12 +7,11 @@
 use super::notes;
 use super::{PropertyId, Violations};
 use crate::base::encode::items;
-use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
+use crate::base::{EventId, NodeId, NodeMap, Note, OpId, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::clock::core::client::Client;
 use crate::systems::clock::core::message::ClockResponse;
 use crate::systems::clock::core::truetime::Interval;
-use std::collections::BTreeMap;
 
 /// A commit timestamp, the event that acknowledged it, and the client.
 type Acknowledged = (i64, EventId, NodeId);
@@ -23,7 +22,7 @@ pub(super) struct Transactions {
     /// The highest timestamp acknowledged to any client.
     latest: Option<Acknowledged>,
     /// By client: its open transaction, and the greatest timestamp when it began.
-    open: BTreeMap<NodeId, (OpId, Option<Acknowledged>)>,
+    open: NodeMap<(OpId, Option<Acknowledged>)>,
 }
 
 encode_fields!(Transactions {

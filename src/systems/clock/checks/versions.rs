@@ -10,7 +10,7 @@
 use super::notes;
 use super::{PropertyId, Violations};
 use crate::base::encode::items;
-use crate::base::{EventId, NodeId, Note, NoteKind, OpId, encode_fields};
+use crate::base::{EventId, NodeId, NodeMap, Note, NoteKind, OpId, encode_fields};
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::clock::core::client::Client;
 use crate::systems::clock::core::message::{Ask, ClockResponse, Object};
@@ -36,7 +36,7 @@ pub(super) struct Versions {
     /// By key and value: values are unique.
     writes: BTreeMap<(u32, u64), Write>,
     /// By client: the operation that it is at.
-    open: BTreeMap<NodeId, (OpId, Ask, NodeId)>,
+    open: NodeMap<(OpId, Ask, NodeId)>,
     /// By replica: its objects, and how often they have changed.
     replicas: Vec<(u64, BTreeMap<u32, Arc<Object>>)>,
     /// By replica: keys and values that it has acknowledged.
@@ -55,7 +55,7 @@ impl Versions {
     pub(super) fn new(servers: u16) -> Versions {
         let replicas = vec![Default::default(); servers as usize];
         let acknowledged = vec![BTreeSet::new(); servers as usize];
-        let (writes, open, spoiled) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
+        let (writes, open, spoiled) = (BTreeMap::new(), NodeMap::new(), BTreeSet::new());
         Versions { writes, open, replicas, acknowledged, spoiled, lost: false, spoiled_values: false }
     }
 

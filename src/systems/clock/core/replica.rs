@@ -12,7 +12,7 @@ use super::node::Node;
 use super::notes;
 use super::order::Order;
 use super::rules::Rules;
-use crate::base::{NodeId, Note, WriteId, encode_fields};
+use crate::base::{NodeId, NodeMap, Note, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ pub struct Replica {
     config: Arc<Config>,
     objects: BTreeMap<u32, Arc<Object>>,
     /// The last write of each client: a request that comes twice, or after a later one, is not taken for a new one.
-    taken: BTreeMap<NodeId, u32>,
+    taken: NodeMap<u32>,
     /// The latest disk write. Messages about objects wait until it completes.
     last_write: Option<WriteId>,
     turn: u16,
@@ -38,7 +38,7 @@ encode_fields!(Replica { objects, taken, turn; skip id, config, last_write, chan
 impl Replica {
     /// A replica before its first start.
     pub fn new(id: NodeId, config: Arc<Config>) -> Replica {
-        Replica { id, config, objects: BTreeMap::new(), taken: BTreeMap::new(), last_write: None, turn: 0, changes: 0 }
+        Replica { id, config, objects: BTreeMap::new(), taken: NodeMap::new(), last_write: None, turn: 0, changes: 0 }
     }
 
     /// All objects, by key.

@@ -17,7 +17,6 @@ use super::truetime::Interval;
 use super::vector::Vector;
 use super::version::VersionVector;
 use crate::base::NodeId;
-use crate::base::sorted;
 use crate::node::mutants::mutants;
 
 mutants! {
@@ -95,7 +94,7 @@ impl Rules {
     pub fn kept_entries(self, vector: Vector<Actor>, own: Actor, most: usize) -> Vector<Actor> {
         if self.has(Mutant::PruneOldest) {
             let mut others: Vec<(u64, Actor)> = vector.iter().filter(|(a, _)| **a != own).map(|(a, n)| (n, *a)).collect();
-            sorted::sort_by(&mut others, Ord::cmp);
+            others.sort_unstable();
             let drop = vector.len().saturating_sub(most).min(others.len());
             return vector.iter().filter(|(a, _)| !others[..drop].iter().any(|(_, b)| b == *a)).map(|(a, n)| (*a, n)).collect();
         }

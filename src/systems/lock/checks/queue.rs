@@ -8,7 +8,7 @@
 use super::notes;
 use super::{PropertyId, Violations};
 use crate::base::encode::items;
-use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, Note};
+use crate::base::{Chunked, Encode, Encoder, EventId, NodeId, NodeMap, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::consensus::replica::Replica;
 use crate::systems::lock::core::role::Holder;
@@ -25,10 +25,10 @@ type ByPlace<T> = Chunked<Option<T>>;
 type Newest = (Revision, EventId, NodeId);
 
 /// Queues, by lock.
-type Standing = BTreeMap<u32, Vec<Waiter>>;
+type WaitersByLock = BTreeMap<u32, Vec<Waiter>>;
 
 /// A server's applied index and its queues at that index.
-type Applied = (u64, Standing);
+type Applied = (u64, WaitersByLock);
 
 /// The checker's record of grants and tables.
 #[derive(Clone, Debug, Default)]
@@ -42,7 +42,7 @@ pub(super) struct Queues {
     /// Entries that have gone from the newest queues: since when, microseconds, and in which event.
     gone: ByPlace<(u64, EventId)>,
     /// By server: how much it had applied at its last step.
-    applied: BTreeMap<NodeId, u64>,
+    applied: NodeMap<u64>,
 }
 
 impl Encode for Queues {
@@ -115,7 +115,7 @@ impl Queues {
         let applied = replica.raft().last_applied();
         let Some(table) = replica.table().filter(|_| self.applied.insert(node, applied) != Some(applied)) else { return };
         if applied > self.newest.0 {
-            let newest: Standing = table.names().map(|name| (name, table.queue(name).to_vec())).collect();
+            let newest: WaitersByLock = table.names().map(|name| (name, table.queue(name).to_vec())).collect();
             let left = |name: &u32, old: &Waiter| !newest.get(name).is_some_and(|queue| queue.contains(old));
             let old = self.newest.1.iter().flat_map(|(name, queue)| queue.iter().filter(move |old| left(name, old)));
             let gone: Vec<Revision> = old.map(|waiter| waiter.created).collect();
@@ -156,7 +156,7 @@ fn all<T: Clone>(list: &ByPlace<T>) -> impl Iterator<Item = (u64, &T)> {
 
 /// Entries that came and went in one step, in which more of the log than one place was applied: no queue ever showed them.
 /// `applied` is what was applied in it, but for the last.
-fn passed(applied: impl Iterator<Item = (Revision, entry::Command)>, queues: &Standing) -> impl Iterator<Item = Revision> {
+fn passed(applied: impl Iterator<Item = (Revision, entry::Command)>, queues: &WaitersByLock) -> impl Iterator<Item = Revision> {
     applied.filter_map(|(revision, command)| {
         let entry::Command::Lock { command: Command::Enqueue { name, lease, number, .. }, .. } = command else { return None };
         // A retry finds the existing entry, which keeps its revision.

@@ -2,7 +2,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encode, Encoder, EventId, NodeId, Note};
+use crate::base::{Encode, Encoder, EventId, NodeId, NodeMap, Note};
 use crate::sim::trace::Event;
 use crate::systems::lock::core::config::Variant;
 use crate::systems::lock::core::message::Token;
@@ -20,7 +20,7 @@ type Used = (VecDeque<(Token, EventId)>, Option<Token>);
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tokens {
     /// The tokens each client has used.
-    used: BTreeMap<NodeId, Used>,
+    used: NodeMap<Used>,
     /// A token may have been used before, and it is forgotten whether it was.
     pub(super) lost: bool,
     /// By key: the highest fencing token that was granted, and when.

@@ -7,7 +7,7 @@
 //! 2.4).
 
 use super::command::{Command, CommandResult, DELAY, Lease, Mode, QueuePosition, Revision, Sequencer};
-use crate::base::{NodeId, encode_fields};
+use crate::base::{NodeMap, encode_fields};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An entry in a lock's queue.
@@ -76,7 +76,7 @@ pub struct Table {
     /// Whether a lock whose holder's lease ran out is delayed.
     lock_delay: bool,
     leases: BTreeMap<Lease, LeaseState>,
-    ended: BTreeMap<NodeId, Ended>,
+    ended: NodeMap<Ended>,
     locks: BTreeMap<u32, Lock>,
     /// Number of entries removed plus delays ended. Like all state here, it is determined by the log.
     freed: u64,
@@ -88,7 +88,7 @@ encode_fields!(Table { leases, ended, locks; skip permits, lock_delay, freed });
 impl Table {
     /// A table without locks. `permits` is at least 1.
     pub fn new(permits: usize, lock_delay: bool) -> Table {
-        let (leases, ended, locks) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        let (leases, ended, locks) = (BTreeMap::new(), NodeMap::new(), BTreeMap::new());
         Table { permits: permits.max(1), lock_delay, leases, ended, locks, freed: 0 }
     }
 

@@ -4,7 +4,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{NodeId, Note, encode_fields};
+use crate::base::{NodeId, NodeMap, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::breaker::{SLICES, Settings};
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
@@ -29,7 +29,7 @@ encode_fields!(Watch { rests_until_us => rests_until_us.map_or(0, |us| us.satura
 
 /// Breakers by client.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Breakers(BTreeMap<NodeId, Watch>);
+pub(super) struct Breakers(NodeMap<Watch>);
 
 encode_fields!(Breakers(watches));
 

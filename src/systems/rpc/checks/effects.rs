@@ -7,7 +7,7 @@
 use super::notes;
 use super::{PropertyId, Violations, whose};
 use crate::base::chunked::Chunked;
-use crate::base::{Encode, Encoder, EventId, NodeId, Note};
+use crate::base::{Encode, Encoder, EventId, NodeId, NodeMap, Note};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome};
 use crate::systems::rpc::core::client::Client;
@@ -34,7 +34,7 @@ pub struct Known {
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
     /// By client and number of the call; none for calls that change nothing.
-    known: BTreeMap<NodeId, Chunked<Option<Known>>>,
+    known: NodeMap<Chunked<Option<Known>>>,
     /// The same calls, oldest first.
     order: Chunked<CallId>,
     /// Calls that repeat another call's id and payload, and so share its effect.

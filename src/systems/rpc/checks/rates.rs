@@ -6,13 +6,12 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{NodeId, Note, encode_fields};
+use crate::base::{NodeId, NodeMap, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::{CallEvent, CallOutcome, Failure};
 use crate::systems::rpc::core::client::Client;
 use crate::systems::rpc::core::message::CallId;
 use crate::systems::rpc::core::rules::Refusal;
-use std::collections::BTreeMap;
 
 const MILLION: u64 = 1_000_000;
 /// Answers are counted by halves of a second.
@@ -52,7 +51,7 @@ encode_fields!(Watch { limits, tokens => tokens.cast_unsigned(), measured, heard
 
 /// Rates by client.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Rates(BTreeMap<NodeId, Watch>);
+pub(super) struct Rates(NodeMap<Watch>);
 
 encode_fields!(Rates(watches));
 

@@ -5,7 +5,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations, whose};
-use crate::base::{EventId, NodeId, Note, encode_fields};
+use crate::base::{EventId, NodeId, NodeMap, Note, encode_fields};
 use crate::contract::pauses::ROUNDING_US;
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::backoff::Backoff;
@@ -50,7 +50,7 @@ const THROTTLED: Option<Failure> = Some(Failure::Refused(Refusal::Overloaded));
 
 /// Budgets and delays by client.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Retries(BTreeMap<NodeId, Account>);
+pub(super) struct Retries(NodeMap<Account>);
 
 encode_fields!(Retries(accounts));
 

@@ -3,7 +3,7 @@
 
 use super::notes;
 use super::{PropertyId, Violations};
-use crate::base::{Encode, Encoder, NodeId, Note, encode_fields};
+use crate::base::{Encode, Encoder, NodeId, NodeMap, Note, encode_fields};
 use crate::sim::trace::Event;
 use crate::systems::rpc::core::call::CallEvent;
 use crate::systems::rpc::core::client::Client;
@@ -32,7 +32,7 @@ pub(super) struct Tiers {
     /// Finished calls, oldest first.
     over: VecDeque<CallId>,
     /// By client: the newest call whose count was discarded.
-    forgotten: BTreeMap<NodeId, u32>,
+    forgotten: NodeMap<u32>,
     /// Some middle tier has retried.
     retries: bool,
     /// Whether an attempt arrived after its call's count was discarded.

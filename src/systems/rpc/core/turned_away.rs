@@ -7,7 +7,7 @@
 //! server more than the work it rejects.
 
 use super::message::{Attempt, CallId};
-use crate::base::{NodeId, encode_fields};
+use crate::base::{NodeMap, encode_fields};
 use std::collections::{BTreeMap, VecDeque};
 
 /// Number of calls tracked individually.
@@ -21,7 +21,7 @@ pub struct TurnedAway {
     /// The same calls in the order of arrival.
     order: VecDeque<CallId>,
     /// By client: every attempt up to this call counts as rejected.
-    up_to: BTreeMap<NodeId, u32>,
+    up_to: NodeMap<u32>,
 }
 
 encode_fields!(TurnedAway { calls, up_to; skip order });

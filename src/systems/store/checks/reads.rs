@@ -1,11 +1,10 @@
 //! What the clients have read, and which of their reads were stale.
 
 use super::stale::Staleness;
-use crate::base::{Chunked, NodeId, OpId};
+use crate::base::{Chunked, NodeId, NodeMap, OpId};
 use crate::node::Outcome;
 use crate::sim::history::History;
 use crate::systems::store::core::request::{Request, Response};
-use std::collections::BTreeMap;
 
 /// The reads of a run.
 #[derive(Clone, Debug, Default)]
@@ -13,7 +12,7 @@ pub struct Reads {
     staleness: Staleness,
     /// The number of returns taken from the history.
     returns: usize,
-    clients: BTreeMap<NodeId, Client>,
+    clients: NodeMap<Client>,
     stale_count: u64,
 }
 

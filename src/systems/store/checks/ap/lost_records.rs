@@ -3,14 +3,14 @@
 //! No rule can prevent that return, so it leaves `no-resurrection` unknown instead of violating it.
 
 use super::notes;
-use crate::base::{Encode, Encoder, NodeId, Note};
+use crate::base::{Encode, Encoder, NodeId, NodeMap, Note};
 use crate::systems::store::core::ap::{Change, Object, Replica};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct LostRecords {
-    replicas: BTreeMap<NodeId, Copies>,
+    replicas: NodeMap<Copies>,
     /// Names the first version that returned.
     pub(super) returned: Option<Note>,
 }

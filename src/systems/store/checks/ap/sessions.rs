@@ -4,7 +4,7 @@
 
 use super::{PropertyId, Step, Violations, notes};
 use crate::base::encode::{items, list};
-use crate::base::{Chunked, Encode, Encoder, NodeId, Note, OpId, encode_fields};
+use crate::base::{Chunked, Encode, Encoder, NodeId, NodeMap, Note, OpId, encode_fields};
 use crate::contract::consistency::Consistency;
 use crate::contract::verdict::{Status, Verdict};
 use crate::judge::Model;
@@ -24,7 +24,7 @@ pub(crate) fn reconcile(verdicts: &mut [Verdict], consistency: &Consistency) {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sessions {
-    clients: BTreeMap<NodeId, Arc<Session>>,
+    clients: NodeMap<Arc<Session>>,
     /// The session at the call of each open request.
     open: BTreeMap<OpId, Arc<Session>>,
     /// The session at the call of each write, by key, actor and dot. Like the history, it grows by one entry a write.

@@ -1,13 +1,13 @@
 //! A client is served if it reaches a majority, and only then. Both checks watch the network, not the client's own count.
 
 use super::{Operation, PropertyId, Violations, notes, replicas};
-use crate::base::{Encoder, NodeId, Note, OpId};
+use crate::base::{Encoder, NodeId, NodeMap, Note, OpId};
 use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::systems::replicated::quorum::majority;
 use crate::systems::store::checks::AnyStore;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The detail of a start with an empty disk.
 const STARTED_EMPTY: u32 = 2;
@@ -24,7 +24,7 @@ struct Connection {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reach {
     /// By client: the number of its requests, and its connections by replica.
-    clients: BTreeMap<NodeId, (u32, Vec<Connection>)>,
+    clients: NodeMap<(u32, Vec<Connection>)>,
     /// The replicas that have started with an emptied or damaged disk.
     lost_records: BTreeSet<NodeId>,
 }
@@ -46,7 +46,7 @@ impl Reach {
                 if event.detail == STARTED_EMPTY || damaged > 0 {
                     self.lost_records.insert(replica);
                 }
-                for (now, connections) in self.clients.values_mut() {
+                for (_, (now, connections)) in self.clients.iter_mut() {
                     if let Some(connection) = connections.get_mut(replica.index()) {
                         connection.disturbed = *now;
                     }

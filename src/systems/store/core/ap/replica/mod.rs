@@ -11,7 +11,7 @@ use super::message::Call;
 use super::vector::{Actor, Dot, Stamp};
 use super::{Body, Message, Node, Object, Record, Ring, StoreConfig, Timer, notes};
 use crate::base::encode::{items, list};
-use crate::base::{Encoder, LocalTime, NodeId, Note, OpId, WriteId, encode_fields};
+use crate::base::{Encoder, LocalTime, NodeId, NodeMap, Note, OpId, WriteId, encode_fields};
 use crate::node::{Effects, Input, Slot};
 use coordinator::{Applied, PARTS, Round};
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,7 +31,7 @@ pub struct Replica {
     merkle: Merkle,
     /// The latest timestamp it has stored.
     clock: Stamp,
-    applied: BTreeMap<NodeId, Applied>,
+    applied: NodeMap<Applied>,
     rounds: BTreeMap<OpId, Round>,
     /// Writes to other replicas' keys that wait for a home to answer a ping.
     unforwarded: BTreeMap<OpId, Arc<Call>>,
@@ -86,7 +86,7 @@ impl Replica {
             hints: BTreeMap::new(),
             merkle: Merkle::default(),
             clock: Stamp::MIN,
-            applied: BTreeMap::new(),
+            applied: NodeMap::new(),
             rounds: BTreeMap::new(),
             unforwarded: BTreeMap::new(),
             silent: BTreeSet::new(),
