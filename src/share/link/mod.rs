@@ -181,7 +181,7 @@ impl Link {
         self.pack_with(None)
     }
 
-    /// Like [`pack`](Link::pack), with the [text of a lesson](super::write::lesson) that is not built in.
+    /// Like [`pack`](Link::pack), with the [text of a lesson](crate::scenario::write::lesson) that is not built in.
     pub fn pack_with(&self, lesson: Option<&str>) -> Result<Vec<u8>, LinkError> {
         let place = Position {
             scenario: self.scenario.clone(),

@@ -271,6 +271,7 @@ released_names!(lock_table);
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::NodeId;
     use proptest::prelude::*;
 
     const NAME: u32 = 0;

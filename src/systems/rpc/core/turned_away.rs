@@ -59,6 +59,7 @@ impl TurnedAway {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::NodeId;
     use crate::systems::rpc::core::message::Ask;
 
     fn attempt(client: u16, seq: u32, attempt: u32) -> Attempt {
