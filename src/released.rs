@@ -447,9 +447,10 @@ pub fn prepare() {}
 #[cfg(not(test))]
 #[allow(deprecated)]
 pub(crate) mod plain {
-    use crate::base::json::{DecodeError, decode, missing_in};
+    use crate::base::json::{DecodeError, Input, decode, missing_in};
     use crate::import::json::{Json, Unexpected};
     use crate::share::SavedRun;
+    use serde::de::{Deserializer, Visitor};
     use serde_json::Value;
 
     #[doc(hidden)]
@@ -487,6 +488,30 @@ pub(crate) mod plain {
                 Plain::List(items) => items.iter().map(Plain::value).collect(),
                 Plain::Object(entries) => entries.iter().map(|(key, value)| (key, value.value())).collect(),
             }
+        }
+    }
+
+    /// Implements methods of a deserializer with those of the tree's `Value`.
+    macro_rules! as_value {
+        ($($method:ident $(($($argument:ident: $type:ty),*))?)*) => {$(
+            fn $method<V: Visitor<'de>>(self, $($($argument: $type,)*)? visitor: V) -> Result<V::Value, DecodeError> {
+                Input(&self.value()).$method($($($argument,)*)? visitor)
+            }
+        )*};
+    }
+
+    impl<'de> Deserializer<'de> for &Plain {
+        type Error = DecodeError;
+
+        as_value! {
+            deserialize_any deserialize_bool deserialize_i8 deserialize_i16 deserialize_i32 deserialize_i64 deserialize_u8
+            deserialize_u16 deserialize_u32 deserialize_u64 deserialize_f32 deserialize_f64 deserialize_char deserialize_str
+            deserialize_string deserialize_bytes deserialize_byte_buf deserialize_option deserialize_unit deserialize_seq
+            deserialize_map deserialize_identifier deserialize_ignored_any deserialize_unit_struct(name: &'static str)
+            deserialize_newtype_struct(name: &'static str) deserialize_tuple(length: usize)
+            deserialize_tuple_struct(name: &'static str, length: usize)
+            deserialize_struct(name: &'static str, fields: &'static [&'static str])
+            deserialize_enum(name: &'static str, variants: &'static [&'static str])
         }
     }
 

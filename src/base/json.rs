@@ -169,7 +169,7 @@ impl Error for DecodeError {
 }
 
 /// A `Value` as serde's input. Unlike `Value`'s own deserializer, it reads strings of digits as integers and no list as a struct.
-struct Input<'a>(&'a Value);
+pub(crate) struct Input<'a>(pub(crate) &'a Value);
 
 impl Input<'_> {
     fn mismatch(self, expected: &dyn de::Expected) -> DecodeError {

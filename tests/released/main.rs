@@ -7,6 +7,8 @@
 mod api;
 #[path = "c7c1986/api.rs"]
 mod api_c7c1986;
+#[path = "c7c1986/members.rs"]
+mod members_c7c1986;
 mod output;
 mod runs;
 

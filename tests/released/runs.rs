@@ -119,6 +119,7 @@ fn the_released_json_tree_still_parses_converts_and_compares() {
     let items = vec![Plain::Number(1.0), Plain::Text("2".into()), Plain::Null, Plain::Bool(true)];
     let object = tree(r#"{"a": [1, "2", null, true]}"#).expect("it is JSON");
     assert_eq!(object.get("a"), Some(&Plain::List(items)));
+    assert_eq!(<(u8, u8) as serde::Deserialize>::deserialize(&Plain::List(vec![Plain::Number(1.0); 2])), Ok((1, 1)));
     let Wrong { place, why } = object.read::<std::collections::BTreeMap<String, Vec<u8>>>().expect_err("null is no number");
     assert_eq!((place.as_str(), why.as_str()), (".a[2]", "expected u8, found nothing"));
     assert_eq!(object.missing_in(&tree(r#"{"a": [1, 2, null, true]}"#).expect("it is JSON")).as_deref(), Some(".a[1]"));
