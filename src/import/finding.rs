@@ -24,31 +24,31 @@ impl Weight {
 pub struct Finding {
     /// A stable code, e.g. `clock-gap`.
     pub code: &'static str,
-    /// The severity of a finding.
+    /// Whether this is an error or a notice.
     pub weight: Weight,
-    /// Line from 1; 0 if it concerns the whole file.
+    /// The line number, from 1; 0 if the finding concerns the whole file.
     pub line: u32,
-    /// Character from 1; 0 if it concerns the whole line.
+    /// The column in characters, from 1; 0 if the finding concerns the whole line.
     pub column: u32,
-    /// The line itself, or the part of it around the column.
+    /// The text of the line, or the part around the column.
     pub excerpt: String,
     /// The arguments of the message.
     pub args: Vec<(&'static str, String)>,
 }
 
 impl Finding {
-    /// A finding that makes a trace partial.
+    /// An error: a finding that makes a trace partial.
     pub fn error(code: &'static str, args: &[(&'static str, &str)]) -> Finding {
         let args = args.iter().map(|(name, value)| (*name, shown(value))).collect();
         Finding { code, weight: Weight::Error, line: 0, column: 0, excerpt: String::new(), args }
     }
 
-    /// A finding that loses no data.
+    /// A notice: a finding that loses no data.
     pub fn notice(code: &'static str, args: &[(&'static str, &str)]) -> Finding {
         Finding { weight: Weight::Notice, ..Finding::error(code, args) }
     }
 
-    /// The name of its file, if several were read.
+    /// The name of the finding's file, if several files were read.
     pub fn file(&self) -> Option<&str> {
         self.args.iter().find(|(name, _)| *name == "file").map(|(_, file)| file.as_str())
     }
@@ -64,7 +64,7 @@ impl Finding {
     }
 }
 
-/// Longest argument that is shown, characters.
+/// The maximum displayed length of a message argument, in characters.
 const ARGUMENT_MAX: usize = 40;
 
 /// An argument without control characters, shortened to fit into a sentence.
@@ -77,7 +77,7 @@ fn shown(value: &str) -> String {
     text
 }
 
-/// The first findings, and the total counts.
+/// The findings of an import: a bounded list, and the total counts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Findings {
     /// The first findings of each severity, in the order in which they were added.
@@ -92,7 +92,7 @@ impl Findings {
     /// Maximum number of findings listed per severity.
     pub const LISTED_MAX: u64 = 200;
 
-    /// Counts a finding, and lists it if there is room.
+    /// Counts a finding, and lists it unless its severity has reached [`Findings::LISTED_MAX`].
     pub fn add(&mut self, finding: Finding) {
         let count = match finding.weight {
             Weight::Error => &mut self.errors,

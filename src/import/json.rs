@@ -32,12 +32,12 @@ impl<'a> Json<'a> {
         self.replaced
     }
 
-    /// The offset of the next byte.
+    /// The byte offset of the next unread byte.
     pub fn position(&self) -> usize {
         self.at
     }
 
-    /// The next byte after white space.
+    /// Skips white space and returns the next byte without consuming it.
     pub fn peek(&mut self) -> Option<u8> {
         let bytes = self.text.as_bytes();
         while matches!(bytes.get(self.at), Some(b' ' | b'\t' | b'\n' | b'\r')) {
@@ -177,7 +177,7 @@ impl<'a> Json<'a> {
         value.ok_or(Unexpected { at: if fraction { self.at } else { begin }, expected: "0-9" })
     }
 
-    /// Like `whole`, but consumes nothing if there is no such number.
+    /// Like `whole`, but returns `None` and consumes nothing if the next value is not a nonnegative integer.
     pub fn whole_if_it_is(&mut self) -> Option<u64> {
         let begin = self.at;
         let value = self.whole().ok();

@@ -8,7 +8,7 @@
 
 use super::finding::Finding;
 
-/// Largest file, bytes.
+/// The maximum size of a file, in bytes.
 pub const BYTES_MAX: usize = 1 << 30;
 
 /// A text with an index of its lines.
@@ -21,7 +21,7 @@ pub struct Text {
     files: Vec<(String, u32)>,
 }
 
-/// One file within a text: its first and last line, and its bytes.
+/// One file within a text: its first and last line number, and its byte range.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct File {
     pub(super) first: u32,
@@ -102,7 +102,7 @@ impl Text {
         begun.last().map_or((None, line), |(name, first)| (Some(name), line - first + 1))
     }
 
-    /// A line as a message refers to it: `7`, or `7 in a.log`.
+    /// Formats a line number for a message: `7`, or `7 in a.log` if there are several files.
     pub(crate) fn cite(&self, line: u32) -> String {
         match self.source(line) {
             (Some(path), line) => format!("{line} in {}", path.rsplit(['/', '\\']).next().unwrap_or(path)),
@@ -110,7 +110,7 @@ impl Text {
         }
     }
 
-    /// Adds one of several files, on a new line.
+    /// Appends one of several files, starting on a new line.
     pub(super) fn append(&mut self, name: String, file: Text) {
         self.files.push((name, self.lines() + 1));
         if self.lines.is_empty() {
@@ -128,7 +128,7 @@ impl Text {
         File { first: 1, last: self.lines(), from: 0, to: self.text.len() as u32 }
     }
 
-    /// A file by its number from 0.
+    /// The file with this index, from 0.
     pub(super) fn file(&self, number: usize) -> Option<File> {
         let first = if number == 0 { 1 } else { self.files.get(number)?.1 };
         let last = self.files.get(number + 1).map_or(self.lines(), |(_, next)| next - 1);
@@ -170,28 +170,28 @@ pub struct Decoder {
     /// True if the input ends in a `\r` that may be the start of `\r\n`.
     held_return: bool,
     carriage_returns: bool,
-    /// The offsets of the first [`LOST_MAX`] invalid bytes or unpaired surrogates, and their total number.
+    /// The offsets of the first [`LOST_MAX`] invalid sequences or unpaired surrogates; `lost_count` counts all of them.
     lost: Vec<u32>,
     lost_count: u64,
-    /// The input exceeded the size limit.
+    /// True if the input exceeded the size limit and was truncated.
     cut: bool,
-    /// Whether the file may still turn out to be Windows-1252, and the offset at which it did.
+    /// True while the file may still turn out to be Windows-1252; `windows_at` is the offset of the byte that showed it.
     fallback: bool,
     windows_at: Option<u32>,
 }
 
 const LOST_MAX: usize = 200;
 
-/// The bytes 0x80 to 0x9f of Windows-1252. The others are as in Unicode.
+/// The characters for the bytes 0x80 to 0x9f in Windows-1252. All other bytes equal their Unicode code points.
 const WINDOWS: &str = "€\u{fffd}‚ƒ„…†‡ˆ‰Š‹Œ\u{fffd}Ž\u{fffd}\u{fffd}‘’“”•–—˜™š›œ\u{fffd}žŸ";
 
 impl Decoder {
-    /// A decoder that also reads Windows-1252.
+    /// A decoder that falls back to Windows-1252.
     pub(super) fn with_fallback() -> Decoder {
         Decoder { fallback: true, ..Decoder::default() }
     }
 
-    /// Takes the next bytes of the file.
+    /// Decodes the next chunk of the file.
     pub fn push(&mut self, bytes: &[u8]) {
         if self.encoding.is_none() {
             self.rest.extend_from_slice(bytes);
@@ -345,7 +345,7 @@ impl Decoder {
         self.rest = bytes[at..].to_vec();
     }
 
-    /// Takes bytes that are not valid in the detected encoding.
+    /// Handles bytes that are invalid in the detected encoding: reads them as Windows-1252 or replaces them.
     fn invalid(&mut self, bytes: &[u8]) {
         if std::mem::take(&mut self.fallback) && self.text.is_ascii() {
             self.windows_at = Some(self.text.len() as u32);
@@ -359,7 +359,7 @@ impl Decoder {
         }
     }
 
-    /// Records input that cannot be decoded.
+    /// Appends U+FFFD for undecodable input and records its offset.
     fn lose(&mut self) {
         self.put("");
         if self.lost.len() < LOST_MAX {

@@ -20,7 +20,7 @@ impl Unit {
     pub(super) const MS: Unit = Unit { name: "ms", power: 3 };
     pub(super) const US: Unit = Unit { name: "µs", power: 0 };
     pub(super) const NS: Unit = Unit { name: "ns", power: -3 };
-    /// Endings of names such as `time_ms`. No ending comes before `s`, because `ts` names no unit.
+    /// The unit suffixes of names such as `time_ms`. The empty suffix is tried before `s`, so that `ts` is not read as seconds.
     pub(super) const SUFFIXES: [(&'static str, Option<Unit>); 5] =
         [("us", Some(Unit::US)), ("ns", Some(Unit::NS)), ("ms", Some(Unit::MS)), ("", None), ("s", Some(Unit::S))];
 
@@ -30,13 +30,13 @@ impl Unit {
         [Unit::S, Unit::MS, Unit::US, Unit::NS].into_iter().find(|unit| unit.read(number).is_some_and(recent))
     }
 
-    /// A number of this unit, rounded down to microseconds.
+    /// Parses a number in this unit into microseconds, rounded down.
     pub(super) fn read(self, number: &str) -> Option<u64> {
         scaled(number, self.power).map(|(us, _)| us)
     }
 }
 
-/// A decimal number times ten to a power, rounded down, and whether that is exact. A float would lose the last digits.
+/// Multiplies a decimal by 10^`power`. Returns the product, rounded down, and whether it is exact. A float would lose digits.
 pub(super) fn scaled(number: &str, power: i32) -> Option<(u64, bool)> {
     let (mantissa, exponent) = number.split_once(['e', 'E']).unwrap_or((number, "0"));
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
@@ -55,8 +55,8 @@ pub(super) fn scaled(number: &str, power: i32) -> Option<(u64, bool)> {
     (!whole.is_empty()).then_some((value, exact))
 }
 
-/// The stamp that a line begins with, and its length in bytes: a date and time, a time of day, or a Unix time. It may be in
-/// square brackets. A time of day counts from midnight, the others from 1970.
+/// Parses the timestamp that starts a line: a date and time, a time of day, or a Unix time, optionally in square brackets.
+/// Returns microseconds (since midnight for a time of day, otherwise since 1970) and the length in bytes.
 pub(super) fn leading(line: &str) -> Option<(u64, usize)> {
     let mut start = Rest(line.trim_start());
     let bracket = start.skip("[").is_some();
@@ -70,17 +70,17 @@ pub(super) fn leading(line: &str) -> Option<(u64, usize)> {
     (bracket || !rest.0.starts_with(char::is_alphanumeric)).then_some((us, line.len() - rest.0.len()))
 }
 
-/// Parses a text that consists of exactly one stamp.
+/// Parses a text that is exactly one timestamp into microseconds.
 pub(super) fn whole(text: &str) -> Option<u64> {
     leading(text).filter(|(_, length)| *length == text.trim_end().len()).map(|(us, _)| us)
 }
 
-/// Whether a stamp was a date without a year.
+/// Whether a parsed time falls in the placeholder year for dates without a year.
 pub(super) fn lacks_year(us: u64) -> bool {
     NO_YEAR_US.contains(&us)
 }
 
-/// Carries times of day past midnight, and dates without a year past New Year.
+/// Handles rollover: of times of day at midnight, and of dates without a year at New Year.
 #[derive(Debug, Default)]
 pub(super) struct Days {
     previous_us: u64,
@@ -88,7 +88,7 @@ pub(super) struct Days {
 }
 
 impl Days {
-    /// Puts a time of day on the day that is closest to the previous one. Likewise for a date without a year.
+    /// Moves a time of day to the day, or a date without a year to the year, that puts it closest to the previous timestamp.
     pub(super) fn place(&mut self, us: u64) -> u64 {
         if lacks_year(us) {
             let (year, previous) = (NO_YEAR_US.end - NO_YEAR_US.start, self.previous_date_us.unwrap_or(us));
@@ -103,7 +103,7 @@ impl Days {
     }
 }
 
-/// The unread part of a stamp.
+/// The unparsed rest of a timestamp.
 #[derive(Clone, Copy)]
 struct Rest<'a>(&'a str);
 
@@ -167,7 +167,7 @@ impl<'a> Rest<'a> {
         self.day_and_time(year, month)
     }
 
-    /// `Dec 25 11:02:03`. A year after it belongs to another format.
+    /// Parses a syslog timestamp such as `Dec 25 11:02:03`. Fails if a year follows, because that is another format.
     fn syslog(&mut self) -> Option<u64> {
         let month = MONTHS.iter().position(|name| self.0.starts_with(name))?;
         self.0 = self.0[3..].strip_prefix(' ')?.trim_start();

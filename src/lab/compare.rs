@@ -1,4 +1,4 @@
-//! Uses of the second cursor: comparing two branches and peeking at one.
+//! Compares the current branch with another one, which a second cursor keeps at the same time.
 
 use super::playback::{Playback, SLICE, Spent, TickRow};
 use crate::base::Level;
@@ -8,8 +8,8 @@ use crate::view::rows::{About, EventRow};
 use crate::words;
 use serde::Serialize;
 
-/// Maximum number of slices that the compared branch plays to catch up before a user action. They hold 4,096 events, about 10 ms
-/// on a phone.
+/// The maximum number of slices that the compared branch plays to catch up before a user action: 4,096 events, about 10 ms on a
+/// phone.
 const NEAR_SLICES: u32 = 64;
 /// The maximum length of the sentence about a divergence, in characters.
 const SENTENCE_MAX: usize = 110;
@@ -134,8 +134,8 @@ impl Playback {
         }
     }
 
-    /// Catches the other cursor up if it is a few frames behind, so that a user action applies to both branches at the same time.
-    /// Fails if it is too far behind for one call; later ticks will catch it up.
+    /// Advances the compared branch to the main cursor's time, so that a user action reaches both branches at the same moment.
+    /// Fails with `Error::Behind` if that takes more than `NEAR_SLICES` slices; later ticks then finish catching up.
     pub(super) fn catch_up(&mut self) -> Result<(), Error> {
         let mut slices = 0;
         self.advance_compared(&mut TickRow::default(), &mut |_| {
@@ -205,8 +205,8 @@ impl Playback {
         Ok(Some(DivergenceRow { position: found.position, event_a, event_b, at_us: found.at_us, text }))
     }
 
-    /// Describes a divergence by the user action that only one branch has, or else by both events. A sentence that is too long
-    /// loses its reasons first, then its descriptions.
+    /// Describes a divergence by the user action that only one branch has, or else by both events. If the sentence is too long,
+    /// drops its reason clauses, and then falls back to naming only the time and the nodes.
     fn difference_text(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
         let short = |text: &String| text.chars().count() <= SENTENCE_MAX;
         let sentences = [str::to_owned, without_reason].map(|shorten| self.difference_sentence(at_us, position, both, shorten));

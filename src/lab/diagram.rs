@@ -122,7 +122,7 @@ impl LiveDiagram {
     }
 }
 
-/// Supplies a playback's event sentences, message names and chips to the diagram.
+/// Supplies a playback's event sentences, message names and status chips to the diagram.
 pub struct RunTexts<'a>(pub &'a Playback);
 
 impl Texts for RunTexts<'_> {
@@ -140,7 +140,7 @@ impl Texts for RunTexts<'_> {
 }
 
 impl Playback {
-    /// Reads at most `budget` new events into the diagram, and compares as many.
+    /// Reads at most `budget` new events into the diagram, and into its branch comparison if there is one.
     pub fn space_time_follow(&mut self, budget: u32) -> Read {
         let mut live = self.take_space_time();
         let read = live.follow(&mut self.session, budget);
@@ -163,7 +163,7 @@ impl Playback {
         answer
     }
 
-    /// Compares with another branch, or ends the comparison.
+    /// Starts comparing the diagram with another branch; `None` ends the comparison.
     pub fn space_time_compare(&mut self, branch: Option<u32>) {
         let mut live = self.take_space_time();
         let named = |id: u32| self.branches().into_iter().find(|row| row.id == id).map(|row| (BranchId(id), row.name));

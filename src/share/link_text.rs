@@ -1,5 +1,5 @@
-//! Links as text, natively: `#v1.` and base64url(deflate-raw(packed)). In the page, `www/app/link.ts` does the same with the
-//! browser's compression.
+//! Encodes and decodes a link's text outside the browser: `#v1.` and base64url(deflate-raw(packed)). In the page,
+//! `www/app/link.ts` does the same with the browser's compression.
 //!
 //! The compressed bytes begin with a stored block that holds the header of the packed form. It can be read without
 //! inflating, so even a truncated link gives its original length.
@@ -11,9 +11,9 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 /// The start of every link's text.
 pub const PREFIX: &str = "#v1.";
 const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-/// Length of the header, bytes. It gets a stored block of its own.
+/// The length of the packed form's header, in bytes. The header gets its own stored (uncompressed) deflate block.
 const HEAD: usize = 4;
-/// The start of that block: its type (stored, not final), its length, and the length's complement.
+/// The start of the header's deflate block: its type (stored, not final), its length, and the length's complement.
 const STORED: [u8; 5] = [0, HEAD as u8, 0, !(HEAD as u8), 0xff];
 
 /// The text of a link. Fails if it exceeds the size limit.
@@ -38,7 +38,7 @@ pub fn read(text: &str) -> Result<Link, LinkError> {
     Link::unpack(&packed_of(text)?)
 }
 
-/// The packed form of a text.
+/// Decodes a link's text into its packed form.
 pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
     let text = text.trim();
     let text = text.find('#').map_or(text, |at| &text[at + 1..]);
@@ -77,7 +77,7 @@ pub fn packed_of(text: &str) -> Result<Vec<u8>, LinkError> {
     })
 }
 
-/// The length of the text according to the header, if the header is intact and has one.
+/// The length of the link's text in characters, as recorded in the header; `None` if the header is damaged or has no length.
 fn announced(bytes: &[u8]) -> Option<usize> {
     let length = bytes.strip_prefix(&STORED)?.get(1..HEAD)?;
     let length = length.iter().rev().fold(0, |length, byte| length << 8 | *byte as usize);

@@ -25,7 +25,7 @@ const FIRST_RELEASE: [(&str, u32); 6] = [("raft", 1), ("clock", 2), ("lock", 2),
 /// A plan with the version of its system's behavior.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SavedRun {
-    /// The version that made the run.
+    /// The version of the system's behavior that made the run.
     pub behaviour: u32,
     /// The plan as that version wrote it.
     #[serde(flatten)]
@@ -58,7 +58,7 @@ impl SavedRun {
         Ok(SavedRun { behaviour, plan })
     }
 
-    /// The plan that gives the same run today. Fails if a newer version made the run.
+    /// The plan that reproduces this run in the current version. Fails if a newer version made the run.
     pub fn today(self) -> Result<Plan, DecodeError> {
         let latest = latest(&self.plan.system);
         // An unknown system is reported later, when the plan is opened.

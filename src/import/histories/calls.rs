@@ -9,13 +9,13 @@ use crate::judge::DataType::{self, Counter, Lock, Queue, Register, Set};
 use crate::judge::{Call, History, Labels, Operation, Outcome, Value};
 use std::sync::Arc;
 
-/// What a register holds.
+/// The kind of value that a register holds.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Content {
     Single,
-    /// Clients append elements.
+    /// A list, to which clients append elements.
     List,
-    /// Clients append strings.
+    /// A string, to which clients append strings.
     String,
 }
 
@@ -104,7 +104,7 @@ impl Translator {
         Ok(())
     }
 
-    /// Handles an update whose answer says more than its call.
+    /// Applies an update's response to its entry: `false` can mean failure, and a value can supply a missing argument.
     fn apply_answer(&mut self, entry: &mut Entry) {
         if entry.answer == Term::NIL || self.terms.equal(entry.answer, entry.argument) {
             return;
@@ -159,8 +159,8 @@ impl Translator {
         })
     }
 
-    /// Gives each dequeue of a drain its own moments. They follow one another if nothing else happened during the drain.
-    /// Otherwise they all overlap, because any narrower intervals could invent a violation.
+    /// Gives each dequeue of a drain its own invocation and response. The dequeues are sequential if nothing else happened during
+    /// the drain. Otherwise they all overlap, because narrower intervals could invent a violation.
     fn separate_dequeues(&mut self) {
         let ranked = self.operations.iter_mut().flat_map(|Operation { invoked, returned, .. }| {
             let end = if *returned == *invoked + 1 { *invoked } else { *returned };
@@ -211,7 +211,7 @@ impl Translator {
         elements.into_iter().map(|element| self.element(element)).collect()
     }
 
-    /// The content of a register that clients append to.
+    /// The elements of a list register's value, or the characters of a string register's.
     fn list(&mut self, term: Term) -> Result<Arc<[Value]>, Finding> {
         if self.content == Content::List || term == Term::NIL {
             return self.elements(term);

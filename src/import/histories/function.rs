@@ -43,12 +43,12 @@ impl Function {
         })
     }
 
-    /// Whether the operation's value comes with its answer instead of its call.
+    /// Whether the operation's value is in its response rather than its invocation.
     pub(super) fn fetches(self) -> bool {
         matches!(self, Function::Read | Function::Dequeue | Function::Drain)
     }
 
-    /// Whether its call carries a value to store.
+    /// Whether the operation's invocation carries a value to store.
     pub(super) fn stores(self) -> bool {
         matches!(self, Function::Write | Function::Append | Function::Add | Function::Enqueue)
     }

@@ -3,7 +3,7 @@
 //! `scan` finds the records in the stream, with `syntax` and `record`. `pairing` joins calls and answers, and keeps their values
 //! in `terms`. At the end, `shape` infers the data type and the keys, and `calls` translates each operation for the judge.
 //!
-//! A verdict on a part of a file would mislead, so the first error ends the reading. Each guess becomes a notice.
+//! A verdict on part of a file would mislead, so reading stops at the first error. Each assumption becomes a notice.
 
 mod calls;
 mod function;
@@ -25,21 +25,21 @@ use crate::judge::{DataType, History, Labels};
 use pairing::Pairing;
 use scan::Scanner;
 
-/// The size at which a file is refused.
+/// The size limits above which a file is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// Maximum number of lines of any kind.
     pub lines: u32,
     /// Maximum number of operations. Each usually takes two lines.
     pub operations: u32,
-    /// Memory for texts and collections, in MB.
+    /// Maximum memory for strings and collections, in MB.
     pub values_mb: u16,
 }
 
 impl Limits {
-    /// For the command line; the default.
+    /// The limits for the command line; the default.
     pub const NATIVE: Limits = Limits { lines: 12_000_000, operations: 6_000_000, values_mb: 768 };
-    /// For a browser tab.
+    /// The limits for a browser tab.
     pub const PAGE: Limits = Limits { lines: 1_000_000, operations: 500_000, values_mb: 128 };
 
     fn admit(self, operations: usize) -> Result<(), Finding> {
@@ -61,17 +61,17 @@ impl Default for Limits {
 pub struct Options {
     /// The data type; inferred from the operations if `None`.
     pub data_type: Option<DataType>,
-    /// Treats written pairs as `[key value]`, even if no read names its key in the call.
+    /// Treats written pairs as `[key value]`, even if no read's invocation names a key.
     pub keyed: bool,
-    /// The content of every key at the start, as EDN or JSON.
+    /// The initial value of every key, as EDN or JSON.
     pub initial: Option<String>,
-    /// Orders calls and answers by their times instead of their lines.
+    /// Orders invocations and responses by timestamp instead of by line.
     pub by_time: bool,
-    /// The size at which a file is refused.
+    /// The size limits above which a file is refused.
     pub limits: Limits,
 }
 
-/// A file that was read completely.
+/// The result of reading a history file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loaded {
     /// The history, with at least one operation.
@@ -80,11 +80,11 @@ pub struct Loaded {
     pub labels: Labels,
     /// The data type, as given or inferred.
     pub data_type: DataType,
-    /// What was assumed or skipped: the first case of each kind.
+    /// Notices about assumptions and skipped input; only the first of each code.
     pub notices: Vec<Finding>,
 }
 
-/// Reads a file in pieces of any size, without keeping its text.
+/// A streaming reader for a history file. Accepts chunks of any size and does not keep the text.
 #[derive(Debug)]
 pub struct Reader {
     options: Options,
@@ -94,7 +94,7 @@ pub struct Reader {
     status: Result<(), Finding>,
 }
 
-/// Bytes that are decoded and scanned at a time.
+/// The number of bytes decoded and scanned at a time.
 const PIECE: usize = 1 << 16;
 
 impl Reader {
@@ -111,7 +111,7 @@ impl Reader {
         reader.finish()
     }
 
-    /// Takes the next bytes. After an error, every call repeats that error.
+    /// Reads the next chunk of the file. After an error, every call returns that error.
     pub fn push(&mut self, bytes: &[u8]) -> Result<(), Finding> {
         for piece in bytes.chunks(PIECE) {
             self.status.clone()?;
@@ -121,7 +121,7 @@ impl Reader {
         self.status.clone()
     }
 
-    /// Ends the file.
+    /// Ends the input and returns the history.
     pub fn finish(mut self) -> Result<Loaded, Finding> {
         self.status?;
         self.scanner.push(self.decoder.finish().0.as_str(), true, &mut self.pairing)?;
@@ -129,14 +129,14 @@ impl Reader {
     }
 }
 
-/// Whether the start of a file belongs to a history, even a faulty one, rather than a trace or a saved run.
+/// Whether a file's first bytes look like a history, even a malformed one, rather than a trace or a saved run.
 pub fn looks_like_history(start: &[u8]) -> bool {
     let mut decoder = Decoder::default();
     decoder.push(&start[..start.len().min(PIECE)]);
     scan::looks_like_history(&decoder.take())
 }
 
-/// The first notice of each kind.
+/// The first notice of each code.
 #[derive(Debug, Default)]
 struct Notices(Vec<Finding>);
 
@@ -148,7 +148,7 @@ impl Notices {
     }
 }
 
-/// Looks a name up as it is, then in lower case and without punctuation.
+/// Looks a name up as written, then in lower case without punctuation and spaces.
 fn lookup<T>(name: &str, table: impl Fn(&[u8]) -> Option<T>) -> Option<T> {
     table(name.as_bytes()).or_else(|| {
         let (mut plain, mut length) = ([0; 32], 0);

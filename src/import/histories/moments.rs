@@ -1,4 +1,4 @@
-//! The line and time of each call and answer.
+//! The line and time of each *moment*: an operation's invocation or response.
 
 use super::number::whole_number;
 use crate::base::sorted;
@@ -11,7 +11,7 @@ pub(super) struct Moments {
     pub(super) lines: Vec<u32>,
     /// The time of each moment in nanoseconds; empty once any moment lacks a usable time.
     pub(super) times_ns: Vec<u64>,
-    /// A time had a fraction, so all times are seconds.
+    /// True once a timestamp had a fraction; all numeric timestamps are then read as seconds.
     seconds: bool,
 }
 
@@ -48,7 +48,7 @@ impl Moments {
         (0.0..u64::MAX as f64).contains(&time).then_some(time.round() as u64)
     }
 
-    /// Raises each time to that of the previous moment. Returns the first line on which this was needed.
+    /// Raises each time that is earlier than the previous moment's. Returns the line of the first raised time.
     pub(super) fn make_monotonic(&mut self) -> Option<u32> {
         let (mut latest, mut first) = (0, None);
         for (time, line) in self.times_ns.iter_mut().zip(&self.lines) {
@@ -59,7 +59,7 @@ impl Moments {
         first
     }
 
-    /// Numbers the moments again in the order of their ranks. Equal ranks keep their order.
+    /// Renumbers the moments in order of rank. The sort is stable.
     pub(super) fn renumber<Rank: Ord + Copy>(&mut self, mut ranked: Vec<(Rank, &mut u32)>) {
         ranked.retain(|(_, moment)| **moment != Operation::OPEN);
         sorted::sort_by_key(&mut ranked, |(rank, _)| *rank);

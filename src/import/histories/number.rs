@@ -1,11 +1,11 @@
-//! Numbers by value: `10`, `10.0`, `1.0E1` and Clojure's `10N` and `10M` are the same. Nothing is rounded.
+//! Compares numbers by value: `10`, `10.0`, `1.0E1` and Clojure's `10N` and `10M` are equal. Nothing is rounded.
 
 use std::fmt;
 
-/// A number is written without an exponent if that takes at most this many zeros.
+/// The maximum number of padding zeros before a number is written with an exponent.
 const ZEROS_MAX: i64 = 20;
 
-/// `digits` times ten to the power of `exponent`.
+/// An exact decimal number: `digits` times ten to the power of `exponent`.
 #[derive(Debug)]
 pub(super) struct Decimal {
     negative: bool,
@@ -52,7 +52,7 @@ impl fmt::Display for Decimal {
     }
 }
 
-/// The value of a word, if it is a whole number that fits.
+/// The value of a token, if it is an integer that fits in an `i64`.
 pub(super) fn whole_number(word: &str) -> Option<i64> {
     word.parse().ok().or_else(|| Decimal::parse(word)?.to_string().parse().ok())
 }

@@ -1,4 +1,4 @@
-//! Joins each call with its answer.
+//! Pairs each invocation with its response.
 
 use super::function::Function;
 use super::moments::Moments;
@@ -10,7 +10,7 @@ use super::{Finding, Limits, Notices, Options};
 use crate::judge::{Operation, Outcome, Value};
 use rustc_hash::FxHashMap;
 
-/// An operation as the file has it. Absent terms are nil.
+/// An operation as written in the file. An absent key, argument or response is nil.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Entry {
     pub(super) client: u32,
@@ -56,9 +56,9 @@ pub(super) struct Draft {
 #[derive(Debug)]
 pub(super) struct Pairing {
     draft: Draft,
-    /// By client, the entry that waits for its answer.
+    /// For each client, the index of its pending operation in `draft.entries`.
     open: Vec<Option<u32>>,
-    /// Each record is a whole operation with two times. The first operation decides this.
+    /// True if each record is a whole operation with a start and an end time. The first operation decides this.
     whole: bool,
     by_time: bool,
     limits: Limits,
@@ -202,7 +202,7 @@ impl Pairing {
         form.map_or(Ok(Term::NIL), |form| self.draft.terms.add_or_reuse(form, earlier).map_err(|finding| (form.start(), finding)))
     }
 
-    /// An error in a record that does not fit an earlier call.
+    /// An error at a record that conflicts with the invocation of entry `index`.
     fn conflict(&self, code: &'static str, record: &Record<'_>, index: u32) -> Mistake {
         let line = self.draft.moments.line(self.draft.entries[index as usize].invoked);
         (record.start, Finding::error(code, &[("line", &line.to_string())]))
@@ -228,8 +228,8 @@ impl Pairing {
     }
 }
 
-/// Operations that touch in time overlap, unless one client called both. At any one time, only one client can keep its order:
-/// a second would put operations of different clients in order too, which could invent a violation.
+/// Orders the moments by timestamp. Operations whose ends and starts share a timestamp overlap, unless one client issued both.
+/// Only one client per timestamp keeps its order: a second would also order different clients, which could invent a violation.
 fn order_by_time(entries: &mut [Entry], moments: &mut Moments, notices: &mut Notices) {
     let time = |moment: u32| moments.times_ns.get(moment as usize).copied().unwrap_or(u64::MAX);
     entries.sort_unstable_by_key(|entry| (time(entry.invoked), time(entry.returned), entry.invoked));

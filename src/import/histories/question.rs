@@ -1,4 +1,4 @@
-//! The names of models on the command line.
+//! Parses the model names accepted on the command line.
 
 use super::lookup;
 use crate::judge::{DataType, Model};

@@ -5,15 +5,15 @@ use super::syntax::{self, Form, Kind, Node, Stop};
 use super::{Finding, lookup};
 use crate::judge::Outcome;
 
-/// An error at a byte offset of the scanned text.
+/// An error with its byte offset in the scanned text.
 pub(super) type Mistake = (usize, Finding);
 
-/// An error that quotes a form.
+/// An error at a form, with the form's source text as its argument.
 pub(super) fn wrong(code: &'static str, form: Form<'_>) -> Mistake {
     (form.start(), Finding::error(code, &[("what", form.source())]))
 }
 
-/// The error for a text that ends or goes wrong in a record that starts on `line`.
+/// The error for a truncated, malformed or too deeply nested record that starts on `line`.
 pub(super) fn malformed(stop: Stop, text: &str, line: u32) -> Mistake {
     let line = line.to_string();
     match stop {
@@ -40,9 +40,9 @@ pub(super) enum Field {
     Found,
     /// True if the outcome is unknown.
     Unknown,
-    /// The answer, unless the record has a value or lacks the time of its answer.
+    /// The operation's result. Used only if the record has an end time and no value.
     Response,
-    /// The two values of a `cas`.
+    /// The expected value of a `cas`; `To` is the new value.
     From,
     To,
     /// The fifth column of a log line.
@@ -51,12 +51,12 @@ pub(super) enum Field {
     History,
 }
 
-/// The names whose value can be a struct of further fields.
+/// The field and rank of the keys `input` and `output`, whose values may be maps of further fields.
 const INPUT: (Field, u8) = (Field::Value, 1);
 const OUTPUT: (Field, u8) = (Field::Output, 0);
 
 impl Field {
-    /// The field, and the rank of this name for it. The lowest rank in a record counts.
+    /// The field that a key names, and the key's rank. If a record has several keys for one field, the lowest rank wins.
     pub(super) fn from_name(name: &str) -> Option<(Field, u8)> {
         lookup(name, |name| {
             Some(Some(match name {
@@ -159,7 +159,7 @@ impl<'a> Record<'a> {
         Ok(record)
     }
 
-    /// Takes a field out if it is a map with no other fields than these.
+    /// Removes a field and returns it as a nested record, if its value is a map whose keys all name `members`.
     fn take_struct(&mut self, field: Field, members: &[Field]) -> Option<Record<'a>> {
         let is_member = |key: Form<'_>| Field::from_name(key.name()).is_some_and(|(field, _)| members.contains(&field));
         let map = self.get(field).filter(|map| map.kind() == Kind::Map && map.children().step_by(2).all(is_member))?;
@@ -217,7 +217,7 @@ impl<'a> Record<'a> {
             && self.named_function() == Some(Function::Read)
     }
 
-    /// Whether the answer is nil, whatever zero value stands in for it.
+    /// Whether the record reports a missing key. The response is then nil, even if the record has a zero value.
     pub(super) fn found_nothing(&self) -> bool {
         self.lacks_key() || self.get(Field::Found).is_some_and(|found| found.name() == "false")
     }
@@ -227,14 +227,14 @@ impl<'a> Record<'a> {
         error.is_some_and(|error| ["timeout", "timedout", "deadline"].iter().any(|word| error.contains(word)))
     }
 
-    /// Reads the last two of five columns as key and value. Returns whether there are five.
+    /// Reads the last two columns of a five-column log line as key and value. Returns false if there is no fifth column.
     pub(super) fn shift_key(&mut self) -> bool {
         let Some(value) = self.fields[Field::Extra as usize].take() else { return false };
         self.fields[Field::Key as usize] = self.fields[Field::Value as usize].replace(value);
         true
     }
 
-    /// Reads `process :type :f value` from an offset. The text ends with the line.
+    /// Reads the columns `process :type :f value` from byte offset `start`. `text` must end at the end of that line.
     pub(super) fn from_columns(text: &'a str, start: usize, nodes: &'a mut [Vec<Node>; 5]) -> Result<Record<'a>, Stop> {
         let (mut record, mut at) = (Record { start, fields: [None; FIELDS] }, start);
         let [nodes @ .., extra] = nodes;
@@ -255,7 +255,7 @@ impl<'a> Record<'a> {
         self.fields[field as usize]
     }
 
-    /// The field, unless it is nil.
+    /// A field's value, unless it is absent or nil.
     pub(super) fn given(&self, field: Field) -> Option<Form<'a>> {
         self.get(field).filter(|form| !form.is_nil())
     }
@@ -270,7 +270,7 @@ impl<'a> Record<'a> {
             && self.get(Field::Type).and_then(|form| Phase::from_name(form.name())).is_none()
     }
 
-    /// The type. A status takes the place of a missing type, and can turn a `return` into a failure.
+    /// The record's phase, from its type or else its status. A status also overrides the type `ok` or `return`.
     pub(super) fn phase(&self) -> Result<Option<Phase>, Mistake> {
         if self.get(Field::Unknown).is_some_and(|unknown| unknown.name() == "true") && self.given(Field::Type).is_none() {
             return Ok(Some(Phase::Complete(Outcome::Unknown)));
@@ -287,13 +287,13 @@ impl<'a> Record<'a> {
         Ok(status.filter(|_| phase == Phase::Complete(Outcome::Ok)).and_then(of_status).or(Some(phase)))
     }
 
-    /// Beside a value, a result such as `ok` or `timeout` is the outcome.
+    /// The output field, if it holds a status such as `ok` or `timeout` and the record also has a value.
     fn output_as_status(&self) -> Option<Form<'a>> {
         let is_status = |name: &str| !matches!(name, "true" | "false") && Phase::from_name(name).is_some();
         self.get(Field::Output).filter(|form| self.get(Field::Value).is_some() && is_status(form.name()))
     }
 
-    /// What the operation returned. `whole` says that the record also holds the call.
+    /// The operation's return value. `whole` is true if the record also holds the invocation.
     pub(super) fn answer(&self, whole: bool) -> Option<Form<'a>> {
         let (value, output) = (self.get(Field::Value), self.get(Field::Output).filter(|_| self.output_as_status().is_none()));
         // A Jepsen test may keep its client's raw result beside the value.
@@ -306,7 +306,7 @@ impl<'a> Record<'a> {
         self.get(Field::Function).is_some_and(|form| form.name().eq_ignore_ascii_case("txn"))
     }
 
-    /// The function. A transaction `[[f key value]]` first becomes its only operation.
+    /// The record's function. A transaction with one operation, `[[f key value]]`, is unwrapped first; any other is an error.
     pub(super) fn function(&mut self) -> Result<Function, Mistake> {
         if self.is_transaction() {
             let steps = self.require(Field::Value, "value")?;
@@ -321,8 +321,8 @@ impl<'a> Record<'a> {
     }
 }
 
-/// The offset of `process :type :f` in a log line, after any prefix. It also finds columns that are cut or misspelled, so that
-/// they cause an error.
+/// The byte offset of `process :type :f` in a log line, after any prefix. Also finds truncated or misspelled columns, so that
+/// they cause an error instead of being skipped.
 pub(super) fn find_columns(line: &str) -> Option<usize> {
     let bytes = line.as_bytes();
     let colon = bytes.windows(2).position(|pair| pair[1] == b':' && pair[0].is_ascii_whitespace())? + 1;

@@ -5,18 +5,18 @@ use super::pairing::Pairing;
 use super::record::{Field, Mistake, Record, find_columns, malformed};
 use super::syntax::{self, Kind, Node, Stop};
 
-/// Longest record or log line. A list of records on one line may be longer.
+/// The maximum size of a record or log line, in MB. A list of records on one line may be longer.
 const RECORD_MAX_MB: usize = 16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Format {
-    /// Only titles and comments so far.
+    /// Only titles and comments have been read so far.
     Undecided,
     Maps,
     Log,
 }
 
-/// A byte offset in the pending text, and its place in the file. It only moves forward.
+/// A byte offset in the pending text, with its line and column in the file. Only moves forward.
 #[derive(Clone, Copy, Debug)]
 struct Cursor {
     at: usize,
@@ -37,7 +37,7 @@ impl Cursor {
 #[derive(Debug)]
 pub(super) struct Scanner {
     pending: String,
-    /// The length of `pending` at which an incomplete record is tried again. It doubles, which keeps the work linear.
+    /// The length of `pending`, in bytes, at which an incomplete record is parsed again. Doubling it keeps the work linear.
     retry_at: usize,
     cursor: Cursor,
     format: Format,
@@ -96,7 +96,7 @@ impl Scanner {
         }
     }
 
-    /// Reads the record, bracket or line at the cursor and returns its end, unless that takes more text.
+    /// Reads the record, bracket or line at the cursor. Returns its end offset, or `None` if more text is needed.
     fn item(&mut self, text: &str, last: bool, pairing: &mut Pairing) -> Result<Option<usize>, Mistake> {
         let Cursor { at, line, .. } = self.cursor;
         let rest = &text[at..];
@@ -189,7 +189,7 @@ fn is_jepsen_log(line: &str) -> bool {
     (line.contains("jepsen.") && (line.contains("INFO") || line.contains("WARN"))) || line.starts_with(":nemesis")
 }
 
-/// Whether a map starts here, with or without a tag.
+/// Whether the text starts with a map, with or without an EDN tag.
 fn starts_map(text: &str) -> bool {
     let Some(tagged) = text.strip_prefix('#') else { return text.starts_with('{') };
     let after = tagged.trim_start_matches(|letter: char| letter.is_alphanumeric() || "._-/#".contains(letter));

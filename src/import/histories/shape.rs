@@ -1,4 +1,4 @@
-//! Infers what only the whole file shows: where the keys are, the data type, and how an absent value is written.
+//! Infers properties of the whole history: where the keys are, the data type, and how an absent value is written.
 
 use super::function::Function::{self, *};
 use super::pairing::{Draft, Entry};
@@ -76,8 +76,8 @@ fn split(entry: &mut Entry, terms: &Terms) -> bool {
     terms.equal(key, entry.key)
 }
 
-/// The type of the first operation that belongs to only one. Otherwise, additions of numbers make a counter, unless a read
-/// returns a collection.
+/// Infers the data type from the first operation that only one type has. Failing that, a history without `add` is a register,
+/// one that only adds and reads numbers is a counter, and any other is a set.
 pub(super) fn data_type(Draft { entries, terms, .. }: &Draft) -> DataType {
     let owner = |entry: &Entry| match entry.function {
         Write | Cas | Append => Some(DataType::Register),
@@ -100,7 +100,7 @@ pub(super) fn data_type(Draft { entries, terms, .. }: &Draft) -> DataType {
     }
 }
 
-/// Reads this answer of a function as nil, unless an operation stores it.
+/// Replaces the response `answer` of `function` with nil, unless some operation stores that value.
 pub(super) fn read_as_nil(draft: &mut Draft, function: Function, answer: &str) {
     let Some(answer) = draft.terms.find(answer) else { return };
     let stored = |entry: &Entry| match entry.function {

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-/// Deepest nesting. It also bounds the recursion over values.
+/// The maximum nesting depth of a form. Also bounds the recursion over values.
 pub(super) const DEPTH_MAX: usize = 100;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,11 +20,11 @@ pub(super) struct Node {
     kind: Kind,
     start: u32,
     end: u32,
-    /// The number of nodes in this form. They follow it directly.
+    /// The number of nodes in this form, itself included. Its descendants follow it directly.
     size: u32,
 }
 
-/// Why there is no form. Places are byte offsets.
+/// The reason that parsing failed. Positions are byte offsets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stop {
     Incomplete,
@@ -32,7 +32,7 @@ pub(super) enum Stop {
     TooDeep(usize),
 }
 
-/// A value in the text.
+/// A parsed EDN or JSON value that borrows its source text.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Form<'a> {
     text: &'a str,
@@ -66,7 +66,7 @@ impl<'a> Form<'a> {
         self.source().eq_ignore_ascii_case("nil") || self.source().eq_ignore_ascii_case("null")
     }
 
-    /// The elements; for a map, keys and values in turn.
+    /// The elements of a collection; for a map, keys and values alternate.
     pub(super) fn children(self) -> impl Iterator<Item = Form<'a>> {
         let mut rest = &self.nodes[1..];
         std::iter::from_fn(move || {
@@ -154,7 +154,7 @@ impl Parser<'_> {
         if depth < DEPTH_MAX { Ok(depth + 1) } else { Err(Stop::TooDeep(self.at)) }
     }
 
-    /// The form after a tag or a discard mark.
+    /// Parses the form after a tag or the discard mark `#_`.
     #[cold]
     fn prefixed(&mut self, depth: usize) -> Result<(), Stop> {
         let depth = self.deeper(depth)?;

@@ -1,4 +1,4 @@
-//! The values of a file, kept until the data type says what a collection means.
+//! Stores a file's values until the data type is known, which decides how collections are interpreted.
 
 use super::Finding;
 use super::number::{Decimal, whole_number};
@@ -8,13 +8,13 @@ use crate::judge::Value;
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
 
-/// A value or a collection in eight bytes. Collections use the upper half of the indices of texts.
+/// An eight-byte handle for a scalar or a collection. A collection is a text index from `FIRST_COLLECTION` upward.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Term(Value);
 
 const FIRST_COLLECTION: u32 = 1 << 31;
 const COLLECTIONS: [(Kind, &str, &str); 3] = [(Kind::List, "[", "]"), (Kind::Set, "#{", "}"), (Kind::Map, "{", "}")];
-/// Approximate bytes for an entry in a table and its label.
+/// The approximate memory overhead of one interned string or name, in bytes.
 pub(super) const ENTRY_BYTES: usize = 96;
 
 impl Term {
@@ -25,7 +25,7 @@ impl Term {
     }
 }
 
-/// What a text stands for. Texts of different sorts are never equal.
+/// The kind of an interned string. Strings of different kinds are never equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Sort {
     /// A string, keyword or symbol.
@@ -39,7 +39,7 @@ pub(super) struct Terms {
     texts: Vec<(Sort, Arc<str>)>,
     /// The index of each interned text, in one table per sort.
     indices: [FxHashMap<Arc<str>, u32>; 2],
-    /// Each collection is a header (length times four, plus its index in `COLLECTIONS`), then its elements.
+    /// All collections, flattened. Each is a header cell (4 × its length + its kind's index in `COLLECTIONS`), then its elements.
     cells: Vec<Term>,
     bytes: u64,
     max_mb: u16,
@@ -50,7 +50,7 @@ impl Terms {
         Terms { max_mb, ..Terms::default() }
     }
 
-    /// Counts memory against the limit.
+    /// Adds `bytes` to the memory used. Fails if the total exceeds the limit.
     pub(super) fn charge(&mut self, bytes: usize) -> Result<(), Finding> {
         self.bytes += bytes as u64;
         if self.bytes + size_of_val(self.cells.as_slice()) as u64 > u64::from(self.max_mb) << 20 {
@@ -84,7 +84,7 @@ impl Terms {
         self.intern(&text.ok_or_else(|| Finding::error("history-text", &[("what", form.source())]))?)
     }
 
-    /// The list `[first second]`.
+    /// Stores the list `[first second]`.
     pub(super) fn add_pair(&mut self, first: Term, second: Term) -> Result<Term, Finding> {
         let header = self.cells.len();
         self.cells.extend([Term(Value(4 * 2)), first, second]);
@@ -96,7 +96,7 @@ impl Terms {
         self.collection(term).is_some_and(|(kind, _)| COLLECTIONS[kind].0 == Kind::Map)
     }
 
-    /// Like `add`, but returns `earlier` itself for an equal value. Most answers repeat their call's.
+    /// Like `add`, but returns `earlier` if the value equals it. Saves memory: most responses repeat their invocation's value.
     pub(super) fn add_or_reuse(&mut self, form: Form<'_>, earlier: Term) -> Result<Term, Finding> {
         let kept = self.cells.len();
         let term = self.add(form)?;
@@ -159,12 +159,12 @@ impl Terms {
         (COLLECTIONS[kind].0 == Kind::List).then_some((first, second))
     }
 
-    /// The term as one value. A collection becomes its canonical text.
+    /// Converts a term to a single `Value`. A collection is interned as its canonical text.
     pub(super) fn value(&mut self, term: Term) -> Result<Value, Finding> {
         if self.collection(term).is_some() { Ok(self.intern_as(Sort::Literal, &self.show(term))?.0) } else { Ok(term.0) }
     }
 
-    /// Canonical EDN, with sets and maps sorted.
+    /// Formats a term as canonical EDN, with sets and maps sorted.
     pub(super) fn show(&self, term: Term) -> String {
         if let Some(text) = self.text(term) {
             return if text.chars().all(char::is_alphanumeric) { label(text) } else { quoted(text) };
@@ -186,7 +186,7 @@ impl Terms {
         format!("{open}{}{close}", parts.join(" "))
     }
 
-    /// The name of a client or a key.
+    /// The display name of a client or a key.
     pub(super) fn name(&self, term: Term) -> String {
         self.text(term).map_or_else(|| self.show(term), printable)
     }
@@ -197,7 +197,7 @@ impl Terms {
     }
 }
 
-/// Quotes a text that could be mistaken for another value.
+/// The display form of a string, quoted if it could be mistaken for another value.
 fn label(text: &str) -> String {
     let is_literal = Decimal::parse(text).is_some() || COLLECTIONS.iter().any(|(_, open, _)| text.starts_with(open));
     if matches!(text, "" | "nil") || text.trim() != text || is_literal { quoted(text) } else { printable(text) }

@@ -42,7 +42,7 @@ impl Class {
         &self.ranges
     }
 
-    /// Length in bytes of the character at `at`, if it is there and in the set. `text` is UTF-8, `at` a boundary.
+    /// The length in bytes of the character at offset `at`, if it is in the set and before `end`. `at` must be a UTF-8 boundary.
     #[inline]
     pub(super) fn matches(&self, text: &[u8], at: usize, end: usize) -> Option<usize> {
         if at >= end {
@@ -99,7 +99,7 @@ pub(super) fn space() -> Class {
     Class::of(single.map(|letter| (letter, letter)).into_iter().chain(ranges))
 }
 
-/// The characters that `\s` matches.
+/// A predicate for the characters that `\s` matches.
 pub fn spaces() -> impl Fn(char) -> bool {
     let class = space();
     move |letter| within(&class.ranges, letter)

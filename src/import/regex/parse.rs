@@ -31,9 +31,9 @@ pub enum Problem {
     BadRange,
     /// `{3,2}`.
     BadCount,
-    /// `*` after nothing that can be repeated.
+    /// A quantifier such as `*` with nothing to repeat.
     NothingToRepeat,
-    /// A `\` at the end.
+    /// A `\` at the end of the pattern.
     OpenEscape,
     /// `\p{..}`: Unicode property classes are not supported.
     UnicodeClass,
@@ -41,7 +41,7 @@ pub enum Problem {
     UnknownGroup,
     /// A group's name is empty, begins with a digit, or has no `>`.
     BadName,
-    /// Two groups have this name.
+    /// Two groups have the same name.
     NameTwice,
     /// Groups are nested too deeply.
     TooDeep,
@@ -72,7 +72,7 @@ impl Problem {
     }
 }
 
-/// A pattern as a tree.
+/// The syntax tree of a pattern.
 #[derive(Clone, Debug)]
 pub(super) struct Tree {
     pub(super) root: Node,
@@ -372,7 +372,7 @@ impl Parser {
     }
 }
 
-/// The one character of a set that has one.
+/// The only character of a set; `None` unless it has exactly one.
 fn single(class: &Class) -> Option<char> {
     match class.ranges() {
         [(low, high)] if low == high => Some(*low),

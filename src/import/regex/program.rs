@@ -14,12 +14,12 @@ pub struct Program {
     names: Vec<String>,
 }
 
-/// Where matches begin and end.
+/// The positions at which a match may begin and end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Bounds {
-    /// Anywhere.
+    /// A match may begin and end anywhere.
     None,
-    /// At the start and the end of a line.
+    /// A match must begin at the start of a line and end at the end of one.
     Lines,
 }
 
@@ -37,11 +37,11 @@ impl Program {
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Instruction {
-    /// One character of a set.
+    /// Matches one character of the set with this index.
     Class(u32),
     /// A greedy loop over a set. Holds the set's index and the join's number.
     Star(u32, u32),
-    /// Try the first target, then the second.
+    /// Tries the first target, and the second on backtracking.
     Split(u32, u32),
     Jump(u32),
     /// Saves the position in a slot: 2n for the start of group n, 2n + 1 for its end.
@@ -81,7 +81,7 @@ struct Compiler {
     joins: u32,
 }
 
-/// `None` means that the program is too large.
+/// The result of a compile step; `None` if the program is too large.
 type Done<T> = Option<T>;
 
 impl Compiler {

@@ -3,7 +3,7 @@
 use super::class::Class;
 use super::parse::{Assertion, Node};
 
-/// Makes each `\r` optional that comes before `\n` or `$`, or at the end of the pattern.
+/// Makes each `\r` optional if it precedes `\n` or `$`, or ends the pattern.
 pub(super) fn whole(mut root: Node) -> Node {
     match &mut root {
         Node::Sequence(nodes) => nodes.last_mut().into_iter().for_each(may_be_missing),

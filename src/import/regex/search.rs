@@ -12,7 +12,7 @@ use super::parse::Assertion;
 use super::program::{Bounds, Instruction, Program};
 use std::collections::VecDeque;
 
-/// A match: byte ranges of the whole and of each group.
+/// A match: the byte ranges of the whole match and of each group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
     /// Start offset in bytes.
@@ -23,7 +23,7 @@ pub struct Found {
 }
 
 impl Found {
-    /// The byte range of a group, if it took part.
+    /// The byte range of a group; `None` if the group did not participate in the match.
     pub fn group(&self, number: usize) -> Option<(usize, usize)> {
         let (start, end) = (*self.slots.get(number * 2)?, *self.slots.get(number * 2 + 1)?);
         (start != NONE && end != NONE && start <= end).then_some((start, end))
@@ -48,7 +48,7 @@ const NONE: usize = usize::MAX;
 enum Frame {
     /// Resume at this instruction and position.
     Try(u32, usize),
-    /// Give back one character of a greedy loop. Holds the next instruction, the loop's start and the current position.
+    /// Backtrack a greedy loop by one character. Holds the next instruction, the loop's start offset and the current offset.
     Shorter(u32, usize, usize),
     /// Restore a capture slot's earlier value.
     Restore(u32, usize),
@@ -57,12 +57,12 @@ enum Frame {
 /// A resumable search for all matches in one text.
 #[derive(Debug)]
 pub struct Search {
-    /// The text's start and end.
+    /// The byte range to search.
     begin: usize,
     end: usize,
-    /// The start of the current attempt.
+    /// The byte offset at which the current match attempt starts.
     start: usize,
-    /// True during an attempt.
+    /// True while a match attempt is in progress.
     trying: bool,
     slots: Vec<usize>,
     stack: Vec<Frame>,
@@ -85,7 +85,7 @@ impl Search {
         }
     }
 
-    /// Steps taken so far.
+    /// The number of steps taken so far.
     pub fn steps(&self) -> u64 {
         self.steps
     }
@@ -95,7 +95,7 @@ impl Search {
         self.start
     }
 
-    /// Searches for the next match for about `fuel` steps at most. `text` must be the same at every call.
+    /// Searches for the next match. Returns [`Outcome::Pending`] after about `fuel` steps. `text` must be the same in every call.
     pub fn next(&mut self, program: &Program, text: &str, fuel: u64) -> Outcome {
         let bytes = text.as_bytes();
         let until = self.steps + fuel;
@@ -128,7 +128,7 @@ impl Search {
         }
     }
 
-    /// The next place at which a match can begin. Beyond the end if there is none.
+    /// The next byte offset after `at` at which a match can begin; `end + 1` if there is none.
     fn start_after(&mut self, program: &Program, text: &[u8], at: usize) -> usize {
         match program.bounds {
             Bounds::Lines => self.line_after(text, at),
@@ -137,7 +137,7 @@ impl Search {
         }
     }
 
-    /// The start of the next line. Beyond the end if there is none.
+    /// The byte offset of the next line's start; `end + 1` if there is none.
     fn line_after(&mut self, text: &[u8], at: usize) -> usize {
         let mut at = at;
         while at < self.end {
@@ -183,7 +183,7 @@ impl Search {
         }
     }
 
-    /// Follows one path until it matches or fails.
+    /// Executes instructions from `pc` at offset `at`. Returns the end of the match, or `None` if this path fails.
     fn follow(&mut self, program: &Program, text: &[u8], pc: u32, at: usize, limit: usize) -> Option<usize> {
         let (mut pc, mut at) = (pc, at);
         loop {
@@ -263,19 +263,19 @@ impl Search {
 /// search has passed them.
 #[derive(Debug)]
 struct Marks {
-    /// The number of words for one position of the text.
+    /// The number of 64-bit words per text position.
     width: usize,
-    /// The number of the first page.
+    /// The page number of `pages[0]`.
     first: usize,
     pages: VecDeque<Option<Box<[u64]>>>,
     spare: Vec<Box<[u64]>>,
-    /// Longest match, bytes.
+    /// The maximum length of a match, in bytes.
     span_max: usize,
 }
 
 /// The number of text positions on one page.
 const PAGE: usize = 256;
-/// Maximum number of words of marks at once: 32 MB.
+/// The maximum number of 64-bit words of marks held at once: 32 MB.
 const WORDS_MAX: usize = 4 << 20;
 const SPARE_MAX: usize = 16;
 
@@ -285,7 +285,7 @@ impl Marks {
         Marks { width, first: 0, pages: VecDeque::new(), spare: Vec::new(), span_max: SPAN_MAX.min(WORDS_MAX / width) }
     }
 
-    /// Marks a state. True if it was marked already.
+    /// Marks a state as visited. Returns true if it already was.
     #[inline]
     fn mark(&mut self, join: u32, at: usize) -> bool {
         let page = (at / PAGE).saturating_sub(self.first);

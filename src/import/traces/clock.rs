@@ -6,7 +6,7 @@ use crate::import::json::{Json, Unexpected};
 use crate::import::text::Text;
 use crate::import::time::scaled;
 
-/// Returns true and adds a notice if all counts are 0. A model checker prints such a state before the first event.
+/// Returns true and adds a notice if all of a clock's counts are 0, as in the initial state that a model checker prints.
 pub(super) fn skip_initial(draft: &mut Draft, text: &Text, clock: Span) -> bool {
     let zero = |entry: &str| entry.rsplit_once(':').is_some_and(|(_, count)| count.trim_matches([' ', '\n', '"', '}']) == "0");
     let initial = text.slice(clock).split(',').all(zero);
@@ -16,7 +16,7 @@ pub(super) fn skip_initial(draft: &mut Draft, text: &Text, clock: Span) -> bool 
     initial
 }
 
-/// Completes the event that a draft has begun, or leaves it out if its clock cannot be read.
+/// Parses a clock and completes the draft's current event. Drops the event with an error if the clock is malformed.
 pub(super) fn add_event(draft: &mut Draft, text: &Text, clock: Span, entry: Entry<'_>) {
     let written = text.slice(clock);
     let read = entries(draft, written).or_else(|wrong| {
@@ -38,8 +38,8 @@ pub(super) fn add_event(draft: &mut Draft, text: &Text, clock: Span, entry: Entr
     }
 }
 
-/// Reads a clock into a draft. An array has the counts of the hosts 0, 1, 2 and so on. Returns the position of an unpaired
-/// surrogate, if any.
+/// Parses a clock into the draft's current event. An array lists the counts of hosts 0, 1, 2 and so on. Returns the byte offset
+/// of the first unpaired surrogate, if any.
 pub(super) fn entries(draft: &mut Draft, written: &str) -> Result<Option<usize>, Unexpected> {
     let mut json = Json::new(written);
     if json.take(b'[') {

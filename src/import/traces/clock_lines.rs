@@ -20,7 +20,7 @@ pub(super) struct ClockLine<'a> {
     prefix: &'a str,
     host: &'a str,
     clock: &'a str,
-    /// The text after the clock, or else between host and clock.
+    /// The text after the clock or, if there is none, between the host and the clock.
     message: &'a str,
 }
 
@@ -54,12 +54,12 @@ impl<'a> ClockLine<'a> {
         next_to_clock.filter(first_word).or_else(|| word_ends.find_map(host_until)).or(next_to_clock)
     }
 
-    /// The time, if the prefix is nothing else.
+    /// The time in microseconds, if the prefix is exactly one timestamp.
     fn at_us(&self) -> Option<u64> {
         time::whole(self.prefix)
     }
 
-    /// True if it has only a host, a clock and perhaps a time or a number.
+    /// True if the line has only a host, a clock and optionally a leading timestamp or number.
     pub(super) fn is_plain(&self) -> bool {
         self.message.is_empty() && (self.prefix.is_empty() || self.at_us().or(Unit::NS.read(self.prefix)).is_some())
     }
@@ -72,12 +72,12 @@ pub(super) fn is_separator(sign: char) -> bool {
 enum Kind<'a> {
     Blank,
     Clock(ClockLine<'a>),
-    /// Begins the execution with this name.
+    /// A delimiter line, with the name of the execution that it begins.
     Delimiter(&'a str),
     Text,
 }
 
-/// Where an event's text is, seen from its clock line.
+/// The line that holds an event's text, relative to its clock line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Side {
     Same,
@@ -85,12 +85,12 @@ enum Side {
     Previous,
 }
 
-/// Evidence for one side, the strongest first.
+/// The evidence that event texts are on one side of their clock lines. Fields are compared in order, strongest first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Evidence {
     /// True if the first clock line has "Initialization Complete", GoVector's first message, on this side.
     initialization: bool,
-    /// The number of clock lines with a text on this side, and the number of those without a blank line in between.
+    /// The number of clock lines with a text on this side; `adjacent` counts those with no blank line in between.
     texts: u32,
     adjacent: u32,
 }
@@ -108,10 +108,10 @@ pub(super) struct Reader {
     with_message: u32,
     next: Evidence,
     previous: Evidence,
-    /// The last nonblank line, if it is a clock line or a text that is still unpaired.
+    /// The number of the last nonblank line, if it is a clock line (`open_clock`) or text line (`open_text`) that is still unpaired.
     open_clock: Option<u32>,
     open_text: Option<u32>,
-    /// The current execution: its name, and its draft from its first event onward.
+    /// The current execution's name; `draft` is its index in the drafts once it has an event.
     name: String,
     draft: Option<usize>,
     repeats: HashMap<String, u32>,
@@ -151,7 +151,7 @@ impl Reader {
         Some(program.group("trace").and_then(|group| found.group(group)).map_or("", |(from, to)| &line[from..to]))
     }
 
-    /// One line of the first pass.
+    /// First pass: adds one line to the evidence for each side.
     fn survey(&mut self, text: &Text, line: u32) {
         let kind = self.kind(text.line(line));
         if matches!(kind, Kind::Blank) {
@@ -197,7 +197,7 @@ impl Reader {
         (self.side, self.lines, self.open_clock, self.open_text) = (Some(side), Lines::of(self.file), None, None);
     }
 
-    /// One line of the second pass.
+    /// Second pass: pairs one line with its clock or text line, and adds the event.
     fn pair(&mut self, text: &Text, into: &mut Executions, line: u32, side: Side) {
         match (self.kind(text.line(line)), side) {
             (Kind::Blank, _) => {}
@@ -228,7 +228,7 @@ impl Reader {
         }
     }
 
-    /// Finishes a clock line or a text line that has no partner.
+    /// Flushes the unpaired line: a clock line becomes an event on its own, and a text line is skipped.
     fn close(&mut self, text: &Text, into: &mut Executions) {
         if let Some(line) = self.open_clock.take() {
             self.event(text, into, line, None);

@@ -10,14 +10,15 @@ use crate::import::regex::Program;
 use crate::import::text::{File, Text};
 use crate::import::time;
 
-/// Maximum number of nonblank lines before a parser or JSON.
+/// The maximum number of nonblank title lines before a parser pattern or JSON.
 const TITLE_MAX: usize = 20;
 /// The number of bytes of JSON that decide its format.
 const JSON_HEAD: usize = 1 << 14;
 
 type Detected = Result<Option<Box<dyn FormatReader>>, Vec<Finding>>;
 
-/// The reader for a file that has a parser, JSON or vector clocks. A skipped title is added to `findings`.
+/// Chooses the reader for a file with a parser pattern, JSON or vector clocks; `None` for any other file. Reports skipped
+/// title lines in `findings`.
 pub(super) fn reader_for(text: &Text, file: File, options: &Options, findings: &mut Vec<Finding>) -> Detected {
     let (format, delimiter) = (options.format, options.delimiter.as_deref());
     let with_parser = |line: Option<u32>| -> Detected {
@@ -76,20 +77,20 @@ fn is_parser(line: &str) -> bool {
     (line.contains("(?<") || line.contains("(?P<")) && (!(line.starts_with('{') || line.starts_with("[{")) || complete())
 }
 
-/// True if an object or an array of objects begins the file, and is not the text of a clock line.
+/// True if the file begins with a JSON object or array of objects that is not the event text of a following clock line.
 fn begins_json(text: &Text, file: File) -> bool {
     let mut signs = text.slice((file.from, file.to)).chars().filter(|sign| !sign.is_whitespace());
     let opens = matches!([signs.next(), signs.next()], [Some('{'), Some('"' | '\'' | '}')] | [Some('['), Some('{')]);
     opens && !ClockLine::of(text.line(file.first + 1)).is_some_and(|line| line.is_plain())
 }
 
-/// Whether a log has vector clocks. One stray line that prints a map by host is not enough.
+/// Whether a log has vector clocks: its first lines include a plain clock line, or over a fifth of them are clock lines.
 fn has_clocks(text: &Text, file: File) -> bool {
     let clocks: Vec<_> = text.head(file).filter_map(|(_, line)| ClockLine::of(line)).collect();
     clocks.iter().any(ClockLine::is_plain) || clocks.len() * 5 > text.head(file).count()
 }
 
-/// True if line 1 leaves the parser empty and line 2 is a delimiter: it looks like a pattern, or it recurs and is no event's text.
+/// True if line 1 (the parser) is empty and line 2 is a delimiter: it looks like a pattern, or recurs and is not an event's text.
 fn has_only_delimiter(text: &Text, file: File) -> bool {
     let [first, second, third] = [0, 1, 2].map(|n| text.line(file.first + n).trim());
     let pattern = second.starts_with('^') || ["(?<", ".*", ".+", "\\d", "=+", "-+"].iter().any(|part| second.contains(part));

@@ -10,14 +10,14 @@ use std::fmt::Debug;
 
 /// The reader of one log format.
 pub(super) trait FormatReader: Debug + Send + Sync {
-    /// Continues until all is read, or until `spent` returns true. True when all is read.
+    /// Reads until the input ends or `spent` returns true. Returns true at the end of the input.
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool;
 
     /// The byte offset reached in the text.
     fn position(&self, text: &Text) -> u32;
 }
 
-/// Bytes read between checks of the time budget.
+/// The number of bytes read between checks of the time budget.
 pub(super) const SLICE: usize = 4_096;
 
 /// Iterates over the lines of a file, in slices.
@@ -37,7 +37,7 @@ impl Lines {
         self.left.next().inspect(|line| self.cost += text.line(*line).len() + 8)
     }
 
-    /// True if a slice is complete and the time is spent.
+    /// True if reading should yield: a full slice was read and the time budget is spent.
     pub(super) fn pause(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
         if self.cost < SLICE {
             return false;
@@ -51,7 +51,7 @@ impl Lines {
     }
 }
 
-/// Nonblank lines that belong to no event.
+/// The count of nonblank lines that belong to no event, and the number of the first.
 #[derive(Debug, Default)]
 pub(super) struct Skipped {
     count: u32,
@@ -75,9 +75,9 @@ pub(super) struct Reading {
     text: Text,
     executions: Executions,
     reader: Option<Box<dyn FormatReader>>,
-    /// The number of files begun.
+    /// The number of files that reading has started on.
     begun: usize,
-    /// Files without a parser, JSON or vector clocks, and whether the text can no longer be read as one log.
+    /// Deferred files without a parser, JSON or vector clocks. `file_by_file` is true once the text cannot be one Raft log.
     unknown: VecDeque<File>,
     file_by_file: bool,
     position: u32,
@@ -93,7 +93,7 @@ impl Reading {
         self.position
     }
 
-    /// Continues until all is read, or until `spent` returns true. True when all is read.
+    /// Reads until all files end or `spent` returns true. Returns true when all files are read.
     pub(super) fn work(&mut self, options: &Options, spent: &mut dyn FnMut() -> bool) -> bool {
         loop {
             if let Some(reader) = &mut self.reader {

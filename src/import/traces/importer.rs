@@ -17,7 +17,7 @@ pub enum Format {
 }
 
 impl Format {
-    /// All formats, by name.
+    /// All formats, with their names.
     pub const ALL: [(&'static str, Format); 2] = [("shiviz", Format::Shiviz), ("jsonl", Format::JsonLines)];
 }
 
@@ -58,19 +58,19 @@ impl Imported {
 pub struct Progress {
     /// Progress in thousandths.
     pub permille: u32,
-    /// Events read so far.
+    /// The number of events read; 0 until all files are parsed.
     pub events: u64,
-    /// True when all is done.
+    /// True when the import is complete.
     pub done: bool,
 }
 
-/// Reads a file: [`push`](Importer::push) its bytes, [`close`](Importer::close) it, and [`work`](Importer::work).
+/// An incremental import: [`push`](Importer::push) the bytes, [`close`](Importer::close), then [`work`](Importer::work) until done.
 #[derive(Debug)]
 pub struct Importer {
     options: Options,
     stage: Stage,
     imported: Imported,
-    /// The name of the current file, and the text of the earlier files.
+    /// The name of the current file; `text` holds the earlier files.
     name: Option<String>,
     text: Text,
     events: u64,
@@ -101,7 +101,7 @@ impl Importer {
         importer.into_imported()
     }
 
-    /// Begins one of several files that make up the same executions. Call it before the bytes of each, the first included.
+    /// Starts the next file of a multi-file import. Call it before pushing each file's bytes, including the first file's.
     pub fn next_file(&mut self, name: &str) {
         let Stage::Decoding(decoder) = &mut self.stage else { return };
         if let Some(previous) = self.name.replace(name.to_owned()) {
@@ -123,7 +123,7 @@ impl Importer {
         findings.into_iter().for_each(|finding| self.imported.findings.add(finding.in_file(name.as_deref())));
     }
 
-    /// Takes the next bytes. Ignored after [`close`](Importer::close).
+    /// Decodes the next chunk of the current file. Ignored after [`close`](Importer::close).
     pub fn push(&mut self, bytes: &[u8]) {
         if let Stage::Decoding(decoder) = &mut self.stage {
             decoder.push(bytes);
@@ -146,7 +146,7 @@ impl Importer {
         self.stage = Stage::Reading(Box::new(Reading::new(std::mem::take(&mut self.text))));
     }
 
-    /// Continues until it is done, or until `spent` returns true.
+    /// Continues the import until it is complete or `spent` returns true.
     pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> Progress {
         loop {
             let stage = std::mem::replace(&mut self.stage, Stage::Done);

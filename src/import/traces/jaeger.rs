@@ -1,7 +1,7 @@
 //! Reads the JSON that Jaeger saves. A trace is an execution, a service is a host, and a span has a start and an end event.
 //!
-//! A reference to a span of another service becomes a call event there, with an arrow to the start. Without that event, a
-//! span's second call to a service would tell it nothing new and get no arrow. Jaeger records no replies, so none are drawn.
+//! A reference to a span of another service adds a call event on that service, with an arrow to the start event. Without it, a
+//! span's second call to a service would not advance the callee's clock and get no arrow. Jaeger records no replies, so none are drawn.
 
 use super::format::FormatReader;
 use super::trace::{Draft, Entry, Executions, Texts};
@@ -12,18 +12,18 @@ use crate::import::time::Unit;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, HashMap};
 
-/// Spans or tokens handled between checks of the time budget.
+/// The number of spans or tokens handled between checks of the time budget.
 const SLICE: usize = 32;
 
 #[derive(Debug, Default)]
 pub(super) struct Reader {
     at: u32,
     end: u32,
-    /// The number of open brackets, and that number at the current trace's `spans` key.
+    /// The current bracket depth; `trace_depth` is the depth of the current trace's `spans` key.
     depth: u32,
     trace_depth: Option<u32>,
     in_spans: bool,
-    /// The current trace has been read to its end, and its events are being added.
+    /// True once the current trace is fully parsed, while its events are being added.
     complete: bool,
     trace: Spans,
 }
@@ -59,7 +59,7 @@ struct Spans {
     services: HashMap<String, String>,
     /// The number of spans whose references are resolved.
     linked: usize,
-    /// Events whose causes have been added, by time.
+    /// A min-heap of the start and end events whose causes have been added: time in microseconds, kind and span index.
     ready: BinaryHeap<Reverse<(u64, Edge, usize)>>,
     draft: Draft,
 }
@@ -71,7 +71,7 @@ impl Reader {
         is_jaeger.then(|| Reader { at: file.from, end: file.to, ..Reader::default() })
     }
 
-    /// Reads a span, or one token of what surrounds the spans.
+    /// Reads one span, or one token of the JSON around the spans.
     fn token(&mut self, json: &mut Json<'_>) -> Result<(), Unexpected> {
         if self.in_spans && json.peek() == Some(b'{') {
             let span = Span::read(self.at + json.position() as u32, json)?;
@@ -151,12 +151,12 @@ impl Span {
     }
 }
 
-/// A string without its quotes, or any other value as written.
+/// Reads a value as text: a string without its quotes, anything else as written.
 fn value(json: &mut Json<'_>) -> Result<String, Unexpected> {
     if json.peek() == Some(b'"') { json.string().map(String::from) } else { json.any_or_nan().map(String::from) }
 }
 
-/// The values of some keys of an object.
+/// Reads an object and returns the values of `keys`; empty for a missing key.
 fn values<const N: usize>(json: &mut Json<'_>, keys: [&str; N]) -> Result<[String; N], Unexpected> {
     let mut found = keys.map(|_| String::new());
     json.object(|json, key, _| match keys.iter().position(|wanted| *wanted == key) {
@@ -180,7 +180,7 @@ fn rows<const N: usize>(json: &mut Json<'_>, keys: [&str; N]) -> Result<Vec<[Str
 }
 
 impl Spans {
-    /// Links one span or adds one event. False when nothing is left.
+    /// Resolves one span's references or adds one event. Returns false when the trace is finished.
     fn step(&mut self, text: &Text, texts: &mut Texts) -> bool {
         if self.linked < self.spans.len() {
             self.link(text, self.linked);

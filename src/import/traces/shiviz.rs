@@ -25,11 +25,11 @@ pub const PARSER_TIMES: &str = r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n
 /// The delimiter that exported logs use.
 pub const DELIMITER: &str = r"^=== (?<trace>.*) ===$";
 
-/// Steps that a search may take for each byte of the log. Parsers of real logs take fewer than ten.
+/// The search steps allowed per byte of the log. Parsers of real logs take fewer than ten.
 pub(super) const STEPS_MAX: u64 = 32;
-/// Steps that a search may take in addition, however short the log is.
+/// The extra search steps allowed regardless of the log's length.
 const STEPS_FREE: u64 = 1 << 20;
-/// Steps between checks of the time budget.
+/// The number of search steps between checks of the time budget.
 const FUEL: u64 = 1 << 14;
 
 /// A file's parser and delimiter, and the start of its log.
@@ -39,7 +39,7 @@ pub struct Layout {
     delimiter: Option<Delimiter>,
     /// The byte offset at which the log starts.
     log_from: u32,
-    /// The line of the delimiter, if the file has it.
+    /// The line number of the delimiter pattern, if it comes from the file.
     delimiter_line: Option<u32>,
 }
 
@@ -49,9 +49,9 @@ struct Parser {
     host: usize,
     clock: Option<usize>,
     event: usize,
-    /// Groups that become fields.
+    /// The numbers of the groups that become fields.
     others: Vec<usize>,
-    /// The group whose value is a time stamp, and the unit that its name gives.
+    /// The number of the timestamp group, and the unit if the group's name gives one.
     timestamp: Option<(usize, Option<Unit>)>,
 }
 
@@ -101,7 +101,7 @@ impl Layout {
     }
 }
 
-/// Reads the pattern that was given, or else the one on a line of the file.
+/// Compiles the `given` pattern, or else the pattern on `line` of the file.
 pub(super) fn pattern(
     which: Pattern,
     given: Option<&str>,
@@ -114,7 +114,7 @@ pub(super) fn pattern(
     check(which, written).map_err(|wrong| wrong.into_iter().map(placed).collect())
 }
 
-/// Validates a pattern as the user types it. Columns refer to the pattern.
+/// Validates and compiles a pattern; `None` for an empty delimiter. The columns of findings refer to the pattern.
 pub fn check(which: Pattern, written: &str) -> Result<Option<Program>, Vec<Finding>> {
     let written = written.trim_end();
     let written = match which {
@@ -137,7 +137,7 @@ pub fn check(which: Pattern, written: &str) -> Result<Option<Program>, Vec<Findi
     if wrong.is_empty() { Ok(Some(program)) } else { Err(wrong) }
 }
 
-/// The group `timestamp`, or one that names its unit, as `time_ms` does.
+/// The number of the timestamp group, `timestamp` or a name such as `time_ms`, and the unit if the name gives one.
 fn time_group(program: &Program) -> Option<(usize, Option<Unit>)> {
     let with_unit = |(suffix, unit): (&str, Option<Unit>)| Some((program.group(&format!("time_{suffix}"))?, Some(unit?)));
     program.group("timestamp").map(|group| (group, None)).or_else(|| Unit::SUFFIXES.into_iter().find_map(with_unit))
@@ -156,8 +156,8 @@ impl Parser {
         Parser { host, clock, event, others, timestamp: time_group(&program), program }
     }
 
-    /// The unit of the first time stamps, if they are evidently not TSViz's nanoseconds. The lab's own nanoseconds can look like
-    /// Unix seconds, but they all end in 000.
+    /// Infers the unit of the timestamps from the first 16, if it is clearly not TSViz's nanoseconds. Nanoseconds exported by the
+    /// lab can look like Unix seconds, but they all end in 000.
     fn other_unit(&self, text: &Text, from: u32, end: u32) -> Option<Unit> {
         let (group, None) = self.timestamp? else { return None };
         let mut search = Search::new(&self.program, from as usize, end as usize);
@@ -180,7 +180,7 @@ impl Parser {
     }
 }
 
-/// Reads the log of a file, in slices.
+/// An incremental reader for a log with a parser pattern.
 #[derive(Debug)]
 pub struct Reader {
     layout: Layout,
@@ -188,24 +188,24 @@ pub struct Reader {
     /// Each execution's name, and the start and end of its text.
     parts: Vec<(String, u32, u32)>,
     splitting: Option<Search>,
-    /// The number of delimiter matches, and the offset of the first.
+    /// The number of delimiter matches; `first` is the byte offset of the first.
     matches: u32,
     first: u32,
-    /// The first execution with each name, and how many have that name.
+    /// For each execution name, the index of its first use in `parts` and the number of uses.
     named: HashMap<String, (usize, u32)>,
     reading: Option<Search>,
-    /// The execution that is being read.
+    /// The index in `parts` of the execution being read.
     part: usize,
     into: Executions,
-    /// The position of its draft.
+    /// The index of that execution's draft in `into.drafts`.
     draft: Option<usize>,
     /// Whether the parser has matched at least once.
     matched: bool,
-    /// The latest event's text.
+    /// The byte range of the latest event's text.
     message: (u32, u32),
     /// The unit assumed for time stamps in place of nanoseconds.
     unit: Option<Unit>,
-    /// The offset reached, and the number of skipped lines with the first of them.
+    /// The byte offset reached; `skipped` is the count of skipped lines and the number of the first.
     read_to: u32,
     skipped: (u64, u32),
     steps: u64,
@@ -254,7 +254,7 @@ impl Reader {
         self.into.drafts
     }
 
-    /// Continues until all is read, or until `spent` returns true. True when all is read.
+    /// Reads until the log ends or `spent` returns true. Returns true when reading is finished.
     pub fn work(&mut self, text: &Text, spent: &mut dyn FnMut() -> bool) -> bool {
         loop {
             let done = if self.splitting.is_some() { self.split(text) } else { self.read(text, spent) };
@@ -321,7 +321,7 @@ impl Reader {
         self.into.drafts.push(draft);
     }
 
-    /// Reports a delimiter that never matched, or that matched and left no events.
+    /// Reports a delimiter that never matched, or that matched while the parser found no events.
     fn report_delimiter(&mut self, text: &Text) {
         if self.layout.delimiter.is_some() && self.matches == 0 && !self.stopped {
             let finding = Finding::notice("delimiter-none", &[("example", DELIMITER)]);
@@ -398,7 +398,7 @@ impl Reader {
         }
     }
 
-    /// Counts the nonblank lines that did not match.
+    /// Counts the nonblank lines in a byte range that the parser did not match.
     fn skip(&mut self, text: &Text, from: u32, to: u32) {
         let between = text.slice((from, to));
         if between.trim().is_empty() {

@@ -27,7 +27,7 @@ pub(super) struct Reader {
 struct Line<'a> {
     at_us: u64,
     level: Option<&'a str>,
-    /// The place in the program, such as `main.go:12`.
+    /// The source location, such as `main.go:12`.
     source: Option<&'a str>,
     /// Everything after the time, the level and the source.
     rest: &'a str,
@@ -57,7 +57,7 @@ fn trim(text: &str) -> &str {
     text.strip_prefix("- ").unwrap_or(text)
 }
 
-/// The first word and the rest. `Node 1` is one word.
+/// Splits a text into its first word and the rest. `Node 1` and a bracketed group each count as one word.
 fn split(text: &str) -> (&str, &str) {
     let bracket = text.strip_prefix('[').and_then(|inside| inside.find(']')).map(|at| at + 2);
     let word_end = |text: &str| text.find(|sign| sign != ':' && is_separator(sign)).unwrap_or(text.len());
@@ -75,7 +75,7 @@ fn name(word: &str) -> &str {
 }
 
 impl Reader {
-    /// `None` unless many of the first lines begin with a time, and their hosts can be identified.
+    /// A reader for a file, if at least a third of its first lines begin with a time and their hosts can be identified.
     pub(super) fn detect(text: &Text, file: File) -> Option<Reader> {
         let words: Vec<&str> = text.head(file).filter_map(|(_, line)| Some(split(Line::of(line)?.rest).0)).collect();
         let first = name(words.first().filter(|_| words.len() * 3 >= text.head(file).count())?);

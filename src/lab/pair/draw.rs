@@ -13,7 +13,7 @@ const MARGIN: f64 = 12.0;
 const LINE: f64 = 20.0;
 const TALLY: f64 = 48.0;
 const HISTORY: f64 = 200.0;
-/// The results are left out if they would leave the view less than this width or height.
+/// The minimum width and height of the view, in pixels. The tally and history below it are omitted if it would be smaller.
 const VIEW_MIN: (f64, f64) = (400.0, 240.0);
 
 type Draw<'a> = &'a dyn Fn(&Playback, &ViewOptions) -> Option<Scene>;
@@ -24,7 +24,7 @@ impl Playback {
         self.side_by_side(view, options, &|lab, options| lab.scene(view, options))
     }
 
-    /// Calls `draw` for each run. The ids of the second run's shapes start with `second:`.
+    /// Calls `draw` for each run and places the pictures side by side. The ids of the second run's shapes start with `second:`.
     pub(crate) fn side_by_side(&self, view: &str, options: &ViewOptions, draw: Draw<'_>) -> Option<Scene> {
         if !self.is_pair() {
             return draw(self, options);
@@ -81,7 +81,7 @@ fn draw_tally(shapes: &mut Vec<Shape>, figures: &[FigureRow], top: f64, room: f6
     }
 }
 
-/// A line that ends in an ellipsis if it is wider than `room`.
+/// One line of text, truncated with an ellipsis if it is wider than `room` pixels.
 fn text(x: f64, y: f64, content: &str, size: f64, room: f64) -> Shape {
     let shorter = content.char_indices().rev().map(|(end, _)| format!("{}…", &content[..end]));
     let fitting = std::iter::once(content.to_owned()).chain(shorter).find(|line| Text::width_of(line, size) <= room);

@@ -44,7 +44,7 @@ pub struct FeaturedSetting {
 }
 
 impl Playback {
-    /// Both runs of a pair. A single run is listed only if its system gives it a name.
+    /// The summaries of both runs of a pair. A single run has a summary only if its system gives it a name.
     pub fn summaries(&self) -> Vec<RunSummary> {
         let count = if self.is_pair() { 2 } else { usize::from(self.session().run().label().is_some()) };
         RunSide::BOTH.into_iter().take(count).map(|run| self.with_focus(run, Playback::summary)).collect()

@@ -36,7 +36,7 @@ pub struct FaultRow {
 }
 
 impl Playback {
-    /// The nodes that are down or paused, the faults that the system names itself, and all other cuts.
+    /// The active faults: nodes that are down or paused, system-specific faults, and all other partitions and cut links.
     pub fn faults(&self) -> Vec<FaultRow> {
         let (run, lang) = (self.session.run(), self.row_context.lang);
         let stopped = (0..run.cluster().nodes() as u16).map(NodeId).filter_map(|node| {

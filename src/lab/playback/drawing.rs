@@ -15,7 +15,7 @@ use crate::view::sides::sides_of;
 use crate::view::space_time;
 use crate::words;
 
-/// How long a new role pulses, milliseconds of real time.
+/// The duration of the pulse animation after a role change, in milliseconds of real time.
 const PULSE_MS: f64 = 240.0;
 /// The largest cluster, in nodes, for which each picture lists every cut link.
 const LISTED_LINKS: usize = 60;
@@ -60,12 +60,12 @@ impl Playback {
         scene
     }
 
-    /// The height of the strip of chips; zero if there are none.
+    /// The height of the strip of status chips in pixels; 0 if there are no chips.
     pub(super) fn strip_above(&self, options: &ViewOptions) -> f64 {
         if self.stage_chips(options).is_empty() { 0.0 } else { STRIP }
     }
 
-    /// The left and right end of the chips for broken rules, on a stage of this width that shows no verdicts.
+    /// The left and right x, in pixels, of the chips for broken rules on a stage of this width without verdict chips.
     pub fn broken_rule_chips(&self, width: f64) -> Option<(f64, f64)> {
         let chips = self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
         let first = chips.iter().position(|chip| !chip.violated)?;
@@ -73,7 +73,7 @@ impl Playback {
         Some((end(&chips[..first]), end(&chips).min(width)))
     }
 
-    /// The chips shown in every view: a run that differs from its link, violations and broken rules.
+    /// The status chips shown in every view: a mismatch with the opened link, violations and broken rules.
     pub(in crate::lab) fn stage_chips(&self, options: &ViewOptions) -> Vec<Chip> {
         let RowContext { lang, names } = self.row_context;
         let mut chips = Vec::new();

@@ -21,7 +21,7 @@ const MEASURED_NODES_MAX: usize = 3;
 pub struct EndRow {
     /// Virtual time, microseconds.
     pub at_us: u64,
-    /// False if the condition did not come true in time, which happens only with another plan than the scenario's.
+    /// False if the condition timed out, which happens only if the plan differs from the scenario's.
     pub met: bool,
 }
 
@@ -56,7 +56,7 @@ impl Playback {
         playback
     }
 
-    /// For each step, and last for the goal, its end if that is at or before the cursor.
+    /// The end of each step, followed by that of the goal; `None` for those that have not ended by the cursor.
     pub fn step_ends(&self) -> Vec<Option<EndRow>> {
         let row = |End { point, met }| EndRow { at_us: point.at_us, met };
         self.session.step_ends().into_iter().map(|end| end.map(row)).collect()
@@ -67,7 +67,7 @@ impl Playback {
         self.session.step_ends().iter().take(self.session.step_count()).map(Option::is_some).collect()
     }
 
-    /// The action that the open step asks of the reader. `None` if it has none, or if it was taken or is about to be replayed.
+    /// The action that the current step asks the user to take. `None` if there is none, or it was taken or is about to be replayed.
     pub fn due_action(&self) -> Option<Action> {
         self.session.due_action()
     }
@@ -77,7 +77,7 @@ impl Playback {
         self.completed_at().is_some()
     }
 
-    /// Whether the last of the steps and the goal was reached exactly at the cursor.
+    /// Whether the lesson (all steps and the goal) was completed exactly at the cursor.
     pub(super) fn goal_is_new(&self) -> bool {
         let cursor = self.session.cursor();
         self.completed_at() == Some(Point { position: cursor.position, at_us: cursor.moment.at_us })
@@ -89,7 +89,7 @@ impl Playback {
         ends.into_iter().collect::<Option<Vec<End>>>()?.into_iter().map(|end| end.point).max()
     }
 
-    /// How the run differs from its scenario or, without one, from its system's empty cluster.
+    /// The differences between the run and its scenario or, without a scenario, its system's empty cluster.
     pub fn changes(&self) -> Vec<ChangeRow> {
         let plan = self.session.plan();
         let original =

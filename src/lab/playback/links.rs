@@ -15,7 +15,7 @@ pub(super) struct OpenedLink {
     behaviour: u32,
     expected: Fingerprint,
     marks: Marks,
-    /// The seek to the link's cursor.
+    /// The job that seeks to the link's cursor.
     seek: JobId,
     actual: Option<Fingerprint>,
     /// On a mismatch: the last event count at which the runs are known to be equal, and the first at which they differ.
@@ -76,7 +76,7 @@ impl Playback {
         seek
     }
 
-    /// The seek to the cursor of the link that this run was opened from.
+    /// The job that seeks to the cursor of the opened link; `None` if the run was not opened from a link.
     pub fn following(&self) -> Option<JobId> {
         self.opened_link.as_ref().map(|opened| opened.seek)
     }
@@ -125,7 +125,7 @@ impl Playback {
         })
     }
 
-    /// The rules and settings fixed since this behavior version. A run from that version keeps the old ones.
+    /// A sentence that lists the rules and settings corrected since this behavior version, which the run keeps in their old form.
     fn kept(&self, behaviour: u32) -> Option<String> {
         let (lang, system) = (self.row_context().lang, self.session.run().info().id);
         let plan = self.session.plan();

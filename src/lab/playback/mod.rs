@@ -98,7 +98,7 @@ pub struct Playback {
     waited_ms: f64,
     pause_on: PauseOn,
     job: Option<JobId>,
-    /// A job that its caller left unfinished. The next call finishes it first.
+    /// The job that `set_out` left unfinished, for `settle` to finish.
     begun: Option<JobId>,
     ended: Option<(JobId, Stop)>,
     jobs: u64,
@@ -118,8 +118,7 @@ pub struct Playback {
     mark_cache: links::MarkCache,
 }
 
-/// The predicates that a scenario watches: its steps, and last its goal. [`Playback::of_lesson`] also knows the lesson's start
-/// and actions.
+/// The conditions of a scenario's steps and goal. Use [`Playback::of_lesson`] to also supply the lesson's start and actions.
 #[derive(Clone, Debug, Default)]
 pub struct Goals {
     /// The condition that completes each step.
@@ -144,7 +143,7 @@ impl From<&Lesson> for Goals {
 pub const SPEED_MIN: f64 = 0.0001;
 /// The fastest speed: a thousand virtual seconds per real second.
 pub const SPEED_MAX: f64 = 1e6;
-/// The most real time that one tick catches up on, milliseconds, so that a hidden tab does not jump when it returns.
+/// The maximum real time that one tick plays, in milliseconds, so that a hidden tab does not jump ahead when shown again.
 const TICK_MS_MAX: f64 = 100.0;
 /// Number of events between checks of the time budget.
 pub(super) const SLICE: u64 = 64;
@@ -152,7 +151,7 @@ pub(super) const SLICE: u64 = 64;
 const CALL_EVENTS: u64 = 50_000;
 /// The real time between events when playing one event at a time, milliseconds.
 pub const EVENT_MS: f64 = 800.0;
-/// Maximum number of nodes remembered as they were before an intervention.
+/// The maximum number of node snapshots kept from just before user actions.
 const BEFORE_MAX: usize = 256;
 /// The number of recent operations searched for pending ones.
 const PENDING_MAX: usize = 10_000;
@@ -196,7 +195,7 @@ impl Playback {
         &self.session
     }
 
-    /// The language and the names that rows are made with.
+    /// The language and the names used to build rows.
     pub fn row_context(&self) -> &RowContext {
         &self.row_context
     }
@@ -226,7 +225,7 @@ impl Playback {
         }
     }
 
-    /// The cursor's time in microseconds, with the fraction that drawing needs.
+    /// The cursor's time in microseconds, including the fraction used for smooth animation.
     pub(super) fn now_us(&self) -> f64 {
         let cursor = self.session.cursor();
         cursor.moment.at_us as f64 + f64::from(cursor.fraction_ppm) / 1e6
@@ -397,7 +396,7 @@ impl Playback {
         self.begin()
     }
 
-    /// Continues the current job until it ends or the time is spent.
+    /// Continues the current job until it ends or the time budget is spent.
     pub fn work(&mut self, spent: Spent<'_>) {
         let Some(job) = self.job else { return };
         loop {
@@ -413,8 +412,8 @@ impl Playback {
         }
     }
 
-    /// Advances the job by a fixed amount, the same on every machine. Ticks do the rest, or else the next call finishes the job
-    /// before it starts its own work.
+    /// Runs the current job for a fixed number of events, the same on every machine. Later ticks continue an unfinished job, or
+    /// [`settle`](Playback::settle) finishes it before the next call's own work.
     pub fn set_out(&mut self) {
         let mut slices = CALL_EVENTS / SLICE;
         self.work(&mut |_| {
@@ -454,7 +453,7 @@ impl Playback {
         id
     }
 
-    /// Ends the job, before a call that moves the cursor by itself.
+    /// Finishes a job left by `set_out` and drops any other. Call this before moving the cursor directly.
     pub(in crate::lab) fn halt(&mut self) {
         self.settle();
         self.drop_job();
@@ -468,7 +467,7 @@ impl Playback {
 
     // ---- branches and acting
 
-    /// Acts on the world at the cursor, on the current branch alone.
+    /// Applies a user action at the cursor, on the current branch only.
     pub fn act(&mut self, action: Action) -> Result<Acted, crate::timeline::Error> {
         self.halt();
         let action = if action.reaches(RunSide::First) { action.in_run(self.focus()) } else { action };
@@ -508,7 +507,7 @@ impl Playback {
         messages.map(|message| (message.id, message.to)).collect()
     }
 
-    /// What a client did with the request that it got in the event at `position`. `known` lists its earlier messages in flight.
+    /// Whether a client sent or queued the request that it got in event `position`. `known` lists its earlier messages in flight.
     fn request_route(&self, client: NodeId, known: &[(EventId, NodeId)], position: u64) -> Option<RequestWay> {
         let run = self.session.part(RunSide::First);
         let mut to: Vec<NodeId> =
@@ -526,7 +525,7 @@ impl Playback {
         (open > 1 && self.session.notes(position).is_empty()).then(|| RequestWay::Queued(open - 1))
     }
 
-    /// A new branch from the cursor.
+    /// Forks a new branch at the cursor and returns its id.
     pub fn fork(&mut self, name: Option<String>) -> u32 {
         self.halt();
         let parent = self.session.cursor().branch;
@@ -588,7 +587,7 @@ impl Playback {
         self.session.rename_branch(BranchId(branch), name)
     }
 
-    /// All branches, by number.
+    /// All branches, ordered by id.
     pub fn branches(&self) -> Vec<BranchRow> {
         let branches = self.session.branches();
         branches.iter().zip(self.branch_names(&branches)).map(|(branch, name)| self.branch(branch, name)).collect()

@@ -10,13 +10,13 @@ use crate::view::rows::{EventRow, is_action};
 use crate::words;
 use serde::Serialize;
 
-/// How many story events of one tick are searched for the end of a request.
+/// The maximum number of story events per tick that are searched for the end of a request.
 const OUTCOME_SEARCH_MAX: usize = 32;
 
 /// Both runs at the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct PairRow {
-    /// The run that queries and pictures are about.
+    /// The focused run, which queries and pictures refer to.
     pub focus: RunSide,
     /// The first run and the second.
     pub runs: [RunRow; 2],
@@ -71,7 +71,7 @@ impl Playback {
         self.session.pair().is_some()
     }
 
-    /// The run that queries, pictures, and actions on single messages and timers are about.
+    /// The focused run. Queries, pictures, and actions on single messages and timers refer to it.
     pub fn focus(&self) -> RunSide {
         self.session.focus()
     }
@@ -81,7 +81,7 @@ impl Playback {
         self.session.set_focus(which)
     }
 
-    /// Reads or draws one run, then restores the focus.
+    /// Calls `read` with the focus on one run, then restores the focus.
     pub fn with_focus<T>(&self, which: RunSide, read: impl FnOnce(&Playback) -> T) -> T {
         let focus = self.focus();
         self.session.set_focus(which);
@@ -100,7 +100,7 @@ impl Playback {
         self.set_focus(self.run_of(self.session.cursor().position.saturating_sub(1)));
     }
 
-    /// The system's name for a run if that tells the two apart, otherwise its number.
+    /// A run's display name: the system's name for it, or its number if there is none or both runs have the same.
     pub fn run_name(&self, which: RunSide) -> String {
         match self.distinct_label(which) {
             Some((name, _)) => name.to_owned(),
@@ -114,7 +114,7 @@ impl Playback {
         Some(PairRow { focus: self.focus(), runs: RunSide::BOTH.map(|which| self.run_row(which)), difference })
     }
 
-    /// One run of a pair, or the only run.
+    /// The row for one run of a pair, or for the only run.
     pub(crate) fn run_row(&self, which: RunSide) -> RunRow {
         RunRow {
             name: self.run_name(which),
@@ -151,8 +151,8 @@ impl Playback {
         self.session.part(which).label().filter(|(name, _)| other.is_none_or(|(other, _)| other != *name))
     }
 
-    /// The settings and broken rules that have an effect on a run and that the other run does not share. The system's description
-    /// takes their place if it tells the runs apart, or if there are none.
+    /// A run's description: its effective settings and broken rules that the other run lacks. Uses the system's description instead
+    /// if the runs have different names, or if there are no such differences.
     fn run_about(&self, which: RunSide) -> String {
         let differences = if self.distinct_label(which).is_some() { Vec::new() } else { self.differences(which) };
         match self.session.part(which).label().filter(|_| differences.is_empty()) {
@@ -240,7 +240,7 @@ impl Playback {
         words::format_sentence(lang, if same { "pair.results" } else { "pair.differs" }, &args)
     }
 
-    /// Starts a text about an event with the name of its run, unless the event is an action that reached both.
+    /// Prefixes an event's text with the name of its run in a pair, unless the event is an action that applied to both runs.
     pub(in crate::lab) fn attributed(&self, event: &Event, key: &str, text: String) -> String {
         let which = event.id.which();
         let shared = || which == RunSide::First && is_action(event) && key == event.class().key && key != "world.message";

@@ -64,7 +64,7 @@ impl Playback {
         attributed.chain(difference.map(|difference| self.difference_row(difference).text)).collect()
     }
 
-    /// The rows of a range of indexes, as far as they exist; at most ten thousand.
+    /// The rows of the existing events in a range of indexes; at most 10,000.
     pub fn events(&mut self, range: Range<u64>) -> Vec<EventRow> {
         let end = range.end.min(self.session.event_count()).min(range.start.saturating_add(ROWS_MAX));
         if range.start >= end {
@@ -74,12 +74,12 @@ impl Playback {
         (range.start..end).filter_map(|n| self.event(n)).collect()
     }
 
-    /// The last rows of a level up to the cursor, oldest first; at most ten thousand.
+    /// The rows of the last `most` events of a level before the cursor, oldest first; at most 10,000.
     pub fn recent(&self, level: Level, most: usize) -> Vec<EventRow> {
         self.session.recent(level, most.min(ROWS_MAX as usize)).into_iter().filter_map(|n| self.event(n)).collect()
     }
 
-    /// The outcome of a message before the cursor; `None` if it has not arrived or vanished by then.
+    /// The outcome of a message; `None` if it has not been delivered or lost by the cursor.
     pub fn fate(&self, message: EventId) -> Option<FateRow> {
         let n = self.session.find_item(message, 0).filter(|n| *n < self.session.cursor().position)?;
         let text = words::fate(self.row_context.lang, &self.session.event(n)?, &self.row_context.names)?;
@@ -106,7 +106,7 @@ impl Playback {
         }
     }
 
-    /// The marks of the current branch, in order.
+    /// The time bar's marks on the current branch, in event order.
     pub fn marks(&self) -> Vec<MarkRow> {
         let mut marks: Vec<MarkRow> = self.session.marks().iter().map(|mark| self.mark(mark)).collect();
         if let Some(row) = self.session.difference().map(|difference| self.difference_row(difference)) {
@@ -136,8 +136,8 @@ impl Playback {
         self.session.run().nodes().iter().map(|node| self.row_context.node(node)).collect()
     }
 
-    /// Replays to just before an event, until the time budget is spent. Once there, returns the node's row, or `Some(None)` if
-    /// there is no such node.
+    /// Replays to just before an event and returns a node's row there. `None` if the time budget ran out first, `Some(None)` if there
+    /// is no such node.
     pub fn node_before(&self, id: NodeId, before: &mut Before, spent: &mut dyn FnMut() -> bool) -> Option<Option<NodeRow>> {
         loop {
             if let Some(run) = before.slice(SLICE) {
@@ -149,7 +149,7 @@ impl Playback {
         }
     }
 
-    /// One node.
+    /// The row of one node; `None` if there is no such node.
     pub fn node(&self, id: NodeId) -> Option<NodeRow> {
         self.session.run().node(id).map(|node| self.row_context.node(&node))
     }
@@ -204,7 +204,7 @@ impl Playback {
         self.session.run().cuts().iter().map(|cut| self.row_context.cut(cut)).collect()
     }
 
-    /// Entries of a node's log, as far as they exist; at most ten thousand.
+    /// The existing entries of a node's log from index `first` to `last`; at most 10,000.
     pub fn log(&self, node: NodeId, first: u64, last: u64) -> Vec<EntryRow> {
         let entries = self.session.run().log(node, first, last.min(first.saturating_add(ROWS_MAX - 1)));
         entries.iter().map(|entry| self.row_context.entry(node, entry)).collect()

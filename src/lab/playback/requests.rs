@@ -10,7 +10,7 @@ use crate::view::sides::sides_of;
 use crate::words;
 use serde::Serialize;
 
-/// How many protocol events of one tick are searched for a change of server.
+/// The maximum number of protocol events per tick that are searched for a request moving to another server.
 const CHANGE_SEARCH_MAX: usize = 64;
 
 /// The route from a client to the server that a request names.
@@ -58,8 +58,8 @@ impl Playback {
         Some(RouteRow { warning, other_client, moves: moves(client, server, &sides_of(cluster.nodes(), &cut, &[])) })
     }
 
-    /// The newest event from index `from` on in which a request of the user ended or went to another server. The tick began at
-    /// `from_us`. `outcome_since` handles pairs and stores.
+    /// The newest event from index `from` onward in which a user's request ended or moved to another server. `from_us` is the start
+    /// of the tick. `None` for pairs and named runs, which `outcome_since` handles.
     pub(super) fn request_update(&self, from: u64, from_us: u64) -> Option<EventRow> {
         let has_requests = self.interventions.iter().any(|done| matches!(done.action, Action::Request { .. }));
         if !has_requests || self.is_pair() || self.session.run().label().is_some() {
@@ -69,7 +69,7 @@ impl Playback {
         updates.into_iter().flatten().max_by_key(|row| row.n).map(|row| EventRow { weighty: true, ..row })
     }
 
-    /// The end of a request that named its server, or that another server answered.
+    /// The newest event from index `from` onward that ended a user's request that named its server or was answered by another one.
     fn result_since(&self, from: u64, from_us: u64) -> Option<EventRow> {
         let (run, lang) = (self.session.run(), self.row_context.lang);
         let returned = run.operation_count() - run.operations_with(crate::sim::history::PENDING);
@@ -91,7 +91,7 @@ impl Playback {
         })
     }
 
-    /// The newest event from index `from` on in which a client works on a user's request and has a sentence for the user.
+    /// The newest event from index `from` onward in which a client reports progress on a user's pending request.
     fn change_since(&self, from: u64) -> Option<EventRow> {
         let recent = self.session.recent(Level::Protocol, CHANGE_SEARCH_MAX);
         recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| {

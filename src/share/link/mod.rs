@@ -32,13 +32,13 @@ mod phrases;
 pub const VERSION: u8 = 3;
 /// The longest packed link that is written or read, bytes.
 pub const PACKED_MAX: usize = 1 << 18;
-/// Longest JSON of a link, bytes.
+/// The maximum size of a link's JSON, in bytes.
 const JSON_MAX: usize = 1 << 20;
-/// Deepest nesting of that JSON.
+/// The maximum nesting depth of a link's JSON.
 const DEPTH_MAX: usize = 32;
 /// Length of the header (the version and the length of the text), bytes.
 const HEAD: usize = 4;
-/// Longest name of a branch, characters.
+/// The maximum length of a branch name, in characters.
 const NAME_MAX: usize = 200;
 const ASK_AGAIN: &str = "Ask for the link again, or open the scenario without the sender's actions.";
 
@@ -67,7 +67,7 @@ pub struct Link {
 pub struct Marks {
     /// Number of events before the cursor.
     pub events: u64,
-    /// The first 32 bits of the fingerprint at each multiple of the [spacing](Marks::spacing).
+    /// The low 32 bits of the fingerprint at each multiple of the [spacing](Marks::spacing).
     pub prints: Vec<u32>,
 }
 
@@ -75,7 +75,7 @@ pub struct Marks {
 const MARKS_MAX: u64 = 16;
 
 impl Marks {
-    /// Events between marks in a run of this length. It is a power of two, so marks stay in place as the run grows.
+    /// The number of events between marks in a run of this length. A power of two, so that marks stay in place as the run grows.
     pub fn spacing(events: u64) -> u64 {
         (events / (MARKS_MAX + 1) + 1).next_power_of_two()
     }
@@ -86,7 +86,7 @@ impl Marks {
         (1..=MARKS_MAX).map(move |n| n * spacing).take_while(move |place| *place < events)
     }
 
-    /// Each mark's event count, with the expected fingerprint prefix.
+    /// Each mark's event count, with the expected low 32 bits of the fingerprint.
     pub fn placed(&self) -> impl Iterator<Item = (u64, u32)> {
         Marks::places(self.events).zip(self.prints.iter().copied())
     }
@@ -97,7 +97,7 @@ impl Marks {
     }
 }
 
-/// Why a link cannot be opened.
+/// The reason that a link cannot be packed or opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkError {
     /// The error code: `link-empty`, `link-version`, `link-truncated`, `link-damaged`, `link-too-long`, `link-scenario`,
@@ -246,7 +246,7 @@ impl Link {
     }
 }
 
-/// Reads the packed form of this version.
+/// Reads a packed link of the current format version.
 fn unpack(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
     let json = phrases::unfold(bytes.get(HEAD..).unwrap_or_default(), JSON_MAX);
     if json.len() > JSON_MAX {

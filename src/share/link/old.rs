@@ -1,7 +1,7 @@
 //! Reads links of versions 1 and 2, which are no longer written.
 //!
-//! In postcard, after the header: the run, the branch's name, the cursor, the version of the system's behavior, in version 2
-//! [`Marks`], and the fingerprint at the cursor. The run is a whole plan, or a scenario's id and what differs from its plan.
+//! After the header, encoded with postcard: the run, the branch's name, the cursor, the system's behavior version, [`Marks`] (only
+//! in version 2), and the fingerprint at the cursor. The run is a whole plan, or a scenario's id and the changes to its plan.
 //!
 //! `released.jsonl` holds the plans that the scenarios had when such links were made: one saved run per line, with the
 //! scenario's id, oldest first. The file never changes, even if the scenarios do.
@@ -17,7 +17,7 @@ use crate::timeline::{Config, Session};
 use serde::Deserialize;
 
 const RELEASED: &str = include_str!("released.jsonl");
-/// The start of each line of that file, up to the scenario's id.
+/// The prefix of each line of `released.jsonl`, up to the scenario's id.
 const LINE: &str = "{\"scenario\":\"";
 /// Maximum number of events replayed to find out which plan a link belongs to.
 const LOOK_EVENTS: u64 = 200_000;
@@ -52,7 +52,7 @@ enum Run {
     Plan { scenario: Option<String>, plan: Box<OldPlan> },
 }
 
-/// A plan as these links pack it.
+/// The layout of a plan in links of versions 1 and 2.
 #[derive(Deserialize)]
 struct OldPlan {
     system: String,
@@ -118,7 +118,7 @@ fn content<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, LinkError> {
     }
 }
 
-/// The plans that a scenario has had, the oldest first.
+/// The released versions of a scenario's plan, oldest first.
 fn released(id: &str) -> impl Iterator<Item = Plan> {
     let lines = RELEASED.lines().filter(move |line| id_in(line) == Some(id));
     lines.filter_map(|line| Some(SavedRun::from_json(line).ok()?.plan))

@@ -9,7 +9,7 @@
 const NOWHERE: u32 = u32::MAX;
 /// Approximate budget of comparisons for one search.
 const COMPARISONS: usize = 40_000_000;
-/// Elements of a common prefix or suffix compared per step.
+/// The number of elements of a common prefix or suffix compared per step.
 const PLACES: u32 = 4_096;
 /// The lower and upper bound for the number of differences after which a search restarts.
 const DIFFERENCES: (usize, usize) = (64, 1_500);
@@ -24,7 +24,7 @@ pub(super) struct Align {
     furthest: Vec<Vec<u32>>,
     cap: usize,
     trimming: Trimming,
-    /// Whether the search has restarted, so that the alignment may not be optimal.
+    /// True if the search has restarted, so the alignment may not be optimal.
     pub(super) rough: bool,
 }
 
@@ -114,7 +114,7 @@ impl Align {
         }
     }
 
-    /// The furthest points with one more difference than so far.
+    /// Computes the furthest position on each diagonal, allowing one more difference.
     fn row(&self, n: u32, m: u32, same: &impl Fn(u32, u32) -> bool) -> Vec<u32> {
         let d = self.furthest.len();
         let point = |at: usize| {
@@ -128,7 +128,7 @@ impl Align {
         (0..=d).map(point).collect()
     }
 
-    /// Reports the matches along the path to a point.
+    /// Calls `found` for each matching stretch on the path to diagonal `at` after `d` differences.
     fn walk_back(&self, d: usize, at: usize, found: &mut impl FnMut(u32, u32, u32)) {
         let (n, m) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
         let (mut at, mut d) = (at, d);

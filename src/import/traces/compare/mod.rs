@@ -52,16 +52,16 @@ pub enum Mark {
     Otherwise,
 }
 
-/// A stretch of one host in which the two differ.
+/// A range of one host's events in which the two executions differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The host's number in each execution; `None` if it has no events there.
+    /// The host's index in each execution; `None` if it has no events there.
     pub hosts: [Option<u32>; 2],
-    /// The stretch in each execution, as positions among the host's events, from 0.
+    /// The range in each execution, as positions among the host's events, from 0.
     pub events: [Range<u32>; 2],
-    /// True if the stretch is a single matched event whose parents differ.
+    /// True if the range is a single matched event whose parents differ.
     pub otherwise: bool,
-    /// Lamport time of its first event.
+    /// The Lamport time of the difference's first event; the lower one if both sides have events.
     pub depth: u32,
 }
 
@@ -79,12 +79,12 @@ impl Difference {
     }
 }
 
-/// No event.
+/// Marks a missing event or host.
 const NONE: u32 = u32::MAX;
-/// Events processed between checks of the time budget.
+/// The number of events processed between checks of the time budget.
 const SLICE: usize = 512;
 
-/// A comparison, made in slices: see [`work`](Comparison::work).
+/// An incremental comparison of two executions: see [`work`](Comparison::work).
 #[derive(Debug)]
 pub struct Comparison {
     stage: Stage,
@@ -96,18 +96,18 @@ pub struct Comparison {
     /// For each side, the matching event on the other side, or [`NONE`].
     partners: [Vec<u32>; 2],
     otherwise: Vec<bool>,
-    /// For each host of A, its number in B, or [`NONE`].
+    /// For each host of A, its index in B, or [`NONE`].
     counterparts: Vec<u32>,
     /// Scratch space: for each host of B, the current event's parent on that host, or [`NONE`].
     parents_in_b: Vec<u32>,
     align: Option<Align>,
-    /// The position reached on each side of the current host.
+    /// For each side, the number of the current host's events that `gather` has passed.
     walked: [u32; 2],
     differences: Vec<Difference>,
-    /// The state of sorting the differences, and those sorted so far.
+    /// The sort in progress; `sorted` holds the differences already copied in order.
     order: Option<Order>,
     sorted: Vec<Difference>,
-    /// The greatest depth of a difference.
+    /// The highest Lamport time of any difference.
     deepest: u32,
     only: [u64; 2],
     rough: bool,
@@ -191,7 +191,7 @@ impl Comparison {
         }
     }
 
-    /// The hosts matched by name, as their numbers in A and B: first A's hosts, then those that only B has.
+    /// The hosts matched by name, as their indexes in A and B: first A's hosts, then those that only B has.
     pub fn hosts(&self) -> &[[Option<u32>; 2]] {
         &self.hosts
     }
@@ -224,7 +224,7 @@ impl Comparison {
         (both, self.otherwise.iter().filter(|otherwise| **otherwise).count() as u64)
     }
 
-    /// True if a host differs so much that some matching events may have been missed.
+    /// True if the alignment of some host hit its search limit, so matching events may have been missed.
     pub fn rough(&self) -> bool {
         self.rough
     }
@@ -272,7 +272,7 @@ impl Comparison {
         }
     }
 
-    /// Checks whether matched events have matching parents.
+    /// Marks the matched events whose parents differ between the executions, for one slice of A's events.
     fn compare_parents(&mut self, [a, b]: [&Trace; 2]) {
         let mut cost = 0;
         while self.at < a.events.len() && cost < SLICE {
@@ -305,7 +305,7 @@ impl Comparison {
         }
     }
 
-    /// Walks along one host and records its differences.
+    /// Records the differences in the next slice of the current host's events.
     fn gather(&mut self, traces: [&Trace; 2]) {
         let Some(&hosts) = self.hosts.get(self.at) else {
             return self.to(Stage::Sort);
@@ -368,7 +368,7 @@ impl Comparison {
     }
 }
 
-/// An event's direct predecessors, as hosts and counts.
+/// An event's parents, each as its host's name and its position on that host, from 1.
 pub fn heard<'a>(trace: &'a Trace, event: &Event) -> impl Iterator<Item = (&'a str, u32)> {
     trace.parents(event).iter().map(|parent| {
         let parent = &trace.events[*parent as usize];
@@ -376,7 +376,7 @@ pub fn heard<'a>(trace: &'a Trace, event: &Event) -> impl Iterator<Item = (&'a s
     })
 }
 
-/// Matches the hosts that have events by name.
+/// Pairs the hosts of both traces by name, ignoring hosts without events.
 fn matched(a: &Trace, b: &Trace) -> Vec<[Option<u32>; 2]> {
     let named = |trace: &Trace| {
         let hosts = trace.hosts.iter().enumerate().filter(|(_, host)| !host.events.is_empty());
@@ -397,7 +397,7 @@ fn matched(a: &Trace, b: &Trace) -> Vec<[Option<u32>; 2]> {
     hosts
 }
 
-/// FNV-1a, to tell most different texts apart quickly.
+/// The FNV-1a hash of a text, for a fast inequality test.
 fn hash(text: &str) -> u64 {
     text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }

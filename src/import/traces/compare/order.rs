@@ -5,9 +5,9 @@
 pub struct Order {
     stage: Stage,
     at: usize,
-    /// For each key: first its number of items, later the next output position.
+    /// For each key: its number of items while counting, then its next output position.
     next: Vec<u32>,
-    /// Item indexes.
+    /// The output: item indexes in sorted order.
     order: Vec<u32>,
 }
 
@@ -20,7 +20,7 @@ enum Stage {
 }
 
 impl Order {
-    /// Starts sorting `things` items (fewer than 2³²) with keys up to `key_max`.
+    /// Starts sorting `items` items (fewer than 2³²) with keys up to `key_max`.
     pub fn begin(items: usize, key_max: u32) -> Order {
         Order { stage: Stage::Count, at: 0, next: vec![0; key_max as usize + 1], order: vec![0; items] }
     }

@@ -9,17 +9,17 @@ use crate::import::json::{Json, Unexpected};
 use crate::import::text::{File, Text};
 use record::{Assumed, Record};
 
-/// Reads objects, in slices.
+/// An incremental reader for JSON events.
 #[derive(Debug, Default)]
 pub struct Reader {
     /// The file to read; `None` for the whole text.
     file: Option<File>,
-    /// The next byte, and the line reached by the last slice.
+    /// The byte offset to read next; `line` is the line reached by the last slice.
     at: u32,
     line: u32,
-    /// The byte by which the current object must end, so that a cut line does not swallow the next.
+    /// The byte offset by which the current object must end, so that a truncated line does not swallow the next one.
     limit: u32,
-    /// The array of events is a value in an object.
+    /// True if the array of events is a member of an enclosing object.
     wrapped: bool,
     any_event: bool,
     assumed: Assumed,
@@ -50,7 +50,7 @@ impl Reader {
         (self.into.drafts, self.into.texts.made)
     }
 
-    /// Continues until all is read, or until `spent` returns true. True when all is read.
+    /// Reads until the file ends or `spent` returns true. Returns true at the end of the file.
     pub fn work(&mut self, text: &Text, spent: &mut dyn FnMut() -> bool) -> bool {
         let file = self.file.unwrap_or(text.all());
         while self.at < file.to {
@@ -92,7 +92,7 @@ impl Reader {
         };
     }
 
-    /// Reads an object that ends by `limit`. Returns the byte at which to continue.
+    /// Reads an object that ends by offset `limit`. Returns the byte offset at which to continue.
     fn record(&mut self, text: &Text, limit: u32) -> u32 {
         let record = Record::read(text, (self.at, limit), &mut self.into.texts);
         let end = record.end().unwrap_or(limit);
@@ -120,7 +120,8 @@ impl FormatReader for Reader {
     }
 }
 
-/// The end of the text before the next line that begins an object and is not indented further than this one.
+/// The byte offset at which the object on `line` must end: before the next line that opens an object or array at about the
+/// same indentation or less.
 fn next_object(text: &Text, line: u32, file: File) -> u32 {
     let indent = |line: &str| line.len() - line.trim_start().len();
     // One more, for an array that opens on the line of its first object.
@@ -135,7 +136,8 @@ pub(super) fn begins_with_event(head: &str) -> bool {
     find_value(head, |key, _| record::names_host(key)).is_some()
 }
 
-/// The position of the first wanted value in an object, which may be cut off later. `wanted` gets the key and the text after it.
+/// The byte offset of the first value that `wanted` accepts in a possibly truncated object. `wanted` gets the key and the text
+/// from the value onward.
 fn find_value(head: &str, wanted: impl Fn(&str, &str) -> bool) -> Option<usize> {
     const FOUND: &str = "";
     let stop = Json::new(head).object(|json, key, _| {

@@ -9,22 +9,22 @@ use crate::import::traces::trace::{Entry, Executions, Span, Texts};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-/// An example of a valid line. A finding would shorten a longer one.
+/// An example of a valid line, short enough that a finding does not truncate it.
 const EXAMPLE: &str = r#"{"host":"a","clock":{"a":1},"event":"x"}"#;
 
 // Each key of the format, then the keys that stand in for it, in order of preference.
 const HOST: &[&str] = &["host", "node", "node_id", "process", "server", "service", "rank", "hostname", "pid"];
 const EVENT: &[&str] = &["event", "message", "msg", "text"];
 const CLOCK: &[&str] = &["clock", "vector_clock", "vclock", "vc"];
-/// A unit may follow these, as in `time_ms`.
+/// The keys that can hold a time. A unit suffix may follow, as in `time_ms`.
 const TIME: [&str; 5] = ["at", "timestamp", "time", "ts", "t"];
 
-/// The assumptions that were already reported for a file: keys, and how they are read.
+/// The assumptions already reported for a file, each as a key and its interpretation.
 pub(super) type Assumed = BTreeSet<(String, &'static str)>;
 
 struct Member<'a> {
     key: Cow<'a, str>,
-    /// The value's first byte, and where that is in the text.
+    /// The value's first byte; `at` is its offset in the text.
     first: u8,
     at: u32,
     /// A string without its quotes, or any other value as written.
@@ -34,16 +34,16 @@ struct Member<'a> {
 
 pub(super) struct Record<'a> {
     start: u32,
-    /// The length in bytes, or the syntax error.
+    /// The object's length in bytes, or its syntax error.
     length: Result<usize, Unexpected>,
     members: Vec<Member<'a>>,
-    /// Position of an unpaired surrogate.
+    /// The byte offset of the first unpaired surrogate.
     replaced_at: Option<u32>,
-    /// Assumptions: the notice's code, the key, how it is read, and its position.
+    /// The assumptions to report: the notice's code, the key, its interpretation and its byte offset.
     guesses: Vec<(&'static str, String, &'static str, u32)>,
 }
 
-/// A key without case and punctuation, so that `nodeId` is `node_id`.
+/// A key's bytes in lower case without separators, so that `nodeId` equals `node_id`.
 fn letters(key: &str) -> impl Iterator<Item = u8> {
     key.bytes().filter(|byte| !b"_-@ ".contains(byte)).map(|byte| byte.to_ascii_lowercase())
 }
@@ -65,8 +65,8 @@ impl Member<'_> {
         self.value.strip_suffix(".0").filter(|_| self.first != b'"').unwrap_or(&self.value)
     }
 
-    /// Whether the key spells `name` and `suffix`. A trailing `_` never matches: the exporter appends it to fields named like
-    /// keys.
+    /// Whether the key is `name` plus `suffix`, ignoring case and separators. A key that ends in `_` never matches: the exporter
+    /// appends `_` to fields with reserved names.
     fn is_called(&self, name: &str, suffix: &str) -> bool {
         letters(&self.key).eq(letters(name).chain(suffix.bytes())) && !self.key.ends_with('_')
     }
@@ -91,12 +91,12 @@ impl<'a> Record<'a> {
         Record { start, length: read.map(|()| json.position()), members, replaced_at, guesses: Vec::new() }
     }
 
-    /// The byte after the object, unless it has a syntax error.
+    /// The byte offset after the object; `None` if it has a syntax error.
     pub(super) fn end(&self) -> Option<u32> {
         self.length.ok().map(|length| self.start + length as u32)
     }
 
-    /// Removes the member with the first of these keys, or else a stand-in whose value fits. `null` counts as absent.
+    /// Removes and returns the member named `keys[0]`, or else one with an alias from `keys` that `fits`. `null` counts as absent.
     fn take(&mut self, keys: &[&'static str], fits: fn(&Member<'a>) -> bool) -> Option<Member<'a>> {
         if let Some(member) = self.members.extract_if(.., |member| member.key == keys[0]).last() {
             return (member.first != b'n').then_some(member);
@@ -107,7 +107,8 @@ impl<'a> Record<'a> {
         Some(member)
     }
 
-    /// The time in a member other than `at_us`, which stays a field. `fallback` is the unit of a number that reveals none.
+    /// The time in microseconds from a member other than `at_us`; that member remains a field. `fallback` is the unit to use if
+    /// neither the key nor the magnitude implies one.
     fn other_time(&mut self, days: &mut Days, fallback: Option<Unit>) -> Option<u64> {
         let mut candidates = self.members.iter().filter(|member| matches!(letters(&member.key).next(), Some(b'a' | b't')));
         candidates.find_map(|member| {

@@ -1,20 +1,20 @@
-//! Raft's properties, as far as the fields of a trace decide them. Arrows play no part, because they are inferred.
+//! Checks Raft's properties against the fields of a trace. Message arrows are ignored because they are only inferred.
 
 use super::{APPENDED, APPLIED, COMMAND, COMMIT, LAST_INDEX, ROLE, TERM, VOTE, field};
 use crate::import::traces::Trace;
 use std::collections::BTreeMap;
 
-/// An election of term 1 this long after another may belong to the next test.
+/// Activity in term 0 or 1 at least this long after the first election may belong to the next test. In microseconds.
 const FIRST_ELECTION_US: u64 = 1_000_000;
 
-/// What the lines show about a property, from least to most serious.
+/// The result of checking a property, from least to most serious.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Outcome {
     /// No line has the facts that the property needs.
     #[default]
     Untold,
     Passes,
-    /// Some lines lack a fact.
+    /// Some lines lack a fact that the property needs, such as the term.
     Incomplete,
     /// Two lines conflict, but a correct program could have logged them.
     Suspect,
@@ -26,7 +26,7 @@ pub(crate) struct Verdict {
     pub(crate) outcome: Outcome,
     /// Number of lines that were checked.
     pub(crate) lines: u64,
-    /// The first events with this outcome: positions in the trace.
+    /// The events that first produced this outcome, as indexes into the trace.
     pub(crate) evidence: Vec<u32>,
 }
 
@@ -45,11 +45,11 @@ impl Verdict {
     }
 }
 
-/// The line that a fact comes from.
+/// The event that a fact comes from, and whether the fact is certain.
 #[derive(Clone, Copy)]
 struct Source {
     event: u32,
-    /// Increases wherever another test may have started new servers under the same names.
+    /// The cluster's number. Increases wherever another test may have started new servers under the same names.
     cluster: u32,
     sure: bool,
 }
@@ -60,7 +60,7 @@ impl Source {
     }
 }
 
-/// A property that allows one value for each key.
+/// Checks a property that allows one value per key, such as one leader per term.
 #[derive(Default)]
 struct Unique<'a> {
     seen: BTreeMap<(u64, u64), (&'a str, Source)>,
@@ -80,7 +80,7 @@ impl<'a> Unique<'a> {
     }
 }
 
-/// A number that each server only raises. A restart or a late line explains a decrease, so none is proof.
+/// Checks that a per-server number never decreases. A decrease is only suspect: a restart or a late line can explain it.
 #[derive(Default)]
 struct Rising<'a> {
     last: BTreeMap<&'a str, (u64, Source)>,
@@ -97,21 +97,21 @@ impl<'a> Rising<'a> {
 #[derive(Default)]
 struct Checker<'a> {
     cluster: u32,
-    /// When the current cluster elected its first leader.
+    /// The time at which the current cluster elected its first leader, in microseconds.
     elected_us: Option<u64>,
-    /// The term of each candidate.
+    /// The term of each server's current candidacy; `None` if it is not a candidate or logged no term.
     campaigns: BTreeMap<&'a str, Option<u64>>,
     /// The term of each server's latest candidacy, even if that has ended.
     candidacies: BTreeMap<&'a str, Option<u64>>,
-    /// The latest term in which each server voted for another.
+    /// The latest term in which each server voted for another server.
     supporters: BTreeMap<&'a str, u64>,
     /// The term on each server's latest line that has one.
     mentioned: BTreeMap<&'a str, u64>,
-    /// No election has term 0, so a vote in it shows that voters log the term they are leaving.
+    /// True if voters log their previous term with a vote. A vote in term 0 shows this, because no election has term 0.
     old_terms: bool,
-    /// Several Raft groups may share the names of their servers.
+    /// True if the log may come from several Raft groups that share server names.
     sharded: bool,
-    /// The highest index that a leader has committed, and its term.
+    /// The highest index committed by a leader, that leader's term, and the source event.
     committed: Option<(u64, u64, Source)>,
     leaders: Unique<'a>,
     votes: Unique<'a>,
@@ -122,7 +122,7 @@ struct Checker<'a> {
     commits: Rising<'a>,
 }
 
-/// The verdicts, by the ids of their properties.
+/// Checks a trace. Returns each property's id with its verdict.
 pub(crate) fn check(trace: &Trace) -> [(&'static str, Verdict); 7] {
     let names_shard = |text: &str| text.contains("shard") || text.contains("Shard");
     let sharded = ["5A", "5B", "5C"].iter().any(|lab| trace.name.contains(lab))
@@ -201,7 +201,7 @@ impl<'a> Checker<'a> {
         }
     }
 
-    /// Whether a vote for this candidate in this term fits the other lines.
+    /// Whether a vote for this candidate in this term is consistent with the earlier lines.
     fn may_seek_votes(&self, candidate: &str, term: u64) -> bool {
         // The voter may have logged its old term.
         let ahead = self.terms.last.get(candidate).map(|(own, _)| own).max(self.mentioned.get(candidate)) > Some(&term);
@@ -212,8 +212,8 @@ impl<'a> Checker<'a> {
         !(self.old_terms || ahead || leads || voter)
     }
 
-    /// The first line of term 1 starts the cluster; earlier lines are left over from the previous test. Without a test's
-    /// heading, further clusters may follow.
+    /// Whether a server's line may be the first of a new cluster. The first line of term 1 always is; earlier lines are left over
+    /// from the previous test. Without a test heading, so is a term that decreases, or term 0 or 1 long after the first election.
     fn may_start_cluster(&self, trace: &Trace, host: &str, term: u64, at_us: u64) -> bool {
         let back = self.terms.last.get(host).is_some_and(|(last, source)| *last > term && source.cluster == self.cluster);
         let late = self.elected_us.is_some_and(|elected| at_us.saturating_sub(elected) >= FIRST_ELECTION_US);

@@ -2,9 +2,9 @@
 
 use std::collections::VecDeque;
 
-/// Sends that wait for their receipt. Older ones count as lost.
+/// The maximum number of sends kept for matching. Older ones count as lost.
 const PENDING_MAX: usize = 256;
-/// Sends this close to the latest one count as in flight with it, and arrive in order.
+/// Sends within this many microseconds of the latest matching send count as one burst, which arrives in order.
 const BURST_US: u64 = 30_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,10 +14,10 @@ pub(super) enum Rpc {
     Snapshot,
 }
 
-/// What one line says about a message.
+/// One end of a message, a send or a receipt, as a log line describes it.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct End {
-    /// The other server. A request without one is a broadcast.
+    /// The server at the other end. A request without a peer is a broadcast.
     pub(super) peer: Option<u64>,
     pub(super) rpc: Option<Rpc>,
     pub(super) reply: bool,
@@ -27,13 +27,13 @@ pub(super) struct End {
 #[derive(Debug)]
 struct Sent {
     from: u64,
-    /// The sender's event, from 1.
+    /// The position of the send among the sender's events, from 1.
     n: u32,
     at_us: u64,
     end: End,
-    /// The receipt of a request, which stands in for its reply until that is logged.
+    /// True if no send was logged: the receipt of a request stands in for the send of its reply.
     implied: bool,
-    /// Servers that have received this message or a later one like it.
+    /// The servers that have already received this message or a later matching one.
     closed: Vec<u64>,
 }
 
@@ -46,7 +46,7 @@ impl Pending {
         self.push(from, n, at_us, end, false);
     }
 
-    /// Few programs log that they reply, so a reply may leave where its request arrived.
+    /// Records a request's receipt as the send of its reply, because few programs log their replies.
     pub(super) fn imply_reply(&mut self, from: u64, n: u32, at_us: u64, request: End) {
         self.push(from, n, at_us, End { reply: true, ..request }, true);
     }
@@ -60,7 +60,7 @@ impl Pending {
         }
     }
 
-    /// The sender and its event, unless no server or several could have sent the message.
+    /// Matches a receipt with a send. Returns the sender and its event's position; `None` if no sender or several senders match.
     pub(super) fn receive(&mut self, to: u64, end: End) -> Option<(u64, u32)> {
         let fits = |sent: &&mut Sent| {
             let route = sent.from != to && agree(sent.end.peer, Some(to)) && agree(end.peer, Some(sent.from));

@@ -1,6 +1,6 @@
 //! Reads the debug output of Raft homework: lines with a time, a server and free text. See `docs/raft-logs.md`.
 //!
-//! What a line states becomes fields of its event, so the reader can see what was understood.
+//! The facts parsed from a line become fields of its event, so the user can see how the line was interpreted.
 
 pub(crate) mod check;
 mod messages;
@@ -27,11 +27,11 @@ const APPLIED: &str = "raft_applied";
 const COMMAND: &str = "raft_command";
 const LAST_INDEX: &str = "raft_last_index";
 
-/// The number of lines at the start that decide whether a text is such a log.
+/// The number of lines at the start that decide whether a text is a Raft log.
 const HEAD: u32 = 500;
-/// Lines between checks of the time budget.
+/// The number of lines read between checks of the time budget.
 const SLICE: usize = 32;
-/// Goroutines print out of order, but not by more than this.
+/// The most by which goroutines print out of order, in microseconds. A larger step back in time starts a new run.
 const DISORDER_US: u64 = 50_000;
 
 pub(crate) fn has_facts(trace: &Trace) -> bool {
@@ -42,7 +42,7 @@ pub(crate) fn field<'a>(trace: &'a Trace, event: &Event, name: &str) -> Option<&
     trace.details(event).find(|(field, _)| *field == name).map(|(_, value)| value)
 }
 
-/// Whether an early line has the course's prefix, or mentions an election.
+/// Whether a text is a Raft log: an early line has a tick count and a topic, or reports a role, a vote or an applied entry.
 pub(super) fn recognizes(text: &Text) -> bool {
     (1..=text.lines().min(HEAD)).any(|number| {
         Line::parse(&without_colors(text.line(number))).is_some_and(|line| {
@@ -52,19 +52,19 @@ pub(super) fn recognizes(text: &Text) -> bool {
     })
 }
 
-/// The lines of one execution.
+/// The lines of one test, which become one execution.
 #[derive(Debug, Default)]
 struct Test {
     name: String,
-    /// Named by `=== RUN`; the test's own heading may follow.
+    /// True if `=== RUN` named the test, so its own heading may still follow.
     awaits_title: bool,
-    /// Times and line numbers.
+    /// The time in microseconds and the number of each line.
     lines: Vec<(u64, u32)>,
     /// The latest time and line of each host.
     latest: BTreeMap<(char, u64), (u64, u32)>,
 }
 
-/// A test whose lines are becoming events.
+/// The state of converting one test's lines into events.
 #[derive(Debug, Default)]
 struct Replay {
     name: String,
@@ -77,13 +77,13 @@ struct Replay {
 /// Collects a test's lines, then adds them in the order of their times, because each server may have its own file.
 #[derive(Debug, Default)]
 pub(super) struct Reader {
-    /// Lines collected so far.
+    /// The number of lines scanned so far.
     line: u32,
     test: Test,
     replay: Replay,
-    /// How often each name of a test has occurred.
+    /// The number of tests seen with each name.
     names: BTreeMap<String, u32>,
-    /// The first skipped line, and how many there are.
+    /// The number of the first skipped line, and the count of skipped lines.
     skipped: Option<(u32, u32)>,
     ticks: bool,
 }

@@ -1,26 +1,26 @@
-//! What the free text of a line states. An ambiguous phrase states nothing, because verdicts rest on these facts.
+//! Extracts facts from the free text of a line. An ambiguous phrase yields no fact, because verdicts rest on these facts.
 
 use super::messages::{End, Rpc};
 use super::prefix::{Line, SERVER, is_topic};
 use Token::{Break, Number, Peer, Word};
 
-/// Bytes of a line that are interpreted. Longer lines are dumps of whole logs.
+/// The maximum number of bytes of a line that are interpreted. Longer lines are usually dumps of whole logs.
 const READ_MAX: usize = 400;
-/// With one of these words, a line may describe something that did not happen, or happened in another Raft group.
+/// Words that cast doubt on a line: it may describe something that did not happen, or that happened in another Raft group.
 const DOUBT: &str = "not no never cannot can cant couldn didn doesn don isn wont unable fail fails failed false if whether \
     would should will may might try tries trying want wants wait waiting ignore ignores ignored ignoring reject rejects rejected \
     rejecting deny denies denied denying refuse refuses refused refusing already stale outdated skip skipping but pre prevote \
     prevotes decline declines declined discard discards discarded unsuccessful need needs before until ? g gid group";
 const BECOME: &str = "become becomes became becoming convert converts converted converting turn turns turned turning change \
     changes changed changing switch switches switched switching transition transitions transitioned transitioning elected";
-/// Words before a verb that leave the logging server as its subject.
+/// Words that may precede a verb whose subject is the logging server.
 const OWN: &str = "i and so then now has have is was am been state role candidate follower leader timeout majority successfully \
     finally just we change changed changes transition";
 const RECEIVE: &str = "<- got get gets receive receives received receiving recv handle handles handling";
 const SEND: &str = "-> send sends sending sent broadcast broadcasts broadcasting ask asks asking requesting requests";
 const ROLES: [&str; 3] = ["follower", "candidate", "leader"];
 const GRANT: &str = "grant grants granted granting";
-/// Words that may follow the candidate of a vote. Any other may be a verdict, as in "vote for S2 withheld".
+/// Words that may follow the candidate in a granted vote. Any other word may negate it, as in "vote for S2 withheld".
 const AFTER_VOTE: &str = "in at for on of with during and as because since due whose who my its own i new cur current args rf \
     granted votegranted true yes ok success successfully candidate follower state role log last lli llt lastlogindex lastlogterm \
     votedfor reset resets resetting now again too also after";
@@ -142,8 +142,8 @@ fn tokens(mut text: &str) -> Vec<Token<'_>> {
     tokens
 }
 
-/// The value after `cmd` or `command`: one word, or a group in quotes or brackets. A word cut short with dots is no value,
-/// and neither are several values that differ.
+/// The value after `cmd` or `command`: one word, or a group in quotes or brackets. A word abbreviated with dots is ignored.
+/// `None` if the line has several different values.
 fn command<'a>(text: &'a str, lower: &str) -> Option<&'a str> {
     let keys = COMMAND.split(' ').flat_map(|key| lower.match_indices(key));
     only(keys.filter_map(|(at, key)| {
@@ -173,7 +173,7 @@ fn command<'a>(text: &'a str, lower: &str) -> Option<&'a str> {
     }))
 }
 
-/// The value that all items agree on.
+/// The common value of all items; `None` if there are no items or they differ.
 fn only<T: PartialEq>(mut values: impl Iterator<Item = T>) -> Option<T> {
     values.next().filter(|first| values.all(|value| value == *first))
 }
@@ -185,7 +185,7 @@ impl Phrase<'_> {
         self.0.iter().any(|token| token.is(words))
     }
 
-    /// Whether one of the words reports an action, unlike `applied=3`, `last applied` and `to be applied`.
+    /// Whether one of the words occurs as a verb, unlike in `applied=3`, `last applied` and `to be applied`.
     fn has_verb(&self, words: &str) -> bool {
         self.positions(words).any(|at| {
             let counter = matches!(self.0[at..], [Word("applied" | "committed"), Number(_), ..]);
@@ -206,13 +206,13 @@ impl Phrase<'_> {
         (0..self.0.len()).filter(move |at| self.0[*at].is(words))
     }
 
-    /// The number after one of the keys. Of `1 -> 2` and `from 1 to 2`, the new value.
+    /// The number after one of the keys. For `1 -> 2` and `from 1 to 2`, this is the new value, 2.
     fn number(&self, keys: &str) -> Option<u64> {
         let others = if keys == TERM { "last prev previous old log conflict" } else { "last prev previous old next match" };
         self.number_unless(keys, |before| before.last().is_some_and(|word| word.is(others)))
     }
 
-    /// The index of the line's entry, unlike `last log index 4`, `after index 4` and an index that follows `other`.
+    /// The log index that the line is about. Ignores `last log index 4`, `after index 4` and an index after a word in `other`.
     fn index(&self, other: &str) -> Option<u64> {
         self.number_unless("index idx commandindex cmdindex cmdidx cmdind entry log", |before| {
             let word = before.iter().rfind(|word| !word.is("log applied included"));
@@ -250,7 +250,7 @@ impl Phrase<'_> {
         begins && !(0..verb).any(other)
     }
 
-    /// The role that the server takes.
+    /// The role that the logging server takes in this line.
     fn role(&self, server: u64) -> Option<&'static str> {
         let takes = |at: usize| {
             let fillers = "a the new to as into now from state role back candidate follower leader";
@@ -299,7 +299,7 @@ impl Phrase<'_> {
             .or_else(|| (does("step steps stepped stepping", "down") || does("started restarted", "at")).then_some("follower"))
     }
 
-    /// The server that gets this server's vote.
+    /// The server that the logging server votes for in this line.
     fn vote(&self, server: u64) -> Option<u64> {
         if let [Word("->"), Peer(peer), verb, Word("vote"), ..] = self.0[..]
             && verb.is(GRANT)
@@ -338,7 +338,7 @@ impl Phrase<'_> {
         }))
     }
 
-    /// The message that the line receives, and the one that it sends.
+    /// The message that the line reports as received, and the one that it reports as sent.
     fn ends(&self, server: u64, term: Option<u64>, vote: Option<u64>, role: Option<&str>) -> (Option<End>, Option<End>) {
         let peers = (0..self.0.len()).filter_map(|at| match self.0[..=at] {
             [.., Peer(peer)] | [.., Word(_), Word("to" | "from"), Number(peer)] | [Word("->" | "<-"), Number(peer)] => Some(peer),

@@ -1,24 +1,24 @@
-//! The start of a line: time, topic and server, or the heading of a test.
+//! Parses the prefix of a log line (time, topic and server), and the headings and results of tests.
 
 use crate::import::time;
 use std::borrow::Cow;
 
-/// Words that make the following number a server.
+/// Words that mark the following number as a server id.
 pub(super) const SERVER: [&str; 9] = ["s", "server", "node", "peer", "raft", "replica", "leader", "candidate", "follower"];
-/// The course's logging helper counts tenths of a millisecond.
+/// The length of a tick in microseconds. The logging helper of MIT's Raft labs counts tenths of a millisecond.
 const TICK_US: u64 = 100;
-/// Words that may stand between the time and the server.
+/// The maximum number of words between the time and the server.
 const TAGS_MAX: usize = 4;
 
 #[derive(Clone, Copy)]
 pub(super) struct Line<'a> {
     pub(super) at_us: u64,
-    /// The time is a count without a unit.
+    /// True if the time was a bare count, read as ticks of [`TICK_US`].
     pub(super) ticks: bool,
     pub(super) topic: &'a str,
-    /// `S` for a server or `C` for a client, and its number.
+    /// The host: `S` for a server or `C` for a client, and its number.
     pub(super) host: (char, u64),
-    /// A term that comes before the server.
+    /// The Raft term, if the prefix gives one before the server.
     pub(super) term: Option<u64>,
     /// The rest of the line.
     pub(super) text: &'a str,
@@ -66,19 +66,19 @@ impl Line<'_> {
     }
 }
 
-/// `VOTE` or `LOG1`, but not the name of a Raft group such as `G100`.
+/// Whether a word is a topic such as `VOTE` or `LOG1`. The name of a Raft group, such as `G100`, is not.
 pub(super) fn is_topic(word: &str) -> bool {
     word.chars().take_while(char::is_ascii_uppercase).count() >= 2 && !word.contains(char::is_lowercase)
 }
 
-/// The first word without its brackets, and what follows it.
+/// Splits a text into its first word, without brackets, and the rest.
 fn word(text: &str) -> (&str, &str) {
     let text = text.trim_start_matches(['[', ' ']);
     let (word, rest) = text.split_once([' ', '\t', ']', '|', ',']).unwrap_or((text, ""));
     (word.trim_end_matches(':'), rest.trim_start())
 }
 
-/// Microseconds since the program started, from `008258`, `825ms` or `0.825`; and whether they were ticks.
+/// Parses an elapsed time such as `008258`, `825ms` or `0.825`. Returns microseconds, and whether the time was in ticks.
 fn elapsed(word: &str) -> Option<(u64, bool)> {
     let number = word.trim_end_matches(char::is_alphabetic);
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
@@ -94,7 +94,7 @@ fn elapsed(word: &str) -> Option<(u64, bool)> {
     Some((whole.parse::<u64>().ok()? * unit + part, unit == TICK_US))
 }
 
-/// `S1`, `[Server 1]`, `node-1:` or `[1]`, and what follows it.
+/// Parses a leading host such as `S1`, `[Server 1]`, `node-1:` or `[1]`. Returns its letter and number, and the rest of the text.
 fn host(text: &str) -> Option<((char, u64), &str)> {
     let (name, number, rest) = numbered(text)?;
     let letter = match &*name {
@@ -105,7 +105,7 @@ fn host(text: &str) -> Option<((char, u64), &str)> {
     Some(((letter, number), rest))
 }
 
-/// A name in lowercase, its number, and what follows them.
+/// Parses a leading name and number such as `Term 3`. Returns the name in lower case, the number and the rest of the text.
 fn numbered(text: &str) -> Option<(String, u64, &str)> {
     let text = text.trim_start_matches(['[', '{', '(']);
     let after_name = text.trim_start_matches(|letter: char| letter.is_ascii_alphabetic());

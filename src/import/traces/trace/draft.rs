@@ -59,7 +59,7 @@ pub struct Draft {
     pub(super) left_out: u64,
     /// The clock of the event that is being read.
     pending: Vec<(u32, u32)>,
-    /// The start of that event's fields in `details`.
+    /// The index in `details` of the current event's first field.
     details_from: u32,
     /// True once a field was dropped because of [`FIELDS_MAX`].
     too_many_fields: bool,
@@ -81,7 +81,7 @@ impl Draft {
         self.raws.len()
     }
 
-    /// True if it has no event.
+    /// True if the draft has no events.
     pub fn is_empty(&self) -> bool {
         self.raws.is_empty()
     }
@@ -97,8 +97,8 @@ impl Draft {
         self.findings.add(if known < Findings::LISTED_MAX { text.locate(finding, at) } else { finding });
     }
 
-    /// Drops the current event because of an error at a byte offset. If it was [begun](Draft::begin), it still counts among its
-    /// host's events.
+    /// Drops the current event and reports an error at a byte offset. If the event was [begun](Draft::begin), it still counts among
+    /// its host's events.
     pub fn leave_out(&mut self, text: &Text, at: u32, finding: Finding) {
         self.left_out += 1;
         self.find_at(text, at, finding);
@@ -129,12 +129,12 @@ impl Draft {
         self.pending.push((host, self.begun[host as usize]));
     }
 
-    /// Forgets the clock of the event that is being read.
+    /// Clears the current event's clock.
     pub fn clear_clock(&mut self) {
         self.pending.clear();
     }
 
-    /// Adds a field, found at a byte of the file, to the current event. The last value of a field wins.
+    /// Adds a field to the current event; `at` is its byte offset in the file. The last value of a field wins.
     pub fn detail(&mut self, text: &Text, field: &str, value: Span, at: u32) {
         let Some(field) = self.field(field) else {
             if !std::mem::replace(&mut self.too_many_fields, true) {

@@ -5,10 +5,10 @@ use crate::import::finding::Finding;
 use crate::import::time::Days;
 use std::collections::HashMap;
 
-/// Maximum number of executions of a file: each takes a few hundred bytes, whatever is in it.
+/// The maximum number of executions in a file. Even an empty one takes a few hundred bytes.
 pub(in crate::import::traces) const EXECUTIONS_MAX: u32 = 10_000;
 
-/// Executions of the same name in different files are one execution.
+/// The drafts of one import. Executions with the same name in different files share a draft.
 #[derive(Debug, Default)]
 pub(crate) struct Executions {
     pub(crate) drafts: Vec<Draft>,
@@ -16,18 +16,18 @@ pub(crate) struct Executions {
     /// Findings about whole files.
     pub(crate) findings: Vec<Finding>,
     pub(in crate::import::traces) days: Days,
-    /// Positions in `drafts`, by name and by how often the file has had that name before.
+    /// Indexes into `drafts`, keyed by name and by the number of earlier uses of that name in the same file.
     numbers: HashMap<(String, u32), usize>,
 }
 
 impl Executions {
-    /// The execution with this name.
+    /// The draft of the execution with this name, created if necessary.
     pub(crate) fn draft(&mut self, name: &str) -> &mut Draft {
         let number = self.number(name, 0);
         &mut self.drafts[number]
     }
 
-    /// The position in `drafts` of an execution whose name the file has had `repeats` times before.
+    /// The index in `drafts` of the execution whose name occurred `repeats` times earlier in its file. Creates the draft if necessary.
     pub(crate) fn number(&mut self, name: &str, repeats: u32) -> usize {
         *self.numbers.entry((name.to_owned(), repeats)).or_insert_with(|| {
             self.drafts.push(Draft::named(name));

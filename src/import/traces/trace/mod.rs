@@ -31,7 +31,7 @@ use std::sync::Arc;
 /// The strings that a file's traces refer to: the file itself, plus unescaped and generated text.
 #[derive(Debug, Default)]
 pub struct Texts {
-    /// The file.
+    /// The decoded text of the imported files.
     pub file: Text,
     /// Storage for unescaped and generated strings.
     pub made: String,
@@ -51,7 +51,7 @@ impl Texts {
         self.made.get((start - MADE) as usize..(end.max(start) - MADE) as usize).unwrap_or_default()
     }
 
-    /// Stores a text that is not in the file.
+    /// Stores a text that is not in the file, and returns its span.
     pub fn make(&mut self, text: &str) -> Span {
         let start = self.made.len() as u32;
         self.made.push_str(text);
@@ -62,7 +62,7 @@ impl Texts {
 /// A process that appears in the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Host {
-    /// The name in the clocks.
+    /// The host's name, as written in the file.
     pub name: String,
     /// The host's events in order, as indexes into [`Trace::events`].
     pub events: Vec<u32>,
@@ -71,13 +71,13 @@ pub struct Host {
 /// One event. Its texts and lists are stored in the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// Number of its host.
+    /// The index of the event's host in [`Trace::hosts`].
     pub host: u32,
     /// The event's position on its host, from 1.
     pub n: u32,
-    /// Lamport time: 1 more than the highest among the events it knows.
+    /// The event's Lamport time: one more than the highest among its causal predecessors, or 1 if it has none.
     pub depth: u32,
-    /// Line in the file, from 1; 0 if it comes from no file. Numbering continues across files: see [`Trace::source`].
+    /// The line number, from 1; 0 if the event is not from a file. Numbering continues across files: see [`Trace::source`].
     pub line: u32,
     /// The event's time in microseconds, if the file gives one.
     pub at_us: Option<u64>,
@@ -93,7 +93,7 @@ pub struct Event {
 /// One execution, recorded by another program.
 #[derive(Debug)]
 pub struct Trace {
-    /// The name captured by the delimiter; empty if there is none.
+    /// The execution's name; empty if the file gives none.
     pub name: String,
     /// Hosts in order of first appearance. A host that appears only in other hosts' clocks has no events.
     pub hosts: Vec<Host>,
@@ -119,7 +119,7 @@ impl Trace {
         self.findings.errors > 0
     }
 
-    /// An event's description in the file.
+    /// An event's text.
     pub fn message(&self, event: &Event) -> &str {
         self.texts.slice(event.message)
     }
@@ -172,7 +172,7 @@ fn range((from, length): (u32, u32)) -> std::ops::Range<usize> {
     from as usize..from as usize + length as usize
 }
 
-/// A vector's entry for a host.
+/// A vector clock's count for a host; 0 if it has no entry.
 fn entry(clock: &[(u32, u32)], host: u32) -> u32 {
     clock.binary_search_by_key(&host, |(host, _)| *host).map_or(0, |at| clock[at].1)
 }

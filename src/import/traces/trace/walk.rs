@@ -7,7 +7,7 @@ pub(super) struct Ordering {
     pub(super) depth: Vec<u32>,
     /// Hosts whose next event may be ready.
     pub(super) ready: Vec<u32>,
-    /// For each host: its next event, and how many of the events that it grew from are known to be ordered.
+    /// For each host: the position of its next event, and how many of that event's predecessors on other hosts are ordered.
     pub(super) next: Vec<(u32, u32)>,
     /// For each event: the head of the list of hosts that wait for it, as an index into `waits`.
     pub(super) waited_by: Vec<u32>,
@@ -15,7 +15,7 @@ pub(super) struct Ordering {
     pub(super) waits: Vec<(u32, u32)>,
 }
 
-/// A vector clock indexed by host, with stamps that mark the current entries.
+/// A dense vector clock, indexed by host. An entry is valid only if its generation stamp equals `now`, so clearing is O(1).
 #[derive(Debug, Default)]
 pub(super) struct Vector {
     pub(super) now: u32,

@@ -87,7 +87,7 @@ fn is_time(value: &str, event: &Event) -> bool {
     event.at_us.is_some_and(|at_us| microseconds == Ok(at_us.into()))
 }
 
-/// A vector as GoVector writes it: names in order, `", "` between, no space after the colon.
+/// Formats a vector clock as GoVector does: sorted by name, `", "` between entries, no space after the colon.
 fn vector(trace: &Trace, event: &Event, names: &[String]) -> String {
     let mut entries: Vec<(&str, u32)> = trace.clock(event).iter().map(|(host, n)| (names[*host as usize].as_str(), *n)).collect();
     entries.sort_unstable();

@@ -4,7 +4,8 @@ use crate::import::regex::spaces;
 use crate::import::traces::trace::Trace;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Assigns unique names. Names that are already valid have priority, and duplicates get a number.
+/// Makes names unique. Each candidate is a name and whether it was valid unchanged; those have priority. Duplicates get
+/// `between` and a number appended.
 fn unique(candidates: &[(String, bool)], between: char) -> Vec<String> {
     let mut taken: BTreeSet<String> = BTreeSet::new();
     let mut names: Vec<Option<String>> =
@@ -47,7 +48,7 @@ pub(super) fn of_hosts(trace: &Trace) -> Vec<String> {
     unique(&trace.hosts.iter().map(|host| wish(&host.name)).collect::<Vec<_>>(), '-')
 }
 
-/// Longest name of a group, characters.
+/// The maximum length of a group name in characters, before any prefix or number is added.
 const GROUP_MAX: usize = 40;
 
 /// Field names converted to valid, unique group names.
@@ -62,7 +63,7 @@ pub(super) fn of_groups(fields: &[&str]) -> Vec<String> {
     unique(&fields.iter().map(wish).collect::<Vec<_>>(), '_')
 }
 
-/// The group names that have a meaning to the reader.
+/// The group names that the ShiViz reader reserves.
 const PARSER_GROUPS: [&str; 4] = ["host", "clock", "event", "timestamp"];
 
 /// Field names converted to unique JSON keys that are not reserved.

@@ -7,7 +7,7 @@ use crate::import::traces::shiviz::{PARSER_GO, PARSER_TIMES};
 use crate::import::traces::trace::{Event, Trace};
 use std::io::{self, Write};
 
-/// The parser of a log.
+/// The parser pattern of an exported log, and the layout of its fields.
 pub(super) struct Parser {
     /// The pattern, as written in line 1.
     pub(super) pattern: String,
@@ -21,11 +21,11 @@ pub(super) struct Parser {
     places: Vec<Vec<usize>>,
 }
 
-/// Marks a field that only repeats the time before the host.
+/// Marks a `timestamp` field that only repeats the event's time and gets no group.
 const REDUNDANT: usize = usize::MAX;
 /// The maximum length of a parser in characters. It is below the reader's limit.
 const LENGTH_MAX: usize = 4_000;
-/// The group that holds the fields for which the parser has no room: a JSON object.
+/// The name of the last group, which holds the fields that do not fit into the pattern as one JSON object.
 const MORE: &str = "more";
 
 impl Parser {
@@ -59,7 +59,7 @@ impl Parser {
         Parser { pattern, times, groups, more, places }
     }
 
-    /// Writes the time before the host, if the parser has one.
+    /// Writes the time that precedes the host, if the pattern has a timestamp group.
     pub(super) fn write_time(&self, trace: &Trace, event: &Event, out: &mut dyn Write) -> io::Result<()> {
         match event.at_us {
             Some(at_us) => {

@@ -1,4 +1,4 @@
-//! The strict check: each vector against those of the events that it grew from.
+//! The strict check: each event's vector clock must dominate the clocks of its predecessors.
 
 use super::{Build, NOWHERE, SLICE_COST, Stage};
 use crate::import::finding::Finding;
@@ -11,7 +11,7 @@ use std::cmp::Reverse;
 pub(super) struct Times {
     /// The number of events without a time, and the first of them.
     missing: Option<(u64, u32)>,
-    /// Events whose time is earlier than that of a cause.
+    /// The events whose time is earlier than that of a cause, if any.
     back: Option<Back>,
 }
 
@@ -22,22 +22,22 @@ impl Times {
     }
 }
 
-/// Events whose time is earlier than that of a cause.
+/// A summary of the events whose time is earlier than that of a cause.
 #[derive(Clone, Copy, Debug)]
 struct Back {
     count: u64,
-    /// The first such event, and that cause.
+    /// The first such event; `known` is its cause with the later time.
     first: u32,
     known: u32,
     last: u32,
 }
 
-/// How an event knows another.
+/// The relation of a predecessor to the event being checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Relation {
     /// The previous event on the same host.
     Before,
-    /// An event on another host that the clock grew from.
+    /// An event on another host that the checked event's clock refers to.
     Known,
 }
 
@@ -68,7 +68,8 @@ impl Build {
         self.end_check(raw);
     }
 
-    /// Expands the next event's vector and lists the events it must dominate, best informed first.
+    /// Loads the next event's clock and lists its predecessors: the previous event on its host, then the others by descending
+    /// Lamport time.
     fn begin_check(&mut self) {
         let Some(&raw) = self.sequence.get(self.at) else { return self.end_checks() };
         self.at += 1;
@@ -95,7 +96,7 @@ impl Build {
         self.checking = Some(raw);
     }
 
-    /// Records an event's parents, once all its sources are checked.
+    /// Records an event's parents, once all its predecessors are checked.
     fn end_check(&mut self, raw: u32) {
         if self.draft.raws[raw as usize].direct {
             self.complete(raw);
@@ -193,7 +194,7 @@ impl Build {
         }
     }
 
-    /// Stores the merged vector, plus the event's own tick.
+    /// Stores the merged clock, plus the event's own count, as the event's full vector clock.
     fn complete(&mut self, raw: u32) {
         let Raw { host, n, .. } = self.draft.raws[raw as usize];
         self.vector.raise(host, n);

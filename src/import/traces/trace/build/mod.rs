@@ -20,14 +20,14 @@ pub struct Build {
     stage: Stage,
     /// Position within the current stage.
     at: usize,
-    /// The number of the current host's events that were visited, and the number that are kept.
+    /// The number of the current host's events visited so far; `kept` counts those that were not dropped.
     within: usize,
     kept: usize,
-    /// The events that each event grew from: ranges in `grown`.
+    /// Each event's predecessors on other hosts, as start and length in `grown`.
     grew: Vec<(u32, u32)>,
     grown: Vec<u32>,
     order: Ordering,
-    /// The raw events in topological order.
+    /// The indexes of the raw events in topological order.
     sequence: Vec<u32>,
     vector: Vector,
     /// Each event's parents, as a range in `parents`. That list holds raw indexes until the last stage.
@@ -42,7 +42,7 @@ pub struct Build {
     cost: usize,
     /// True while no clock has had an error.
     clean: bool,
-    /// The event being checked, the predecessors that it must dominate, and how many of them are done.
+    /// The event being checked; `sources` lists its predecessors, and `sources_checked` counts those already checked.
     checking: Option<u32>,
     sources: Vec<u32>,
     sources_checked: usize,
@@ -65,7 +65,7 @@ const NOWHERE: u32 = u32::MAX;
 const HOST_SLICE: usize = 64;
 /// Clock entries processed between checks of the time budget.
 const SLICE_COST: usize = 2_048;
-/// The fixed cost of a step, in addition to the entries it visits.
+/// The fixed cost of a step, in clock entries, on top of the entries that it visits.
 const STEP: usize = 8;
 
 impl Build {
@@ -98,7 +98,7 @@ impl Build {
         }
     }
 
-    /// How much of the work is done, in thousandths.
+    /// The progress in thousandths.
     pub fn done_permille(&self) -> u32 {
         let total = self.draft.raws.len().max(1);
         let within = (self.at.min(total) * 1000 / total) as u32;
@@ -112,7 +112,7 @@ impl Build {
         }
     }
 
-    /// Continues until it is done, or until `spent` returns true. True when it is done.
+    /// Builds until the trace is complete or `spent` returns true. Returns true when it is complete.
     pub fn work(&mut self, spent: &mut dyn FnMut() -> bool) -> bool {
         while self.stage != Stage::Done {
             self.cost = 0;
@@ -149,7 +149,7 @@ impl Build {
         self.at = 0;
     }
 
-    /// A finding at the entry for `host` in an event's clock.
+    /// Reports a finding at the entry for `host` in an event's clock.
     fn find_entry(&mut self, raw: u32, host: u32, finding: Finding) {
         self.clean = false;
         if self.draft.findings.errors >= Findings::LISTED_MAX {
@@ -218,7 +218,7 @@ impl Build {
         !twice
     }
 
-    /// The event of a host with this count.
+    /// The raw index of the event of `host` whose own count is `n`.
     fn event(&self, host: u32, n: u32) -> Option<u32> {
         let own = &self.draft.own[host as usize];
         let count = |raw: &u32| self.draft.raws[*raw as usize].n;
@@ -238,7 +238,7 @@ impl Build {
         at.checked_sub(1).map(|at| own[at])
     }
 
-    /// True if the event was not left out.
+    /// True if the event was not dropped as a duplicate.
     fn kept(&self, raw: u32) -> bool {
         let Raw { host, n, .. } = self.draft.raws[raw as usize];
         self.event(host, n) == Some(raw)
@@ -336,7 +336,7 @@ impl Build {
         self.sequence.push(raw);
     }
 
-    /// No host can advance, so either all events are ordered or there is a causal cycle. Drops one edge of the cycle.
+    /// Called when no host can advance: either all events are ordered, or there is a causal cycle and one blocking edge is dropped.
     fn unblock(&mut self) {
         let Some(own) = self.draft.own.get(self.at) else {
             let hosts = self.draft.hosts.len();
