@@ -6,6 +6,7 @@ import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } fr
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { crateLicenses } from "./licenses.mjs";
 import { writeManual } from "./manual.mjs";
 
 const www = join(dirname(fileURLToPath(import.meta.url)), "../www");
@@ -58,6 +59,7 @@ await build({
 });
 writeManual(join(www, ".."), site);
 copyFileSync(join(www, "../node_modules/lit-html/LICENSE"), join(site, "lab/lit-html-license.txt"));
+writeFileSync(join(site, "lab/crate-licenses.txt"), crateLicenses(join(www, "..")));
 
 // A language is one file: the page's texts, and those of every system.
 const systems = join(www, "../src/systems");

@@ -396,6 +396,7 @@ macro_rules! getter {
 
 impl<D: Deployment> World<D> {
     getter!(seats -> hosts: &[Host<D::Node>]);
+    getter!(fired -> fault_counts: &crate::sim::fault_counts::FaultCounts);
 }
 
 impl lock::client::Client {
@@ -428,6 +429,15 @@ impl rpc::server::Server {
 
 impl crate::lab::playback::Playback {
     getter!(speech -> row_context: &crate::view::rows::RowContext);
+    getter!(futures -> random_search: crate::search::RandomSearch);
+}
+
+impl crate::timeline::Session {
+    getter!(futures -> random_search: crate::search::RandomSearch);
+}
+
+impl crate::systems::router::core::message::Record {
+    getter!(told -> summary: crate::node::RecordSummary);
 }
 
 impl crate::contract::inspect::Mutant {

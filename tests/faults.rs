@@ -191,7 +191,7 @@ impl Story {
     }
 
     fn fired(&self, kind: FaultKind) -> u32 {
-        self.world.fired().of(kind)
+        self.world.fault_counts().of(kind)
     }
 
     /// When a node heard of which rounds from another.
@@ -234,7 +234,7 @@ fn in_a_healthy_town_everybody_hears_everybody_on_time() {
     for (node, from) in ALL.iter().flat_map(|a| ALL.iter().filter(move |b| *b != a).map(move |b| (*a, *b))) {
         assert_eq!(story.heard(node, from), [on_time(1), on_time(2), on_time(3)]);
     }
-    assert!(story.world.fired().iter().all(|(_, count)| count == 0));
+    assert!(story.world.fault_counts().iter().all(|(_, count)| count == 0));
 }
 
 // ---- one message in flight

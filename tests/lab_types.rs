@@ -31,7 +31,14 @@ fn declarations() -> Declarations {
     code.split("export ").filter_map(declaration).collect()
 }
 
-/// Checks the keys, strings and nulls of a value. `declared` is the first line of its type, and `outer` the declaration around it.
+/// The top-level keys of an interface that are not optional.
+fn required_keys(declaration: &str) -> impl Iterator<Item = &str> {
+    let lines = declaration.lines().filter(move |_| declaration.starts_with('{'));
+    let keys = lines.filter_map(|line| Some(line.strip_prefix("  ")?.split_once(':')?.0));
+    keys.filter(|key| key.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_'))
+}
+
+/// Checks the keys and values of a row. `declared` is the first line of its type, and `outer` the declaration around it.
 fn fits(value: &Value, declared: &str, outer: &str, types: &Declarations) -> Result<(), String> {
     let is_gap = |letter: char| !letter.is_ascii_alphanumeric();
     let has = |text: &str, word: &str| text.split(is_gap).any(|found| found == word);
@@ -43,6 +50,9 @@ fn fits(value: &Value, declared: &str, outer: &str, types: &Declarations) -> Res
         Value::Array(items) => return items.iter().try_for_each(|item| fits(item, declared, outer, types)),
         Value::Object(fields) if !has(declared, "object") => {
             let outer = named.unwrap_or(outer);
+            if let Some(key) = named.into_iter().flat_map(required_keys).find(|key| !fields.contains_key(*key)) {
+                return Err(format!("{key} is missing"));
+            }
             return fields.iter().try_for_each(|(key, value)| {
                 // Inline types may use the same key more than once.
                 let lines = outer.lines().filter_map(|line| line.split_once(':'));
@@ -51,7 +61,9 @@ fn fits(value: &Value, declared: &str, outer: &str, types: &Declarations) -> Res
                 results.reduce(Result::or).unwrap_or(Err("it is not declared".to_owned())).map_err(|why| format!("{key}: {why}"))
             });
         }
-        _ => true,
+        Value::Bool(_) => ["boolean", "true", "false"].iter().any(|word| has(declared, word)),
+        Value::Number(_) => has(declared, "number") || named.is_some_and(|named| has(named, "number")),
+        Value::Object(_) => true,
     };
     if is_fine { Ok(()) } else { Err(format!("{value} is no {declared}")) }
 }

@@ -19,7 +19,7 @@ use std::any::Any;
 pub trait Run {
     /// An independent copy.
     fn boxed_clone(&self) -> Box<dyn Run>;
-    /// The run with its types, for views that only its system has: see [`CheckedWorld::of`](super::live::CheckedWorld::of).
+    /// The run with its types, for views that only its system has: see [`CheckedWorld::of`](super::system::CheckedWorld::of).
     fn as_any(&self) -> Option<&dyn Any> {
         None
     }
@@ -27,13 +27,13 @@ pub trait Run {
     fn pair(&self) -> Option<&Pair> {
         None
     }
-    /// See [`System::label`](super::live::System::label).
+    /// See [`System::label`](super::system::System::label).
     fn label(&self) -> Option<(&'static str, Note)> {
         None
     }
     /// The static description of the system.
     fn info(&self) -> &'static SystemInfo;
-    /// See [`System::REQUIREMENTS`](super::live::System::REQUIREMENTS).
+    /// See [`System::REQUIREMENTS`](super::system::System::REQUIREMENTS).
     fn requirements(&self) -> &'static [Requirement] {
         &[]
     }
@@ -99,7 +99,7 @@ pub trait Run {
     fn is_unsupported(&self, _operation: &OperationView) -> bool {
         false
     }
-    /// See [`System::detour`](super::live::System::detour).
+    /// See [`System::detour`](super::system::System::detour).
     fn detour(&self, _operation: &OperationView) -> Option<[NodeId; 2]> {
         None
     }

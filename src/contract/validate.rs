@@ -199,6 +199,16 @@ fn target(action: &Action) -> Option<NodeId> {
             Some(*node)
         }
         Action::Request { client, .. } => Some(*client),
-        _ => None,
+        Action::Cut(_)
+        | Action::Heal(_)
+        | Action::Channel(_)
+        | Action::ResetChannels
+        | Action::Clog { .. }
+        | Action::SwizzleClog { .. }
+        | Action::Hold(_)
+        | Action::Release(_)
+        | Action::Message { .. }
+        | Action::Choose(_)
+        | Action::Redraw(_) => None,
     }
 }

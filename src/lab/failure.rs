@@ -65,8 +65,8 @@ pub struct Arriving {
 
 impl Playback {
     /// Starts a random search from the cursor.
-    pub fn futures(&self) -> RandomSearch {
-        self.session.futures()
+    pub fn random_search(&self) -> RandomSearch {
+        self.session.random_search()
     }
 
     /// Starts shrinking the violation of a property on the current branch; `None` if it is not violated there.

@@ -87,7 +87,17 @@ impl Tried {
             Action::Cut(_) => self.partitions += 1,
             Action::Channel(_) | Action::Clog { .. } | Action::SwizzleClog { .. } | Action::Hold(_) => self.link_faults += 1,
             Action::Disk { .. } => self.disk_faults += 1,
-            _ => {}
+            Action::Restart { .. }
+            | Action::Resume(_)
+            | Action::Slow { .. }
+            | Action::Heal(_)
+            | Action::ResetChannels
+            | Action::Release(_)
+            | Action::Message { .. }
+            | Action::Clock { .. }
+            | Action::Request { .. }
+            | Action::Choose(_)
+            | Action::Redraw(_) => {}
         }
     }
 }
@@ -121,7 +131,7 @@ struct Trial {
 impl Session {
     /// Starts a search from the cursor. It ignores properties that are already violated and those that playback [does not stop
     /// at](Session::play_on).
-    pub fn futures(&self) -> RandomSearch {
+    pub fn random_search(&self) -> RandomSearch {
         let start = self.player().clone();
         let plan = self.plan();
         let ignored = violated(&start).map(str::to_owned).chain(self.played_on().iter().cloned()).collect();

@@ -1,10 +1,12 @@
 //! Controls in a system's own terms, such as "blind a checker". The page shows them without knowing the system.
 
+use super::ViewInput;
 use crate::base::NodeId;
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Operation, Plan};
 use crate::words::Lang;
 use serde::Serialize;
+use std::ops::Range;
 
 /// The controls that a system offers beyond the faults and settings that all systems share.
 #[derive(Debug)]
@@ -19,6 +21,8 @@ pub struct Controls {
     pub faults: fn(&dyn Run, Lang) -> Vec<Fault>,
     /// The words for a request that injects or ends a fault. The suffix of their key is `.title`, `.you` or empty, as for any action.
     pub request_words: fn(&Operation, Lang, &str) -> Option<String>,
+    /// The visible rows and the number of all rows, if the system has a scrolling table other than the log view.
+    pub table_rows: fn(&ViewInput<'_>) -> Option<(Range<usize>, usize)>,
 }
 
 impl Controls {
@@ -29,6 +33,7 @@ impl Controls {
         featured: |_| &[],
         faults: |_, _| Vec::new(),
         request_words: |_, _, _| None,
+        table_rows: |_| None,
     };
 }
 

@@ -26,7 +26,6 @@ use crate::sim::plan::Plan;
 use crate::words::Names;
 use serde::Serialize;
 use std::fmt;
-use std::ops::Range;
 
 /// All systems, in catalog order.
 pub static SYSTEMS: &[&Entry] = &[&raft::ENTRY, &clock::ENTRY, &lock::ENTRY, &rpc::ENTRY, &router::ENTRY, &store::ENTRY];
@@ -50,7 +49,7 @@ pub struct Entry {
     pub rules: &'static str,
     /// The note kinds that are not in [`SystemInfo::notes`], mainly those of verdicts. A test checks that each has a text.
     pub says: &'static [&'static NoteKind],
-    /// Its English texts: keys and templates.
+    /// The system's English texts, for programs that list them. The lab reads them from the catalog, which `build.rs` fills.
     pub words: &'static [(&'static str, &'static str)],
     /// The broken rules that need other broken rules to do visible harm: pairs of a mutant id and the id of a scenario that shows it.
     pub beside_others: &'static [(&'static str, &'static str)],
@@ -180,11 +179,6 @@ impl fmt::Debug for ViewInput<'_> {
 /// The [`Entry::open`] of a deployment.
 pub fn live<S: System>(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     Ok(Box::new(CheckedWorld::<S>::open(plan)?))
-}
-
-/// The visible rows and the number of all rows, if the run's system has a scrolling table other than the log view.
-pub(crate) fn table_rows(input: &ViewInput<'_>) -> Option<(Range<usize>, usize)> {
-    store::views::replicas::rows(input)
 }
 
 /// Looks up a system's registry entry by name.

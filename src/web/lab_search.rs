@@ -44,7 +44,7 @@ impl Lab {
             let known = slot.take().filter(|known| known.wanted() == wanted && opened.playback.session().is_at(known));
             let futures = known.unwrap_or_else(|| {
                 opened.playback.settle();
-                let futures = opened.playback.futures();
+                let futures = opened.playback.random_search();
                 Box::new(match wanted {
                     Some(property) => futures.only(property),
                     None => futures,
@@ -132,7 +132,7 @@ fn search_slice(
     while arriving.is_none() {
         match futures.slice(limits, SLICE) {
             Some(Outcome::Exhausted) => return Ok(Some(searched(futures))),
-            Some(Outcome::Failure(failure)) => *arriving = Some(told(opened, |opened| opened.playback.found(failure))?),
+            Some(Outcome::Failure(failure)) => *arriving = Some(with_problem(opened, |opened| opened.playback.found(failure))?),
             None if spent() => return Ok(None),
             None => {}
         }
@@ -155,7 +155,7 @@ fn shortest_slice(
     while arriving.is_none() {
         if shortest.slice(SLICE) {
             let best = shortest.best().clone();
-            *arriving = Some(told(opened, |opened| opened.playback.shortened(best))?);
+            *arriving = Some(with_problem(opened, |opened| opened.playback.shortened(best))?);
         } else if spent() {
             return Ok(None);
         }
@@ -171,10 +171,10 @@ fn arrive(
     spent: &mut dyn FnMut() -> bool,
 ) -> Fallible<Option<FailureRow>> {
     let Some(arriving) = arriving else { return Ok(None) };
-    told(opened, |opened| opened.playback.arrive(arriving, &mut |_| spent()))
+    with_problem(opened, |opened| opened.playback.arrive(arriving, &mut |_| spent()))
 }
 
-fn told<T>(opened: &mut OpenLab, work: impl FnOnce(&mut OpenLab) -> Result<T, Error>) -> Fallible<T> {
+fn with_problem<T>(opened: &mut OpenLab, work: impl FnOnce(&mut OpenLab) -> Result<T, Error>) -> Fallible<T> {
     work(opened).map_err(|error| opened.problem(&error))
 }
 

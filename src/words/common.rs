@@ -1,4 +1,4 @@
-//! English: all texts by key.
+//! The English texts that all systems share.
 //!
 //! Use the present tense, make the node the subject, give numbers their units and stay within 110 characters. Never call anything
 //! proved or safe: a run only shows what happened in that run.

@@ -4,6 +4,7 @@ use netsplit::contract::inspect::{FieldKind, NodeStatus, Scope, SystemInfo};
 use netsplit::scenario::toml::grammar::{Key, SCENARIO, Shape};
 use netsplit::sim::{plan::Action, trace::Event};
 use netsplit::systems;
+use netsplit::view::sentences::system_text;
 use netsplit::words::{self, Lang};
 use std::collections::{BTreeSet, VecDeque};
 
@@ -67,7 +68,15 @@ pub(super) fn system(info: &SystemInfo) -> String {
     let properties = info.properties.iter().map(|id| [list([*id]), words::property_about(Lang::En, id).into()]);
     let mutants =
         info.mutants.iter().map(|it| [list([it.id]), list([it.falls]), words::mutant_about(Lang::En, info.id, it.id).into()]);
-    let fields = info.fields.iter().map(|(key, kind)| [list([last(key)]), values(*kind), english(key)]);
+    // The page shows the fields of a log in the node's own row, not under a label.
+    let label = |key| match key {
+        "epoch" => system_text(Lang::En, info.id, "epoch.name").to_owned(),
+        "last" => "last log index".to_owned(),
+        "committed" => "commit index".to_owned(),
+        "applied" => "last applied index".to_owned(),
+        _ => english(key),
+    };
+    let fields = info.fields.iter().map(|(key, kind)| [list([last(key)]), values(*kind), label(key)]);
     [
         "\n## Names\n\nThe rest of this page lists the names that [scenario files](../scenario-format.md) and their conditions can use.\n",
         &table(["Kind", "Names"], names.into_iter().map(|(kind, names)| [kind.into(), names])),

@@ -32,7 +32,7 @@ fn lab(plan: Plan) -> Playback {
 }
 
 fn search(lab: &Playback, budget: u64) -> (Outcome, u64, u64) {
-    let mut futures = lab.futures();
+    let mut futures = lab.random_search();
     let limits = Limits { runs: 4_000, events: 4_000_000 };
     loop {
         if let Some(outcome) = futures.slice(limits, budget) {
@@ -121,7 +121,7 @@ fn a_search_yields_a_branch_with_the_violation() {
 #[test]
 fn right_rules_hold_and_a_search_that_found_nothing_goes_on() {
     let lab = lab(plan(&[]));
-    let mut futures = lab.futures();
+    let mut futures = lab.random_search();
     let mut limits = Limits { runs: 40, events: u64::MAX };
     assert_eq!(futures.slice(limits, u64::MAX), Some(Outcome::Exhausted));
     let events = futures.events();
@@ -141,7 +141,7 @@ fn right_rules_hold_and_a_search_that_found_nothing_goes_on() {
 fn a_search_leaves_clocks_alone() {
     let done = |plan: Plan| {
         let lab = lab(plan);
-        let mut futures = lab.futures();
+        let mut futures = lab.random_search();
         let limits = Limits { runs: 60, events: u64::MAX };
         let (mut clocks, mut crashes) = (0, 0);
         while futures.slice(limits, 500).is_none() {
@@ -212,14 +212,14 @@ fn a_search_for_one_property_goes_past_other_violations() {
         Some(Outcome::Failure(failure)) => Some(failure.property),
         _ => None,
     };
-    assert_eq!(first(session.futures()), Some("monotonic-term"));
-    assert_eq!(first(session.futures().only("election-safety")), Some("election-safety"));
+    assert_eq!(first(session.random_search()), Some("monotonic-term"));
+    assert_eq!(first(session.random_search().only("election-safety")), Some("election-safety"));
 }
 
 #[test]
 fn a_search_in_any_empty_cluster_counts_the_faults_it_tried() {
     for system in netsplit::systems::SYSTEMS {
-        let mut futures = lab(library::empty_cluster(system.id).expect(system.id)).futures();
+        let mut futures = lab(library::empty_cluster(system.id).expect(system.id)).random_search();
         let mut faults_after = |runs| {
             assert_eq!(futures.slice(Limits { runs, events: u64::MAX }, u64::MAX), Some(Outcome::Exhausted), "{}", system.id);
             let tried = futures.tried();
@@ -238,7 +238,7 @@ fn futures_keep_the_requests_that_the_user_makes_later() {
     lab.act(request.clone()).expect("it runs");
     lab.seek_time(0);
     lab.work(&mut |_| false);
-    let mut futures = lab.futures();
+    let mut futures = lab.random_search();
     while futures.runs() < 4 || futures.script().is_empty() {
         futures.slice(Limits { runs: 5, events: u64::MAX }, 1);
     }

@@ -474,7 +474,7 @@ impl<S: System> Run for CheckedWorld<S> {
     }
 
     fn fired(&self) -> FaultCounts {
-        *self.world.fired()
+        *self.world.fault_counts()
     }
 
     fn planned_action(&self, n: u32) -> Option<Action> {

@@ -8,7 +8,7 @@ use crate::drawing::layout::ViewOptions;
 use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
-use crate::systems::{Number, entry, table_rows};
+use crate::systems::{Number, entry};
 use crate::timeline::{Before, Mark, MarkShape};
 use crate::view::help::HelpText;
 use crate::view::rows::{
@@ -173,7 +173,8 @@ impl Playback {
     pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
         let nodes = self.session.run().node_sketches();
         let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
-        if let Some((rows, of)) = table_rows(&self.view_input(options)) {
+        let system = entry(self.row_context.names.system);
+        if let Some((rows, of)) = system.and_then(|system| (system.controls.table_rows)(&self.view_input(options))) {
             return LogPartRow { first: 1, last: 1, newest: 1, row: rows.start, rows: rows.len(), of };
         }
         let window = log_window(&nodes, options.log.first, options);

@@ -250,6 +250,18 @@ fn fault_kind(action: &Action) -> Option<FaultKind> {
             // Counted when it vanishes.
             MessageAct::Drop => return None,
         },
-        _ => return None,
+        Action::Clog { .. }
+        | Action::Hold(_)
+        | Action::Resume(_)
+        | Action::Slow { .. }
+        | Action::Heal(_)
+        | Action::Channel(_)
+        | Action::ResetChannels
+        | Action::Release(_)
+        | Action::Clock { .. }
+        | Action::Disk { .. }
+        | Action::Request { .. }
+        | Action::Choose(_)
+        | Action::Redraw(_) => return None,
     })
 }

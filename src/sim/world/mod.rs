@@ -195,7 +195,7 @@ impl<D: Deployment> World<D> {
     }
 
     /// How many times each kind of fault has taken effect.
-    pub fn fired(&self) -> &FaultCounts {
+    pub fn fault_counts(&self) -> &FaultCounts {
         &self.kernel.fired
     }
 

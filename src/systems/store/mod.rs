@@ -47,7 +47,7 @@ pub static ENTRY: Entry = Entry {
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: crate::words::index::store::TEXTS,
     views: &[views::replicas::VIEW],
-    controls: Controls { featured: setup::featured, ..Controls::NONE },
+    controls: Controls { featured: setup::featured, table_rows: views::replicas::rows, ..Controls::NONE },
     shelf: Category { id: "stores", broken_rules: true },
     template: "store/one-partition",
     usual_verb: "put",

@@ -1,6 +1,6 @@
 //! A program that names the members of the types of c7c1986, except generic ones. They are there if this compiles.
 
-#![allow(deprecated)]
+#![allow(deprecated, elided_lifetimes_in_paths)]
 
 /// Names a type's `[variants]`, `{fields}` and `(functions and constants)`.
 macro_rules! members {

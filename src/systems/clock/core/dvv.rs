@@ -56,7 +56,7 @@ pub struct Siblings<A, V> {
     all: Vec<(Dotted<A>, V)>,
 }
 
-encode_fields!(Siblings < A, V > { all });
+encode_fields! { Siblings<A, V> { all } }
 
 impl<A, V> Default for Siblings<A, V> {
     fn default() -> Self {

@@ -253,7 +253,7 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["start", "delivered", "object"];
 
     /// The record's summary for the trace.
-    pub(crate) fn told(&self) -> RecordSummary {
+    pub(crate) fn summary(&self) -> RecordSummary {
         match self {
             Record::Start | Record::StartAs(_) => RecordSummary::plain(0, 0),
             Record::Delivered(message) => {

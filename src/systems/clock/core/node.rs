@@ -77,6 +77,6 @@ impl Core for Node {
     }
 
     fn told(record: &Record) -> RecordSummary {
-        record.told()
+        record.summary()
     }
 }

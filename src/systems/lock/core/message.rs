@@ -267,14 +267,14 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["start", "fence", "key", "accepted", "vote", "term", "entries"];
 
     /// A summary of the record for event sentences.
-    pub(crate) fn told(&self) -> RecordSummary {
+    pub(crate) fn summary(&self) -> RecordSummary {
         match self {
             Record::Start => RecordSummary::plain(0, 0),
             Record::Fence { fence, .. } => RecordSummary::plain(1, *fence as u32),
             Record::Key { key, .. } => RecordSummary::plain(2, *key),
             Record::Accepted(write) => RecordSummary { kind: 3, node: write.token.client, figure: write.value as u32 },
             Record::Raft(record) => {
-                let summary = record.told();
+                let summary = record.summary();
                 RecordSummary { kind: summary.kind + 4, ..summary }
             }
         }

@@ -106,6 +106,6 @@ impl Core for Role {
     }
 
     fn told(record: &Record) -> RecordSummary {
-        record.told()
+        record.summary()
     }
 }

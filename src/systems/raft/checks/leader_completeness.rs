@@ -101,17 +101,18 @@ impl LeaderCompleteness {
     /// Encodes the commits with their terms and the elections with their logs. The order of elections matters only when one is
     /// about to be evicted.
     pub(super) fn encode_state(&self, to: &mut Encoder) {
-        self.violation.encode_with(to, |to| {
-            to.put(&self.committed);
-            let mut elections: Vec<&Election> = self.elections.iter().collect();
+        let Self { committed, elections, highest_term, forgotten_term, lost, violation } = self;
+        violation.encode_with(to, |to| {
+            to.put(committed);
+            let mut elections: Vec<&Election> = elections.iter().collect();
             if elections.len() < REMEMBERED {
                 sorted::sort_by_key(&mut elections, |election| election.key());
             }
             to.list(elections.into_iter());
-            to.u64(self.highest_term);
-            if self.forgotten_term > 0 {
-                to.u64(self.forgotten_term);
-                to.bool(self.lost);
+            to.u64(*highest_term);
+            if *forgotten_term > 0 {
+                to.u64(*forgotten_term);
+                to.bool(*lost);
             }
         });
     }

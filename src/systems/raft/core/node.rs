@@ -94,6 +94,6 @@ impl Core for Node {
     }
 
     fn told(record: &Record) -> RecordSummary {
-        record.told()
+        record.summary()
     }
 }

@@ -38,7 +38,7 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["vote", "term", "entries"];
 
     /// A summary of the record for display.
-    pub(crate) fn told(&self) -> RecordSummary {
+    pub(crate) fn summary(&self) -> RecordSummary {
         match self {
             Record::HardState(HardState { term, voted_for: Some(node) }) => {
                 RecordSummary { kind: 0, node: *node, figure: *term as u32 }

@@ -118,7 +118,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         match world.core(node) {
             Role::Checker(checker) => self.health.checker(event, config, node, now_us, checker, violations),
             Role::Dns(dns) => {
-                let unsaved = world.hosts()[node.index()].disk.pending().map(|write| write.record.told());
+                let unsaved = world.hosts()[node.index()].disk.pending().map(|write| write.record.summary());
                 self.votes.step(event, config, now_us, (dns, unsaved.len() == 0), violations);
                 if let Some(answered) = dns.last() {
                     self.answers.answer(event, config, (answered, dns.healthy()), unsaved, violations);

@@ -27,6 +27,6 @@ impl Writes {
         if self.0 <= seen {
             return Vec::new();
         }
-        disk.clone().read().into_iter().skip(seen).filter_map(Slot::intact).map(|record| record.told()).collect()
+        disk.clone().read().into_iter().skip(seen).filter_map(Slot::intact).map(|record| record.summary()).collect()
     }
 }

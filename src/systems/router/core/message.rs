@@ -296,7 +296,7 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["charge", "weight", "drain", "health"];
 
     /// The record's kind and figure, for event sentences.
-    pub fn told(&self) -> RecordSummary {
+    pub fn summary(&self) -> RecordSummary {
         match self {
             Record::Charge(payment) => RecordSummary { kind: 0, node: payment.id.client, figure: payment.id.n.saturating_add(1) },
             Record::Weight(region, weight) => RecordSummary { kind: 1, node: Config::region_node(*region), figure: *weight },

@@ -67,6 +67,6 @@ impl Core for Role {
     }
 
     fn told(record: &Record) -> RecordSummary {
-        record.told()
+        record.summary()
     }
 }

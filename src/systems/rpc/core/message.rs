@@ -258,7 +258,7 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["done", "key", "set-aside", "start"];
 
     /// The summary used in the event sentence.
-    pub(crate) fn told(&self) -> RecordSummary {
+    pub(crate) fn summary(&self) -> RecordSummary {
         let of = |kind, call: &CallId| RecordSummary { kind, node: call.client, figure: call.seq.saturating_add(1) };
         match self {
             Record::Done { id, .. } => of(0, id),

@@ -57,6 +57,6 @@ impl Core for Role {
     }
 
     fn told(record: &Record) -> RecordSummary {
-        record.told()
+        record.summary()
     }
 }

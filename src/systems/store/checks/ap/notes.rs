@@ -1,4 +1,4 @@
-//! The notes of the AP store's verdicts. Their sentences are in `words/ap.rs`.
+//! The notes of the AP store's verdicts. Their sentences are in `words.rs`.
 
 use crate::base::note_kinds;
 

@@ -1,4 +1,4 @@
-//! The verdict notes of the CP store. Their sentences are in `words/cp.rs`.
+//! The verdict notes of the CP store. Their sentences are in `words.rs`.
 
 use crate::base::note_kinds;
 

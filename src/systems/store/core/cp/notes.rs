@@ -1,4 +1,4 @@
-//! The notes of the CP store's nodes. Their sentences are in `words/cp.rs`.
+//! The notes of the CP store's nodes. Their sentences are in `words.rs`.
 
 use crate::base::note_kinds;
 
