@@ -257,11 +257,11 @@ fn rows_of_foreign_traces_fit_their_declared_types() {
 fn what_does_not_fit_is_found() {
     let types = declarations();
     let check = |name: &str, json: &str| fits(&serde_json::from_str(json).expect("JSON"), name, "", &types).is_ok();
-    assert!(check("TickResult", r#"{"story":{"kind":"lost","rule":null}}"#));
-    for bad in [r#"{"story":{"kind":"found"}}"#, r#"{"story":{"kind":null}}"#, r#"{"z":0}"#] {
-        assert!(!check("TickResult", bad), "{bad}");
+    assert!(check("Difference", r#"{"at_us":1,"event":2,"text":""}"#));
+    for bad in [r#""text":"""#, r#""event":true,"text":"""#, r#""event":2,"text":null"#, r#""event":2,"text":"","z":0"#] {
+        assert!(!check("Difference", &format!(r#"{{"at_us":1,{bad}}}"#)), "{bad}");
     }
-    assert!(check("TimeBar", r#"{"marks":[{"shape":"fault"}]}"#) && !check("TimeBar", r#"{"marks":[{"shape":"epoch"}]}"#));
+    assert!(!check("Action", r#""reset-everything""#));
     assert!(check("Action", r#"{"cut":{"one-way":{"from":[0],"to":[1]}}}"#) && check("Action", r#""reset-channels""#));
     assert!(!check("Action", r#"{"explode":0}"#));
 }
