@@ -2,10 +2,10 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::words::Lang;
-use netsplit::judge::{Budget, Model, judge};
 use netsplit::import::histories::{Loaded, Options, Reader, looks_like_history};
+use netsplit::judge::{Budget, Model, judge};
 use netsplit::view::history::Judged;
+use netsplit::words::Lang;
 
 fuzz_target!(|bytes: &[u8]| {
     looks_like_history(bytes);
