@@ -21,9 +21,12 @@ pub struct Controls {
     pub faults: fn(&dyn Run, Lang) -> Vec<Fault>,
     /// The words for a request that injects or ends a fault. The suffix of their key is `.title`, `.you` or empty, as for any action.
     pub request_words: fn(&Operation, Lang, &str) -> Option<String>,
-    /// The visible rows and the number of all rows, if the system has a scrolling table other than the log view.
-    pub table_rows: fn(&ViewInput<'_>) -> Option<(Range<usize>, usize)>,
+    /// The rows of the system's scrolling table, if it has one other than the log view.
+    pub table_rows: fn(&ViewInput<'_>) -> Option<TableRows>,
 }
+
+/// The visible rows of a table, and the number of all its rows.
+type TableRows = (Range<usize>, usize);
 
 impl Controls {
     /// No switches, and every per-node setting applies to every node.
