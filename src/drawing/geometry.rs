@@ -125,6 +125,12 @@ pub(crate) fn edges(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> +
     (0..polygon.len()).map(|i| (polygon[i], polygon[(i + 1) % polygon.len()]))
 }
 
+/// The corners of an upright octagon whose flat sides are `radius` from its center.
+pub(crate) fn octagon(center: Point, radius: f64) -> Vec<Point> {
+    let corner = radius * 1.0824;
+    (0..8).map(|i| center.along(direction_at((i as f64 + 0.5) / 8.0), corner)).collect()
+}
+
 /// An upright rectangle.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Area {

@@ -1,8 +1,10 @@
 //! Controls in a system's own terms, such as "blind a checker". The page shows them without knowing the system.
 
 use super::ViewInput;
+use super::past::Past;
 use crate::base::NodeId;
 use crate::contract::run::Run;
+use crate::drawing::scene::Scene;
 use crate::sim::plan::{Action, Operation, Plan};
 use crate::words::Lang;
 use serde::Serialize;
@@ -23,7 +25,13 @@ pub struct Controls {
     pub request_words: fn(&Operation, Lang, &str) -> Option<String>,
     /// The rows of the system's scrolling table, if it has one other than the log view.
     pub table_rows: fn(&ViewInput<'_>) -> Option<TableRows>,
+    /// The views that also read the trace, by id. The lab calls these functions instead of [`View::draw`](super::View::draw), which
+    /// passes `Past::default()` to them.
+    pub draw_past: &'static [(&'static str, DrawPast)],
 }
+
+/// Draws a view from the run at the cursor and its earlier events.
+type DrawPast = fn(&ViewInput<'_>, Past<'_>) -> Scene;
 
 /// The visible rows of a table, and the number of all its rows.
 type TableRows = (Range<usize>, usize);
@@ -37,6 +45,7 @@ impl Controls {
         faults: |_, _| Vec::new(),
         request_words: |_, _, _| None,
         table_rows: |_| None,
+        draw_past: &[],
     };
 }
 

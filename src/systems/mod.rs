@@ -5,6 +5,8 @@ pub mod controls;
 pub mod corrections;
 pub mod lock;
 pub(crate) mod no_effect;
+#[allow(dead_code)]
+pub mod past;
 pub mod raft;
 pub mod replicated;
 pub mod router;

@@ -50,6 +50,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("item.message", "the message from {from} to {to}"),
     ("item.other", "item {n}"),
     // Nodes
+    ("lanes.compressed", "{length}, compressed"),
     ("status.running", "running"),
     ("status.crashed", "crashed"),
     ("status.not-started", "not started"),

@@ -7,6 +7,7 @@ use crate::drawing::geometry::Point;
 use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
 use crate::drawing::scene::Scene;
 use crate::judge::Model;
+use crate::systems::past::Past;
 use crate::systems::{ViewInput, entry};
 use crate::view::cluster::{Chip, ClusterInput, draw_chips, run_scene};
 use crate::view::history::{HistoryView, Position};
@@ -31,7 +32,10 @@ impl Playback {
             "space-time" => Some(self.space_time_scene(&space_time::DiagramOptions::plain(options))),
             _ => {
                 let own = entry(self.row_context.names.system)?.views.iter().find(|own| own.id == view)?;
-                Some(self.beneath_chips(options, |options| (own.draw)(&self.view_input(options))))
+                Some(self.beneath_chips(options, |options| match self.controls().draw_past.iter().find(|(id, _)| *id == view) {
+                    Some((_, draw)) => draw(&self.view_input(options), Past::of(self)),
+                    None => (own.draw)(&self.view_input(options)),
+                }))
             }
         }
     }

@@ -8,6 +8,7 @@ mod drawing;
 mod lesson;
 mod links;
 mod pair;
+mod past;
 mod reading;
 mod requests;
 mod rows;

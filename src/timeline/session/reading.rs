@@ -95,6 +95,17 @@ impl Session {
         self.tree.notes(self.here.branch, position).collect()
     }
 
+    /// Calls `visit` with each event of a range of indexes and its notes, except in dropped parts of the trace.
+    pub(crate) fn visit(&self, range: Range<u64>, mut visit: impl FnMut(&Event, &[Note])) {
+        let mut notes = Vec::new();
+        for index in range {
+            let Some(event) = self.tree.event(self.here.branch, index) else { continue };
+            notes.clear();
+            notes.extend(self.tree.notes(self.here.branch, index));
+            visit(event, &notes);
+        }
+    }
+
     /// The highest level of an event and its notes (story is highest). Never dropped.
     pub fn level(&self, position: u64) -> Option<Level> {
         self.tree.level(self.here.branch, position)

@@ -22,7 +22,7 @@ use crate::base::{NodeId, sorted};
 use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
 use crate::contract::run::Run;
 use crate::drawing::arrangement::Arrangement;
-use crate::drawing::geometry::{Area, Point};
+use crate::drawing::geometry::{Area, Point, octagon};
 use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
 use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
 use crate::node::MessageKind;
@@ -203,7 +203,7 @@ fn draw_chip(shapes: &mut Vec<Shape>, at: Point, violated: bool, words: Option<&
     shapes.push(Shape::rect(at.by(0.0, -12.0), width, 24.0, 6.0).filled(Role::Raised).outlined(role, 1.0));
     let center = at.by(15.0, 0.0);
     if violated {
-        shapes.push(Shape::polygon(node::octagon(center, 8.0)).filled(Role::Violated));
+        shapes.push(Shape::polygon(octagon(center, 8.0)).filled(Role::Violated));
         shapes.push(Shape::text(center, "!", 12.0).filled(Role::OnEpoch).bold());
     } else {
         // A rule that is struck out.

@@ -3,7 +3,7 @@
 use super::frame::Frame;
 use super::inscription;
 use crate::contract::inspect::{Fill, NodeStatus, NodeView};
-use crate::drawing::geometry::{Point, direction_at};
+use crate::drawing::geometry::{Point, direction_at, octagon};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Dash, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
@@ -77,12 +77,6 @@ fn body(node: &NodeView, placement: Placement, radius: f64) -> Shape {
     } else {
         Shape::circle(c, radius)
     }
-}
-
-/// The corners of an upright octagon whose flat sides are `radius` from its center.
-pub(super) fn octagon(center: Point, radius: f64) -> Vec<Point> {
-    let corner = radius * 1.0824;
-    (0..8).map(|i| center.along(direction_at((i as f64 + 0.5) / 8.0), corner)).collect()
 }
 
 /// A node for screen readers, with what it stores and its latest requests.

@@ -1,0 +1,137 @@
+//! A horizontal time axis, which can compress one idle stretch.
+
+use super::{Label, Sheet};
+use crate::base::sorted;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::scale::nice_step;
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::words::{self, Lang};
+
+/// The least distance between two labeled ticks, pixels.
+const TICK_GAP: f64 = 72.0;
+/// The width of an idle stretch, as a multiple of the width of everything else.
+const IDLE_SHARE: f64 = 0.6;
+/// The greatest factor by which an idle stretch is compressed.
+const COMPRESSION_MAX: f64 = 40.0;
+
+/// Maps times in microseconds to x positions in a plot.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct TimeAxis {
+    plot: Area,
+    from_us: f64,
+    to_us: f64,
+    /// The start and end of the compressed stretch; equal if there is none.
+    idle_us: (f64, f64),
+    /// The scale inside the idle stretch, as a fraction of the scale outside it.
+    idle_scale: f64,
+}
+
+impl TimeAxis {
+    /// A linear axis across the plot.
+    pub(crate) fn new(plot: Area, (from_us, to_us): (f64, f64)) -> TimeAxis {
+        TimeAxis { plot, from_us, to_us: to_us.max(from_us + 1.0), idle_us: (from_us, from_us), idle_scale: 1.0 }
+    }
+
+    /// Compresses the longest stretch between two of these times, if it would take up much of the plot. The axis changes smoothly
+    /// while that stretch grows, so include the cursor's time.
+    pub(crate) fn compressed(self, busy_us: impl IntoIterator<Item = u64>) -> TimeAxis {
+        let mut times: Vec<u64> = busy_us.into_iter().filter(|at_us| self.shows(*at_us as f64)).collect();
+        sorted::sort_by(&mut times, Ord::cmp);
+        let Some(gap) = times.windows(2).max_by_key(|gap| gap[1] - gap[0]) else { return self };
+        let (from_us, to_us) = (gap[0] as f64, gap[1] as f64);
+        let rest_us = self.to_us - self.from_us - (to_us - from_us);
+        let idle_scale = (IDLE_SHARE * rest_us / (to_us - from_us).max(1.0)).max(1.0 / COMPRESSION_MAX);
+        if idle_scale < 1.0 { TimeAxis { idle_us: (from_us, to_us), idle_scale, ..self } } else { self }
+    }
+
+    /// The first and last visible time.
+    pub(crate) fn span(&self) -> (f64, f64) {
+        (self.from_us, self.to_us)
+    }
+
+    pub(crate) fn shows(&self, at_us: f64) -> bool {
+        (self.from_us..=self.to_us).contains(&at_us)
+    }
+
+    /// The x position of a time, clamped to the plot.
+    pub(crate) fn x(&self, at_us: f64) -> f64 {
+        self.plot.left + self.length(at_us.clamp(self.from_us, self.to_us)) / self.length(self.to_us) * self.plot.width
+    }
+
+    /// The visible part of a period, as a bar of this height around `y`.
+    pub(crate) fn bar(&self, (from_us, to_us): (f64, f64), y: f64, height: f64) -> Option<Area> {
+        let left = self.x(from_us);
+        let is_visible = from_us <= to_us && from_us <= self.to_us && to_us >= self.from_us;
+        is_visible.then(|| Area { left, top: y - height / 2.0, width: (self.x(to_us) - left).max(1.5), height })
+    }
+
+    /// The time from the start, with the idle stretch shortened.
+    fn length(&self, at_us: f64) -> f64 {
+        let idle_us = at_us.clamp(self.idle_us.0, self.idle_us.1) - self.idle_us.0;
+        at_us - self.from_us - idle_us * (1.0 - self.idle_scale)
+    }
+
+    /// Draws the base line, the ticks with their labels and faint grid lines. The compressed stretch is labeled as such.
+    pub(crate) fn draw(&self, sheet: &mut Sheet, lang: Lang) {
+        let bottom = self.plot.bottom();
+        let at = |x: f64, below: f64| Point::new(x, bottom + below);
+        sheet.push(Shape::line(at(self.plot.left, 0.0), at(self.plot.right(), 0.0)).outlined(Role::Line, 1.0));
+        let step_us = nice_step(self.length(self.to_us) * TICK_GAP / self.plot.width);
+        let (idle_from, idle_to) = self.idle_us;
+        if idle_from < idle_to {
+            self.draw_idle(sheet, lang);
+        }
+        let ticks = |from_us: f64, to_us: f64| {
+            let first = (from_us.max(0.0) / step_us).ceil();
+            (0..).map(move |n| (first + f64::from(n)) * step_us).take_while(move |at_us| *at_us <= to_us)
+        };
+        for at_us in ticks(self.from_us, idle_from).filter(|at_us| *at_us < idle_from).chain(ticks(idle_to, self.to_us)) {
+            let x = self.x(at_us);
+            sheet.push(Shape::line(Point::new(x, self.plot.top), at(x, 0.0)).outlined(Role::Line, 1.0).faded(0.16));
+            sheet.push(Shape::line(at(x, 0.0), at(x, 4.0)).outlined(Role::Line, 1.0));
+            let text = if at_us == 0.0 { "0".to_owned() } else { words::exact_time(lang, at_us as u64) };
+            let places = [Anchor::Middle, Anchor::End, Anchor::Start].map(|anchor| (at(x, 13.0), anchor));
+            sheet.label(&Label::new(text, 12.0, Role::Muted), &places[..if self.is_near_an_end(x) { 3 } else { 1 }]);
+        }
+    }
+
+    fn is_near_an_end(&self, x: f64) -> bool {
+        x - self.plot.left < TICK_GAP / 2.0 || self.plot.right() - x < TICK_GAP / 2.0
+    }
+
+    fn draw_idle(&self, sheet: &mut Sheet, lang: Lang) {
+        let (left, right, bottom) = (self.x(self.idle_us.0), self.x(self.idle_us.1), self.plot.bottom());
+        let tick = |n: u32| Point::new(left + (right - left) * f64::from(n) / 12.0, bottom);
+        sheet.push(Shape::hatch((0..=12).map(|n| (tick(n), tick(n).by(0.0, 4.0))).collect()).outlined(Role::Line, 1.0));
+        let length = words::duration(lang, (self.idle_us.1 - self.idle_us.0) as u64);
+        let label = Label::new(words::format(lang, "lanes.compressed", &[("length", &length)]), 12.0, Role::Muted);
+        sheet.label(&label, &[(tick(6).by(0.0, 13.0), Anchor::Middle)]);
+    }
+
+    /// Draws the cursor's line, if its time is visible.
+    pub(crate) fn draw_cursor(&self, sheet: &mut Sheet, now_us: f64) {
+        if self.shows(now_us) {
+            let top = Point::new(self.x(now_us), self.plot.top);
+            sheet.push(Shape::line(top, top.by(0.0, self.plot.height)).outlined(Role::Ink, 1.5));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PLOT: Area = Area { left: 100.0, top: 0.0, width: 800.0, height: 100.0 };
+
+    #[test]
+    fn a_long_idle_stretch_is_compressed_and_the_ends_stay() {
+        let axis = TimeAxis::new(PLOT, (0.0, 100.0)).compressed([100, 0, 5, 95]);
+        assert_eq!([0.0, 5.0, 95.0, 100.0, 200.0].map(|at| axis.x(at).round()), [100.0, 350.0, 650.0, 900.0, 900.0]);
+    }
+
+    #[test]
+    fn an_evenly_busy_axis_stays_linear() {
+        let axis = TimeAxis::new(PLOT, (0.0, 100.0)).compressed([0, 30, 60, 90, 100]);
+        assert_eq!(axis.x(25.0), 300.0);
+    }
+}
