@@ -50,7 +50,7 @@ test("Why? shows the wrong lines of a broken rule, marked, and the right ones af
   const card = page.getByRole("dialog", { name: "Why?" });
   const broken = card.getByRole("region", { name: "Code of majority, broken version" });
   await broken.locator("mark").first().waitFor();
-  assert.equal((await broken.locator("mark").allInnerTexts()).join("").trim(), "return voters.saturating_sub(1) / 2 + 1;");
+  assert.equal((await broken.locator("mark").allInnerTexts()).join("").trim(), "return (voters - 1) / 2 + 1;");
   assert.match(await card.innerText(), /This rule is broken in this run\./);
   assert.match(await card.getByRole("region", { name: "Code of majority", exact: true }).innerText(), /voters \/ 2 \+ 1/);
 });

@@ -108,7 +108,7 @@ impl Rules {
     /// The majority size for `voters` servers: any two majorities overlap in at least one server (paper 5.2).
     pub fn majority(self, voters: usize) -> usize {
         if self.has(Mutant::EvenMajority) {
-            return voters.saturating_sub(1) / 2 + 1;
+            return (voters - 1) / 2 + 1;
         }
         voters / 2 + 1
     }
