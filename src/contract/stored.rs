@@ -1,6 +1,6 @@
 //! A node's stored data, in the one form in which the cluster view draws it for all systems.
 
-use super::inspect::{FieldValue, int};
+use super::inspect::{FieldValue, OperationView, int};
 use super::keys;
 
 /// A node's data. Frames ask for it, so it should cost no more than a few keys do.
@@ -11,11 +11,23 @@ pub struct Stored {
     pub items: Vec<Item>,
     /// The copies that the newest pending write has, and the copies it needs, if this node counts them.
     pub copies: Option<(usize, usize)>,
+    /// The cluster's last acknowledged write, if this node is its client or a leader.
+    pub(crate) acknowledged: Option<AcknowledgedWrite>,
+}
+
+/// A write that its client was told is done.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct AcknowledgedWrite {
+    pub(crate) operation: OperationView,
+    /// The key and the value that it wrote.
+    pub(crate) item: Item,
+    /// True at a leader whose log lacks the write.
+    pub(crate) missing: bool,
 }
 
 impl FromIterator<Item> for Stored {
     fn from_iter<I: IntoIterator<Item = Item>>(items: I) -> Stored {
-        Stored { items: items.into_iter().collect(), copies: None }
+        Stored { items: items.into_iter().collect(), ..Stored::default() }
     }
 }
 

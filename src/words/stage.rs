@@ -1,9 +1,9 @@
 //! Texts for what nodes store and for the results of clients.
 
-use super::{Lang, Names, duration, field_value, format, render, text, word};
-use crate::contract::inspect::OperationView;
+use super::{Lang, Names, duration, field_value, format, message_short, render, text, word};
+use crate::contract::inspect::{FieldValue, MessageView, OperationView};
 use crate::contract::run::Run;
-use crate::contract::stored::{Item, Stored};
+use crate::contract::stored::{AcknowledgedWrite, Item, Stored};
 
 /// The number of items that a sentence names; it counts the rest.
 const NAMED: usize = 6;
@@ -26,6 +26,26 @@ fn item(lang: Lang, item: &Item, names: &Names) -> String {
     let states = [(values.len() > 1, "stored.conflicting"), (item.deleted, "stored.deleted"), (item.pending, "stored.pending")];
     let states: Vec<&str> = states.iter().filter(|(is, _)| *is).map(|(_, key)| word(lang, key)).collect();
     if states.is_empty() { text } else { format!("{text} ({})", states.join(", ")) }
+}
+
+/// Whether a leader has the last acknowledged write, longest wording first.
+pub(crate) fn acknowledged(lang: Lang, write: &AcknowledgedWrite, names: &Names) -> [String; 2] {
+    let keys = if write.missing { ["stored.lacks", "stored.lacks.short"] } else { ["stored.has", "stored.has.short"] };
+    keys.map(|key| format(lang, key, &[("write", &item(lang, &write.item, names))]))
+}
+
+/// A message's label, longest wording first: its content if the system has a text for that (`append x=7`), then its kind.
+pub(crate) fn message(lang: Lang, message: &MessageView, names: &Names) -> Vec<String> {
+    const LONGEST: usize = 20;
+    let content = message.fields.iter().filter(|_| message.count == 1).find_map(|field| match &field.value {
+        // A lone dash stands for an entry without a command.
+        FieldValue::Data(data) if (2..=LONGEST).contains(&data.len()) => {
+            let key = format!("{}.label", field.key);
+            text(lang, &key).map(|_| format(lang, &key, &[("value", data)]))
+        }
+        _ => None,
+    });
+    content.into_iter().chain([message_short(lang, message, names)]).collect()
 }
 
 /// The label of incomplete replication: `2 of 3 copies`.

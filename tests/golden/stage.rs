@@ -74,6 +74,43 @@ fn a_leader_without_a_majority_keeps_its_write_pending() {
 }
 
 #[test]
+fn two_leaders_show_which_one_has_the_acknowledged_write() {
+    let run = run(PARTITION, 1_400, &[minority()]);
+    let scene = cluster(&run, &desktop());
+    let count = |wanted: &str| texts(&scene).iter().filter(|(text, _)| text.starts_with(wanted)).count();
+    assert_eq!([count("Leader"), count("lost"), count("✓ 4"), count("✓ put y 4: acknowledged")], [2, 1, 1, 1]);
+    assert_says(&scene, "node:0", "lacks the acknowledged y = 4");
+    assert_says(&scene, "node:3", "has the acknowledged y = 4");
+}
+
+#[test]
+fn a_message_is_labeled_with_its_write_and_a_conflict_is_named_once() {
+    assert_shows(&cluster(&run(PARTITION, 490, &[]), &desktop()), "append x=2");
+    let scene = cluster(&run(PARTITION, 1_000, &[minority()]), &desktop());
+    assert_eq!(texts(&scene).iter().filter(|(text, _)| text.starts_with("logs differ")).count(), 1);
+}
+
+#[test]
+fn the_evidence_of_two_leaders_includes_their_voters() {
+    let scene = cluster(&run("raft/even-majority", 200, &[]), &desktop());
+    golden("stage-votes", &scene, Theme::Light);
+    assert!(scene.label.ends_with("Votes for S1: S1 and S2. Votes for S3: S3 and S4."), "{}", scene.label);
+    let count = |wanted: &str| texts(&scene).iter().filter(|(text, _)| *text == wanted).count();
+    assert_eq!([count("vote"), count("2 of 4 votes")], [2, 2]);
+    assert_eq!(["node:1", "node:3"].map(|voter| scene.find(voter).map(|shape| shape.opacity)), [Some(1.0); 2]);
+}
+
+#[test]
+fn on_a_phone_all_servers_show_the_same_key_and_no_role_is_a_letter() {
+    for at_ms in (700..1_400).step_by(25) {
+        let scene = cluster(&run(PARTITION, at_ms, &[minority()]), &ViewOptions::sized(360.0, 300.0));
+        let shows = |wanted: &str| texts(&scene).iter().any(|(text, _)| *text == wanted);
+        assert!(shows("x") != shows("y"), "at {at_ms} ms");
+        assert!(shows("Leader") && !["F", "P", "C", "L"].into_iter().any(shows), "at {at_ms} ms");
+    }
+}
+
+#[test]
 fn a_majority_counts_a_bridge_but_no_crashed_server() {
     let crashed = run(PARTITION, 700, &[minority(), Action::Crash(NodeId(4))]);
     assert_shows(&cluster(&crashed, &desktop()), "2 of 5 servers up: no majority");

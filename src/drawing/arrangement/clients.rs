@@ -62,7 +62,8 @@ fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Placement, Notes)> {
     let largest = if step >= 200.0 { 22.0 } else { SMALL };
     let radius = (area.height.min(step) / 2.0 - 3.0).clamp(2.0, largest);
     let half = Placement { center: Point::default(), radius }.client_half_width();
-    let spare = if panel.side.is_some() { 0.0 } else { step - WITH_RESULT };
+    // A column of servers would hide the links of a client below it.
+    let spare = if panel.side.is_some() && panel.servers.len() <= 2 { 0.0 } else { step - WITH_RESULT };
     let indent = (spare.max(5.0) + half).min(step / 2.0);
     let center = |n: usize| Point::new(area.left + step * n as f64 + indent, area.middle().y);
     (0..count).map(|n| (Placement { center: center(n), radius }, Notes::Right)).collect()

@@ -20,6 +20,8 @@ use crate::words;
 const PULSE_MS: f64 = 240.0;
 /// The largest cluster, in nodes, for which each picture lists every cut link.
 const LISTED_LINKS: usize = 60;
+/// The largest cluster, in nodes, in which the labels of messages show their content.
+const LABELED_NODES: usize = 12;
 
 impl Playback {
     /// The picture of a view at the cursor; `None` if there is no such view.
@@ -115,7 +117,7 @@ impl Playback {
         let sides = large.then(|| sides_of(run.cluster().nodes(), &run.cut_links(), &cuts));
         let input = ClusterInput {
             nodes: &run.node_sketches(),
-            messages: &run.message_sketches(),
+            messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.message_sketches() },
             links: &if large { run.links_beside_cuts() } else { run.links() },
             cuts: &cuts,
             islands: sides.as_deref(),
@@ -126,7 +128,7 @@ impl Playback {
             witness: evidence,
             options,
         };
-        run_scene(&input, Some(run))
+        run_scene(&input, Some(run), Past::of(self))
     }
 
     /// The nodes whose role just changed, each with the fraction of its pulse that has passed. A pulse lasts the virtual time

@@ -237,7 +237,9 @@ pub(super) fn describe_nodes(world: &World<Raft>, detail: Detail) -> Vec<NodeDis
 }
 
 pub(super) fn stored(world: &World<Raft>, node: NodeId) -> Stored {
-    server(world.core(node)).map(super::stored::of).unwrap_or_default()
+    let server = server(world.core(node));
+    let acknowledged = super::stored::last_acknowledged(world, node, server);
+    Stored { acknowledged, ..server.map(super::stored::of).unwrap_or_default() }
 }
 
 pub(super) fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: NodeId) -> Vec<Field> {

@@ -1,12 +1,20 @@
 //! What a server stores: its key-value store, and the writes in its log that it has not applied yet.
 
+use super::Raft;
 use super::core::{Command, Server};
-use crate::contract::inspect::FieldValue;
-use crate::contract::stored::{Item, Stored};
+use crate::base::{NodeId, OpId};
+use crate::contract::inspect::{FieldValue, OperationView};
+use crate::contract::stored::{AcknowledgedWrite, Item, Stored};
+use crate::node::Outcome;
+use crate::sim::World;
 use crate::systems::replicated::kv::{Op, Store};
+use crate::systems::replicated::machine;
+use crate::systems::replicated::text::op_text;
 
 /// Only this many of the newest entries are read, so a long log costs no more than a short one.
 const RECENT: u64 = 32;
+/// The number of entries that are searched for an acknowledged write. Many clients can append more than [`RECENT`] after it.
+const SEARCHED: u64 = 256;
 
 pub(super) fn of(server: &Server) -> Stored {
     let Some(store) = server.store() else { return Stored::default() };
@@ -30,6 +38,44 @@ pub(super) fn of(server: &Server) -> Stored {
     }
     stored.copies = newest.filter(|_| server.is_leader()).map(|index| (copies(server, index), server.majority()));
     stored
+}
+
+/// The last acknowledged write among the latest results, if it is a `put` and this node is its client or a leader.
+pub(super) fn last_acknowledged(world: &World<Raft>, node: NodeId, server: Option<&Server>) -> Option<AcknowledgedWrite> {
+    if server.is_some_and(|server| !server.is_leader()) {
+        return None;
+    }
+    let (operations, returns) = (world.history().operations(), world.history().returns());
+    let latest = (0..returns.len()).rev().take(RECENT as usize);
+    let write = latest
+        .filter_map(|n| operations.get(returns[n] as usize))
+        .find(|operation| matches!(operation.returned, Some((.., Outcome::Ok(_)))) && !operation.request.op.is_read())?;
+    let machine::Op::Kv(Op::Put(key, value)) = write.request.op else { return None };
+    let missing = match server {
+        Some(leader) => !has_request(leader, write.op)?,
+        None if node == write.op.client => false,
+        None => return None,
+    };
+    let operation = OperationView {
+        client: write.op.client,
+        n: write.op.n,
+        process: write.process,
+        request: op_text(&write.request.op),
+        invoked_us: write.invoked.0,
+        returned_us: write.returned.as_ref().map(|(at_us, ..)| *at_us),
+        outcome: "ok",
+        response: Some("acknowledged".to_owned()),
+    };
+    Some(AcknowledgedWrite { operation, item: Item::new(key.0, [list_value(&[value])]), missing })
+}
+
+/// Whether a request is in a server's log; `None` if the log is too long to tell.
+fn has_request(server: &Server, request: OpId) -> Option<bool> {
+    let last = server.log().last_index();
+    let mut newest =
+        (last.saturating_sub(SEARCHED) + 1..=last).rev().filter_map(|index| server.log().get(index)?.command.asked());
+    let found = newest.any(|(client, seq, _)| (client, seq) == (request.client, request.n));
+    (found || last <= SEARCHED).then_some(found)
 }
 
 /// What an operation writes; `None` for a read.

@@ -1,5 +1,6 @@
 //! State shared by all parts of one cluster picture, computed once.
 
+use super::votes::Election;
 use super::{ClusterInput, FEW};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeView;
@@ -21,6 +22,7 @@ pub(super) struct Frame<'a> {
     panel_of: Vec<usize>,
     /// Asked for the data of only those nodes that show it.
     pub(super) run: Option<&'a dyn Run>,
+    pub(super) elections: Vec<Election>,
     selected: Option<Selectable>,
     hovered: Option<Selectable>,
     focused: Option<Selectable>,
@@ -36,7 +38,12 @@ impl<'a> Deref for Frame<'a> {
 }
 
 impl<'a> Frame<'a> {
-    pub(super) fn new(input: &'a ClusterInput<'a>, run: Option<&'a dyn Run>, arrangement: Arrangement) -> Frame<'a> {
+    pub(super) fn new(
+        input: &'a ClusterInput<'a>,
+        run: Option<&'a dyn Run>,
+        elections: Vec<Election>,
+        arrangement: Arrangement,
+    ) -> Frame<'a> {
         let Arrangement { placements, notes, panels, panel_of } = arrangement;
         let object = |id: &Option<String>| id.as_deref().and_then(Selectable::parse);
         let mut chosen = vec![false; placements.len()];
@@ -52,6 +59,7 @@ impl<'a> Frame<'a> {
             panels,
             panel_of,
             run,
+            elections,
             selected: object(&input.options.selected),
             hovered: object(&input.options.hover),
             focused: object(&input.options.focus),

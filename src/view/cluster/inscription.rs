@@ -9,6 +9,11 @@ use crate::drawing::scene::{Role, Shape, Text};
 use crate::words;
 use crate::words::render::capital;
 
+/// The width of a title that stays inside its node, in radii.
+const WITHIN: f64 = 1.82;
+/// The width of a title that crosses the outline of an unfilled node, in radii.
+const ACROSS: f64 = 2.1;
+
 pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
     let text =
         |down: f64, content: &str, size: f64| Shape::text(placement.center.by(0.0, down), content, size).filled(role_ink(node));
@@ -30,7 +35,14 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
         let large = (placement.radius * 0.46).round().max(15.0);
         let top = -(large + (size + 2.0) * lines.len() as f64) / 2.0 - if lines.is_empty() { 0.0 } else { 2.0 };
         shapes.push(text(top + large * 0.45, &name(), large).bold());
-        shapes.extend(lines.iter().enumerate().map(|(n, line)| text(top + large + (size + 2.0) * (n as f64 + 0.55), line, size)));
+        for (n, line) in lines.iter().enumerate() {
+            let line = text(top + large + (size + 2.0) * (n as f64 + 0.55), line, size);
+            let area = line.area();
+            if area.width > placement.radius * WITHIN {
+                shapes.push(Shape::rect(area.corner(), area.width, area.height, 4.0).filled(Role::Paper));
+            }
+            shapes.push(line);
+        }
         if let Some(epoch) = epoch {
             draw_epoch(shapes, words::epoch(frame.options.lang, frame.names.system, epoch), hue(node), placement);
         }
@@ -78,12 +90,17 @@ pub(super) fn has_title(frame: &Frame<'_>, node: &NodeView, placement: Placement
 fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<(Vec<String>, f64)> {
     let title = capital(title(frame, node).to_owned());
     let fits = |line: &str, size: f64, radii: f64| Text::width_of(line, size) <= placement.radius * radii;
-    let sizes = [((placement.radius * 0.27).floor().max(12.0), 1.6), (12.0, 1.82)];
+    let sizes = [((placement.radius * 0.27).floor().max(12.0), 1.6), (12.0, WITHIN)];
     if let Some((size, _)) = sizes.into_iter().find(|&(size, radii)| fits(&title, size, radii)) {
         return Some((vec![title], size));
     }
-    let [first, second] = two_lines(&title).filter(|_| placement.radius >= 36.0)?;
-    (fits(first, 12.0, 1.82) && fits(second, 12.0, 1.6)).then(|| (vec![first.to_owned(), second.to_owned()], 12.0))
+    let halves = two_lines(&title).filter(|_| placement.radius >= 36.0);
+    if let Some(halves) = halves.filter(|[first, second]| fits(first, 12.0, WITHIN) && fits(second, 12.0, 1.6)) {
+        return Some((halves.map(str::to_owned).into(), 12.0));
+    }
+    let short = words::text(frame.options.lang, &format!("{}.short", node.role.key)).filter(|_| !is_down(node));
+    let title = short.map_or(title, |short| capital(short.to_owned()));
+    fits(&title, 12.0, if role_ink(node) == Role::Ink { ACROSS } else { WITHIN }).then(|| (vec![title], 12.0))
 }
 
 /// The epoch, in a capsule on the lower edge.

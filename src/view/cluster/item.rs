@@ -1,5 +1,6 @@
 //! One stored item: committed solid, pending pale and dashed, conflicting values side by side, deleted struck through.
 
+use crate::contract::inspect::FieldValue;
 use crate::contract::stored::Item;
 use crate::drawing::geometry::Point;
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
@@ -7,6 +8,18 @@ use crate::words::{self, Lang, Names};
 
 /// More conflicting values than this are counted.
 const SIDE_BY_SIDE: usize = 3;
+
+/// Marks the last acknowledged write, at its client and at a leader.
+pub(super) const TICK: &str = "✓ ";
+
+/// The shapes of an item that holds the last acknowledged write: ticked, with a heavy outline.
+pub(super) fn ticked(item: &Item, size: (f64, f64), lang: Lang, names: &Names) -> Vec<Shape> {
+    let tick = |value| FieldValue::Data(format!("{TICK}{}", words::field_value(lang, value, names)));
+    let mut shapes = shapes(&Item { values: item.values.iter().map(tick).collect(), ..item.clone() }, size, lang, names);
+    let area = shapes[0].area();
+    shapes.push(Shape::rect(area.corner(), area.width, area.height, 4.0).outlined(Role::Ink, 2.0));
+    shapes
+}
 
 /// The shapes of an item, with the top left corner at the origin. It is wider than `least` if its texts need that.
 pub(super) fn shapes(item: &Item, (least, height): (f64, f64), lang: Lang, names: &Names) -> Vec<Shape> {

@@ -7,18 +7,47 @@ use crate::drawing::scene::{Anchor, Role, Shape};
 pub(super) struct Labels {
     stage: Area,
     taken: Vec<Area>,
+    /// The taken areas that hold a label.
+    written: Vec<Area>,
     /// The labels that are not in the scene yet.
     pub(super) shapes: Vec<Shape>,
 }
 
 impl Labels {
     pub(super) fn new(width: f64, height: f64) -> Labels {
-        Labels { stage: Area { left: 0.0, top: 0.0, width, height }.inset(1.0), taken: Vec::new(), shapes: Vec::new() }
+        Labels {
+            stage: Area { left: 0.0, top: 0.0, width, height }.inset(1.0),
+            taken: Vec::new(),
+            written: Vec::new(),
+            shapes: Vec::new(),
+        }
     }
 
     /// Keeps an area free of labels.
     pub(super) fn take(&mut self, area: Area) {
         self.taken.push(area);
+    }
+
+    /// Whether a label lies on this area.
+    pub(super) fn covers(&self, area: Area) -> bool {
+        self.written.iter().any(|label| label.overlaps(area))
+    }
+
+    /// The parts of a line that pass no label, in order.
+    pub(super) fn clear_parts(&self, from: Point, to: Point) -> Vec<(Point, Point)> {
+        const SAMPLES: u32 = 40;
+        let mut parts: Vec<(Point, Point)> = Vec::new();
+        let mut was_clear = false;
+        for at in (0..=SAMPLES).map(|n| from.towards(to, f64::from(n) / f64::from(SAMPLES))) {
+            let is_clear = !self.covers(Area::around(at, 4.0, 4.0));
+            match parts.last_mut() {
+                Some((_, end)) if is_clear && was_clear => *end = at,
+                _ if is_clear => parts.push((at, at)),
+                _ => {}
+            }
+            was_clear = is_clear;
+        }
+        parts
     }
 
     /// Puts shapes that belong together, if their place is free and inside `limits`.
@@ -27,6 +56,7 @@ impl Labels {
         let fits = limits.contains(area) && self.stage.contains(area) && !self.taken.iter().any(|taken| taken.overlaps(area));
         if fits {
             self.take(Area { left: area.left - 4.0, width: area.width + 8.0, ..area });
+            self.written.push(area);
             self.shapes.extend(shapes);
         }
         fits

@@ -4,6 +4,7 @@ use super::frame::Frame;
 use super::label::Labels;
 use crate::base::NodeId;
 use crate::contract::inspect::LinkView;
+use crate::drawing::arrangement::Notes;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::NARROW;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
@@ -11,7 +12,7 @@ use crate::drawing::selectable::Selectable;
 use crate::words;
 
 /// Healthy links are drawn in clusters of up to this many servers.
-const DRAWN_UP_TO: usize = 7;
+pub(super) const DRAWN_UP_TO: usize = 7;
 /// Words stand at faulty links while there are no more than this many remarks; on a narrow stage no more than one has room.
 const WORDS_UP_TO: usize = 4;
 /// Faults of the two directions are drawn this far from the middle of the link, each to the right of its way.
@@ -59,6 +60,11 @@ pub(super) fn ends(frame: &Frame<'_>, from: NodeId, to: NodeId, lane: f64) -> (P
     let way = frame.placements[from.index()].center.direction(frame.placements[to.index()].center);
     let end = |node: NodeId, forward: f64| {
         let placement = frame.placements[node.index()];
+        // A client's results stand to its right, so a link that leads up and right starts above the client.
+        let toward_results = way.x * forward > 0.0 && way.y * forward < 0.0;
+        if toward_results && frame.cluster().is_client(node) && frame.notes[node.index()] == Notes::Right {
+            return placement.center.by(0.0, -placement.radius - 9.0).along(way.right(), lane);
+        }
         let to_edge = if frame.cluster().is_client(node) {
             1.0 / (way.x.abs() / placement.client_half_width()).max(way.y.abs() / placement.radius)
         } else {
@@ -145,7 +151,7 @@ fn same_fault(a: &LinkView, b: &LinkView) -> bool {
 }
 
 /// Beside a line, first on the side that faces away from the middle of the stage.
-fn label_places(from: Point, to: Point, middle: Point) -> Vec<(Point, Anchor)> {
+pub(super) fn label_places(from: Point, to: Point, middle: Point) -> Vec<(Point, Anchor)> {
     let right = from.direction(to).right();
     let half = from.towards(to, 0.5);
     let outwards = (half.x - middle.x) * right.x + (half.y - middle.y) * right.y >= 0.0;

@@ -10,6 +10,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::{MessageView, NodeStatus};
 use crate::drawing::arrangement::gap;
 use crate::drawing::geometry::{Area, Point};
+use crate::drawing::layout::NARROW;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::node::{Class, Shape as Glyph};
@@ -33,6 +34,8 @@ const HALF: f64 = 7.0;
 /// A lost message gets so far; then it fades, and a cross marks the place.
 const LOST_AT: f64 = 0.6;
 const FAINT: f64 = 0.4;
+/// Opacity of a message while it passes a value or a remark.
+const BEHIND_TEXT: f64 = 0.15;
 
 /// A message where it is at the cursor.
 #[derive(Clone, Copy)]
@@ -193,26 +196,36 @@ fn strength(input: &Frame<'_>, message: &MessageView) -> f64 {
     if input.witness.is_some() { shown * DIMMED } else { shown }
 }
 
-/// The messages themselves, and their labels.
-pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>]) {
+/// The messages themselves, and their labels. `has_lost_mark` tells that the gap between the sides already says "lost".
+pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, input: &Frame<'_>, all: &[Placed<'_>], has_lost_mark: bool) {
     draw_dots(scene, input, all);
     label_bands(labels, input, all);
-    let seen = || all.iter().filter(|placed| !placed.dot && in_view(input, placed.at));
-    let few = seen().filter(|placed| !placed.message.faint).count() <= WRITTEN_UP_TO;
-    for placed in seen() {
-        labels.take(Area::around(placed.at, HALF, HALF));
-    }
-    // Messages that say the same share one label.
-    let mut written: Vec<String> = Vec::new();
-    for placed in seen() {
+    let is_pointed_at = |placed: &Placed<'_>| input.points_at(Selectable::Message(placed.message.id));
+    let mut clear: Vec<&Placed<'_>> = Vec::new();
+    for placed in all.iter().filter(|placed| !placed.dot && in_view(input, placed.at)) {
+        let (area, first) = (Area::around(placed.at, HALF, HALF), scene.shapes.len());
         draw_one(scene, input, placed);
-        let short = || words::message_short(input.options.lang, placed.message, &input.names);
-        if input.points_at(Selectable::Message(placed.message.id)) {
-            labels.insist(&label_places(placed), &short());
-        } else if few && !placed.message.faint && input.witness.is_none() {
-            let text = if placed.is_vanishing() { words::word(input.options.lang, "message.lost").to_owned() } else { short() };
-            if !written.contains(&text) && labels.put(&label_places(placed), &text) {
-                written.push(text);
+        if labels.covers(area) && !is_pointed_at(placed) {
+            scene.shapes[first..].iter_mut().for_each(|shape| shape.opacity *= BEHIND_TEXT);
+        } else {
+            labels.take(area);
+            clear.push(placed);
+        }
+    }
+    let (routine, others): (Vec<&Placed<'_>>, Vec<_>) = clear.into_iter().partition(|placed| placed.message.faint);
+    let few = others.len() <= WRITTEN_UP_TO && input.witness.is_none();
+    let with_routine = others.len() + routine.len() <= WRITTEN_UP_TO && input.options.width >= NARROW;
+    // Messages that say the same share one label.
+    let lost = words::word(input.options.lang, "message.lost").to_owned();
+    let mut written = Vec::from_iter(has_lost_mark.then(|| lost.clone()));
+    for placed in others.into_iter().chain(routine) {
+        let wordings = || words::stage::message(input.options.lang, placed.message, &input.names);
+        if is_pointed_at(placed) {
+            labels.insist(&label_places(placed), &wordings()[0]);
+        } else if few && (with_routine || !placed.message.faint) {
+            let wordings = if placed.is_vanishing() { vec![lost.clone()] } else { wordings() };
+            if !written.contains(&wordings[0]) && wordings.iter().any(|text| labels.put(&label_places(placed), text)) {
+                written.extend(wordings.into_iter().next());
             }
         }
     }
@@ -303,7 +316,7 @@ fn glyph(glyph: Glyph, at: Point, half: f64) -> Shape {
     }
 }
 
-fn draw_cross(scene: &mut Scene, at: Point, strength: f64) {
+pub(super) fn draw_cross(scene: &mut Scene, at: Point, strength: f64) {
     for side in [-1.0, 1.0] {
         scene.push(Shape::line(at.by(-HALF, -HALF * side), at.by(HALF, HALF * side)).outlined(Role::Ink, 2.5).faded(strength));
     }

@@ -1,6 +1,6 @@
 //! The cluster view: nodes, links, partitions and messages in flight at one moment.
 //!
-//! Drawn from below: sides, links, bands and tails, nodes, their notes, messages, labels, chips. Notes and labels look for a free place;
+//! Drawn from below: sides, links, votes, bands and tails, nodes, messages, notes and labels, chips. Notes and labels look for a free place;
 //! one that finds none is left out unless something points at its owner.
 //!
 //! Large clusters show less of each node and of each message ([`crate::drawing::layout::Placement`], `message`), and what is out of view is not
@@ -15,7 +15,9 @@ mod link;
 mod message;
 mod node;
 mod notes;
+mod remarks;
 mod sides;
+mod votes;
 
 use super::sides::sides_of_links;
 use crate::base::{NodeId, sorted};
@@ -27,6 +29,7 @@ use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
 use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
 use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
+use crate::systems::past::Past;
 use crate::words::{self, Names};
 use frame::Frame;
 use label::Labels;
@@ -96,22 +99,27 @@ impl ClusterInput<'_> {
 
 /// Draws the cluster without stored data and results, which only a run has. Ids: `node:0`, `message:...`, `link:0:1`.
 pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
-    run_scene(input, None)
+    run_scene(input, None, Past::default())
 }
 
 /// Draws the cluster with the data and results of its run.
-pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Scene {
+pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>) -> Scene {
+    let elections = votes::elections(input, past);
+    let evidence = input.witness.map(|evidence| votes::with_voters(evidence, &elections));
+    let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
     let options = input.options;
     let follow = || sides_of_links(input.cluster().nodes(), input.links, input.cuts);
     let sides = input.islands.map_or_else(follow, <[Vec<NodeId>]>::to_vec);
     let draft: Option<Vec<_>> =
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
     let head = if input.chips.is_empty() { 0.0 } else { layout::STRIP + 2.0 };
-    let frame = Frame::new(input, run, Arrangement::new(input.cluster(), options, head, draft.as_ref().unwrap_or(&sides)));
+    let frame =
+        Frame::new(input, run, elections, Arrangement::new(input.cluster(), options, head, draft.as_ref().unwrap_or(&sides)));
     let mut scene = Scene::new(options.width, options.height, "");
     if options.naming == Naming::Full {
         scene.label = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
         scene.label += &sides::sentences(&frame);
+        scene.label += &votes::sentences(&frame);
     }
     let in_view = |node: &&NodeView| frame.placements.get(node.id.index()).is_some_and(|placement| frame.sees(placement));
     let nodes: Vec<&NodeView> = input.nodes.iter().filter(in_view).collect();
@@ -123,11 +131,12 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Scen
     notes::draw(&mut labels, &frame, &nodes);
     draw_legend(&mut labels, &frame);
     link::draw(&mut scene, &mut labels, &frame, &sides);
+    votes::draw(&mut scene, &mut labels, &frame);
+    let has_lost_mark = sides::draw_cut(&mut scene, &mut labels, &frame, past);
     let placed = message::place(&frame);
     message::draw_beneath(&mut scene, &frame, &placed);
     draw_nodes(&mut scene, &mut labels, &frame, &nodes);
-    scene.shapes.append(&mut labels.shapes);
-    message::draw(&mut scene, &mut labels, &frame, &placed);
+    message::draw(&mut scene, &mut labels, &frame, &placed, has_lost_mark);
     scene.shapes.append(&mut labels.shapes);
     if frame.panels.len() > 1 {
         remove_halos(&mut scene.shapes);

@@ -88,6 +88,10 @@ pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
         let stored = run.stored(node.id);
         parts.extend(words::stage::stored(lang, &stored, &frame.names));
         parts.extend(words::stage::copies(lang, &stored).filter(|_| node.status == NodeStatus::Running));
+        if let Some(write) = stored.acknowledged.as_ref().filter(|_| !node.client && node.status == NodeStatus::Running) {
+            let [long, _] = words::stage::acknowledged(lang, write, &frame.names);
+            parts.push(long);
+        }
         for operation in run.latest_operations(node.id) {
             let [_, short] = words::stage::result(lang, run, &operation, 0);
             parts.push(short);
@@ -214,7 +218,7 @@ fn draw_pointed(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placement
     let near = if placement.radius >= Placement::NAMED && !node.client { 0.0 } else { -5.0 };
     let mut ring =
         |by: f64, role: Role, width: f64| scene.push(body(node, placement, placement.radius + by).outlined(role, width));
-    let away = |by: f64| if input.is_crowd() || node.client { by + near } else { by };
+    let away = |by: f64| by + near;
     if selected {
         ring(away(9.5), Role::Ink, 3.0);
     } else if input.is_hovered(object) {

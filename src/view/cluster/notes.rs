@@ -2,8 +2,9 @@
 
 use super::frame::Frame;
 use super::label::{Labels, two_lines};
+use super::remarks::{self, Remark};
 use super::{inscription, item};
-use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::contract::inspect::{FieldValue, NodeStatus, NodeView};
 use crate::contract::stored::{Item, Stored};
 use crate::drawing::arrangement::Notes;
 use crate::drawing::geometry::{Area, Point};
@@ -26,7 +27,8 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
     };
     let mut columns: Vec<Column<'_>> = nodes.iter().copied().filter(has_notes).map(|node| Column::new(frame, node)).collect();
     columns.iter_mut().for_each(|column| column.draw_name(labels));
-    columns.iter_mut().for_each(|column| column.draw_items(labels));
+    let key = shared_key(&columns);
+    columns.iter_mut().for_each(|column| column.draw_items(labels, key.as_ref()));
     // Backward, so that the results of clients go before the remarks of servers.
     columns.iter_mut().rev().for_each(|column| column.draw_remarks(labels));
     for node in nodes.iter().filter(|node| frame.is_highlighted(Selectable::Node(node.id))) {
@@ -38,14 +40,21 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
     }
 }
 
+/// The key that replicas show first, so that they can be compared: that of the last acknowledged write, or else the first key.
+fn shared_key(columns: &[Column<'_>]) -> Option<FieldValue> {
+    let acknowledged = columns.iter().find_map(|column| Some(&column.stored.acknowledged.as_ref()?.item));
+    let first = || columns.iter().filter(|column| column.is_replica()).find_map(|column| column.stored.items.first());
+    acknowledged.or_else(first).map(|item| item.key.clone())
+}
+
 struct Column<'a> {
     frame: &'a Frame<'a>,
     node: &'a NodeView,
     placement: Placement,
     notes: Notes,
     stored: Stored,
-    /// The number of items that are drawn.
-    shown: usize,
+    /// The keys of the items that are drawn.
+    shown: Vec<FieldValue>,
     /// The first row is the node's name.
     has_name: bool,
     /// The top of the next row.
@@ -63,14 +72,18 @@ impl<'a> Column<'a> {
             Notes::Right => Point::new(area.right() + 5.0, top),
             Notes::Below(_) => Point::new(placement.center.x, area.bottom() + 2.0),
         };
-        Column { frame, node, placement, notes, stored, shown: 0, has_name: false, at }
+        Column { frame, node, placement, notes, stored, shown: Vec::new(), has_name: false, at }
+    }
+
+    fn is_replica(&self) -> bool {
+        self.frame.run.is_some_and(|run| run.is_voter(self.node.id))
     }
 
     fn draw_name(&mut self, labels: &mut Labels) {
         let Some(name) = inscription::long_name(self.frame, self.node, self.placement) else { return };
         self.has_name = true;
         if self.node.client || !matches!(self.notes, Notes::Below(_)) {
-            return self.write(labels, Role::Ink, &[name]);
+            return self.write(labels, &Remark::plain(Role::Ink, name));
         }
         // On a tight ring, a name goes only where it is clearly nearest to its own node.
         let (area, center) = (self.frame.area(self.node), self.placement.center);
@@ -92,84 +105,66 @@ impl<'a> Column<'a> {
         }
     }
 
-    fn draw_items(&mut self, labels: &mut Labels) {
+    fn draw_items(&mut self, labels: &mut Labels, shared_key: Option<&FieldValue>) {
         let (width, pitch) = self.placement.item_size();
         let rows =
             if let Notes::Below(rows) = self.notes { usize::from(rows) } else { 2 + usize::from(self.placement.is_large()) };
         let strength = if self.node.status == NodeStatus::Crashed { 0.6 } else { 1.0 };
-        for item in chosen(&self.stored.items, rows) {
-            let shapes = item::shapes(item, (width, pitch - 3.0), self.frame.options.lang, &self.frame.names);
+        let strength = strength * self.frame.strength(self.node.id);
+        let acknowledged =
+            self.stored.acknowledged.as_ref().filter(|_| self.node.status == NodeStatus::Running).map(|write| &write.item);
+        for item in chosen(&self.stored.items, rows, shared_key.filter(|_| self.is_replica())) {
+            let draw = if Some(item) == acknowledged { item::ticked } else { item::shapes };
+            let shapes = draw(item, (width, pitch - 3.0), self.frame.options.lang, &self.frame.names);
             if self.put(labels, shapes.into_iter().map(|shape| shape.faded(strength)).collect(), self.at, self.notes) {
                 self.at.y += pitch;
-                self.shown += 1;
+                self.shown.push(item.key.clone());
             }
         }
     }
 
     fn draw_remarks(&mut self, labels: &mut Labels) {
-        let remarks = self.remarks();
-        if self.shown == 0 && !self.has_name && !matches!(self.notes, Notes::Below(_)) {
+        let remarks = remarks::of(self.frame, self.node, &self.stored, &self.shown);
+        if self.shown.is_empty() && !self.has_name && !matches!(self.notes, Notes::Below(_)) {
             let lines = if self.node.client { remarks.len().max(2) } else { remarks.len() };
             self.at.y = self.placement.center.y - (LINE * lines as f64 / 2.0).min(self.placement.radius) + 1.0;
         }
-        for (role, wordings) in remarks {
-            self.write(labels, role, &wordings);
+        for remark in &remarks {
+            self.write(labels, remark);
         }
-    }
-
-    /// Each remark's color and its wordings, longest first.
-    fn remarks(&self) -> Vec<(Role, Vec<String>)> {
-        let Column { frame, node, .. } = *self;
-        let lang = frame.options.lang;
-        let mut texts = words::node_remarks(lang, node, &frame.names);
-        let stamp = words::stamp(&node.fields);
-        let (title, written) = (inscription::title(frame, node), inscription::has_title(frame, node, self.placement));
-        // The items say what the stamp would say.
-        texts.retain(|text| !((self.shown > 0 && Some(text) == stamp.as_ref()) || (written && text == title)));
-        if !written && !node.client && self.placement.is_large() && !texts.iter().any(|text| text == title) {
-            texts.push(title.to_owned());
-        }
-        let left_out = self.stored.items.len() - self.shown;
-        if self.shown > 0 && left_out > 0 && self.placement.is_large() {
-            texts.insert(0, words::format(lang, "stored.more", &[("n", &left_out.to_string())]));
-        }
-        if self.shown > 0 && node.status == NodeStatus::Running {
-            texts.extend(words::stage::copies(lang, &self.stored));
-        }
-        let conflict = node.log.and_then(|log| log.conflict).filter(|_| self.placement.is_large());
-        texts.extend(conflict.map(|from| words::format(lang, "node.conflict.short", &[("from", &from.to_string())])));
-        let role = |text: &String| if Some(text) == stamp.as_ref() { Role::Ink } else { Role::Muted };
-        let operations = frame.run.map(|run| run.latest_operations(node.id)).unwrap_or_default();
-        let results = operations.iter().filter_map(|operation| {
-            let role = if operation.returned_us.is_some() { Role::Ink } else { Role::Muted };
-            Some((role, words::stage::result(lang, frame.run?, operation, frame.now_us as u64).into()))
-        });
-        let mut remarks: Vec<_> = results.collect();
-        // Where only one result fits, it is the open request.
-        if self.placement.radius < Placement::WIDE_CLIENT && remarks.len() > 1 {
-            remarks.remove(0);
-        }
-        remarks.extend(texts.into_iter().map(|text| (role(&text), vec![text])));
-        remarks
     }
 
     /// Writes the first wording that fits: on one line, on two, or else above or below a server.
-    fn write(&mut self, labels: &mut Labels, role: Role, wordings: &[String]) {
-        let size = if self.placement.radius >= if self.node.client { 22.0 } else { 48.0 } { 13.0 } else { 12.0 };
+    fn write(&mut self, labels: &mut Labels, Remark { role, bold, wordings }: &Remark) {
+        let large = self.placement.radius >= if self.node.client { 22.0 } else { 48.0 };
+        let size = match (large, bold) {
+            (true, true) if !self.node.client => 16.0,
+            (true, true) => 14.0,
+            (true, false) => 13.0,
+            (false, _) => 12.0,
+        };
+        let pitch = LINE + size - 12.0;
+        let strength = if *bold { 1.0 } else { self.frame.strength(self.node.id) };
         let block = |lines: &[&str], notes: Notes| -> Vec<Shape> {
-            let line = |(n, line): (usize, &&str)| Shape::text(Point::new(0.0, LINE * n as f64), *line, size);
-            lines.iter().enumerate().map(line).map(|text| text.filled(role).anchored(alignment(notes).0).rimmed()).collect()
+            let line = |(n, line): (usize, &&str)| Shape::text(Point::new(0.0, pitch * n as f64), *line, size);
+            let styled = |text: Shape| text.filled(*role).anchored(alignment(notes).0).rimmed().faded(strength);
+            lines.iter().enumerate().map(line).map(|text| styled(if *bold { text.bold() } else { text })).collect()
         };
         let broken = wordings.iter().filter(|text| text.len() > UNBROKEN).filter_map(|text| two_lines(text)).map(Vec::from);
-        for lines in wordings.iter().map(|text| vec![text.as_str()]).chain(broken) {
+        let mut layouts: Vec<Vec<&str>> = wordings.iter().map(|text| vec![text.as_str()]).chain(broken).collect();
+        // Beside a large server, there is room to say the point in full.
+        if *bold && large && !self.node.client {
+            layouts.splice(0..0, two_lines(&wordings[0]).filter(|_| wordings.len() > 1).map(Vec::from));
+        }
+        for lines in layouts {
             if self.put(labels, block(&lines, self.notes), self.at.by(0.0, 1.0), self.notes) {
-                self.at.y += LINE * lines.len() as f64 + size - 12.0;
+                self.at.y += pitch * lines.len() as f64;
                 return;
             }
         }
-        let Some(text) = wordings.last().filter(|_| !self.node.client && self.shown == 0) else { return };
+        let Some(text) = wordings.last().filter(|_| !self.node.client && (self.shown.is_empty() || *bold)) else { return };
         let (area, centered) = (self.frame.area(self.node), Notes::Below(0));
-        for y in [area.bottom() + 1.0, area.top - LINE] {
+        for y in [area.bottom() + 1.0, area.top - pitch] {
             if self.put(labels, block(&[text], centered), Point::new(self.placement.center.x, y), centered) {
                 return;
             }
@@ -182,7 +177,7 @@ impl<'a> Column<'a> {
         let limits = self.frame.panel(self.node.id).area;
         let left = at.x - area.width * alignment(notes).1;
         let left = left + limits.inset(2.0).pull(Area { left, ..area }).x;
-        let place = |shape: Shape| shape.moved(left - area.left, at.y - area.top).faded(self.frame.strength(self.node.id));
+        let place = |shape: Shape| shape.moved(left - area.left, at.y - area.top);
         labels.put_within(limits, shapes.into_iter().map(place).collect())
     }
 }
@@ -197,9 +192,19 @@ fn alignment(notes: Notes) -> (Anchor, f64) {
 }
 
 /// The items for this many rows: the first committed ones and the newest pending ones, of which at least one gets a row.
-fn chosen(items: &[Item], rows: usize) -> Vec<&Item> {
+///
+/// The shared key always gets a row. A single row shows no other key, because replicas would seem to disagree.
+fn chosen<'a>(items: &'a [Item], rows: usize, shared_key: Option<&FieldValue>) -> Vec<&'a Item> {
+    let is_shared = |item: &&Item| Some(&item.key) == shared_key;
+    if rows == 1 && shared_key.is_some() {
+        return Vec::from_iter(items.iter().rfind(is_shared));
+    }
     let (pending, mut shown): (Vec<&Item>, Vec<&Item>) = items.iter().partition(|item| item.pending);
-    shown.truncate(rows.saturating_sub(pending.len().min(1)));
+    let committed = rows.saturating_sub(pending.len().min(1));
+    if let Some(place) = shown.iter().position(is_shared).filter(|place| committed > 0 && *place >= committed) {
+        shown.swap(committed - 1, place);
+    }
+    shown.truncate(committed);
     shown.extend(&pending[pending.len().saturating_sub(rows - shown.len())..]);
     shown
 }

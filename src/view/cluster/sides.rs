@@ -1,16 +1,21 @@
-//! The sides of a partition: tinted panels, each labeled with its share of the servers.
+//! The sides of a partition: tinted panels, each labeled with its share of the servers, and the cut between them.
 
 use super::frame::Frame;
 use super::label::Labels;
+use super::{FEW, message};
 use crate::base::NodeId;
-use crate::contract::inspect::NodeStatus;
+use crate::contract::inspect::{Fill, NodeStatus};
 use crate::drawing::arrangement::Panel;
-use crate::drawing::geometry::Area;
+use crate::drawing::geometry::{Area, Point};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use crate::sim::trace::{EventKind, Loss};
+use crate::systems::past::Past;
 use crate::words;
 
 /// Opacity of a side's hue.
 const TINT: f64 = 0.11;
+/// The time for which a loss at the cut stays marked, microseconds. It spans several heartbeats, so the mark does not blink.
+const LOSS_SHOWN_US: u64 = 300_000;
 
 /// Draws all sides. Those of a partition that is not applied yet have a dashed outline.
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
@@ -31,6 +36,46 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
             label(labels, panel, words::side_letter(frame.options.lang, side), shares(frame, panel, voters));
         }
     }
+}
+
+/// Draws a dotted line between two sides, with a cross if messages were just lost there. Returns whether it says "lost".
+pub(super) fn draw_cut(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, past: Past<'_>) -> bool {
+    let [left @ Panel { side: Some(_), .. }, right @ Panel { side: Some(_), .. }] = &frame.panels[..] else { return false };
+    let x = (left.area.right() + right.area.left) / 2.0;
+    let sender = recent_sender(frame, past).and_then(|sender| frame.nodes.get(sender.index())).map(|sender| frame.area(sender));
+    let mut is_labeled = false;
+    if let Some(sender) = sender {
+        let at = Point::new(x, sender.middle().y);
+        if let Some(&(from, to)) = labels.clear_parts(sender.nearest(at), at).last() {
+            scene.push(Shape::line(from, to).stroked(Role::Line, 1.0, Dash::Dashed));
+        }
+        message::draw_cross(scene, at, 1.0);
+        labels.take(Area::around(at, 8.0, 8.0));
+        let places = [18.0, -18.0].map(|down| (at.by(0.0, down), Anchor::Middle));
+        is_labeled = labels.put(&places, words::word(frame.options.lang, "message.lost"));
+    }
+    for (from, to) in labels.clear_parts(Point::new(x, left.area.top + 8.0), Point::new(x, left.area.bottom() - 8.0)) {
+        scene.push(Shape::line(from, to).stroked(Role::Line, 2.0, Dash::Dotted));
+    }
+    is_labeled
+}
+
+/// A node whose message the cut has just stopped: the first leader among them, or else the first node.
+fn recent_sender(frame: &Frame<'_>, past: Past<'_>) -> Option<NodeId> {
+    if frame.nodes.len() > FEW || frame.options.draft.is_some() || frame.witness.is_some() {
+        return None;
+    }
+    let now_us = frame.now_us as u64;
+    let mut senders = Vec::new();
+    past.visit(now_us.saturating_sub(LOSS_SHOWN_US)..=now_us, |event, _| {
+        if event.kind == EventKind::Lost && event.detail == Loss::Cut as u32 {
+            let link = event.item.place();
+            senders.extend(
+                frame.nodes.get(link.node().index()).filter(|from| frame.panel(from.id).side != frame.panel(link.to()).side),
+            );
+        }
+    });
+    senders.into_iter().min_by_key(|sender| (sender.role.fill != Fill::Solid, sender.id)).map(|sender| sender.id)
 }
 
 /// The sides in sentences for screen readers, each after a space.

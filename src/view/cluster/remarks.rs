@@ -1,0 +1,115 @@
+//! The texts in a node's column: a client's results, a leader's votes and last acknowledged write, and remarks on a node's state.
+
+use super::frame::Frame;
+use super::{inscription, item};
+use crate::contract::inspect::{FieldValue, NodeStatus, NodeView, OperationView};
+use crate::contract::run::Run;
+use crate::contract::stored::Stored;
+use crate::drawing::layout::Placement;
+use crate::drawing::scene::Role;
+use crate::words;
+
+/// A request that has been open for this long is overdue, microseconds.
+const OVERDUE_US: u64 = 300_000;
+
+/// One text.
+pub(super) struct Remark {
+    pub(super) role: Role,
+    /// A bold remark states the point of the picture, and is never dimmed.
+    pub(super) bold: bool,
+    /// Longest first.
+    pub(super) wordings: Vec<String>,
+}
+
+impl Remark {
+    pub(super) fn plain(role: Role, text: String) -> Remark {
+        Remark { role, bold: false, wordings: vec![text] }
+    }
+}
+
+/// A node's remarks from top to bottom. Items with the `shown` keys are drawn above them.
+pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue]) -> Vec<Remark> {
+    let mut remarks: Vec<Remark> =
+        on_items(frame, node, stored, shown).into_iter().map(|text| Remark::plain(Role::Muted, text)).collect();
+    match frame.run {
+        Some(run) if node.client => remarks.extend(results(frame, run, node, stored)),
+        _ => remarks.extend(acknowledged_write(frame, node, stored).or_else(|| conflict(frame, node))),
+    }
+    let tally = frame.elections.iter().find(|election| election.node == node.id).map(|election| election.tally(frame));
+    let stamp = words::stamp(&node.fields);
+    // The items say what the stamp would say.
+    let is_repeated = |text: &String| Some(text) == tally.as_ref() || (!shown.is_empty() && Some(text) == stamp.as_ref());
+    let texts = state(frame, node).into_iter().filter(|text| !is_repeated(text));
+    remarks.extend(tally.clone().map(|text| Remark { bold: true, ..Remark::plain(Role::Ink, text) }));
+    remarks.extend(texts.map(|text| Remark::plain(if Some(&text) == stamp.as_ref() { Role::Ink } else { Role::Muted }, text)));
+    remarks
+}
+
+/// The number of items that found no room, and the copies of a pending write.
+fn on_items(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue]) -> Vec<String> {
+    if shown.is_empty() {
+        return Vec::new();
+    }
+    let left_out = stored.items.iter().filter(|item| !shown.contains(&item.key)).count();
+    let more = (left_out > 0 && frame.placements[node.id.index()].is_large())
+        .then(|| words::format(frame.options.lang, "stored.more", &[("n", &left_out.to_string())]));
+    more.into_iter()
+        .chain(words::stage::copies(frame.options.lang, stored).filter(|_| node.status == NodeStatus::Running))
+        .collect()
+}
+
+/// Whether a leader has the last acknowledged write. That it has is worth saying only while a server is down.
+fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Option<Remark> {
+    let is_down = |node: &NodeView| !node.client && node.status == NodeStatus::Crashed;
+    let write =
+        stored.acknowledged.as_ref().filter(|write| !is_down(node) && (write.missing || frame.nodes.iter().any(is_down)))?;
+    let is_evidence = write.missing && frame.witness.is_some_and(|evidence| evidence.nodes.contains(&node.id));
+    let wordings = words::stage::acknowledged(frame.options.lang, write, &frame.names).into();
+    Some(Remark { role: if is_evidence { Role::Violated } else { Role::Ink }, bold: true, wordings })
+}
+
+/// A client's last acknowledged write, its last result and its open request.
+fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored) -> Vec<Remark> {
+    let now_us = frame.now_us as u64;
+    let remark = |operation: &OperationView, role, bold| Remark {
+        role,
+        bold,
+        wordings: words::stage::result(frame.options.lang, run, operation, now_us).into(),
+    };
+    let operations = run.latest_operations(client.id);
+    let open = operations.iter().find(|operation| operation.returned_us.is_none());
+    let is_overdue = open.is_some_and(|open| now_us.saturating_sub(open.invoked_us) >= OVERDUE_US);
+    let is_small = frame.placements[client.id.index()].radius < Placement::WIDE_CLIENT;
+    let write = stored.acknowledged.as_ref().map(|write| &write.operation);
+    // An earlier result would distract from an overdue request, and beside a small client it would leave no room.
+    let yields = is_overdue || (is_small && open.is_some());
+    let last =
+        operations.iter().find(|last| last.returned_us.is_some() && !yields && write.is_none_or(|write| write.n != last.n));
+
+    let mut ticked = write.filter(|_| !is_small || (!is_overdue && last.is_none())).map(|write| remark(write, Role::Ink, true));
+    ticked.iter_mut().flat_map(|remark| &mut remark.wordings).for_each(|text| text.insert_str(0, item::TICK));
+    let last = last.map(|last| remark(last, Role::Ink, false));
+    let open = open.map(|open| remark(open, if is_overdue { Role::Ink } else { Role::Muted }, is_overdue && ticked.is_none()));
+    [ticked, last, open].into_iter().flatten().collect()
+}
+
+/// The node's status, queue and clock, and its role if that is not written on it.
+fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
+    let placement = frame.placements[node.id.index()];
+    let mut texts = words::node_remarks(frame.options.lang, node, &frame.names);
+    let title = inscription::title(frame, node);
+    if inscription::has_title(frame, node, placement) {
+        texts.retain(|text| text != title);
+    } else if !node.client && placement.is_large() && !texts.iter().any(|text| text == title) {
+        texts.push(title.to_owned());
+    }
+    texts
+}
+
+/// The position at which logs differ. Of all nodes that differ there, only the first one in the oldest epoch reports it.
+fn conflict(frame: &Frame<'_>, node: &NodeView) -> Option<Remark> {
+    let from = node.log?.conflict.filter(|_| frame.placements[node.id.index()].is_large())?;
+    let differing = frame.nodes.iter().filter(|other| other.log.is_some_and(|log| log.conflict == Some(from)));
+    let text = || words::format(frame.options.lang, "node.conflict.short", &[("from", &from.to_string())]);
+    (differing.min_by_key(|other| other.epoch)?.id == node.id).then(|| Remark::plain(Role::Muted, text()))
+}

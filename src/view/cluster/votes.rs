@@ -1,0 +1,100 @@
+//! Votes, as arrows from voters to a candidate, or to a leader whose election is the evidence of a violation.
+
+use super::frame::Frame;
+use super::label::Labels;
+use super::{ClusterInput, link, node};
+use crate::base::{ArgType, Milestone, NodeId, NodesArg, Note};
+use crate::contract::inspect::{Fill, NodeStatus, NodeView, ViolationEvidence};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::scene::{Role, Scene, Shape};
+use crate::systems::past::Past;
+use crate::words::{self, render};
+
+/// The length of an arrow's head.
+const HEAD: f64 = 12.0;
+
+/// The votes for one node.
+pub(super) struct Election {
+    pub(super) node: NodeId,
+    /// Includes the node itself.
+    voters: Vec<NodeId>,
+}
+
+impl Election {
+    /// `2 of 4 votes`.
+    pub(super) fn tally(&self, frame: &Frame<'_>) -> String {
+        let (count, servers) = (self.voters.len().to_string(), frame.cluster().servers.to_string());
+        words::format(frame.options.lang, "node.votes", &[("count", &count), ("servers", &servers)])
+    }
+}
+
+/// The elections to draw. Like links, they are left out in larger clusters.
+pub(super) fn elections(input: &ClusterInput<'_>, past: Past<'_>) -> Vec<Election> {
+    if usize::from(input.cluster().servers) > link::DRAWN_UP_TO {
+        return Vec::new();
+    }
+    // For each node, the voters of its latest election, if that is part of the evidence.
+    let mut won: Vec<Vec<NodeId>> = vec![Vec::new(); input.nodes.len()];
+    if let Some(evidence) = input.witness {
+        past.visit(0..=input.now_us as u64, |event, notes| {
+            let Some(note) = notes.iter().find(|note| note.kind.mark == Some(Milestone::Epoch)) else { return };
+            let Some(voters) = event.node().and_then(|node| won.get_mut(node.index())) else { return };
+            let is_evidence = evidence.event == Some(event.id) || evidence.events.contains(&event.id);
+            *voters = voters_in(note, input.cluster().servers).filter(|_| is_evidence).unwrap_or_default();
+        });
+    }
+    let election = |(node, won): (&NodeView, Vec<NodeId>)| {
+        let voters = match node.role.fill {
+            _ if node.status == NodeStatus::Crashed => return None,
+            Fill::Solid => won,
+            Fill::Half => node.votes.clone(),
+            Fill::Outline | Fill::Diamond => return None,
+        };
+        (!voters.is_empty()).then_some(Election { node: node.id, voters })
+    };
+    input.nodes.iter().zip(won).filter_map(election).collect()
+}
+
+fn voters_in(note: &Note, servers: u16) -> Option<Vec<NodeId>> {
+    let place = note.kind.args.iter().position(|(_, kind)| *kind == ArgType::Nodes)?;
+    Some(NodesArg::read(note.args[place], servers).named)
+}
+
+/// The evidence with the voters of the nodes in it.
+pub(super) fn with_voters(evidence: &ViolationEvidence, elections: &[Election]) -> ViolationEvidence {
+    let voters =
+        elections.iter().filter(|election| evidence.nodes.contains(&election.node)).flat_map(|election| &election.voters);
+    ViolationEvidence { nodes: evidence.nodes.iter().chain(voters).copied().collect(), ..evidence.clone() }
+}
+
+/// The votes in sentences for screen readers, each after a space.
+pub(super) fn sentences(frame: &Frame<'_>) -> String {
+    let lang = frame.options.lang;
+    let name = |node: &NodeId| render::node(lang, frame.names.nodes, *node);
+    let sentence = |election: &Election| {
+        let voters = render::listed(lang, &election.voters.iter().map(name).collect::<Vec<_>>());
+        format!(" {}", words::format(lang, "node.voters", &[("node", &name(&election.node)), ("voters", &voters)]))
+    };
+    frame.elections.iter().map(sentence).collect()
+}
+
+pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
+    let middle = Point::new(frame.options.width / 2.0, frame.options.height / 2.0);
+    for Election { node, voters } in &frame.elections {
+        let hue = frame.nodes.get(node.index()).map_or(Role::Line, node::hue);
+        for voter in voters.iter().filter(|voter| *voter != node && voter.index() < frame.placements.len()) {
+            // Two nodes can vote for each other.
+            let mutual = frame.elections.iter().any(|other| other.node == *voter && other.voters.contains(node));
+            let (from, to) = link::ends(frame, *voter, *node, if mutual { 9.0 } else { 0.0 });
+            let longest = labels.clear_parts(from, to).into_iter().max_by_key(|(from, to)| from.distance(*to) as u32);
+            let Some((from, to)) = longest.filter(|(from, to)| from.distance(*to) > HEAD) else { continue };
+            let way = from.direction(to);
+            let base = to.along(way, -HEAD);
+            let head = Shape::polygon(vec![to, base.along(way.right(), 6.0), base.along(way.right(), -6.0)]).filled(hue);
+            let strength = frame.strength_between(*voter, *node);
+            scene.shapes.extend([Shape::line(from, base).outlined(hue, 2.5).faded(strength), head.faded(strength)]);
+            labels.take(Area::around(base, 4.0, 4.0));
+            labels.put(&link::label_places(from, to, middle), words::word(frame.options.lang, "node.vote"));
+        }
+    }
+}
