@@ -25,13 +25,15 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, process};
 
 const SYSTEMS: &str = "src/systems";
+/// The lesson that `netsplit new` prints for a system.
+const TEMPLATE: &str = "template.toml";
 
 fn main() {
     // Cargo reruns the script by itself when one of the modules above changes.
     println!("cargo::rerun-if-changed={SYSTEMS}");
     let mut scenarios = Vec::new();
     let mut broken = 0;
-    for file in files(Path::new(SYSTEMS), "toml") {
+    for file in files(Path::new(SYSTEMS), "toml").into_iter().filter(|file| !file.ends_with(TEMPLATE)) {
         let name = file.display().to_string();
         let text = fs::read_to_string(&file).unwrap_or_else(|error| stop(&format!("{name}: {error}")));
         match toml::parse(&name, &text) {
@@ -53,6 +55,17 @@ fn main() {
     write("scenarios.postcard", &postcard::to_allocvec(&scenarios).unwrap_or_else(|error| stop(&error.to_string())));
     write("english.rs", english().as_bytes());
     write("languages.rs", languages().as_bytes());
+    write("templates.rs", templates().as_bytes());
+}
+
+/// The template of each system, as a Rust array of ids and texts.
+fn templates() -> String {
+    let root = env::var("CARGO_MANIFEST_DIR").unwrap_or_default();
+    let file = |path: PathBuf| {
+        let system = path.parent().filter(|_| path.ends_with(TEMPLATE))?.file_name()?.to_str()?;
+        Some(format!("({system:?}, include_str!({:?})),\n", Path::new(&root).join(&path)))
+    };
+    format!("&[\n{}]", files(Path::new(SYSTEMS), "toml").into_iter().filter_map(file).collect::<String>())
 }
 
 /// The file `words.rs` of each system as a module with the system's name, and `SYSTEM_TEXTS`, the list of their tables.

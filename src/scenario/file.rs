@@ -7,7 +7,8 @@ use super::{recorded, toml};
 use crate::systems;
 
 /// Values that are judged against another one, and that other value. They are not judged against a placeholder.
-const DEPENDENT: [(&str, &str); 4] = [
+const DEPENDENT: [(&str, &str); 5] = [
+    ("switches", "plan"),
     ("twin", "plan.mutants"),
     ("prediction.right", "prediction.answers"),
     ("plan.network.reorder", "plan.network.reorder_by"),
@@ -43,6 +44,9 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
                 return Err(vec![Diagnostic::at(format!("plan.{}", error.place), error.message, error.hint)]);
             }
             Err(_) => {}
+        }
+        if let Some(Err(error)) = compiled.lesson.fix.as_ref().map(|fix| systems::open(&fix.scenario.plan)) {
+            return Err(vec![Diagnostic::at(format!("fix.plan.{}", error.place), error.message, error.hint)]);
         }
         Ok(compiled)
     });

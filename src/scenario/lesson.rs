@@ -2,15 +2,18 @@
 
 use super::compile;
 use super::diagnostic::Diagnostic;
+use super::fix::Fix;
 use super::schema;
 pub use super::schema::Level;
+use super::switch::Switch;
 use crate::base::NodeId;
 use crate::base::sorted::sort_few;
 use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::contract::run::Run;
 use crate::sim::plan::Action;
+use crate::sim::trace::NoTrace;
 use crate::timeline::predicate::Predicate;
-use crate::timeline::steps::Steps;
+use crate::timeline::steps::{Steps, TRIAL_N};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -61,6 +64,18 @@ pub struct Lesson {
     pub twin: Option<Twin>,
     /// True if the run's broken rules differ from the scenario's, so that `happened` may not apply.
     pub other_rules: bool,
+    /// The conclusion in one line; may be empty.
+    #[serde(default)]
+    pub takeaway: String,
+    /// The second run, with the fix.
+    #[serde(default)]
+    pub fix: Option<Box<Fix>>,
+    /// True if this is the lesson of such a second run.
+    #[serde(default)]
+    pub is_fix: bool,
+    /// The choices that the page offers beside the stage.
+    #[serde(default)]
+    pub switches: Vec<Switch>,
 }
 
 /// A step for the reader.
@@ -72,6 +87,9 @@ pub struct LessonStep {
     pub action: Option<schema::Action>,
     /// The step is done when this holds after the previous step has ended, however that came about.
     pub until: Predicate,
+    /// The time from then until the step ends, microseconds.
+    #[serde(default)]
+    pub wait_us: u64,
 }
 
 /// A prediction that the reader makes before the run.
@@ -117,23 +135,53 @@ pub struct Twin {
     pub expect: Vec<Expectation>,
 }
 
+impl LessonStep {
+    /// The number of its actions.
+    pub fn action_count(&self) -> usize {
+        self.action.as_ref().map_or(0, |action| action.parts().len())
+    }
+}
+
 impl Lesson {
     /// A step's action in the current state, where `leader` means the current leader. `None` if the step has no action.
+    /// Of several actions it is the first.
     pub fn action(&self, step: usize, run: &dyn Run) -> Option<Result<Action, Diagnostic>> {
-        let action = self.steps.get(step)?.action.as_ref()?;
+        self.nth_action(step, 0, run)
+    }
+
+    /// The action of a step with index `n`, in the current state.
+    pub(crate) fn nth_action(&self, step: usize, n: usize, run: &dyn Run) -> Option<Result<Action, Diagnostic>> {
+        let action = self.steps.get(step)?.action.as_ref()?.parts().get(n)?;
         let nodes = run.nodes();
         Some(compile::action(action, run.naming(), run.info(), &roles(&nodes)))
     }
 
+    /// A step's actions from index `from` on. Each is resolved in the state that the earlier ones leave, so `follower` can name
+    /// another node each time.
+    pub fn actions(&self, step: usize, from: usize, run: &dyn Run) -> Vec<Action> {
+        let count = self.steps.get(step).map_or(0, LessonStep::action_count);
+        let (mut actions, mut later): (Vec<Action>, Option<Box<dyn Run>>) = (Vec::new(), None);
+        for n in from..count {
+            let Some(Ok(action)) = self.nth_action(step, n, later.as_deref().unwrap_or(run)) else { break };
+            if n + 1 < count {
+                let _ = later.get_or_insert_with(|| run.boxed_clone()).act(TRIAL_N + n as u32, &action, &mut NoTrace);
+            }
+            actions.push(action);
+        }
+        actions
+    }
+
     /// The steps and the goal as their judge takes them.
     pub(crate) fn judged(&self) -> Steps {
-        let lesson = self.clone();
+        let lesson = Lesson { fix: None, ..self.clone() };
         Steps {
             untils: self.steps.iter().map(|step| step.until.clone()).collect(),
+            waits_us: self.steps.iter().map(|step| step.wait_us).collect(),
             goal: Some(self.goal.clone()),
             start_us: self.start_us,
             limit_us: None,
-            action_of: Some(Arc::new(move |step, run| lesson.action(step, run)?.ok())),
+            is_automatic: self.is_fix,
+            action_of: Some(Arc::new(move |step, n, run| lesson.nth_action(step, n, run)?.ok())),
         }
     }
 }

@@ -95,6 +95,13 @@ pub struct Card {
     /// The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`.
     #[cfg_attr(test, ts(type = "Array<FaultKind>"))]
     pub faults: Vec<&'static str>,
+    /// `lesson`, or `variant` for a further case of a lesson.
+    #[cfg_attr(test, ts(type = "'lesson' | 'variant'"))]
+    pub kind: &'static str,
+    /// The id of a variant's lesson.
+    pub parent: Option<&'static str>,
+    /// A lesson's position in its system's teaching order, from 1.
+    pub lesson: Option<u32>,
 }
 
 /// A card for each scenario, in the order of [`all`].
@@ -115,6 +122,9 @@ pub fn cards() -> Vec<Card> {
         falls: violated_properties(scenario),
         falls_names: violated_properties(scenario),
         faults: faults(scenario),
+        kind: if scenario.lesson.is_some() { "lesson" } else { "variant" },
+        parent: scenario.parent.as_deref(),
+        lesson: scenario.lesson,
     };
     all().iter().map(card).collect()
 }
@@ -133,7 +143,7 @@ const FAULTS: [&str; 6] = ["crash", "pause", "cut", "messages", "clock", "disk"]
 
 fn faults(scenario: &Scenario) -> Vec<&'static str> {
     let plan = &scenario.plan;
-    let steps = scenario.steps.iter().filter_map(|step| step.action.as_ref());
+    let steps = scenario.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(Action::parts);
     let mut found: Vec<&str> = plan.faults.iter().map(|fault| &fault.action).chain(steps).filter_map(fault_of).collect();
     if loses(&plan.network) {
         found.push("messages");
@@ -165,7 +175,7 @@ fn fault_of(action: &Action) -> Option<&'static str> {
         | Action::Swap(..) => Some("messages"),
         Action::ClockJump { .. } | Action::ClockRate { .. } => Some("clock"),
         Action::Disk { .. } => Some("disk"),
-        Action::Request { .. } | Action::Choose(_) => None,
+        Action::Request { .. } | Action::Choose(_) | Action::All(_) => None,
     }
 }
 

@@ -15,12 +15,14 @@ pub(crate) mod changes;
 pub mod compile;
 pub mod diagnostic;
 pub mod file;
+mod fix;
 pub mod lesson;
 pub mod library;
 mod names;
 pub mod predicate;
 mod recorded;
 pub mod schema;
+mod switch;
 pub mod toml;
 mod units;
 pub mod verify;
@@ -28,9 +30,11 @@ pub mod write;
 
 pub use compile::{Compiled, compile};
 pub use diagnostic::{Diagnostic, Location};
+pub use fix::Fix;
 pub use lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
 pub use library::Card;
-pub use verify::{Check, Report, verify, verify_twin};
+pub use switch::Switch;
+pub use verify::{Check, Report, verify, verify_fix, verify_twin};
 
 released_names!(scenario);
 #[cfg(feature = "cli")]

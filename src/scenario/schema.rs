@@ -81,6 +81,93 @@ pub struct Scenario {
     /// The same run with broken rules fixed.
     #[serde(default)]
     pub twin: Option<Twin>,
+    /// The position of a built-in lesson in its system's teaching order, from 1.
+    #[serde(default)]
+    pub lesson: Option<u32>,
+    /// The id of the lesson that a built-in variant belongs to.
+    #[serde(default)]
+    pub parent: Option<String>,
+    /// The conclusion in one line, shown below the explanation.
+    #[serde(default)]
+    pub takeaway: String,
+    /// A second run that the reader starts after the explanation.
+    #[serde(default)]
+    pub fix: Option<Fix>,
+    /// The choices that the page offers beside the stage.
+    #[serde(default)]
+    pub switches: Vec<Switch>,
+}
+
+/// A lesson's second run, with its own explanation.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Fix {
+    /// The text of the button that starts it.
+    pub label: String,
+    /// Its explanation.
+    pub happened: String,
+    /// Its conclusion; the lesson's by default.
+    pub takeaway: String,
+    /// The predicate that ends it; the end of its steps by default.
+    pub goal: String,
+    /// Its steps; the lesson's by default.
+    pub steps: Vec<Step>,
+    /// The differences from the lesson's plan.
+    pub plan: FixPlan,
+    /// The expectations that it must meet.
+    pub expect: Vec<Expect>,
+}
+
+/// The keys of a [`Plan`] that a fix changes. Settings and choices are merged with the lesson's; all other keys replace them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the fields are those of `Plan`")]
+pub struct FixPlan {
+    pub seed: Option<u64>,
+    pub cluster: Option<Cluster>,
+    pub end: Option<Time>,
+    pub settings: BTreeMap<String, i64>,
+    pub choices: BTreeMap<String, String>,
+    pub nodes: Option<Vec<Node>>,
+    pub pairs: Option<Vec<Pair>>,
+    pub mutants: Option<Vec<String>>,
+    pub network: Option<Network>,
+    pub clocks: Option<Vec<Clock>>,
+    pub disk: Option<Disk>,
+    pub operations: Option<Vec<PlannedOperation>>,
+    pub generator: Option<Generator>,
+    pub faults: Option<Vec<Fault>>,
+    pub second: Option<Second>,
+}
+
+/// A choice between a few values of settings and rules.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Switch {
+    /// Its name.
+    pub label: String,
+    /// Its positions, one of which is the plan's.
+    pub options: Vec<SwitchOption>,
+    /// Whether it changes the second run instead of the first.
+    pub second: bool,
+}
+
+/// One position of a switch. Settings that only other options name keep the plan's value; rules that only they name are correct.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SwitchOption {
+    /// The text of its button.
+    pub label: String,
+    /// Settings by name.
+    pub settings: BTreeMap<String, i64>,
+    /// Settings whose values have names.
+    pub choices: BTreeMap<String, String>,
+    /// Broken rules.
+    pub mutants: Vec<String>,
 }
 
 /// The difficulty: beginner, intermediate or advanced.
@@ -106,7 +193,7 @@ pub struct Step {
     /// The action that a button offers.
     #[serde(default, rename = "do")]
     pub action: Option<Action>,
-    /// The predicate that marks the step as done.
+    /// The predicate that marks the step as done, `after 2 s`, or `2 s after PREDICATE`.
     pub until: String,
 }
 
@@ -508,6 +595,15 @@ pub enum Action {
     },
     /// Trigger a pending event now: `timer election of S2`, `message 3 from S1 to S2`, `write 2 of S1`.
     Choose(String),
+    /// Several actions of one step, in order. A file writes them as a list.
+    All(Vec<Action>),
+}
+
+impl Action {
+    /// The actions of a list, or this action alone.
+    pub(crate) fn parts(&self) -> &[Action] {
+        if let Action::All(actions) = self { actions } else { std::slice::from_ref(self) }
+    }
 }
 
 /// The shape of a partition: which directed links it cuts.

@@ -64,6 +64,14 @@ pub fn with_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
     Ok(Plan { interventions: reader.interventions, ..scenario.plan.clone() })
 }
 
+/// The time at which a reader has completed the steps and reached the goal; the plan's end if that never happens.
+pub fn ends_us(scenario: &Compiled) -> Result<u64, OpenError> {
+    let mut reader = Reader::new(scenario, &scenario.plan, &[])?;
+    reader.read();
+    let ends = (0..=scenario.lesson.steps.len()).map(|index| reader.reached_us(index).unwrap_or(scenario.lesson.end_us));
+    Ok(ends.max().unwrap_or(0))
+}
+
 /// Runs a scenario to its end.
 pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     let lesson = &scenario.lesson;
@@ -71,6 +79,10 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     reader.read();
     let mut checks = reader.reached();
     checks.extend(reader.expected());
+    if lesson.is_fix {
+        checks.extend(unexplained_violations(&*reader.run, scenario));
+        return Ok(reader.report(checks));
+    }
     let plays_on = lesson.plays_on.iter().map(String::as_str).collect::<Vec<_>>();
     let conditions = lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]).chain(conditions(&lesson.expect));
     let expected: Vec<&str> =
@@ -78,6 +90,22 @@ pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
     checks.extend(properties(&*reader.run, &scenario.plan, &expected));
     checks.extend(check_violated(&reader.run.verdicts(), &plays_on));
     Ok(reader.report(checks))
+}
+
+/// Runs a lesson's fix to its end. `None` if it has no fix.
+pub fn verify_fix(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
+    scenario.lesson.fix.as_ref().map(|fix| verify(&fix.scenario)).transpose()
+}
+
+/// Checks that a fix violates only properties of the rules that are still broken, and those that its conditions ask for.
+fn unexplained_violations(run: &dyn Run, Compiled { plan, lesson }: &Compiled) -> Vec<Check> {
+    let conditions = lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]).chain(conditions(&lesson.expect));
+    let mut explained = run.info().falls_with(&plan.all_mutants());
+    let asked: Vec<&str> =
+        conditions.flat_map(|condition| violations(condition, true)).map(|name| RunSide::split(name).1).collect();
+    explained.extend(run.verdicts().iter().map(|verdict| verdict.property).filter(|property| asked.contains(property)));
+    let others: Vec<Verdict> = run.verdicts().into_iter().filter(|verdict| !explained.contains(&verdict.property)).collect();
+    check_violations(&others, &[])
 }
 
 /// Runs a scenario without the mutants that its twin switches off: every property must hold. `None` if it has no twin.
@@ -171,8 +199,8 @@ struct Reader<'a> {
     findings: Findings,
     /// Whether the judge has seen the latest event or alarm.
     judged: bool,
-    /// The latest step whose action was carried out or refused.
-    tried: Option<usize>,
+    /// The indexes of the latest action that was carried out or refused: its step's, and its own within the step.
+    tried: Option<(usize, usize)>,
     /// The points at which the reader took an action.
     acted_at: Vec<Point>,
     refused: Option<String>,
@@ -294,14 +322,15 @@ impl<'a> Reader<'a> {
         self.interventions.push(recorded.clone());
     }
 
-    /// Performs the open step's action once. In a saved run the recorded actions take its place.
+    /// Performs the open step's next action once. In a saved run the recorded actions take its place.
     fn act(&mut self) {
         let Some(step) = self.findings.open(&self.steps).filter(|_| self.findings.has_begun()) else { return };
-        if self.tried.replace(step) == Some(step) || !self.scenario.plan.interventions.is_empty() {
+        let index = self.findings.acted_in_turn(step);
+        if self.tried.replace((step, index)) == Some((step, index)) || !self.scenario.plan.interventions.is_empty() {
             return;
         }
         let (at, n) = (self.moment(self.run.now_us()), self.interventions.len() as u32);
-        let done = match self.scenario.lesson.action(step, &*self.run) {
+        let done = match self.scenario.lesson.nth_action(step, index, &*self.run) {
             None => return,
             Some(Err(wrong)) => Err(wrong.message),
             Some(Ok(action)) => self.apply(n, &action).map(|()| Intervention { at, n, action }),
@@ -385,7 +414,11 @@ impl<'a> Reader<'a> {
         while self.acted_at.contains(&point) {
             point.position += 1;
         }
-        self.findings.until(point).open(&self.steps)
+        let found = self.findings.until(point);
+        let is_last_wait = |step: usize| step + 1 == self.steps.untils.len() && found.wait_ends_us(&self.steps).is_some();
+        // Such a goal leaves the end to the steps.
+        let is_always_true = self.scenario.lesson.goal == Predicate::Time { at_us: 0 };
+        found.open(&self.steps).filter(|step| !is_last_wait(*step) && !is_always_true)
     }
 
     /// The goal is the harm that a mutant does, and was not reached without it.

@@ -4,6 +4,8 @@
 //!   its turn when the previous one ends.
 //! - A step is met at the first moment of its turn at which its condition holds. Counts of events start with the run.
 //! - If the condition already holds when the turn comes, the step waits for its action, which later steps may depend on.
+//! - A step with several actions that the reader has begun waits for the rest of them.
+//! - A step with a wait ends that long after it was met.
 //! - The goal is watched from the start of the run.
 //! - With a time limit, a step or goal that does not come true in time is missed, and the lesson goes on.
 //!
@@ -17,25 +19,29 @@ use crate::sim::plan::Action;
 use crate::sim::trace::NoTrace;
 use std::sync::Arc;
 
-/// Resolves the action of the step with this index in the current state, where `leader` means the current leader.
-pub(crate) type ActionOf = Arc<dyn Fn(usize, &dyn Run) -> Option<Action> + Send + Sync>;
+/// Resolves an action, by the indexes of its step and within that step, in the current state, where `leader` means the current leader.
+pub(crate) type ActionOf = Arc<dyn Fn(usize, usize, &dyn Run) -> Option<Action> + Send + Sync>;
 
 /// Number of events after which a waiting step's action is tried again. A trial copies the world.
 const TRIAL_GAP: u64 = 256;
 /// The number of a trial action, above those of recorded actions.
-const TRIAL_N: u32 = 3 << 29;
+pub(crate) const TRIAL_N: u32 = 3 << 29;
 
 /// The conditions and actions of a lesson.
 #[derive(Clone, Default)]
 pub(crate) struct Steps {
     /// The condition of each step.
     pub(crate) untils: Vec<Predicate>,
+    /// The wait of each step after its condition was met, microseconds. It is 0 if the list is shorter.
+    pub(crate) waits_us: Vec<u64>,
     /// Its index is the one after the last step.
     pub(crate) goal: Option<Predicate>,
     pub(crate) start_us: u64,
     /// The longest wait after the latest met step or step action, microseconds.
     pub(crate) limit_us: Option<u64>,
     pub(crate) action_of: Option<ActionOf>,
+    /// True if the lesson plays by itself, as a fix does.
+    pub(crate) is_automatic: bool,
 }
 
 impl Steps {
@@ -43,8 +49,12 @@ impl Steps {
         self.untils.is_empty() && self.goal.is_none()
     }
 
-    fn action(&self, step: usize, run: &dyn Run) -> Option<Action> {
-        self.action_of.as_ref()?(step, run)
+    fn action(&self, step: usize, n: usize, run: &dyn Run) -> Option<Action> {
+        self.action_of.as_ref()?(step, n, run)
+    }
+
+    fn wait_us(&self, step: usize) -> u64 {
+        self.waits_us.get(step).copied().unwrap_or(0)
     }
 }
 
@@ -63,8 +73,10 @@ enum Fact {
     Began,
     /// The condition was false during the step's turn.
     Unmet(usize),
-    /// The reader took the step's action, possibly before its turn.
+    /// The reader took one of the step's actions, possibly before its turn.
     Acted(usize),
+    /// The condition was met, and the step's wait began.
+    Waits(usize),
     Met(usize),
     Missed(usize),
 }
@@ -117,16 +129,29 @@ impl Findings {
         (ended < steps.untils.len()).then_some(ended)
     }
 
-    /// The open step's action, unless the reader has taken it during the step's turn.
+    /// The open step's first action that the reader has not taken during the step's turn.
     pub(crate) fn due(&self, steps: &Steps, run: &dyn Run) -> Option<Action> {
-        steps.action(self.open(steps).filter(|step| !self.acted_in_turn(*step))?, run)
+        let step = self.open(steps).filter(|step| !self.has(Fact::Waits(*step)))?;
+        steps.action(step, self.acted_in_turn(step), run)
+    }
+
+    /// Whether playback goes on after a violation, because the lesson is about to stop by itself.
+    pub(crate) fn plays_on(&self, steps: &Steps) -> bool {
+        self.wait_ends_us(steps).is_some() || steps.is_automatic && self.open(steps).is_some()
+    }
+
+    /// The time at which the open step's wait ends, if it has begun.
+    pub(crate) fn wait_ends_us(&self, steps: &Steps) -> Option<u64> {
+        let step = self.open(steps)?;
+        let (began, _) = self.0.iter().find(|(_, fact)| *fact == Fact::Waits(step))?;
+        Some(began.at_us.saturating_add(steps.wait_us(step)))
     }
 
     /// The first step that still lacks this action, which is about to be applied to `run`.
     pub(crate) fn step_of(&self, steps: &Steps, run: &dyn Run, action: &Action) -> Option<usize> {
         let open = self.open(steps)?;
-        let lacks = |step: usize| if step == open { !self.acted_in_turn(step) } else { !self.has(Fact::Acted(step)) };
-        (open..steps.untils.len()).find(|step| lacks(*step) && steps.action(*step, run).as_ref() == Some(action))
+        let taken = |step: usize| if step == open { self.acted_in_turn(step) } else { self.acted_ever(step) };
+        (open..steps.untils.len()).find(|step| steps.action(*step, taken(*step), run).as_ref() == Some(action))
     }
 
     /// Notes that the event before `point` was this step's action.
@@ -138,9 +163,16 @@ impl Findings {
         self.0.iter().any(|(_, known)| *known == fact)
     }
 
-    fn acted_in_turn(&self, step: usize) -> bool {
+    /// The number of a step's actions that the reader has taken.
+    fn acted_ever(&self, step: usize) -> usize {
+        self.0.iter().filter(|(_, fact)| *fact == Fact::Acted(step)).count()
+    }
+
+    /// The number of a step's actions that the reader has taken during its turn.
+    pub(crate) fn acted_in_turn(&self, step: usize) -> usize {
         let before_turn = |fact: &Fact| matches!(fact, Fact::Met(ended) | Fact::Missed(ended) if ended + 1 == step);
-        self.0.iter().rev().map(|(_, fact)| fact).take_while(|fact| !before_turn(fact)).any(|fact| *fact == Fact::Acted(step))
+        let in_turn = self.0.iter().rev().map(|(_, fact)| fact).take_while(|fact| !before_turn(fact));
+        in_turn.filter(|fact| **fact == Fact::Acted(step)).count()
     }
 
     fn deadline_us(&self, steps: &Steps) -> Option<u64> {
@@ -154,8 +186,8 @@ impl Findings {
 pub(crate) struct Judge {
     /// One for each step, then one for the goal. The caller tells them every event.
     pub(crate) watches: Vec<Watch>,
-    /// The step whose action was possible at the latest trial, and the position of that trial.
-    trial: Option<(usize, u64)>,
+    /// The indexes of the action that was possible at the latest trial, and the position of that trial.
+    trial: Option<((usize, usize), u64)>,
 }
 
 impl Judge {
@@ -173,16 +205,24 @@ impl Judge {
             found.0.push((point, Fact::Began));
         }
         while let Some(step) = found.open(steps).filter(|_| found.has_begun()) {
+            if let Some(end_us) = found.wait_ends_us(steps) {
+                if !is_past(end_us) {
+                    break;
+                }
+                found.0.push((point, Fact::Met(step)));
+                continue;
+            }
             let holds = self.watches[step].holds(run, point.at_us);
             if !holds && !found.has(Fact::Unmet(step)) {
                 found.0.push((point, Fact::Unmet(step)));
             }
-            let is_earned = holds && found.has(Fact::Unmet(step));
+            let is_earned = holds && found.has(Fact::Unmet(step)) && found.acted_ever(step) == 0;
             let may_end = holds || is_overdue(found);
             if !is_earned && (!may_end || self.can_act(steps, found, run, (step, point.position))) {
                 break;
             }
-            found.0.push((point, if holds { Fact::Met(step) } else { Fact::Missed(step) }));
+            let met = if steps.wait_us(step) > 0 { Fact::Waits(step) } else { Fact::Met(step) };
+            found.0.push((point, if holds { met } else { Fact::Missed(step) }));
         }
         let goal = steps.untils.len();
         let Some(watch) = self.watches.get_mut(goal).filter(|_| found.end(goal).is_none()) else { return };
@@ -202,21 +242,19 @@ impl Judge {
         let watched = step.filter(|_| found.has_begun()).into_iter().chain(goal);
         let times = watched.filter_map(|index| self.watches[index].next_time(now_us));
         let limits = step.or(goal).and_then(|_| if found.has_begun() { found.deadline_us(steps) } else { Some(steps.start_us) });
-        let alarm_us = times.chain(limits).filter(|at_us| *at_us > now_us).min()?;
+        let alarm_us = times.chain(limits).chain(found.wait_ends_us(steps)).filter(|at_us| *at_us > now_us).min()?;
         run.next_due_us().is_none_or(|due| alarm_us < due).then_some(alarm_us)
     }
 
     /// Whether the open step has an action that was never taken and that the world would accept.
     fn can_act(&mut self, steps: &Steps, found: &Findings, run: &dyn Run, (step, position): (usize, u64)) -> bool {
-        if found.has(Fact::Acted(step)) {
-            return false;
-        }
-        if self.trial.is_some_and(|(tried, at)| tried == step && position < at + TRIAL_GAP) {
+        let n = found.acted_ever(step);
+        if self.trial.is_some_and(|(tried, at)| tried == (step, n) && position < at + TRIAL_GAP) {
             return true;
         }
         let is_possible =
-            steps.action(step, run).is_some_and(|action| run.boxed_clone().act(TRIAL_N, &action, &mut NoTrace).is_ok());
-        self.trial = is_possible.then_some((step, position));
+            steps.action(step, n, run).is_some_and(|action| run.boxed_clone().act(TRIAL_N, &action, &mut NoTrace).is_ok());
+        self.trial = is_possible.then_some(((step, n), position));
         is_possible
     }
 }

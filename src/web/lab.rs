@@ -193,6 +193,7 @@ impl OpenLab {
         own: Option<Rc<OwnLesson>>,
         start_us: u64,
     ) -> Fallible<OpenLab> {
+        let scenario = scenario.map(|scenario| scenario.for_plan(&plan));
         let lesson = scenario.clone().map(|scenario| scenario.lesson_of(&plan));
         let seed = plan.seed.to_string();
         let session =

@@ -173,6 +173,7 @@ impl Lab {
                 text: rows::step_text(opened.read().lang, lesson, i),
                 until: lesson.steps.get(i).map(|step| Shown { predicate: &step.until, cluster }.to_string()).unwrap_or_default(),
                 action: lesson.action(i, run).and_then(Result::ok),
+                actions: if open == Some(i) { opened.playback.due_actions() } else { Vec::new() },
                 due: open == Some(i) && opened.playback.due_action().is_some(),
                 missed_us: ends[i].filter(|end| !end.met).map(|end| end.at_us),
             };

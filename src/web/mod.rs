@@ -25,6 +25,7 @@ mod lab_compare;
 mod lab_drawing;
 pub mod lab_files;
 mod lab_history;
+mod lab_lesson;
 mod lab_pair;
 mod lab_reading;
 mod lab_search;

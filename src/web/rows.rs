@@ -36,8 +36,11 @@ pub(super) struct StepState {
     pub(super) text: String,
     /// The predicate that completes the step, as `runUntil` takes it.
     pub(super) until: String,
-    /// The action that performs the step now; `None` if no action can, or if the step is only to watch.
+    /// The action that performs the step now; `None` if no action can, or if the step is only to watch. Of several
+    /// actions it is the first.
     pub(super) action: Option<Action>,
+    /// The actions that are due, for `actAll`; empty unless it is this step's turn.
+    pub(super) actions: Vec<Action>,
     /// It is this step's turn, and its action has yet to be taken.
     pub(super) due: bool,
     /// When the step was given up, if `until` did not come true in time. This happens only with a modified plan.

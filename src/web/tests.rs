@@ -81,7 +81,7 @@ fn declarations() -> String {
         view::notices { NoticeRow }
         view::problem { Problem }
         view::rows { AskRow, CutRow, EnabledRow, EntryRow, FateRow, LinkRow, MessageRow, NodeRow, OperationRow }
-        view::rows { RulesText, ScenarioText, ShelfRow, SystemText, VerdictRow }
+        view::rows { LessonParts, RulesText, ScenarioText, ShelfRow, SystemText, VerdictRow }
         view::trace_checks { TraceCheckRow }
         view::trace_diff { TraceDiffRow }
         view::help { HelpText }

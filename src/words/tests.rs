@@ -139,6 +139,16 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
                 parts.push("prediction".to_owned());
                 parts.extend((1..=prediction.answers.len()).map(|n| format!("prediction.{n}")));
             }
+            parts.extend((!scenario.takeaway.is_empty()).then(|| "takeaway".to_owned()));
+            if let Some(fix) = &scenario.fix {
+                parts.extend(["fix.label", "fix.happened"].map(str::to_owned));
+                parts.extend((!fix.takeaway.is_empty()).then(|| "fix.takeaway".to_owned()));
+                parts.extend((1..=fix.steps.len()).map(|n| format!("fix.steps.{n}")));
+            }
+            for (n, switch) in (1..).zip(&scenario.switches) {
+                parts.push(format!("switches.{n}"));
+                parts.extend((1..=switch.options.len()).map(|m| format!("switches.{n}.{m}")));
+            }
             for part in parts {
                 let text = scenario_text(lang, &scenario.id, &part);
                 let text = text.unwrap_or_else(|| panic!("{} has no {}.{part}", lang.code(), scenario.id));

@@ -28,6 +28,7 @@ fn of_shape(shape: &Shape, definitions: &mut Map<String, Value>) -> Value {
         Shape::Text(_) => json!({ "type": "string" }),
         Shape::Quantity(_) => json!({ "type": "string", "examples": [shape.example().trim_matches('"')] }),
         Shape::List(inner) => json!({ "type": "array", "items": of_shape(inner, definitions) }),
+        Shape::OneOrList(inner) => json!({ "anyOf": [of_shape(inner, definitions), of_shape(&Shape::List(inner), definitions)] }),
         Shape::Two(inner) => json!({ "type": "array", "items": of_shape(inner, definitions), "minItems": 2, "maxItems": 2 }),
         Shape::Map(_, inner) => json!({ "type": "object", "additionalProperties": of_shape(inner, definitions) }),
         Shape::Table(keys) => of_table(keys, |key| key.required, definitions),

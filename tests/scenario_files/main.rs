@@ -151,6 +151,8 @@ fn the_grammar_has_every_field_of_the_types() {
     fn walk(value: &Value, shape: &Shape) {
         match (value, shape) {
             (Value::Array(items), Shape::List(inner)) => items.iter().for_each(|item| walk(item, inner)),
+            (_, Shape::OneOrList(inner)) if value["all"].is_array() => walk(&value["all"], &Shape::List(inner)),
+            (_, Shape::OneOrList(inner)) => walk(value, inner),
             (Value::Object(fields), Shape::Table(keys) | Shape::OneOf(_, keys)) => {
                 for (name, value) in fields {
                     walk(value, keys.iter().find(|key| key.name == name).expect(name).shape);

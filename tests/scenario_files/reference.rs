@@ -27,7 +27,7 @@ fn keys() -> String {
     let (mut text, mut seen) = (String::new(), BTreeSet::new());
     let mut open = VecDeque::from([(String::new(), &SCENARIO)]);
     while let Some((path, shape)) = open.pop_front() {
-        let shape = if let Shape::List(inner) = shape { *inner } else { shape };
+        let shape = if let Shape::List(inner) | Shape::OneOrList(inner) = shape { *inner } else { shape };
         if shape.keys().is_empty() || !seen.insert(format!("{shape:?}")) {
             continue;
         }

@@ -3,6 +3,7 @@
 mod compare;
 mod failures;
 mod fork;
+mod lesson_parts;
 mod lessons;
 mod pair;
 mod playback;

@@ -271,6 +271,12 @@ fn without_effect(scenario: &Compiled) -> Vec<Diagnostic> {
     rows.map(|(path, row)| Diagnostic::at(path, format!("notice: {}", row.text), row.hint)).collect()
 }
 
+/// The scenario of a lesson's fix.
+fn fix_of(scenario: Compiled) -> Result<Compiled, Diagnostic> {
+    let missing = || Diagnostic::at("--fix", "this scenario has no fix", "remove --fix: it needs a lesson with a `[fix]`");
+    Ok(scenario.lesson.fix.ok_or_else(missing)?.scenario)
+}
+
 fn compile(text: &schema::Scenario) -> Result<Compiled, Vec<Diagnostic>> {
     scenario::compile(text, system_named(&text.system).map_err(|wrong| vec![wrong])?)
 }

@@ -97,14 +97,14 @@ fn telling(scenario: &Compiled) -> Result<Playback, Failure> {
         let done = playback.steps_done().iter().take_while(|done| **done).count();
         if done >= offered {
             offered = done + 1;
-            if let Some(action) = lesson.action(done, playback.session().run()) {
-                let action = action?;
-                // Healing would hide why two runs gave different answers.
-                if matches!(action, Action::Heal(_)) && playback.session().difference().is_some() {
-                    break;
-                }
+            let actions = lesson.actions(done, 0, playback.session().run());
+            // Healing would hide why two runs gave different answers.
+            if matches!(actions.first(), Some(Action::Heal(_))) && playback.session().difference().is_some() {
+                break;
+            }
+            if !actions.is_empty() {
                 // Skip a step that is not possible right now; `verify` reports those.
-                let _ = playback.act(action);
+                let _ = playback.act_all(actions);
             }
         }
         if playback.step().is_none() {

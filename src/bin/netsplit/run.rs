@@ -52,6 +52,9 @@ pub(super) struct Arguments {
     /// Run the scenario's twin: the same run with the broken rule fixed
     #[arg(long, conflicts_with = "link")]
     twin: bool,
+    /// Run the lesson's fix, with its steps
+    #[arg(long, conflicts_with_all = ["twin", "link"])]
+    fix: bool,
     /// Perform the actions of the lesson's steps, as `verify` does
     #[arg(long, conflicts_with_all = ["link", "runs"])]
     steps: bool,
@@ -137,8 +140,11 @@ impl Arguments {
             let twin = twin.ok_or_else(|| Diagnostic::at("twin", "this scenario has no twin", hint))?;
             scenario.plan.fix(&twin.without);
         }
-        let actions = scenario.lesson.steps.iter().filter(|step| step.action.is_some()).count();
-        if self.steps {
+        if self.fix {
+            scenario = super::fix_of(scenario)?;
+        }
+        let actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
+        if self.steps || self.fix {
             scenario.plan = with_steps(&scenario)?;
             let done = scenario.plan.interventions.len();
             if done < actions {

@@ -5,8 +5,9 @@ use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
 use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::Diagnostic;
 use netsplit::scenario::diagnostic::did_you_mean;
-use netsplit::scenario::{Compiled, Diagnostic};
+use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::timeline::Session;
 use netsplit::view::notices::old_version;
 use std::io::Write;
@@ -21,6 +22,12 @@ pub(super) struct Arguments {
     /// Simulated time to draw, such as `3.2s` (default: where the page opens)
     #[arg(long, value_parser = duration)]
     at: Option<u64>,
+    /// Perform the lesson's steps, and draw the moment at which it ends
+    #[arg(long, conflicts_with = "link")]
+    steps: bool,
+    /// Like --steps, for the lesson's fix
+    #[arg(long, conflicts_with = "link")]
+    fix: bool,
     /// View to draw, such as cluster or log (default: the scenario's)
     #[arg(long)]
     view: Option<String>,
@@ -44,8 +51,14 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), PACE)
         }
         None => {
-            let Compiled { plan, lesson, .. } = arguments.source.load()?;
-            (plan, Ok(lesson.start_us), Some(lesson.view), lesson.pace_us_per_ms)
+            let scenario = arguments.source.load()?;
+            let scenario = if arguments.fix { super::fix_of(scenario)? } else { scenario };
+            let (plan, at_us) = if arguments.steps || arguments.fix {
+                (with_steps(&scenario)?, ends_us(&scenario)?)
+            } else {
+                (scenario.plan, scenario.lesson.start_us)
+            };
+            (plan, Ok(at_us), Some(scenario.lesson.view), scenario.lesson.pace_us_per_ms)
         }
     };
     let mut session = Session::open(plan, Default::default(), netsplit::systems::open).map_err(Failure::from)?;

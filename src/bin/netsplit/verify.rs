@@ -2,7 +2,7 @@
 
 use super::output::counted;
 use super::{Done, Failure, json_line, load, seconds};
-use netsplit::scenario::{Compiled, Report, library, verify, verify_twin};
+use netsplit::scenario::{Compiled, Report, library, verify, verify_fix, verify_twin};
 use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -24,6 +24,7 @@ pub(super) struct Arguments {
 struct Row<'a> {
     scenario: &'a str,
     twin: bool,
+    fix: bool,
     passed: bool,
     checks: usize,
     failures: Vec<String>,
@@ -47,6 +48,9 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         passed &= tell(&scenario, id, false, &verify(&scenario)?, arguments, out)?;
         if let Some(twin) = verify_twin(&scenario)? {
             passed &= tell(&scenario, id, true, &twin, arguments, out)?;
+        }
+        if let (Some(fix), Some(report)) = (&scenario.lesson.fix, verify_fix(&scenario)?) {
+            passed &= tell(&fix.scenario, id, false, &report, arguments, out)?;
         }
         out.flush()?;
     }
@@ -73,6 +77,7 @@ fn tell(
     let row = Row {
         scenario: id,
         twin,
+        fix: scenario.lesson.is_fix,
         passed: report.passed(),
         checks: report.checks.len(),
         failures,
@@ -86,6 +91,7 @@ fn tell(
     }
     let state = if row.passed { "ok    " } else { "FAILED" };
     let without = scenario.lesson.twin.as_ref().filter(|_| twin).map(|twin| format!(" without {}", twin.without.join(", ")));
+    let without = without.or_else(|| row.fix.then(|| " with its fix".to_owned()));
     let both = if scenario.plan.second.is_some() { " in two runs" } else { "" };
     writeln!(
         out,

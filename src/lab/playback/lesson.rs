@@ -72,6 +72,13 @@ impl Playback {
         self.session.due_action()
     }
 
+    /// Like [`due_action`](Playback::due_action), followed by the step's further actions.
+    pub fn due_actions(&self) -> Vec<Action> {
+        let open = self.steps_done().iter().position(|done| !done).filter(|_| self.due_action().is_some());
+        let Some((step, scenario)) = open.zip(self.scenario.as_deref()) else { return Vec::new() };
+        scenario.lesson.actions(step, self.session.actions_taken(step), self.session.part(RunSide::First))
+    }
+
     /// Whether all steps and the goal were reached at or before the cursor.
     pub fn goal_reached(&self) -> bool {
         self.completed_at().is_some()

@@ -55,6 +55,10 @@ impl Compiler<'_> {
                 client: self.client(&at("request.client"), client)?,
                 operation: self.operation(&at("request"), ask, of.as_deref())?,
             },
+            Text::All(_) => {
+                self.error(path, "only a step can have several actions", "write one action");
+                return None;
+            }
             Text::Choose(item) => Action::Choose(self.item(&at("choose"), item)?),
         })
     }

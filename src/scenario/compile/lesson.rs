@@ -28,6 +28,8 @@ impl Compiler<'_> {
         let prediction = scenario.prediction.as_ref().map(|prediction| self.prediction(prediction));
         let expect = self.expectations("expect", &scenario.expect, end);
         let twin = scenario.twin.as_ref().map(|twin| self.twin(twin, plan, end));
+        let switch = |(i, switch)| self.switch(&format!("switches[{i}]"), switch, &scenario.plan, plan);
+        let switches = scenario.switches.iter().enumerate().map(switch).collect();
         Lesson {
             id: scenario.id.clone(),
             system: scenario.system.clone(),
@@ -51,6 +53,10 @@ impl Compiler<'_> {
             expect,
             twin,
             other_rules: false,
+            takeaway: scenario.takeaway.clone(),
+            fix: None,
+            is_fix: false,
+            switches,
         }
     }
 
@@ -63,11 +69,41 @@ impl Compiler<'_> {
             // Roles are filled when the button is pressed; here any node may stand for them.
             let roles: Vec<(&str, NodeId)> = self.info.roles.iter().map(|role| (role.name(), NodeId(0))).collect();
             let mut inner = Compiler { roles: &roles, knows_names: self.knows_names, ..Compiler::new(self.cluster, self.info) };
-            inner.action(&format!("{path}.do"), action);
+            match action {
+                text::Action::All(all) if all.is_empty() => {
+                    inner.error(format!("{path}.do"), "the list is empty", "add an action")
+                }
+                text::Action::All(all) => {
+                    (0..).zip(all).for_each(|(n, action)| drop(inner.action(&format!("{path}.do[{n}]"), action)))
+                }
+                _ => drop(inner.action(&format!("{path}.do"), action)),
+            }
             self.errors.append(&mut inner.errors);
         }
-        let until = self.predicate(&format!("{path}.until"), &step.until)?;
-        Some(LessonStep { text: step.text.clone(), action: step.action.clone(), until })
+        let (until, wait_us) = self.until(&format!("{path}.until"), &step.until)?;
+        Some(LessonStep { text: step.text.clone(), action: step.action.clone(), until, wait_us })
+    }
+
+    /// A step's condition and the wait that follows it: `CONDITION`, `after 2 s` or `2 s after CONDITION`.
+    fn until(&mut self, path: &str, until: &str) -> Option<(Predicate, u64)> {
+        let time = |text: &str| text.trim().parse::<text::Time>().map(|time| time.us);
+        let spaced = format!(" {} ", until.to_ascii_lowercase());
+        let Some(at) = spaced.find(" after ") else { return Some((self.predicate(path, until)?, 0)) };
+        let (before, rest) = (&until[..at], &until[at + "after".len()..]);
+        let is_alone = before.trim().is_empty();
+        match time(if is_alone { rest } else { before }) {
+            Ok(wait_us) if is_alone => Some((Predicate::Time { at_us: 0 }, wait_us)),
+            // Spaces replace the wait, so that an error in the condition keeps its column.
+            Ok(wait_us) => Some((self.predicate(path, &format!("{}{rest}", " ".repeat(before.chars().count() + 5)))?, wait_us)),
+            // A node may have the word in its name.
+            Err(_) if predicate::parse_with(until, self.cluster, Some(self.info)).is_ok() => {
+                Some((self.predicate(path, until)?, 0))
+            }
+            Err(problem) => {
+                self.error(path, problem, "write `after 2 s`, or `2 s after CONDITION`");
+                None
+            }
+        }
     }
 
     fn prediction(&mut self, prediction: &text::Prediction) -> Prediction {

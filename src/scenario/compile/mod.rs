@@ -4,8 +4,10 @@ mod actions;
 mod lesson;
 mod names;
 mod plan;
+mod switches;
 
 use super::diagnostic::{Diagnostic, did_you_mean};
+use super::fix::{Fix, is_same_plan};
 use super::lesson::Lesson;
 use super::schema as text;
 use crate::base::NodeId;
@@ -20,7 +22,7 @@ pub const SERVERS_MAX: u16 = MAX_NODES as u16;
 pub const CLIENTS_MAX: u16 = MAX_NODES as u16;
 /// Longest title of a built-in scenario, in characters.
 pub const TITLE_MAX: usize = 40;
-/// Maximum length of a built-in explanation (`happened`), in words.
+/// Maximum length of a built-in variant's explanation (`happened`), in words. A lesson's may be a quarter longer.
 pub const HAPPENED_WORDS_MAX: usize = 60;
 
 /// A scenario that can run.
@@ -46,7 +48,26 @@ pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_er
     compiler.system(&scenario.system);
     let plan = compiler.plan(&scenario.system, &scenario.plan);
     let lesson = compiler.lesson(scenario, &plan);
-    if compiler.errors.is_empty() && compiler.knows_names { Ok(Compiled { plan, lesson }) } else { Err(compiler.errors) }
+    if !compiler.errors.is_empty() || !compiler.knows_names {
+        return Err(compiler.errors);
+    }
+    let fix = if has_errors { None } else { fix(scenario, &plan, info)? };
+    Ok(Compiled { plan, lesson: Lesson { fix, ..lesson } })
+}
+
+/// Compiles the run with the fix. `plan` is the lesson's own.
+fn fix(scenario: &text::Scenario, plan: &Plan, info: &SystemInfo) -> Result<Option<Box<Fix>>, Vec<Diagnostic>> {
+    let Some(fixed) = scenario.fixed() else { return Ok(None) };
+    let mut compiled = compile(&fixed, info).map_err(|mut errors| {
+        errors.iter_mut().for_each(|error| error.place.path.insert_str(0, "fix."));
+        errors
+    })?;
+    if is_same_plan(plan, &compiled.plan) {
+        let hint = "change a rule or a setting, for example `mutants = []`";
+        return Err(vec![Diagnostic::at("fix.plan", "the fix has the same plan as the lesson", hint)]);
+    }
+    compiled.lesson.is_fix = true;
+    Ok(Some(Box::new(Fix { label: fixed.about, scenario: compiled })))
 }
 
 /// Compiles an action. `roles` lists the nodes' current roles, so that `leader` can refer to a node; the first match wins.

@@ -99,7 +99,7 @@ impl Compiler<'_> {
         named
     }
 
-    fn settings(
+    pub(super) fn settings(
         &mut self,
         path: &str,
         of: Scope,
@@ -144,7 +144,7 @@ impl Compiler<'_> {
         Setting { name: name.to_owned(), value }
     }
 
-    fn mutant(&mut self, path: &str, id: &str) {
+    pub(super) fn mutant(&mut self, path: &str, id: &str) {
         if !self.info.mutants.iter().any(|mutant| mutant.id == id) {
             let hint = did_you_mean(id, self.info.mutants.iter().map(|mutant| mutant.id));
             self.error(path, format!("{} has no broken rule `{id}`", self.info.id), hint);

@@ -2,7 +2,7 @@
 //! Schema all come from these tables.
 
 use super::schema::{Chance, Pace, Shift, Span, Time};
-use Shape::{List, Map, Nothing, Number, OneOf, Seed, Setting, Switch, Table, Text, Two};
+use Shape::{List, Map, Nothing, Number, OneOf, OneOrList, Seed, Setting, Switch, Table, Text, Two};
 
 /// The form of a value.
 #[derive(Clone, Copy, Debug)]
@@ -24,6 +24,8 @@ pub enum Shape {
     Quantity(&'static Quantity),
     /// Any number of items.
     List(&'static Shape),
+    /// One item, or a list of them.
+    OneOrList(&'static Shape),
     /// Exactly two items.
     Two(&'static Shape),
     /// A table whose keys depend on the system, with an example of a key.
@@ -73,6 +75,7 @@ impl Shape {
             Text(_) => "a string in double quotes".into(),
             Shape::Quantity(quantity) => format!("{} with its unit, in double quotes", quantity.name),
             List(_) => "a list".into(),
+            OneOrList(inner) => format!("{} or a list", inner.describe()),
             Two(_) => "a list of two".into(),
             Map(..) | Table(_) => "a table".into(),
             OneOf(what, _) => format!("exactly one {what}"),
@@ -88,6 +91,7 @@ impl Shape {
             Seed | Setting => "1".into(),
             Text(example) | Shape::Quantity(Quantity { example, .. }) => format!("\"{example}\""),
             List(inner) => format!("[{}]", inner.example()),
+            OneOrList(inner) => inner.example(),
             Two(inner) => format!("[{0}, {0}]", inner.example()),
             Map(key, inner) => format!("{{ {key} = {} }}", inner.example()),
             Table(keys) => {
@@ -163,6 +167,9 @@ pub const SCENARIO: Shape = Table(&[
     key("steps", &List(&STEP), "Things for the reader to do, in order."),
     key("goal", &CONDITION, "The condition that ends the lesson. Default: the end of the plan."),
     key("happened", &PROSE, "The explanation, shown once the goal is reached."),
+    key("takeaway", &PROSE, "The conclusion in one line."),
+    key("fix", &FIX, "A second run with its own explanation."),
+    key("switches", &List(&SWITCH), "Choices beside the stage."),
     key("prediction", &PREDICTION, "A question to answer before the run."),
     key("view", &Text("cluster"), "The view that opens. Default: the system's first."),
     key("pace", &PACE, "Speed of playback. Default: real time."),
@@ -177,6 +184,50 @@ pub const SCENARIO: Shape = Table(&[
     key("level", &LEVEL, "For the catalog: the difficulty."),
     key("minutes", &COUNT, "For the catalog: how long a newcomer needs."),
     key("start", &COUNT, "For the catalog: the position among those for newcomers."),
+    key("lesson", &COUNT, "For the catalog: a lesson's position in its system's teaching order."),
+    key("parent", &Text("raft/leader-crash"), "For the catalog: the lesson that a variant belongs to."),
+]);
+
+const FIX: Shape = Table(&[
+    required("label", &Text("Run again with the fix"), "The text of its button."),
+    required("plan", &FIX_PLAN, "The keys of the plan that differ."),
+    key("happened", &PROSE, "Its explanation."),
+    key("takeaway", &PROSE, "Its conclusion. Default: the lesson's."),
+    key("steps", &List(&STEP), "Its steps, which the page performs. Default: the lesson's."),
+    key("goal", &CONDITION, "The condition that ends it. Default: the end of its steps."),
+    EXPECT,
+]);
+
+const REPLACES: &str = "Replaces the plan's.";
+const FIX_PLAN: Shape = Table(&[
+    key("mutants", &MUTANTS, "The rules that are broken in this run."),
+    SETTINGS,
+    CHOICES,
+    key("cluster", &CLUSTER, REPLACES),
+    key("end", &TIME, REPLACES),
+    key("seed", &Seed, REPLACES),
+    key("faults", &List(&FAULT), REPLACES),
+    key("operations", &List(&OPERATION), REPLACES),
+    key("generator", &GENERATOR, REPLACES),
+    key("network", &NETWORK, REPLACES),
+    key("clocks", &List(&CLOCK), REPLACES),
+    key("disk", &DISK, REPLACES),
+    key("nodes", &List(&OWN_NODE), REPLACES),
+    key("pairs", &List(&PAIR), REPLACES),
+    key("second", &SECOND, REPLACES),
+]);
+
+const SWITCH: Shape = Table(&[
+    required("label", &Text("Pre-vote"), "Its name."),
+    required("options", &List(&SWITCH_OPTION), "Two to six positions. One must match the plan."),
+    key("second", &Switch, "Whether it changes the second run. Default: false."),
+]);
+
+const SWITCH_OPTION: Shape = Table(&[
+    required("label", &Text("on"), "The text of its button."),
+    SETTINGS,
+    CHOICES,
+    key("mutants", &MUTANTS, "Broken rules. Rules that only other options name are correct."),
 ]);
 
 const LEVEL: Shape = OneOf(
@@ -186,8 +237,8 @@ const LEVEL: Shape = OneOf(
 
 const STEP: Shape = Table(&[
     required("text", &Text("Crash S1"), "The instruction."),
-    key("do", &ACTION, "The action that a button offers. It may name a node by its role."),
-    required("until", &CONDITION, "The condition that completes the step."),
+    key("do", &OneOrList(&ACTION), "The action that a button offers, or a list of actions. They may name nodes by their roles."),
+    required("until", &CONDITION, "The condition that completes the step, `after 2 s`, or `2 s after CONDITION`."),
 ]);
 
 const PREDICTION: Shape = Table(&[

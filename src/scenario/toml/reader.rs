@@ -75,6 +75,10 @@ impl Reader<'_> {
                     (0..length).filter_map(|i| Some(self.read(item.get(i)?, inner, &format!("{path}[{i}]"), at))).collect(),
                 )
             }
+            Shape::OneOrList(inner) if item.is_array() || item.is_array_of_tables() => {
+                Value::Table(vec![("all".to_owned(), self.value(item, &Shape::List(inner), path, at)?)])
+            }
+            Shape::OneOrList(inner) => self.value(item, inner, path, at)?,
             Shape::Map(_, inner) => {
                 let entry = |(name, item): (&str, &Item)| (name.to_owned(), self.read(item, inner, &join(path, name), at));
                 Value::Table(item.as_table_like()?.iter().map(entry).collect())
@@ -165,6 +169,7 @@ fn any_value(shape: &Shape) -> Value {
         Shape::Text(example) => Value::Text(example.to_owned()),
         Shape::Quantity(quantity) => Value::Text(quantity.example.to_owned()),
         Shape::List(_) => Value::List(Vec::new()),
+        Shape::OneOrList(inner) => any_value(inner),
         Shape::Two(inner) => Value::List(vec![any_value(inner), any_value(inner)]),
         Shape::Map(..) => Value::Table(Vec::new()),
         Shape::Table(keys) => Value::Table(keys.iter().filter(|key| key.required).map(entry).collect()),

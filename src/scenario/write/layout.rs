@@ -16,7 +16,12 @@ pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
     let mut text: String = keys.into_iter().map(|(key, value)| line(key, value)).collect();
     for (name, table) in tables {
         text += &format!("\n[{name}]\n");
-        text.extend(entries(table).map(|(key, value)| line(key, value)));
+        text.extend(entries(table).filter(|(key, _)| *key != "plan").filter(is_set).map(|(key, value)| line(key, value)));
+        if let Some(changes) = table["plan"].as_object() {
+            // An empty list of a fix replaces the plan's, so it is written too.
+            text += &format!("\n[{name}.plan]\n");
+            text.extend(changes.iter().filter(|(_, value)| !value.is_null()).map(|(key, value)| line(key, value)));
+        }
         if name == "plan" && !actions.is_empty() {
             text += &line("actions", &tree(actions));
         }
@@ -63,6 +68,7 @@ fn inline(value: &Value) -> String {
         Value::Number(number) => number.to_string(),
         Value::String(text) => quoted(text),
         Value::Array(items) => format!("[{}]", items.iter().map(inline).collect::<Vec<_>>().join(", ")),
+        Value::Object(action) if action.contains_key("all") && value["all"].is_array() => inline(&value["all"]),
         Value::Null | Value::Object(_) => {
             let pairs: Vec<String> = entries(value).map(|(key, value)| format!(" {key} = {}", inline(value))).collect();
             format!("{{{} }}", pairs.join(","))

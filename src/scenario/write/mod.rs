@@ -32,13 +32,14 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
         let text = layout::document(scenario, &actions);
         file::read("run.toml", &text).map(|(_, compiled)| (text, compiled.plan))
     };
-    let with_lesson = story.and_then(|story| {
+    let fixed = story.and_then(Scenario::fixed);
+    let with_lesson = story.into_iter().chain(&fixed).find_map(|story| {
         let original = compile(story, info).ok()?;
         if original.plan == *plan && original.lesson.end_us == end_us {
             return Some(story.clone());
         }
         let applies = changes(&original.plan, plan).is_empty();
-        applies.then(|| Scenario { plan: written.clone(), expect: Vec::new(), twin: None, ..story.clone() })
+        applies.then(|| Scenario { plan: written.clone(), expect: Vec::new(), twin: None, fix: None, ..story.clone() })
     });
     let bare = Scenario { system: plan.system.clone(), plan: written, ..Scenario::default() };
     let bare = Scenario { pace: template.map_or(bare.pace, |template| template.pace), ..bare };

@@ -161,7 +161,8 @@ impl Session {
         let stops = |property: &str| self.plays_on.iter().all(|known| known != property);
         let is_violation = branch.violations.iter().any(|(property, index)| index + 1 == position && stops(property));
         let reached = || branch.findings.ends().find(|(_, end)| end.point == self.here.player.point());
-        match is_violation && self.pause_on_violation {
+        let plays_on = || branch.findings.until(self.here.player.point()).plays_on(&self.tree.steps);
+        match is_violation && self.pause_on_violation && !plays_on() {
             true => Some(Stop::Violation),
             false => reached().map(|(index, _)| Stop::Goal(index)),
         }

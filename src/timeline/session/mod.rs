@@ -507,6 +507,11 @@ impl Session {
         (0..self.step_count() + usize::from(self.tree.steps.goal.is_some())).map(|index| found.end(index)).collect()
     }
 
+    /// The number of a step's actions that the reader has taken during its turn, at or before the cursor.
+    pub(crate) fn actions_taken(&self, step: usize) -> usize {
+        self.tree.branch(self.here.branch).findings.until(self.here.player.point()).acted_in_turn(step)
+    }
+
     /// The open step's action, if the reader has yet to take it.
     pub(crate) fn due_action(&self) -> Option<Action> {
         let (Branch { findings, script, .. }, player) = (self.tree.branch(self.here.branch), &self.here.player);

@@ -1,5 +1,7 @@
 //! Rows for the catalog: the cards of the built-in scenarios, their categories, and a scenario's translated texts.
 
+use super::lesson::lesson_text;
+use super::prose;
 use super::system::system_name;
 use crate::scenario::{Card, Lesson, Prediction, library, schema};
 use crate::systems::{Category, SYSTEMS, entry};
@@ -29,7 +31,7 @@ pub struct ScenarioText {
     /// A question that the reader answers before the run.
     #[cfg_attr(test, ts(inline))]
     pub prediction: Option<Prediction>,
-    /// The explanation of what happened.
+    /// The explanation of what happened, as plain text. A blank line separates paragraphs.
     pub happened: String,
     /// Ids of scenarios to try next.
     pub next: Vec<String>,
@@ -90,10 +92,12 @@ pub fn shelves(lang: Lang) -> Vec<ShelfRow> {
         }
         let belongs_here = |scenario: &&schema::Scenario| {
             let category = entry(&scenario.system).map(|entry| entry.shelf);
-            category.is_some_and(|category| category.id == id && (category.broken_rules || scenario.plan.mutants.is_empty()))
+            let is_listed =
+                |category: Category| category.broken_rules || scenario.plan.mutants.is_empty() || scenario.lesson.is_some();
+            category.is_some_and(|category| category.id == id && is_listed(category))
         };
         let mut scenarios: Vec<_> = library::all().iter().filter(belongs_here).collect();
-        scenarios.sort_by_key(|scenario| scenario.plan.mutants.len());
+        scenarios.sort_by_key(|scenario| (scenario.lesson.unwrap_or(u32::MAX), scenario.plan.mutants.len()));
         let name = words::name(lang, &format!("shelf.{id}"), id);
         rows.push(ShelfRow { id, name, scenarios: scenarios.into_iter().map(|scenario| &*scenario.id).collect() });
     }
@@ -103,13 +107,13 @@ pub fn shelves(lang: Lang) -> Vec<ShelfRow> {
 /// The translated instruction of step `n`, counted from 0.
 pub fn step_text(lang: Lang, lesson: &Lesson, n: usize) -> String {
     let own = lesson.steps.get(n).map_or("", |step| &step.text);
-    words::scenario_text(lang, &lesson.id, &format!("steps.{}", n + 1)).unwrap_or(own).to_owned()
+    lesson_text(lang, lesson, &format!("steps.{}", n + 1), own).to_owned()
 }
 
 impl ScenarioText {
     /// A scenario's texts in a language.
     pub fn new(lang: Lang, lesson: &Lesson) -> ScenarioText {
-        let text = |part: &str, own: &str| words::scenario_text(lang, &lesson.id, part).unwrap_or(own).to_owned();
+        let text = |part: &str, own: &str| lesson_text(lang, lesson, part, own).to_owned();
         let answer = |(n, own): (usize, &String)| text(&format!("prediction.{}", n + 1), own);
         ScenarioText {
             id: lesson.id.clone(),
@@ -117,7 +121,7 @@ impl ScenarioText {
             system_name: system_name(lang, &lesson.system).to_owned(),
             title: text("title", &lesson.title),
             question: text("question", &lesson.question),
-            sentences: text("about", &lesson.about),
+            sentences: text(if lesson.is_fix { "label" } else { "about" }, &lesson.about),
             looks_for: text("looks_for", &lesson.looks_for),
             steps: (0..lesson.steps.len()).map(|n| step_text(lang, lesson, n)).collect(),
             prediction: lesson.prediction.as_ref().map(|prediction| Prediction {
@@ -125,7 +129,7 @@ impl ScenarioText {
                 answers: prediction.answers.iter().enumerate().map(answer).collect(),
                 right: prediction.right,
             }),
-            happened: text("happened", &lesson.happened),
+            happened: prose::plain(&text("happened", &lesson.happened)),
             next: lesson.next.clone(),
             sources: lesson.sources.iter().map(|source| words::source(lang, source)).collect(),
             level: lesson.level,

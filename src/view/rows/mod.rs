@@ -6,11 +6,14 @@
 
 mod catalog;
 mod events;
+mod lesson;
 mod nodes;
+mod prose;
 mod system;
 
 pub use catalog::*;
 pub use events::*;
+pub use lesson::LessonParts;
 pub use nodes::*;
 pub use system::*;
 

@@ -1,0 +1,73 @@
+//! Compiles a lesson's switches.
+
+use super::Compiler;
+use crate::base::RunSide;
+use crate::contract::inspect::Scope;
+use crate::scenario::schema as text;
+use crate::scenario::switch::{Switch, SwitchOption};
+use crate::sim::plan::{Plan, Setting};
+
+/// The greatest number of options that fit beside the stage.
+const OPTIONS_MAX: usize = 6;
+
+impl Compiler<'_> {
+    pub(super) fn switch(&mut self, path: &str, switch: &text::Switch, written: &text::Plan, plan: &Plan) -> Switch {
+        let count = switch.options.len();
+        if !(2..=OPTIONS_MAX).contains(&count) {
+            self.error(format!("{path}.options"), format!("a switch cannot have {count} options"), format!("2 to {OPTIONS_MAX}"));
+        }
+        if switch.second && !self.has_second {
+            self.error(format!("{path}.second"), "this scenario has no second run", "add `[plan.second]`, or remove `second`");
+        }
+        let errors = self.errors.len();
+        let own: Vec<Vec<Setting>> =
+            switch.options.iter().enumerate().map(|(i, option)| self.option(&format!("{path}.options[{i}]"), option)).collect();
+        let run = if switch.second { RunSide::Second } else { RunSide::First };
+        let names = distinct(own.iter().flatten().map(|setting| &setting.name));
+        let rules = distinct(switch.options.iter().flat_map(|option| &option.mutants));
+        let option = |(option, own): (&text::SwitchOption, &Vec<Setting>)| {
+            let value = |name: &str| own.iter().find(|setting| setting.name == name).map(|setting| setting.value);
+            let setting =
+                |run: RunSide, name: &String| (run, name.clone(), value(name).or_else(|| plan.alone(run).setting(name)));
+            let inherited = names.iter().filter(|name| run == RunSide::First && inherits(written, name));
+            SwitchOption {
+                label: option.label.clone(),
+                settings: names
+                    .iter()
+                    .map(|name| setting(run, name))
+                    .chain(inherited.map(|name| setting(RunSide::Second, name)))
+                    .collect(),
+                rules: rules.iter().map(|id| (run, (*id).clone(), option.mutants.contains(id))).collect(),
+            }
+        };
+        let options: Vec<SwitchOption> = switch.options.iter().zip(&own).map(option).collect();
+        let chosen = options.iter().filter(|option| option.is_chosen(plan)).count();
+        if chosen != 1 && errors == self.errors.len() && count >= 2 {
+            let hint = "exactly one option must have the plan's settings and broken rules";
+            self.error(format!("{path}.options"), format!("{chosen} options of `{}` match the plan", switch.label), hint);
+        }
+        Switch { label: switch.label.clone(), options }
+    }
+
+    fn option(&mut self, path: &str, option: &text::SwitchOption) -> Vec<Setting> {
+        for (i, id) in option.mutants.iter().enumerate() {
+            self.mutant(&format!("{path}.mutants[{i}]"), id);
+        }
+        self.settings(path, Scope::All, &option.settings, &option.choices)
+    }
+}
+
+/// Whether there is a second run that takes this setting from the first.
+fn inherits(plan: &text::Plan, name: &str) -> bool {
+    plan.second.as_ref().is_some_and(|second| !second.settings.contains_key(name) && !second.choices.contains_key(name))
+}
+
+fn distinct<'a>(names: impl Iterator<Item = &'a String>) -> Vec<&'a String> {
+    let mut found = Vec::new();
+    for name in names {
+        if !found.contains(&name) {
+            found.push(name);
+        }
+    }
+    found
+}

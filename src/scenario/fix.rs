@@ -1,0 +1,87 @@
+//! A lesson's second run, with the fix. It is a scenario of its own, derived from the lesson.
+
+use super::changes::changes;
+use super::compile::Compiled;
+use super::lesson::Lesson;
+use super::schema::{self, FixPlan, Scenario};
+use crate::sim::plan::Plan;
+use serde::{Deserialize, Serialize};
+
+/// The goal of a fix that ends with its steps.
+const ALWAYS: &str = "time >= 0 s";
+
+/// A lesson's second run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Fix {
+    /// The text of the button that starts it.
+    pub label: String,
+    /// Its plan, steps, explanation and expectations.
+    pub scenario: Compiled,
+}
+
+impl Scenario {
+    /// The scenario that `[fix]` describes.
+    pub(super) fn fixed(&self) -> Option<Scenario> {
+        let fix = self.fix.clone()?;
+        let or = |own: String, default: &str| if own.is_empty() { default.to_owned() } else { own };
+        Some(Scenario {
+            about: fix.label,
+            happened: fix.happened,
+            takeaway: or(fix.takeaway, &self.takeaway),
+            goal: or(fix.goal, ALWAYS),
+            steps: if fix.steps.is_empty() { self.steps.clone() } else { fix.steps },
+            plan: changed(self.plan.clone(), fix.plan),
+            expect: fix.expect,
+            plays_on: Vec::new(),
+            prediction: None,
+            twin: None,
+            fix: None,
+            switches: Vec::new(),
+            ..self.clone()
+        })
+    }
+}
+
+fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {
+    // A number takes precedence over a choice of the same name, so the fix's choice must remove it.
+    plan.settings.retain(|name, _| !fix.choices.contains_key(name));
+    plan.settings.extend(fix.settings);
+    plan.choices.extend(fix.choices);
+    schema::Plan {
+        seed: fix.seed.unwrap_or(plan.seed),
+        cluster: fix.cluster.unwrap_or(plan.cluster),
+        end: fix.end.unwrap_or(plan.end),
+        nodes: fix.nodes.unwrap_or(plan.nodes),
+        pairs: fix.pairs.unwrap_or(plan.pairs),
+        mutants: fix.mutants.unwrap_or(plan.mutants),
+        network: fix.network.unwrap_or(plan.network),
+        clocks: fix.clocks.unwrap_or(plan.clocks),
+        disk: fix.disk.unwrap_or(plan.disk),
+        operations: fix.operations.unwrap_or(plan.operations),
+        generator: fix.generator.or(plan.generator),
+        faults: fix.faults.unwrap_or(plan.faults),
+        second: fix.second.or(plan.second),
+        ..plan
+    }
+}
+
+/// Whether two plans differ only in the user's actions, and in the order or spelling of their settings and rules.
+pub(super) fn is_same_plan(a: &Plan, b: &Plan) -> bool {
+    let rest =
+        |plan: &Plan| Plan { settings: Vec::new(), mutants: Vec::new(), interventions: Vec::new(), second: None, ..plan.clone() };
+    a.second.is_some() == b.second.is_some() && rest(a) == rest(b) && changes(a, b).is_empty()
+}
+
+impl Compiled {
+    /// The scenario that describes a run of this plan: the fix's, if the plan is the fix's, and otherwise this one.
+    pub fn for_plan(self, plan: &Plan) -> Compiled {
+        match self.lesson.fix {
+            Some(fix) if is_same_plan(&fix.scenario.plan, plan) => {
+                let lesson = Lesson { id: self.lesson.id, switches: self.lesson.switches, ..fix.scenario.lesson };
+                Compiled { lesson, ..fix.scenario }
+            }
+            _ => self,
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! A lesson's switches: a few values of the settings and rules that matter most.
+
+use crate::base::RunSide;
+use crate::sim::plan::{Plan, Setting};
+use crate::systems;
+use serde::{Deserialize, Serialize};
+
+/// A choice that the page offers beside the stage.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Switch {
+    pub(crate) label: String,
+    pub(crate) options: Vec<SwitchOption>,
+}
+
+/// One position of a switch. All options of a switch list the same settings and rules.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct SwitchOption {
+    pub(crate) label: String,
+    /// Settings by name; `None` is the default.
+    pub(super) settings: Vec<(RunSide, String, Option<i64>)>,
+    /// Rules by id, and whether each is broken.
+    pub(super) rules: Vec<(RunSide, String, bool)>,
+}
+
+impl Switch {
+    /// The plan with the settings and rules of the option with this index; `None` if there is no such option.
+    pub fn switched(&self, option: usize, plan: Plan) -> Option<Plan> {
+        Some(self.options.get(option)?.applied(plan))
+    }
+}
+
+impl SwitchOption {
+    /// Whether a plan has this option's settings and rules.
+    pub(crate) fn is_chosen(&self, plan: &Plan) -> bool {
+        let known = systems::info(&plan.system).map_or(&[][..], |info| info.settings);
+        let default = |name: &str| known.iter().find(|setting| setting.name == name).map(|setting| setting.default);
+        let runs = RunSide::BOTH.map(|run| plan.alone(run));
+        self.settings
+            .iter()
+            .all(|(run, name, value)| runs[run.index()].setting(name).or(default(name)) == value.or(default(name)))
+            && self.rules.iter().all(|(run, id, is_broken)| runs[run.index()].mutants.contains(id) == *is_broken)
+    }
+
+    fn applied(&self, mut plan: Plan) -> Plan {
+        for (run, name, value) in &self.settings {
+            let (settings, _) = lists_of(&mut plan, *run);
+            let place = settings.iter().position(|setting| setting.name == *name).unwrap_or(settings.len());
+            settings.retain(|setting| setting.name != *name);
+            settings.splice(place..place, value.map(|value| Setting { name: name.clone(), value }));
+        }
+        for (run, id, is_broken) in &self.rules {
+            let (_, mutants) = lists_of(&mut plan, *run);
+            mutants.retain(|mutant| mutant != id);
+            mutants.extend(is_broken.then(|| id.clone()));
+        }
+        plan
+    }
+}
+
+/// The settings and broken rules of one run.
+fn lists_of(plan: &mut Plan, run: RunSide) -> (&mut Vec<Setting>, &mut Vec<String>) {
+    match &mut plan.second {
+        Some(second) if run == RunSide::Second => (&mut second.settings, &mut second.mutants),
+        _ => (&mut plan.settings, &mut plan.mutants),
+    }
+}

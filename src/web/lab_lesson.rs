@@ -1,0 +1,46 @@
+//! The Lab's calls for a lesson's explanation, fix and switches.
+
+use super::answers::row;
+use super::lab::Lab;
+use crate::scenario::verify::with_steps;
+use crate::view::rows::LessonParts;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen]
+impl Lab {
+    /// The lesson's explanation in paragraphs, its takeaway, fix and switches; null if a bare plan was opened.
+    #[wasm_bindgen(js_name = lessonParts, unchecked_return_type = "LessonParts | null")]
+    pub fn lesson_parts(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| {
+            let lesson = opened.lesson.as_ref()?;
+            Some(LessonParts::new(opened.read().lang, lesson, &opened.playback.session().plan()))
+        })
+    }
+
+    /// The plan of the lesson's run with the fix, including the actions of its steps; null if it has none. Open it with the same
+    /// scenario to get the fix's steps and explanation.
+    #[wasm_bindgen(js_name = fixPlan, unchecked_return_type = "object | null")]
+    pub fn fix_plan(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| {
+            let fix = opened.lesson.as_ref()?.fix.as_ref()?;
+            Some(opened.saved(with_steps(&fix.scenario).ok()?))
+        })
+    }
+
+    /// Like `plan()`, with one of the lesson's switches set to an option; null if there is none with these indexes.
+    #[wasm_bindgen(js_name = switchedPlan, unchecked_return_type = "object | null")]
+    pub fn switched_plan(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "number")] index: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] option: JsValue,
+    ) -> JsValue {
+        let plan = self.with(|opened, read| {
+            let (index, option) = (read.whole(&index, "index", 1_000)?, read.whole(&option, "option", 1_000)?);
+            let switch = opened.lesson.as_ref().and_then(|lesson| lesson.switches.get(index as usize));
+            let plan = switch.and_then(|switch| switch.switched(option as usize, opened.playback.session().plan()));
+            Ok(row(&plan.map(|plan| opened.saved(plan))))
+        });
+        plan.unwrap_or(JsValue::NULL)
+    }
+}

@@ -1,0 +1,138 @@
+//! Waits, lists of actions, fixes and switches behave alike in `verify` and in the page's playback.
+
+use netsplit::lab::playback::Playback;
+use netsplit::scenario::verify::{ends_us, with_steps};
+use netsplit::scenario::{Compiled, file, verify, verify_fix, write};
+use netsplit::sim::plan::Plan;
+use netsplit::systems::open;
+use netsplit::timeline::{Config, Session};
+use netsplit::view::rows::{LessonParts, ScenarioText};
+use netsplit::words::Lang;
+use serde_json::json;
+
+const LESSON: &str = r#"
+system = "raft"
+start_at = "1 s"
+goal = "event world.restarted"
+happened = "[Two](2) crashed.\n\nOne is back."
+takeaway = "Three are enough."
+steps = [
+    { text = "Crash two", do = [{ crash = "follower" }, { crash = "follower" }], until = "event world.crashed" },
+    { text = "Wait", until = "after 250 ms" },
+    { text = "Restart one", do = { restart = "crashed one" }, until = "100 ms after event world.restarted" },
+]
+switches = [
+    { label = "Votes", options = [{ label = "half", mutants = ["even_majority"] }, { label = "more" }] },
+    { label = "Heartbeat", options = [{ label = "usual" }, { label = "fast", settings = { heartbeat_us = 20000 } }] },
+]
+
+[plan]
+cluster = { servers = 5 }
+end = "3 s"
+nodes = [{ node = "S2", name = "crashed one" }]
+faults = [{ at = "10 ms", do = { choose = "timer election of S1" } }]
+
+[fix]
+label = "Run again with fast heartbeats"
+happened = "Nothing changed."
+plan = { settings = { heartbeat_us = 20000 }, mutants = [] }
+expect = [{ that = "4 servers with status = running" }]
+"#;
+
+fn read(text: &str) -> Compiled {
+    file::read("lesson.toml", text).unwrap_or_else(|wrong| panic!("{wrong:#?}")).1
+}
+
+fn opened(scenario: &Compiled, plan: Plan) -> Playback {
+    let scenario = scenario.clone().for_plan(&plan);
+    let mut lab = Playback::of_lesson(Session::open(plan, Config::default(), open).unwrap(), Lang::En, scenario);
+    seek(&mut lab, 1_000_000);
+    lab
+}
+
+fn seek(lab: &mut Playback, at_us: u64) {
+    lab.seek_time(at_us);
+    lab.work(&mut |_| false);
+}
+
+#[test]
+fn a_list_crashes_two_followers_and_waits_count_from_their_step() {
+    let scenario = read(LESSON);
+    let report = verify(&scenario).unwrap();
+    assert!(report.passed(), "{report:#?}");
+    let times: Vec<_> = report.checks.iter().take(3).map(|check| check.at_us).collect();
+    assert_eq!(times, [Some(1_000_000), Some(1_250_000), Some(1_350_000)]);
+    assert_eq!((with_steps(&scenario).unwrap().interventions.len(), ends_us(&scenario).unwrap()), (3, 1_350_000));
+
+    let mut lab = opened(&scenario, scenario.plan.clone());
+    seek(&mut lab, 1_400_000);
+    let crashes = lab.due_actions();
+    assert!(crashes.len() == 2 && crashes[0] != crashes[1], "{crashes:?}");
+    lab.act(crashes[0].clone()).unwrap();
+    assert_eq!((lab.steps_done()[0], lab.due_actions()), (false, vec![crashes[1].clone()]), "the step waits for the rest");
+    lab.act(crashes[1].clone()).unwrap();
+    seek(&mut lab, 1_649_999);
+    assert_eq!(lab.steps_done(), [true, false, false]);
+    seek(&mut lab, 2_000_000);
+    lab.act_all(lab.due_actions()).unwrap();
+    assert!(!lab.goal_reached() && lab.due_actions().is_empty());
+    seek(&mut lab, 3_000_000);
+    let ends: Vec<u64> = lab.step_ends().iter().flatten().map(|end| end.at_us).collect();
+    assert_eq!(ends, [1_400_000, 1_650_000, 2_100_000, 2_000_000]);
+}
+
+#[test]
+fn the_fix_is_verified_and_can_fail() {
+    let passes = |text: &str| verify_fix(&read(text)).unwrap().expect("a fix").passed();
+    assert!(passes(LESSON));
+    assert!(!passes(&LESSON.replace("4 servers with status", "5 servers with status")));
+}
+
+#[test]
+fn a_switch_that_gives_the_plan_of_the_fix_gives_its_explanation() {
+    let scenario = read(LESSON);
+    let switched = |switch: usize, option, plan| scenario.lesson.switches[switch].switched(option, plan).unwrap();
+    let parts = |plan: &Plan| json!(LessonParts::new(Lang::En, &scenario.clone().for_plan(plan).lesson, plan));
+    let own = parts(&scenario.plan);
+    assert_eq!(own["paragraphs"][0], json!([{ "text": "Two", "hue": 2 }, { "text": " crashed.", "hue": null }]));
+    assert_eq!(ScenarioText::new(Lang::En, &scenario.lesson).happened, "Two crashed.\n\nOne is back.");
+
+    let fast = switched(1, 1, scenario.plan.clone());
+    let fixed = parts(&fast);
+    assert_eq!((&fixed["is_fix"], &fixed["paragraphs"][0][0]["text"]), (&json!(true), &json!("Nothing changed.")));
+    assert_eq!((&fixed["takeaway"], &fixed["switches"][1]["chosen"]), (&own["takeaway"], &json!(1)));
+    assert!(opened(&scenario, fast.clone()).changes().is_empty());
+
+    let broken = switched(0, 0, fast.clone());
+    assert_eq!((&parts(&broken)["is_fix"], opened(&scenario, broken).changes().len()), (&json!(false), 2));
+    assert_eq!(switched(1, 0, fast), scenario.plan);
+}
+
+#[test]
+fn a_link_carries_every_part_of_the_lesson() {
+    let (written, _) = file::read("lesson.toml", LESSON).unwrap();
+    let text = write::lesson(&written);
+    assert_eq!(file::read("lesson.toml", &text).unwrap_or_else(|wrong| panic!("{text}{wrong:#?}")).0, written);
+}
+
+#[test]
+fn mistakes_name_their_place() {
+    for (right, wrong, path, message) in [
+        ("after 250 ms", "after 250", "steps[1].until", "not a duration"),
+        ("100 ms after event world.restarted", "100 ms after event world.restartet", "steps[2].until", "unknown event"),
+        (r#"{ crash = "follower" }]"#, r#"{ crash = "S9" }]"#, "steps[0].do[1].crash", "S9"),
+        (r#"[{ crash = "follower" }, { crash = "follower" }]"#, "[]", "steps[0].do", "empty"),
+        ("20000 }, mutants", "50000 }, mutants", "fix.plan", "same plan"),
+        ("mutants = [] }", r#"mutants = ["fig9"] }"#, "fix.plan.mutants[0]", "fig9"),
+        (
+            r#"{ label = "usual" }"#,
+            r#"{ label = "slow", settings = { heartbeat_us = 60000 } }"#,
+            "switches[1].options",
+            "0 options",
+        ),
+        (r#"["even_majority"]"#, r#"["even"]"#, "switches[0].options[0].mutants[0]", "no broken rule"),
+    ] {
+        let found = file::read("lesson.toml", &LESSON.replace(right, wrong)).expect_err(wrong);
+        assert!(found.len() == 1 && found[0].place.path == path && found[0].message.contains(message), "{wrong}: {found:#?}");
+    }
+}
