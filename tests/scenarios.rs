@@ -276,17 +276,54 @@ fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
 
 /// Other people's files need none of this.
 #[test]
-fn built_in_scenarios_are_complete_lessons() {
+fn built_in_scenarios_have_all_their_texts() {
     for scenario in library::all() {
         let Scenario { id, system, title, question, about, looks_for, happened, view, goal, .. } = scenario;
         assert!(regex_lite::Regex::new(&format!("^{system}/[a-z0-9-]+$")).unwrap().is_match(id), "{id}");
         assert!(!id.ends_with(title), "{id}: no title");
         assert!([question, about, looks_for, happened, view, goal].iter().all(|text| !text.trim().is_empty()), "{id}");
         assert!(title.chars().count() <= scenario::compile::TITLE_MAX, "{id}: title");
-        assert!(happened.split_whitespace().count() <= scenario::compile::HAPPENED_WORDS_MAX, "{id}: happened");
+        let most = scenario::compile::HAPPENED_WORDS_MAX * if scenario.lesson.is_some() { 5 } else { 4 } / 4;
+        assert!(happened.split_whitespace().count() <= most, "{id}: happened");
         assert!((1..=60).contains(&scenario.minutes) && (1..=7).contains(&scenario.steps.len()), "{id}");
         assert!(!scenario.sources.is_empty() && !scenario.expect.is_empty(), "{id}");
         assert!(scenario.prediction.iter().all(|prediction| prediction.answers.len() <= 4), "{id}: answers");
+    }
+}
+
+#[test]
+fn each_system_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_of_one() {
+    for info in systems::systems() {
+        let own = || library::all().iter().filter(|scenario| scenario.system == info.id);
+        let mut lessons: Vec<&Scenario> = own().filter(|scenario| scenario.lesson.is_some()).collect();
+        lessons.sort_by_key(|scenario| scenario.lesson);
+        assert!((4..=7).contains(&lessons.len()), "{}", info.id);
+        for (n, lesson) in (1..).zip(&lessons) {
+            assert_eq!((lesson.lesson, &lesson.parent), (Some(n), &None), "{}", lesson.id);
+        }
+        for pair in lessons.windows(2) {
+            assert_eq!(pair[0].next[0], pair[1].id, "a lesson leads to the next one");
+        }
+        for variant in own().filter(|scenario| scenario.lesson.is_none()) {
+            assert!(lessons.iter().any(|lesson| Some(&lesson.id) == variant.parent.as_ref()), "{}", variant.id);
+        }
+    }
+}
+
+#[test]
+fn a_lesson_has_a_prediction_actions_paragraphs_a_takeaway_switches_and_a_tested_fix() {
+    for scenario in library::all().iter().filter(|scenario| scenario.lesson.is_some()) {
+        let Scenario { id, steps, takeaway, .. } = scenario;
+        assert!(scenario.prediction.is_some() && (1..=3).contains(&scenario.switches.len()), "{id}");
+        assert!((1..=60).contains(&takeaway.chars().count()), "{id}: takeaway");
+        let watches_after_watching = steps.windows(2).any(|pair| pair.iter().all(|step| step.action.is_none()));
+        assert!(steps.len() <= 5 && steps[0].action.is_some() && !watches_after_watching, "{id}: the reader acts");
+        let fix = scenario.fix.as_ref().unwrap_or_else(|| panic!("{id} has no fix"));
+        for text in [&scenario.happened, &fix.happened] {
+            assert!((2..=3).contains(&text.trim().split("\n\n").count()), "{id}: paragraphs of {text}");
+        }
+        let report = scenario::verify_fix(&compiled(scenario)).unwrap().expect("a fix");
+        assert!(report.passed() && !fix.expect.is_empty(), "the fix of {id}: {report:#?}");
     }
 }
 

@@ -6,8 +6,8 @@ use super::fix::Fix;
 use super::schema;
 pub use super::schema::Level;
 use super::switch::Switch;
-use crate::base::NodeId;
 use crate::base::sorted::sort_few;
+use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{NodeStatus, NodeView};
 use crate::contract::run::Run;
 use crate::sim::plan::Action;
@@ -169,6 +169,12 @@ impl Lesson {
             actions.push(action);
         }
         actions
+    }
+
+    /// The first property whose violation the goal or the last step asks for.
+    pub(crate) fn violates(&self) -> Option<&str> {
+        let conditions = [&self.goal].into_iter().chain(self.steps.last().map(|step| &step.until));
+        conditions.flat_map(|condition| super::verify::violations(condition, true)).map(|name| RunSide::split(name).1).next()
     }
 
     /// The steps and the goal as their judge takes them.

@@ -134,7 +134,7 @@ fn conditions(expect: &[Expectation]) -> impl Iterator<Item = &Predicate> {
 }
 
 /// The properties whose violation a condition asks for. `wanted` is false under a negation.
-fn violations(condition: &Predicate, wanted: bool) -> Vec<&str> {
+pub(super) fn violations(condition: &Predicate, wanted: bool) -> Vec<&str> {
     match condition {
         Predicate::And(parts) | Predicate::Or(parts) => parts.iter().flat_map(|part| violations(part, wanted)).collect(),
         Predicate::Not(part) => violations(part, !wanted),

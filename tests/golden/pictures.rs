@@ -505,15 +505,18 @@ fn the_page_holds_a_picture_of_its_opening_moment() {
 fn the_page_holds_the_beginning_of_its_story() {
     let scenario = opening();
     let compiled = compile(scenario, netsplit::systems::info(&scenario.system).expect("it is there")).expect("it compiles");
-    let Lesson { question, about, steps, .. } = compiled.lesson;
+    let Lesson { question, about, steps, prediction, .. } = compiled.lesson;
+    let prediction = prediction.expect("it asks for a prediction");
+    let option = |answer: &String| format!(r#"<label><input type="radio" name="opening-guess">{answer}</label>"#);
+    let (asked, options) = (&prediction.question, prediction.answers.iter().map(option).collect::<String>());
     let steps: Vec<&str> = steps.iter().map(|step| &*step.text).collect();
-    assert!(!format!("{question}{about}{steps:?}").contains(['<', '>', '&']), "it needs no escape");
+    assert!(!format!("{question}{about}{steps:?}{prediction:?}").contains(['<', '>', '&']), "it needs no escape");
     let (first, others) = steps.split_first().expect("there is something to do");
     let others: String = others.iter().map(|step| format!("<li><span>{step}</span></li>")).collect();
     let html = format!(
         r#"<div class="opening-story">
 <div class="story-head"><h2><span class="unfold">{question}</span><span class="question">{question}</span></h2><p>{about}</p></div>
-<div class="story-guess"><details inert><summary>Make a prediction</summary></details></div>
+<div class="story-guess"><fieldset class="choice" inert><legend><span>Make a prediction</span> {asked}</legend>{options}</fieldset></div>
 <ol class="steps"><li aria-current="step"><div><button type="button" class="primary" data-key="step">{first}</button></div></li>{others}</ol>
 </div>
 "#

@@ -22,19 +22,20 @@ export class Actions {
     private readonly time: Time,
   ) {}
 
-  /** Performs a step's action once and plays until the step is done. A run that was playing keeps playing. */
+  /** Performs a step's actions once and plays until the step is done. A run that was playing keeps playing. */
   async doStep(n: number) {
     const lab = this.run.need();
     // The nodes start at time 0, and a step cannot act on them before that.
     if (this.isDue(n) && lab.census().not_started > 0) await this.time.seekTime(0);
     if (lab !== this.run.lab) return;
-    const action = lab.steps()[n]?.action;
+    const actions = lab.steps()[n]?.actions ?? [];
+    const [action] = actions;
     if (!action || !this.isDue(n)) return this.time.playUntilStep(n);
     // In a pair, a step's message or timer is the first run's.
     if (typeof action === "object" && ("choose" in action || "message" in action)) this.run.setFocus("first");
     const playsOn = this.run.playing && this.time.watched === null;
     if (!playsOn) this.time.pause();
-    if (!this.act(action)) {
+    if (!(actions.length > 1 ? this.actAll(actions) : this.act(action))) {
       this.#refusedAt = this.#place;
       this.frames.changed("moment");
     } else if (!playsOn && !lab.steps()[n]?.done) this.time.playUntilStep(n);

@@ -131,10 +131,18 @@ export class Captions {
     this.countViolations();
   }
 
-  /** Shows the latest violation. */
-  tellViolation() {
-    const violated = this.run.verdicts().filter((verdict) => verdict.status === "violated");
-    this.#violations = violated.length;
+  /** Shows the violation that a finished lesson is about, if there is one. */
+  tellAnswer() {
+    const property = this.run.need().lessonParts()?.violates;
+    if (property) this.tellViolation(property);
+  }
+
+  /** Shows the latest violation, of one property or of all. */
+  tellViolation(property?: string) {
+    const violated = this.run
+      .verdicts()
+      .filter((verdict) => verdict.status === "violated" && verdict.property === (property ?? verdict.property));
+    this.countViolations();
     const last = violated.reduce((a, b) => ((b.witness?.at_us ?? 0) > (a?.witness?.at_us ?? -1) ? b : a), violated[0]);
     if (last?.run) this.run.setFocus(last.run);
     if (last) this.show({ text: last.text, event: null, verdict: last });

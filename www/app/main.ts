@@ -14,6 +14,7 @@ import { followRun } from "./run-address.ts";
 import { followVersion } from "./version.ts";
 import "../ui/header.ts";
 import "../story/story.ts";
+import "../story/switches.ts";
 import "../stage/views.ts";
 import "../pair/titles.ts";
 import "../stage/stage.ts";

@@ -39,10 +39,13 @@ export async function replayWith(app: App, plan: object, change: string) {
   await app.time.seekTime(at_us);
   // A finished lesson stays finished: go on until the steps that this setting prevents are given up.
   const { start_us = 0, end_us = 0 } = app.run.scenario ?? {};
-  if (app.lab === lab && wasFinished && !lab?.goal()) await app.time.seekTime(at_us + end_us - start_us);
+  // The fix's steps are never given up, so that run plays on to its own end.
+  const isOpen = app.lab === lab && wasFinished && !lab?.goal();
+  const isFix = lab?.lessonParts()?.is_fix;
+  if (isOpen && !isFix) await app.time.seekTime(at_us + end_us - start_us);
   if (app.lab === lab) {
     app.caption.say(said);
-    if (playing) app.time.play();
+    if (playing || (isOpen && isFix && !lab?.steps().some(({ due }) => due))) app.time.play();
   }
   return true;
 }
@@ -63,4 +66,12 @@ export function toggleRule(app: App, { id, name: rule, on }: MutantRow) {
 export function runWithCorrectRules(app: App) {
   const plan = withVariant({ ...app.run.need().plan(), mutants: [] }, "second", { mutants: [] });
   if (restart(app, plan, t("The run restarts with correct rules."))) app.time.play();
+}
+
+/** Starts the lesson's second run, which performs its steps by itself. */
+export function runWithFix(app: App) {
+  const plan = app.run.need().fixPlan();
+  if (!plan || !restart(app, plan, t("The run restarts with the fix."))) return;
+  app.time.setSpeed(app.run.scenario?.pace ?? app.run.need().cursor().speed);
+  app.time.playUntilStep(app.run.need().steps().length);
 }

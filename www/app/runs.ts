@@ -3,7 +3,7 @@
 import type { Lab, ScenarioText, TraceFile } from "../netsplit.js";
 import { language, t } from "../ui/language.ts";
 import { list, refusal, time } from "../ui/words.ts";
-import { alone } from "./address.ts";
+import { alone, HOME } from "./address.ts";
 import type { AddressBar } from "./address-bar.ts";
 import { currentBranchOf } from "./branches.ts";
 import type { Captions } from "./caption.ts";
@@ -207,8 +207,10 @@ export class Runs {
     if (!this.#opening) return;
     this.#opening = false;
     if (this.caption.current.text === "") this.caption.tellLatest();
-    // A scenario whose first step is to watch waits for the user to press Play.
-    if (this.#plays && this.run.lab?.steps()[0]?.action) this.time.play();
+    // A scenario whose first step is to watch waits for the user to press Play. So does a lesson, whose steps are timed.
+    const { id = "", prediction } = this.run.scenario ?? {};
+    const isLesson = id === "" ? prediction : this.wasm.catalogue.some((card) => card.id === id && card.kind === "lesson");
+    if (this.#plays && this.run.lab?.steps()[0]?.action && (id === HOME || !isLesson)) this.time.play();
     document.documentElement.dataset.lab = "ready";
   }
 

@@ -54,6 +54,7 @@ export class Time {
     }
     if (tick.paused_by === "quiet") this.caption.say(t("Nothing more will happen in this run."));
     if (tick.paused_by === "goal") this.#watch(null);
+    if (tick.paused_by === "goal" || (tick.paused_by === "violation" && lab.goal())) this.caption.tellAnswer();
     if (tick.paused_by === "step") {
       const { watched } = this;
       if (watched !== null && !lab.steps()[watched]?.done) return lab.play();

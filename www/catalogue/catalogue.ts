@@ -401,10 +401,17 @@ class Catalogue {
       h("strong", null, card.title),
       h("span", null, card.question),
       h("small", null, `${card.system_name}, ${card.minutes} min, ${levels()[card.level] ?? card.level}`),
+      h("small", null, this.#placeOf(card)),
       card.falls.length > 0 &&
         h("small", null, unchecked()[card.falls[0] ?? ""] ?? t("Violates: {properties}", { properties: list(fallsOf(card)) })),
       open && h("small", null, t("Currently open")),
     );
+  }
+
+  /** A lesson's number, or the lesson that a variant belongs to. */
+  #placeOf({ lesson, parent }: Card) {
+    if (lesson !== null) return t("Lesson {n}", { n: lesson });
+    return `${t("A variant of:")} ${this.#app.wasm.catalogue.find(({ id }) => id === parent)?.title}`;
   }
 
   #picture(card: Card) {

@@ -13,6 +13,7 @@ import { preparePrint } from "../ui/print.ts";
 import { list } from "../ui/words.ts";
 import { type EmbedOptions, NAMES } from "./options.ts";
 import "../story/story.ts";
+import "../story/switches.ts";
 import "../stage/action-bar.ts";
 import "../stage/views.ts";
 import "../pair/titles.ts";
@@ -73,6 +74,7 @@ function regions({ story, actions, views }: EmbedOptions) {
       part("netsplit-stage"),
       part("netsplit-results"),
       actions && region("netsplit-actions", "toolbar", t("Actions")),
+      story && actions && part("netsplit-switches"),
       region("netsplit-cut-bar", "group", t("Partition the network")),
       part("netsplit-caption"),
       part("netsplit-failure"),

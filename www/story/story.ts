@@ -3,14 +3,16 @@
  * next step is the page's only primary button.
  */
 
-import { HOME, isLink, linkTo, parseAddress } from "../app/address.ts";
-import type { Change, ScenarioText, StepState } from "../netsplit.js";
+import { HOME, isLink, parseAddress } from "../app/address.ts";
+import type { Change, LessonParts, ScenarioText, StepState } from "../netsplit.js";
 import { drawChoices } from "../pair/featured.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { language, t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
-import { list, time, unbroken } from "../ui/words.ts";
+import { time, unbroken } from "../ui/words.ts";
+import { explanation, measured, onward, runAgainButton } from "./outcome.ts";
+import { answerTo, predictionForm, predictionResult, saveAnswer } from "./prediction.ts";
 
 class Story extends Part {
   #head = h("div", { class: "story-head" });
@@ -21,6 +23,7 @@ class Story extends Part {
   /** What was measured, in a run that the scenario's explanation does not describe. */
   #measured = h("div", { class: "story-measured" });
   #changes: Change[] = [];
+  #parts: LessonParts | null = null;
   #title = "";
   /** Tells screen readers that the goal is met. */
   #said = h("p", { role: "status", class: "hidden" });
@@ -42,7 +45,8 @@ class Story extends Part {
     const { scenario } = this.app.run;
     if (!scenario) return;
     this.#changes = this.app.lab?.scenario() ? this.app.lab.changes() : [];
-    this.#answer = null;
+    this.#parts = this.app.lab?.lessonParts() ?? null;
+    this.#answer = answerTo(scenario);
     this.#asked = false;
     this.removeAttribute("data-unfolded");
     this.querySelector(".opening-story")?.remove();
@@ -124,11 +128,14 @@ class Story extends Part {
     const told = goal || this.#asked;
     // The explanation replaces the introduction, but not the notice of changed settings.
     this.#head.querySelector("p")?.toggleAttribute("hidden", told && this.#changes.every(({ rule }) => rule));
-    this.#drawGuess(lab.missed() ? null : scenario.prediction, told);
-    if (told) drawChoices(this.app, this.#choices, () => this.#focusChoice());
+    this.#drawGuess(scenario, told);
+    // The opening page keeps its strip as low as the prerendered one.
+    this.toggleAttribute("data-asking", scenario.id !== HOME && open === 0 && this.app.actions.doneUntil(Infinity).length === 0);
+    if (told && !this.#parts?.switches.length) drawChoices(this.app, this.#choices, () => this.#focusChoice());
     this.#drawEnd(scenario, told, done.includes(true));
     // This is the primary button only when no step is left.
-    for (const on of this.#end.querySelectorAll(".told, .next")) on.classList.toggle("primary", goal);
+    for (const on of this.#end.querySelectorAll(this.#parts?.fix ? ".told, .fix" : ".told, .next"))
+      on.classList.toggle("primary", goal);
     setText(this.#said, goal ? t('The scenario is complete. See "What happened" for the explanation.') : "");
     // The focused button disappears after the last step or when the explanation opens.
     const step = this.#steps.querySelector("[data-key=step]") as HTMLElement | null;
@@ -168,123 +175,50 @@ class Story extends Part {
   }
 
   /** @param told whether the answer is revealed */
-  #drawGuess(prediction: ScenarioText["prediction"], told: boolean) {
-    redraw(this.#guess, [prediction, this.#answer, told], () => {
-      if (!prediction || (told && this.#answer === null)) return [];
-      if (told && this.#answer !== null) {
-        const right = this.#answer === prediction.right;
-        const answer = prediction.answers[prediction.right] ?? "";
-        return [
-          h(
-            "p",
-            null,
-            right
-              ? t("You predicted correctly: {answer}.", { answer })
-              : t("You predicted: {guess}. What happened: {answer}.", { guess: prediction.answers[this.#answer] ?? "", answer }),
-          ),
-        ];
-      }
-      return [
-        h(
-          "details",
-          { open: this.#answer !== null },
-          h("summary", { key: "guess" }, t("Make a prediction")),
-          h(
-            "fieldset",
-            { class: "choice" },
-            h("legend", null, prediction.question),
-            prediction.answers.map((answer, n) =>
-              h(
-                "label",
-                null,
-                h("input", {
-                  type: "radio",
-                  name: "guess",
-                  key: `guess${n}`,
-                  checked: this.#answer === n,
-                  onchange: () => this.#guessed(n),
-                }),
-                answer,
-              ),
-            ),
-          ),
-        ),
-      ];
-    });
-  }
-
-  #guessed(n: number) {
-    this.#answer = n;
-    this.#draw();
-  }
-
-  /** The check results and measurements at the cursor. */
-  #drawMeasured({ happened }: ScenarioText) {
-    const verdicts = this.app.run.verdicts();
-    const failed = verdicts.filter(({ status }) => status === "violated");
-    const all = verdicts.length;
-    const checks = failed.length
-      ? t("{n} of {all} {all|check|checks} failed: {names}.", {
-          n: failed.length,
-          all,
-          names: list(failed.map(({ name }) => name)),
-        })
-      : t("None of the {all} checks failed.", { all });
-    const paragraphs = [...this.app.run.need().measured(), happened ? `${checks} ${this.#whyUnexplained()}` : checks];
-    redraw(this.#measured, paragraphs, () => paragraphs.map((text) => h("p", null, unbroken(text))));
-  }
-
-  /** Says in which way the explanation is about another run than this one, if it is. */
-  #caveat({ id }: ScenarioText) {
-    const isOld = id !== "" && this.app.lab?.notices().some(({ name }) => name === "behaviour");
-    const text = isOld
-      ? t("This run keeps an old version of the system. The explanation describes the current one.")
-      : this.#changes.length > 0 && t("The explanation describes the scenario's original settings.");
-    return text && h("p", { class: "muted" }, text);
-  }
-
-  #whyUnexplained() {
-    if (this.#changes.length === 0) return t("This run did not go as the scenario describes, so its explanation does not apply.");
-    return this.#changes.every(({ rule }) => rule)
-      ? t("The scenario's explanation applies only to its original rules.")
-      : t("The scenario's explanation applies only to its original settings.");
+  #drawGuess(scenario: ScenarioText, told: boolean) {
+    const prediction = told ? null : scenario.prediction;
+    const choose = (answer: number) => {
+      saveAnswer(scenario, answer);
+      this.#answer = answer;
+    };
+    redraw(this.#guess, [prediction, this.app.run.n], () => [prediction && predictionForm(prediction, this.#answer, choose)]);
   }
 
   #drawEnd(scenario: ScenarioText, told: boolean, begun: boolean) {
-    const { catalogue } = this.app.wasm;
+    const { app } = this;
     const tell = () => {
       this.#asked = true;
       this.#draw();
     };
-    const happened = this.#changes.some(({ featured }) => !featured) || this.app.lab?.missed() ? "" : scenario.happened;
-    if (told && !happened) this.#drawMeasured(scenario);
-    const drawn = redraw(
-      this.#end,
-      [scenario.next, scenario.sources, told ? catalogue.length : begun, told && happened, this.app.run.n],
-      () => {
-        if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
-        const [next, ...others] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
-        return [
-          // Expands the story when it is collapsed to a strip.
-          h("button", { type: "button", class: "told", onclick: () => this.#unfold() }, t("What happened")),
-          h("h3", { tabindex: -1 }, t("What happened")),
-          happened ? [this.#caveat(scenario), h("p", null, unbroken(happened))] : this.#measured,
-          this.#choices,
-          next && h("a", { class: "next", href: linkTo(next.id) }, t("Next:"), " ", next.title),
-          others.length > 0 &&
-            h(
-              "p",
-              null,
-              t("Or:"),
-              " ",
-              ...others.flatMap((card, n) => [n > 0 && ", ", h("a", { href: linkTo(card.id) }, card.title)]),
-              ".",
-            ),
-          scenario.sources.length > 0 && h("p", { class: "sources" }, scenario.sources.join("; ")),
-        ];
-      },
-    );
+    const missed = app.lab?.missed();
+    const applies = !missed && this.#changes.every(({ featured }) => featured) && !this.#isSwitched;
+    const explained = applies && this.#parts?.paragraphs.length ? this.#parts : null;
+    if (told && !explained) {
+      const paragraphs = measured(app, scenario, this.#changes);
+      redraw(this.#measured, paragraphs, () => paragraphs.map((text) => h("p", null, unbroken(text))));
+    }
+    const state = [scenario.next, scenario.sources, told ? app.wasm.catalogue.length : begun, told && explained, app.run.n];
+    const drawn = redraw(this.#end, state, () => {
+      if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
+      const result =
+        !missed && scenario.prediction && this.#answer !== null && predictionResult(scenario.prediction, this.#answer);
+      return [
+        // Expands the story when it is collapsed to a strip.
+        h("button", { type: "button", class: "told", onclick: () => this.#unfold() }, t("What happened")),
+        result,
+        h("h3", { tabindex: -1, class: result && "hidden" }, t("What happened")),
+        explained ? explanation(app, scenario, explained, this.#changes) : this.#measured,
+        !this.#parts?.switches.length && this.#choices,
+        runAgainButton(app, this.#parts),
+        onward(app, scenario),
+      ];
+    });
     if (drawn && told) this.#showEnd();
+  }
+
+  /** Whether the run differs from a lesson that has switches. Its explanation is about one position of each. */
+  get #isSwitched() {
+    return this.#changes.length > 0 && Boolean(this.#parts?.switches.length);
   }
 }
 customElements.define("netsplit-story", Story);

@@ -4,6 +4,7 @@ import { html, nothing, render } from "lit-html";
 import { isCatalogue } from "../app/address.ts";
 import { singleKey } from "../app/preferences.ts";
 import { followCatalogue, openCatalogue } from "../catalogue/catalogue.ts";
+import type { ScenarioText } from "../netsplit.js";
 import { openShare } from "../share/share.ts";
 import { openDisplay } from "./display.ts";
 import { h, setText } from "./dom.ts";
@@ -36,8 +37,15 @@ class Header extends Part {
       const { scenario } = this.app.run;
       const { trace } = this.app.runs;
       if (trace) setText(crumb, `${t("Your files")} / ${trace.name}`);
-      else if (scenario) setText(crumb, `${scenario.system_name} / ${scenario.title}`);
+      else if (scenario) setText(crumb, `${this.#place(scenario)} / ${scenario.title}`);
     });
+  }
+
+  /** The system's name and, for a lesson, its position. */
+  #place({ id, system, system_name }: ScenarioText) {
+    const lessons = this.app.wasm.catalogue.filter((card) => card.system === system && card.kind === "lesson");
+    const n = lessons.find((card) => card.id === id)?.lesson;
+    return n ? t("{system}, lesson {n} of {all}", { system: system_name, n, all: lessons.length }) : system_name;
   }
 }
 customElements.define("netsplit-header", Header);

@@ -19,6 +19,8 @@ pub struct LessonParts {
     fix: Option<String>,
     /// True if this is the run with the fix.
     is_fix: bool,
+    /// The id of the property whose violation ends the lesson, if any.
+    violates: Option<String>,
     switches: Vec<LessonSwitch>,
 }
 
@@ -52,6 +54,7 @@ impl LessonParts {
             takeaway: text("takeaway", &lesson.takeaway),
             fix: lesson.fix.as_ref().map(|fix| text("fix.label", &fix.label)),
             is_fix: lesson.is_fix,
+            violates: lesson.violates().map(str::to_owned),
             switches: switches.collect(),
         }
     }

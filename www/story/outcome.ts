@@ -1,0 +1,85 @@
+/** The end of the story: the explanation or what was measured, the takeaway, the run with the fix, and where to go next. */
+
+import { linkTo } from "../app/address.ts";
+import type { App } from "../app/app.ts";
+import { runWithCorrectRules, runWithFix } from "../app/run-again.ts";
+import type { Change, LessonParts, ScenarioCard, ScenarioText } from "../netsplit.js";
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { list, unbroken } from "../ui/words.ts";
+
+/** The scenario's own paragraphs and takeaway. */
+export function explanation(app: App, { id }: ScenarioText, { paragraphs, takeaway }: LessonParts, changes: Change[]) {
+  const isOld = id !== "" && app.lab?.notices().some(({ name }) => name === "behaviour");
+  const caveat = isOld
+    ? t("This run keeps an old version of the system. The explanation describes the current one.")
+    : changes.length > 0 && t("The explanation describes the scenario's original settings.");
+  const paragraph = (phrases: (typeof paragraphs)[number]) =>
+    h(
+      "p",
+      null,
+      phrases.map(({ text, hue }) => (hue ? h("b", { "data-hue": hue }, unbroken(text)) : unbroken(text))),
+    );
+  return [
+    caveat && h("p", { class: "muted" }, caveat),
+    ...paragraphs.map(paragraph),
+    takeaway !== "" && h("p", { class: "takeaway" }, unbroken(takeaway)),
+  ];
+}
+
+/** The check results and measurements at the cursor, for a run that the explanation does not describe. */
+export function measured(app: App, { happened }: ScenarioText, changes: Change[]) {
+  const verdicts = app.run.verdicts();
+  const failed = verdicts.filter(({ status }) => status === "violated").map(({ name }) => name);
+  const all = verdicts.length;
+  const checks = failed.length
+    ? t("{n} of {all} {all|check|checks} failed: {names}.", { n: failed.length, all, names: list(failed) })
+    : t("None of the {all} checks failed.", { all });
+  return [...app.run.need().measured(), happened ? `${checks} ${whyUnexplained(changes)}` : checks];
+}
+
+function whyUnexplained(changes: Change[]) {
+  if (changes.length === 0) return t("This run did not go as the scenario describes, so its explanation does not apply.");
+  return changes.every(({ rule }) => rule)
+    ? t("The scenario's explanation applies only to its original rules.")
+    : t("The scenario's explanation applies only to its original settings.");
+}
+
+/** The button for the lesson's fix or, in a scenario without one, for the correct rules. */
+export function runAgainButton(app: App, parts: LessonParts | null) {
+  if (parts?.fix) return h("button", { type: "button", class: "fix", key: "fix", onclick: () => runWithFix(app) }, parts.fix);
+  const n = parts?.is_fix
+    ? 0
+    : app.run
+        .need()
+        .rules()
+        .mutants.filter(({ on }) => on).length;
+  const label = t("Run again with the correct {n|rule|rules}", { n });
+  return n > 0 && h("button", { type: "button", class: "correct", key: "fix", onclick: () => runWithCorrectRules(app) }, label);
+}
+
+/** Links to the next scenarios, to a variant's lesson and to a lesson's variants. */
+export function onward({ wasm: { catalogue } }: App, scenario: ScenarioText) {
+  const link = (card: ScenarioCard) => h("a", { href: linkTo(card.id) }, card.title);
+  const parent = catalogue.find(({ id }) => id === catalogue.find((card) => card.id === scenario.id)?.parent);
+  const variants = catalogue.filter((card) => card.parent === scenario.id);
+  const [next, ...rest] = scenario.next.flatMap((id) => catalogue.filter((card) => card.id === id));
+  const others = rest.filter((card) => card !== parent && !variants.includes(card));
+  return [
+    next && h("a", { class: "next", href: linkTo(next.id) }, t("Next:"), " ", next.title),
+    others.length > 0 && h("p", null, t("Or:"), " ", ...others.flatMap((card, n) => [n > 0 && ", ", link(card)]), "."),
+    parent && parent !== next && h("p", null, t("A variant of:"), " ", link(parent)),
+    variants.length > 0 &&
+      h(
+        "details",
+        { class: "variants" },
+        h("summary", null, t("{n} {n|variant|variants} of this lesson", { n: variants.length })),
+        h(
+          "ul",
+          null,
+          variants.map((card) => h("li", null, link(card))),
+        ),
+      ),
+    scenario.sources.length > 0 && h("p", { class: "sources" }, scenario.sources.join("; ")),
+  ];
+}
