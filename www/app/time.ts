@@ -54,22 +54,24 @@ export class Time {
     }
     if (tick.paused_by === "quiet") this.caption.say(t("Nothing more will happen in this run."));
     if (tick.paused_by === "goal") this.#watch(null);
-    if (tick.paused_by === "goal" || (tick.paused_by === "violation" && lab.goal())) this.caption.tellAnswer();
-    if (tick.paused_by === "step") {
-      const { watched } = this;
-      if (watched !== null && !lab.steps()[watched]?.done) return lab.play();
-      this.#watch(null);
-      if (watched === null) return;
-      const n = watched + 1;
-      if (lab.steps()[watched]?.missed_us !== null)
-        return this.caption.say(t("Step {n} ended without its expected result.", { n }));
-      if (!this.caption.isUnread) this.caption.tellLatest(this.#levelOfCause());
-      const { current } = this.caption;
-      this.caption.show({
-        ...current,
-        text: `${current.event?.text ?? current.text} ${t("Step {n} is done.", { n })}`,
-      });
-    }
+    if (tick.paused_by === "step") this.#stepEnded();
+    if ((tick.paused_by === "goal" || tick.paused_by === "step") && lab.goal()) this.caption.tellAnswer();
+  }
+
+  /** Plays on if the user waits for a later step, and otherwise says how the step ended. */
+  #stepEnded() {
+    const lab = this.run.need();
+    const { watched } = this;
+    if (watched === null) return;
+    const step = lab.steps()[watched];
+    if (!(step?.done ?? lab.goal())) return lab.play();
+    this.#watch(null);
+    if (!step) return;
+    const n = watched + 1;
+    if (step.missed_us !== null) return this.caption.say(t("Step {n} ended without its expected result.", { n }));
+    if (!this.caption.isUnread) this.caption.tellLatest(this.#levelOfCause());
+    const { current } = this.caption;
+    this.caption.show({ ...current, text: `${current.event?.text ?? current.text} ${t("Step {n} is done.", { n })}` });
   }
 
   /**

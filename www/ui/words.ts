@@ -55,7 +55,8 @@ export function speed(usPerMs: number) {
   if (usPerMs === 60_000) return t("1 min per second");
   if (usPerMs > 1000) return t("{n}× speed", { n: trimmed(usPerMs / 1000) });
   if (usPerMs === 1000) return t("real time");
-  return t("1/{n} speed", { n: Math.round(1000 / usPerMs) });
+  const n = Math.round(1000 / usPerMs);
+  return n > 1 ? t("1/{n} speed", { n }) : t("{n}× speed", { n: trimmed(usPerMs / 1000) });
 }
 
 /**

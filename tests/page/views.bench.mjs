@@ -1,0 +1,75 @@
+/** The frame rate of the views with a time axis, in runs with 50 clients and at least 10,000 events. */
+import { plan } from "./crowd.mjs";
+import { launch, serve, sizes } from "./harness.mjs";
+
+const SECONDS = Number(process.env.SECONDS ?? 6);
+const CLIENTS = 50;
+const EVENTS = 10_000;
+
+/** For each view: its system, number of servers, settings and verbs. */
+const VIEWS = {
+  leases: ["lock", 6, { ttl_us: 1_000_000 }, ["use"]],
+  requests: ["rpc", 1, {}, ["charge", "read"]],
+  plot: ["rpc", 1, {}, ["charge", "read"]],
+  clocks: ["clock", 5, { lamport: 1, vector: 1 }, ["event", "send"]],
+  intervals: ["clock", 3, { truetime: 1, epsilon_us: 7_000 }, ["commit"]],
+};
+
+const site = await serve();
+const browser = await launch();
+try {
+  const page = await browser.newPage({ viewport: sizes.desktop });
+  await page.goto(site.url);
+  await page.waitForSelector(":root[data-lab=ready]", { state: "attached", timeout: 60_000 });
+  for (const [view, run] of Object.entries(VIEWS)) {
+    await open(page, run);
+    await page.locator(`#view-${view}`).click();
+    const value = Number((await frameRate(page)).toFixed(2));
+    console.log(JSON.stringify({ name: `page: ${view} view, frames`, value, unit: "1/s", peer: null, peer_value: null }));
+  }
+} finally {
+  await browser.close();
+  await site.stop();
+}
+
+/** Opens a run in which each client sends about one request per second, and goes to its 10,000th event. */
+async function open(page, [system, servers, settings, verbs]) {
+  const world = {
+    ...plan(servers, CLIENTS),
+    system,
+    settings: Object.entries(settings).map(([name, value]) => ({ name, value })),
+  };
+  Object.assign(world.workload.generator, {
+    every_us_min: 500_000,
+    every_us_max: 1_500_000,
+    mix: verbs.map((verb) => [verb, 1]),
+  });
+  const refused = await page.evaluate(
+    async ({ world, events }) => {
+      const { app } = document.querySelector("netsplit-lab");
+      const refused = await app.runs.openPlan(world, "50 clients");
+      for (let seconds = 1; refused === null && app.lab.cursor().event < events; seconds++)
+        await app.time.seekTime(seconds * 1e6);
+      return refused;
+    },
+    { world, events: EVENTS },
+  );
+  if (refused !== null) throw new Error(refused);
+}
+
+/** Plays in real time. */
+function frameRate(page) {
+  return page.evaluate(async (seconds) => {
+    const { app } = document.querySelector("netsplit-lab");
+    app.time.setSpeed(1_000);
+    app.time.play();
+    // The first second is for warming up.
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+    const begin = performance.now();
+    let frames = 0;
+    for (; performance.now() - begin < seconds * 1000; frames++) await new Promise(requestAnimationFrame);
+    if (!app.run.playing) throw new Error("the run paused during the measurement");
+    app.time.pause();
+    return (frames * 1000) / (performance.now() - begin);
+  }, SECONDS);
+}
