@@ -75,7 +75,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("stored.deleted", "deleted"),
     ("stored.copies", "{has} of {needs} {needs|copy|copies}"),
     ("stored.has", "has the acknowledged {write}"),
-    ("stored.has.short", "has {write}"),
+    ("stored.has.short", "still has {write}"),
     ("stored.lacks", "lacks the acknowledged {write}"),
     ("stored.lacks.short", "lacks {write}"),
     ("result.ok", "done"),
