@@ -35,12 +35,17 @@ impl TimeAxis {
     /// Compresses the longest stretch between two of these times, if it would take up much of the plot. The axis changes smoothly
     /// while that stretch grows, so include the cursor's time.
     pub(crate) fn compressed(self, busy_us: impl IntoIterator<Item = u64>) -> TimeAxis {
+        self.compressed_by(busy_us, COMPRESSION_MAX)
+    }
+
+    /// Like [`TimeAxis::compressed`], but by at most the factor `most`.
+    pub(crate) fn compressed_by(self, busy_us: impl IntoIterator<Item = u64>, most: f64) -> TimeAxis {
         let mut times: Vec<u64> = busy_us.into_iter().filter(|at_us| self.shows(*at_us as f64)).collect();
         sorted::sort_by(&mut times, Ord::cmp);
         let Some(gap) = times.windows(2).max_by_key(|gap| gap[1] - gap[0]) else { return self };
         let (from_us, to_us) = (gap[0] as f64, gap[1] as f64);
         let rest_us = self.to_us - self.from_us - (to_us - from_us);
-        let idle_scale = (IDLE_SHARE * rest_us / (to_us - from_us).max(1.0)).max(1.0 / COMPRESSION_MAX);
+        let idle_scale = (IDLE_SHARE * rest_us / (to_us - from_us).max(1.0)).max(1.0 / most);
         if idle_scale < 1.0 { TimeAxis { idle_us: (from_us, to_us), idle_scale, ..self } } else { self }
     }
 
