@@ -6,8 +6,10 @@
 
 pub mod checks;
 pub mod core;
+mod readings;
 mod requirements;
 mod show;
+mod views;
 
 use crate::base::NodeId;
 use crate::base::random::Sequence;
@@ -32,7 +34,9 @@ use crate::systems::clock::core::notes;
 use crate::systems::clock::core::rules::{MUTANTS, Rules};
 use crate::systems::clock::core::stamp::Carried;
 use crate::systems::clock::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
-use crate::systems::{Category, Entry, VALUE, live};
+use crate::systems::controls::Controls;
+use crate::systems::past::Past;
+use crate::systems::{Axis, Category, Entry, VALUE, View, live};
 use std::sync::{Arc, OnceLock};
 
 /// The system's registry entry.
@@ -42,6 +46,8 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::clock::TEXTS,
+    views: &[View { id: "intervals", axis: Axis::None, draw: |input| views::intervals::draw(input, Past::default()) }],
+    controls: Controls { draw_past: &[("intervals", views::intervals::draw)], ..Controls::NONE },
     shelf: Category { id: "order", broken_rules: false },
     template: "clock/vectors-tell",
     usual_verb: "put",
@@ -216,7 +222,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: &[],
         verbs: VERBS,
-        views: &["cluster", "space-time"],
+        views: &["cluster", "intervals", "space-time"],
         promises: Promises {
             survives_damaged_disks: false,
             premises: &[("interval", Premise::TrueClocks), ("external-consistency", Premise::TrueClocks)],

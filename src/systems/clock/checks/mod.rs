@@ -29,6 +29,7 @@ use crate::systems::clock::core::config::Mode;
 use crate::systems::clock::core::message::Object;
 use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::time_node::TIME_SERVER;
+use crate::systems::clock::readings::Readings;
 use broadcast::Broadcasts;
 use offsets::Offsets;
 use processes::Processes;
@@ -73,6 +74,7 @@ pub struct ClockChecks {
     events_seen: EventsSeen,
     violations: Violations,
     memory: Memory,
+    readings: Readings,
 }
 
 impl ClockChecks {
@@ -85,7 +87,18 @@ impl ClockChecks {
             Mode::TrueTime => Memory::TrueTime(Transactions::default()),
             Mode::Sync => Memory::Sync(Offsets::default()),
         };
-        ClockChecks { mode, events_seen: EventsSeen::default(), violations: Violations::default(), memory }
+        ClockChecks {
+            mode,
+            events_seen: EventsSeen::default(),
+            violations: Violations::default(),
+            memory,
+            readings: Readings::new(mode),
+        }
+    }
+
+    /// The records for the Intervals view.
+    pub(super) fn readings(&self) -> &Readings {
+        &self.readings
     }
 
     /// The properties of the current mode.
@@ -170,6 +183,7 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
         if !self.events_seen.advance(world) {
             return;
         }
+        self.readings.record(event, world);
         if let Memory::Sync(memory) = &mut self.memory
             && matches!(event.kind, EventKind::Acted | EventKind::Started)
             && let Some(Node::Time(server)) = world.hosts().first().map(|host| &host.core)

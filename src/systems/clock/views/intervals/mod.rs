@@ -1,0 +1,128 @@
+//! The Intervals view: physical clocks on one axis of true time.
+//!
+//! Each mode has its picture of the latest thing that happened: `commits` for TrueTime, `exchanges` for clock synchronization,
+//! `hybrid` for hybrid clocks, and `wall_clocks` for the algorithms that read no clock. The axis fits itself to that.
+
+mod cards;
+mod commits;
+mod exchanges;
+mod hybrid;
+mod picture;
+mod wall_clocks;
+
+use crate::base::NodeId;
+use crate::contract::inspect::Status;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::scene::{Role, Scene};
+use crate::sim::World;
+use crate::sim::kernel::Process;
+use crate::systems::ViewInput;
+use crate::systems::clock::Clocks;
+use crate::systems::clock::core::config::Config;
+use crate::systems::clock::readings::Readings;
+use crate::systems::past::{Flight, Past};
+use crate::words::{self, Lang};
+
+/// Draws the view.
+pub(in crate::systems::clock) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let Some(run) = CheckedWorld::<Clocks>::of(input.run) else {
+        return Scene::new(input.options.width, input.options.height, "");
+    };
+    let world = run.world();
+    let now_us = (input.now_us as u64).max(world.kernel().now_us());
+    let moment = &Moment { input, past, world, config: &world.deployment().config, lang: input.options.lang, now_us };
+    match run.checks().readings() {
+        Readings::Commits(commits) => commits::draw(moment, commits),
+        Readings::Estimates(estimates) => exchanges::draw(moment, estimates),
+        Readings::Hybrid(events) => hybrid::draw(moment, events),
+        Readings::Unused => wall_clocks::draw(moment),
+    }
+}
+
+/// The run at the cursor, and the words for it.
+struct Moment<'a> {
+    input: &'a ViewInput<'a>,
+    past: Past<'a>,
+    world: &'a World<Clocks>,
+    config: &'a Config,
+    lang: Lang,
+    now_us: u64,
+}
+
+impl Moment<'_> {
+    fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.config.servers).map(NodeId)
+    }
+
+    /// A node's wall clock at the cursor, microseconds.
+    fn reading_us(&self, node: NodeId) -> i64 {
+        self.world.kernel().node(node).map_or(0, |state| state.clock.read(self.now_us).wall_us)
+    }
+
+    /// The time by which a node's wall clock is ahead of the true time, microseconds.
+    fn skew_us(&self, node: NodeId) -> i64 {
+        self.reading_us(node).saturating_sub_unsigned(self.now_us)
+    }
+
+    fn is_running(&self, node: NodeId) -> bool {
+        self.world.process(node) == Process::Running
+    }
+
+    /// The messages that ended within these times, and those in flight.
+    fn flights(&self, from_us: u64, to_us: u64) -> Vec<Flight> {
+        self.past.flights(self.input.run, from_us..=to_us)
+    }
+
+    fn is_violated(&self, property: &str) -> bool {
+        let run = self.input.run;
+        run.fallen() > 0
+            && run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status == Status::Violated)
+    }
+
+    /// The text with the key `intervals.KEY`.
+    fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
+        words::format(self.lang, &format!("intervals.{key}"), args)
+    }
+
+    /// The text with the key `intervals.KEY`, whose only argument is a duration in microseconds.
+    fn say_time(&self, key: &str, us: u64) -> String {
+        self.say(key, &[("time", &self.duration(us))])
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        words::node_name(self.lang, node, self.input.names.nodes)
+    }
+
+    fn duration(&self, us: u64) -> String {
+        words::duration(self.lang, us)
+    }
+
+    /// A clock reading in milliseconds, without a unit: the whole part, and the decimals if there are any.
+    fn milliseconds(&self, us: i64) -> (String, String) {
+        let whole = format!("{}{}", if us < 0 { "-" } else { "" }, us.unsigned_abs() / 1_000);
+        match us.unsigned_abs() % 1_000 {
+            0 => (whole, String::new()),
+            rest => (whole, format!("{}{rest:03}", words::word(self.lang, "number.point"))),
+        }
+    }
+
+    /// A clock reading in milliseconds with all its digits, without a unit.
+    fn exact(&self, us: i64) -> String {
+        let (whole, decimals) = self.milliseconds(us);
+        whole + &decimals
+    }
+
+    /// A skew in words: `clock 6 ms ahead`.
+    fn skew(&self, us: i64) -> String {
+        match us {
+            0 => self.say("clock-exact", &[]),
+            1.. => self.say_time("clock-ahead", us.unsigned_abs()),
+            _ => self.say_time("clock-behind", us.unsigned_abs()),
+        }
+    }
+}
+
+/// The hue of a server's physical clock.
+fn hue(node: NodeId) -> Role {
+    Role::epoch(u64::from(node.0) + 1)
+}

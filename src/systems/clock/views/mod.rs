@@ -1,0 +1,3 @@
+//! The views that only the clock system has.
+
+pub(super) mod intervals;
