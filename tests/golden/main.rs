@@ -3,6 +3,7 @@
 //! `NETSPLIT_REWRITE=1 cargo test --test golden` writes the files anew; look at them before committing.
 
 mod history;
+mod intervals;
 mod pictures;
 mod replicas;
 mod space_time;
