@@ -97,7 +97,7 @@ fn a_crash_ends_the_wait_and_leaves_the_order_open() {
 #[test]
 fn an_interval_that_misses_the_true_time_says_so() {
     let scene = desktop(&set(performed("commit-wait"), "epsilon_us", 2_000), 103);
-    assert_shows(&scene, &["±2 ms", "Actual error: 6 ms", "106 to 110 ms misses the true time"]);
+    assert_shows(&scene, &["±2 ms", "Actual error: 6 ms", "misses true time"]);
     assert!(is_red(&scene));
 }
 

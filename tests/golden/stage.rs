@@ -147,7 +147,7 @@ fn no_text_overlaps_another_or_leaves_the_stage() {
     let faults = [[minority()], [Action::Crash(NodeId(0))]];
     let elections = (700..1_300).step_by(50).flat_map(|at_ms| faults.iter().map(move |fault| (PARTITION, at_ms, &fault[..])));
     let others =
-        ["lock/raft-herd", "lock/clock-jump", "rpc/three-tiers", "clock/siblings", "clock/hybrid-skew", "clock/commit-wait"];
+        ["lock/raft-herd", "lock/clock-jump", "rpc/three-tiers", "clock/siblings", "clock/hybrid-unbounded", "clock/commit-wait"];
     for (id, at_ms, faults) in elections.chain(others.map(|id| (id, 1_205, &[][..]))) {
         let run = run(id, at_ms, faults);
         for (width, height) in [(1140.0, 600.0), (768.0, 420.0), (640.0, 300.0), (360.0, 280.0), (288.0, 180.0)] {

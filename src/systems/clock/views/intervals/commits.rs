@@ -155,8 +155,9 @@ fn draw_interval(picture: &mut Picture<'_>, lane: &Lane, side: Side) {
     let text = moment
         .say(if is_missed { "interval-missed" } else { "interval" }, &[("node", &moment.name(lane.server)), ("range", &range)]);
     let style = SpanStyle::Tinted(if is_missed && moment.is_violated("interval") { Role::Violated } else { role });
+    let short = if is_missed { moment.say("interval-missed.short", &[]) } else { range };
     let period = (interval.earliest_us as f64, interval.latest_us as f64);
-    if let Some(area) = picture.bar(period, side.lane, style, &[&text, &range]) {
+    if let Some(area) = picture.bar(period, side.lane, style, &[&text, &short]) {
         picture.sheet.describe(area, || format!("interval:{}", u8::from(side.edge == side.lane.top)), || format!("{text}."));
     }
     if let Some(timestamp) = lane.timestamp() {
@@ -177,7 +178,8 @@ fn draw_wait(picture: &mut Picture<'_>, timestamp: &Timestamp, side: Side, is_to
     };
     let short = moment.say_time(key, length_us);
     let long = moment.say("until-past", &[("wait", &short), ("timestamp", &moment.milliseconds(timestamp.value_us).0)]);
-    let texts = [long.as_str(), short.as_str()];
+    let brief = moment.say_time(&format!("{key}.short"), length_us);
+    let texts = [long.as_str(), short.as_str(), brief.as_str()];
     let period = (timestamp.chosen_us as f64, timestamp.chosen_us as f64 + length_us as f64);
     if timestamp.wait_end_us.is_some() && waited_us > 0 {
         let to_reply = Shape::line(picture.at(period.1, side.outer.middle().y), picture.at(period.1, side.edge));

@@ -176,7 +176,7 @@ fn draw_bar(picture: &mut Picture<'_>, lane: &Lane) {
     let Some(mark) = lane.featured.filter(|mark| mark.distance_us() > 0) else {
         let current = (moment.now_us, moment.reading_us(lane.node));
         let (true_us, reading_us) = lane.featured.map_or(current, |mark| (mark.event.at_us, mark.event.reading_us as i64));
-        if reading_us != true_us as i64 {
+        if lane.featured.is_none() || reading_us != true_us as i64 {
             wall_clocks::draw_skew(picture, lane.node, (true_us, reading_us), lane.bar);
         }
         return;
@@ -242,5 +242,6 @@ fn label_mark(picture: &mut Picture<'_>, mark: &Mark, row: Area) {
     let size = if row.height >= 30.0 { 17.0 } else { picture.size };
     let label = Label::new(text, size, if mark.is_rejected { Role::Ink } else { mark.role() }).bold();
     let above = Point::new(picture.axis.x(mark.event.at_us as f64), row.top - label.height() / 2.0 - 0.5);
-    picture.sheet.label(&label, &[(above.by(4.0, 0.0), Anchor::Start), (above, Anchor::Middle), (above, Anchor::End)]);
+    let places = [(above.by(4.0, 0.0), Anchor::Start), (above, Anchor::Middle), (above, Anchor::End)];
+    picture.sheet.label(&label, &places[usize::from(above.x + label.width() > row.right())..]);
 }
