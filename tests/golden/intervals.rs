@@ -91,7 +91,7 @@ fn commit_wait_keeps_the_order() {
 #[test]
 fn a_crash_ends_the_wait_and_leaves_the_order_open() {
     let plan = with_fault(set(performed("commit-wait"), "deadline_us", 30_000), 107, Action::Crash(NodeId(0)));
-    assert_shows(&desktop(&plan, 150), &["Commit wait: 5 ms", "Commit 1: no reply", "crashed", "Any order is valid"]);
+    assert_shows(&desktop(&plan, 150), &["waits 5 ms", "Commit 1: no reply", "crashed", "Any order is valid"]);
 }
 
 #[test]
