@@ -129,13 +129,22 @@ pub fn cards() -> Vec<Card> {
     all().iter().map(card).collect()
 }
 
+/// The properties that a scenario's broken rules violate. One that they violate only together, such as recovery from an overload,
+/// is the scenario's subject and comes first.
 fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
     let known = info(&scenario.system).map_or(&[][..], |info| info.mutants);
     let mut properties: Vec<&str> =
         known.iter().filter(|mutant| scenario.plan.mutants.iter().any(|id| id == mutant.id)).map(|mutant| mutant.falls).collect();
     sorted::sort_by(&mut properties, Ord::cmp);
     properties.dedup();
-    properties
+    let is_expected = |property: &str| {
+        let verdict = format!("verdict {property} = violated");
+        scenario.expect.iter().any(|expected| expected.that.split(" and ").any(|condition| condition == verdict))
+    };
+    let all = info(&scenario.system).filter(|_| !properties.is_empty()).map_or(&[][..], |info| info.properties);
+    let joint =
+        all.iter().copied().filter(|property| known.iter().all(|mutant| mutant.falls != *property) && is_expected(property));
+    joint.chain(properties).collect()
 }
 
 /// The kinds of faults, as lists offer them.
