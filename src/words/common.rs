@@ -178,6 +178,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("branch.shortest", "shortest violation at {at}: {action}"),
     ("change.servers", "Servers: {n}"),
     ("change.clients", "Clients: {n}"),
+    ("change.token", "1 token"),
+    ("change.tokens", "{n} tokens"),
     ("change.load", "Requests per client per second: {n}"),
     ("change.broken", "\"{rule}\""),
     ("change.fixed", "\"{rule}\" corrected"),

@@ -161,6 +161,14 @@ pub(crate) fn count(lang: Lang, n: u64) -> String {
     if n < SEPARATED_FROM { n.to_string() } else { grouped(n, text(lang, "number.separator").unwrap_or_default()) }
 }
 
+/// A number of thousandths as a decimal: `14`, `0.1`.
+pub(crate) fn thousandths(lang: Lang, n: u64) -> String {
+    match format!("{:03}", n % 1_000).trim_end_matches('0') {
+        "" => (n / 1_000).to_string(),
+        fraction => format!("{}{}{fraction}", n / 1_000, point(lang)),
+    }
+}
+
 /// The decimal separator.
 fn point(lang: Lang) -> &'static str {
     text(lang, "number.point").unwrap_or(".")

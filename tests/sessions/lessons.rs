@@ -267,6 +267,9 @@ fn every_kind_of_changed_setting_is_named() {
     let named = changes(&storm, &plan);
     assert_eq!(named[..2], ["Clients: 3", "Requests per client per second: 5"]);
     assert!(named.len() == 3 && named[2].ends_with("\" corrected"), "{named:?}");
+    let budget = [setting("budget_capacity_mtok", 100_000), setting("budget_call_mtok", 100)];
+    let plan = Plan { settings: [&storm.plan.settings[..], &budget].concat(), ..storm.plan.clone() };
+    assert_eq!(changes(&storm, &plan), ["Retry budget: 100 tokens", "Gain from a new call: 0.1 tokens"]);
 
     let map = built_in("router/region-down");
     let info = netsplit::systems::info("router").expect("a system");

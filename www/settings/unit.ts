@@ -1,4 +1,4 @@
-/** Display units for settings. Plans use microseconds, and the form uses milliseconds and seconds. */
+/** Display units for settings. Plans use microseconds and thousandths of a token, and the form uses larger units. */
 import { numbers, t } from "../ui/language.ts";
 
 export interface Unit {
@@ -9,10 +9,10 @@ export interface Unit {
 }
 
 /** Units by the suffix of a setting's name. */
-const ENDINGS: [string, () => string][] = [
-  ["_ppm", () => t("millionths")],
-  ["_percent", () => "%"],
-  ["_mtok", () => t("thousandths of a token")],
+const ENDINGS: [string, () => Unit][] = [
+  ["_ppm", () => ({ name: t("millionths"), size: 1 })],
+  ["_percent", () => ({ name: "%", size: 1 })],
+  ["_mtok", () => ({ name: t("tokens"), size: 1_000 })],
 ];
 
 /** The most readable unit for a duration. */
@@ -27,7 +27,7 @@ const timeUnit = (us: number): Unit =>
 export function unitOf(name: string, typical: number): Unit {
   if (/_us($|_)/.test(name)) return timeUnit(Math.abs(typical));
   const ending = ENDINGS.find(([end]) => name.endsWith(end));
-  return { name: ending?.[1]() ?? "", size: 1 };
+  return ending?.[1]() ?? { name: "", size: 1 };
 }
 
 /** Formats a range bound in the largest whole unit: `1 h`. */

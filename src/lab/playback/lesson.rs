@@ -122,11 +122,7 @@ impl Playback {
         match change {
             Change::Servers(n) => counted("change.servers", n.to_string()),
             Change::Clients(n) => counted("change.clients", n.to_string()),
-            Change::Load(rate) => {
-                let digits = format!("{}.{:03}", rate / 1_000, rate % 1_000);
-                let digits = digits.trim_end_matches('0').trim_end_matches('.');
-                counted("change.load", digits.replace('.', words::word(lang, "number.point")))
-            }
+            Change::Load(rate) => counted("change.load", words::render::thousandths(lang, *rate)),
             Change::Setting { of: owner, setting, value } => {
                 let text = self.setting_text(setting, *value);
                 match *owner {

@@ -269,6 +269,10 @@ impl RowContext {
         match row.choices.get(value as usize) {
             Some(choice) => (*choice).to_owned(),
             None if row.name.split('_').any(|part| part == "us") && value >= 0 => words::duration(self.lang, value as u64),
+            None if row.name.ends_with("_mtok") && value >= 0 => {
+                let key = if value == 1_000 { "change.token" } else { "change.tokens" };
+                words::format(self.lang, key, &[("n", &words::render::thousandths(self.lang, value as u64))])
+            }
             None if (row.min, row.max) == (0, 1) => words::word(self.lang, if value == 1 { "yes" } else { "no" }).to_owned(),
             None => value.to_string(),
         }
