@@ -701,8 +701,8 @@ fn a_plot_shows_the_window_of_time_that_is_looked_at() {
     assert!(all.contains(">30 s<") && !all.contains(">12.5 s<"));
     assert!(slow.contains(">12.5 s<") && !slow.contains(">30 s<"));
     // The cursor is in its middle, and nowhere if it is elsewhere.
-    let cursor = |svg: &str| svg.matches(r#"stroke-width="2""#).count();
-    assert_eq!((cursor(&slow), cursor(&picture(Some((16e6, 20e6))))), (2, 0), "one in each panel");
+    let cursor = |svg: &str| svg.matches(r##"stroke="#1B1F24" stroke-width="1.5""##).count();
+    assert_eq!((cursor(&slow), cursor(&picture(Some((16e6, 20e6))))), (1, 0));
 }
 
 #[test]
@@ -719,7 +719,7 @@ fn goodput_and_how_long_calls_took() {
     for width in [320.0, 360.0, 768.0, 1140.0] {
         for height in [150.0, 300.0] {
             let named = |lang, name: &str| to_svg(&picture(width, height, lang), Theme::Light.palette()).matches(name).count();
-            for name in [">per second<", ">calls<", ">attempts<", ">done in time<", ">fault<"] {
+            for name in [">calls per second<", ">attempts/s<", ">Offered load<", ">Fault<"] {
                 assert_eq!(named(Lang::En, name), 1, "{name} at {width} x {height}");
             }
             assert_eq!(named(Lang::De, ">Störung<"), 1, "{width} x {height}");

@@ -21,6 +21,7 @@ mod router_map;
 mod router_words;
 mod rpc;
 mod rpc_callers;
+mod rpc_plot;
 mod rpc_tiers;
 mod sentences;
 mod store_ap;

@@ -6,7 +6,6 @@ use netsplit::drawing::scene::Scene;
 use netsplit::drawing::scene::{Form, Role, Shape};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{compile, library};
-use netsplit::systems::rpc::requests::load_of;
 use netsplit::systems::rpc::requests::requests_of;
 use netsplit::systems::{info, open};
 use netsplit::timeline::{self, Session};
@@ -83,21 +82,6 @@ fn what_waits_for_nobody_is_told() {
     let (waiting, late) = requests.server.as_ref().expect("a server").waiting;
     assert!(waiting > 500 && late > waiting / 2, "{waiting} {late}");
     assert!(drawn(&lab, "requests").label.contains(&format!("{waiting} requests queued, {late} of them expired.")));
-}
-
-#[test]
-fn the_plot_says_the_last_whole_second() {
-    let mut lab = watched("rpc/metastable", Lang::En);
-    assert_eq!(drawn(&lab, "plot").label, "No data yet.");
-    at(&mut lab, 20 * SECOND + 500 * MS);
-    let load = load_of(lab.session().run());
-    assert_eq!(load.len(), 21);
-    let last = load[19];
-    assert!(last.offered > 250 && last.goodput == 0 && !last.trouble, "{last:?}");
-    assert!(load[11].trouble, "the trigger is on");
-    let said =
-        format!("In second 20, {} calls began, {} attempts reached the server and 0 calls succeeded.", last.demand, last.offered);
-    assert_eq!(labels(&drawn(&lab, "plot"), "plot"), [said]);
 }
 
 #[test]

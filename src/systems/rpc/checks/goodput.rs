@@ -20,7 +20,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// Number of seconds of history kept.
-const MOST: usize = 600;
+pub(super) const MOST: usize = 600;
 
 /// What happened in a second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -79,6 +79,11 @@ impl Goodput {
             trouble: sum.trouble || second.trouble,
             ..sum
         })
+    }
+
+    /// The p50, p95 and p99 latency of the latest second so far, microseconds.
+    pub(crate) fn latest_latency_us(&self) -> Option<[u64; 3]> {
+        percentiles(&mut self.times_us.clone())
     }
 
     /// Time passes up to an event. `server_us` is what the server's monotonic clock showed at a moment of true time up to now.

@@ -10,7 +10,8 @@
 //! - `reads`: read your writes;
 //! - `work`: expired and repeatedly failing requests;
 //! - `tiers`: attempts per call at the last tier;
-//! - [`goodput`], [`latency`]: load, recovery and latency per second.
+//! - [`goodput`], [`latency`]: load, recovery and latency per second;
+//! - `load`: further records for the Plot view.
 
 mod breakers;
 mod calls;
@@ -18,6 +19,7 @@ mod clean_end;
 pub mod effects;
 pub mod goodput;
 pub mod latency;
+pub(crate) mod load;
 pub mod notes;
 mod rates;
 mod reads;
@@ -76,12 +78,13 @@ pub struct RpcChecks {
     reads: reads::Reads,
     goodput: goodput::Goodput,
     tiers: tiers::Tiers,
+    load: load::Load,
 }
 
 // Only the individual checkers: `encode_state` puts the violations first.
 encode_fields!(RpcChecks {
     effects, calls, clean_end, retries, breakers, rates, work, reads, goodput, tiers;
-    skip config, events_seen, violations
+    skip config, events_seen, violations, load
 });
 
 impl RpcChecks {
@@ -101,6 +104,7 @@ impl RpcChecks {
             reads: reads::Reads::default(),
             goodput: goodput::Goodput::default(),
             tiers: tiers::Tiers::default(),
+            load: load::Load::default(),
         }
     }
 
@@ -112,6 +116,20 @@ impl RpcChecks {
     /// Demand, load and goodput by the second.
     pub fn goodput(&self) -> &goodput::Goodput {
         &self.goodput
+    }
+
+    /// Attempts, the queue, faults and breakers over time.
+    pub(crate) fn load(&self) -> &load::Load {
+        &self.load
+    }
+
+    pub(crate) fn config(&self) -> &Config {
+        &self.config
+    }
+
+    /// Whether goodput has missed its time limit for recovery and is still not back.
+    pub(crate) fn is_stuck(&self) -> bool {
+        self.goodput.bad_us() > self.config.recovery_us
     }
 }
 
@@ -154,6 +172,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for RpcChecks {
         let violations = &mut self.violations;
         let server = self.config.worker();
         self.goodput.passes(event, &self.config, (|| has_trouble(world), |at_us| clock_at(world, server, at_us)), violations);
+        self.load.event(event, world, server);
         self.calls.event(event, world, &self.config, violations);
         let Some(node) = event.node().filter(|node| event.kind.is_step() && world.process(*node) == Process::Running) else {
             return;

@@ -1,0 +1,91 @@
+//! Faults as hatched bands behind all panels.
+
+use super::Plot;
+use super::panel::Panel;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::systems::rpc::checks::load::{Fault, FaultKind};
+use crate::words;
+
+/// A fault in view.
+pub(super) struct Band {
+    area: Area,
+    /// Its kind and duration: `Pause, 3 s`.
+    title: String,
+    /// What it does to the server; may be empty.
+    about: String,
+}
+
+/// The key of a fault's name, to which `.about`, `.during` and `.after` are added.
+fn key(kind: FaultKind) -> &'static str {
+    match kind {
+        FaultKind::Down => "plot.crash",
+        FaultKind::Paused => "plot.pause",
+        FaultKind::SlowMessages(_) | FaultKind::SlowWork(_) => "plot.slowdown",
+    }
+}
+
+/// Draws the faults of the last tier with their exact times, and all others by the second.
+pub(super) fn draw_bands(sheet: &mut Sheet, plot: &Plot<'_>) -> Vec<Band> {
+    let (chart, whole) = (plot.chart, plot.columns.plot);
+    let band = |span, title, about| Some(Band { area: plot.axis.bar(span, whole.middle().y, whole.height)?, title, about });
+    let is_explained = |(from_us, to_us): (f64, f64)| {
+        chart.faults.iter().any(|fault| fault.from_us as f64 <= to_us + 1e6 && from_us <= fault.to_us as f64)
+    };
+    let others = plot.stretches(|second| second.calls.trouble && !is_explained(second.span())).filter_map(|stretch| {
+        band((stretch.first()?.span().0, stretch.last()?.span().1), plot.text("plot.trouble", &[]), String::new())
+    });
+    let own = chart.faults.iter().filter_map(|fault| band(chart.span_of(fault), title(plot, fault), about(plot, fault.kind)));
+    let bands: Vec<Band> = own.chain(others).collect();
+    for (n, Band { area, title, about }) in bands.iter().enumerate() {
+        sheet.push(Shape::rect(area.corner(), area.width, area.height, 0.0).filled(Role::Raised));
+        sheet.hatch(*area);
+        let edges = [area.left, area.right()].map(|x| (Point::new(x, area.top), Point::new(x, area.bottom())));
+        sheet.push(Shape::hatch(edges.to_vec()).outlined(Role::Line, 1.0));
+        sheet.describe(
+            *area,
+            || format!("fault:{n}"),
+            || if about.is_empty() { title.clone() } else { format!("{title}: {about}") },
+        );
+    }
+    bands
+}
+
+fn title(plot: &Plot<'_>, fault: &Fault) -> String {
+    let (from_us, to_us) = plot.chart.span_of(fault);
+    plot.text(key(fault.kind), &[("for", &words::duration(plot.lang, (to_us - from_us) as u64))])
+}
+
+fn about(plot: &Plot<'_>, kind: FaultKind) -> String {
+    let server = ("server", &*plot.chart.server);
+    match kind {
+        FaultKind::Down | FaultKind::Paused => plot.text(&format!("{}.about", key(kind)), &[server]),
+        FaultKind::SlowMessages(us) => plot.text("plot.slowdown.messages", &[server, ("each", &words::duration(plot.lang, us))]),
+        FaultKind::SlowWork(factor) => plot.text("plot.slowdown.work", &[server, ("factor", &factor.to_string())]),
+    }
+}
+
+/// Names each band at its top, the latest first.
+pub(super) fn name_bands(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, bands: &[Band]) {
+    for Band { area, title, about } in bands.iter().rev() {
+        let short = Label::new(title, plot.size(17.0), Role::Ink).bold();
+        for label in [short.clone().line(about, plot.size(14.0), Role::Muted), short] {
+            let at = |x: f64| Point::new(x, area.top + label.height() / 2.0 + 1.0);
+            let mut places = vec![(at(area.left - 6.0), Anchor::End), (at(area.right() + 6.0), Anchor::Start)];
+            places.insert(if label.width() < area.width { 0 } else { 2 }, (at(area.middle().x), Anchor::Middle));
+            places.retain(|(at, anchor)| panel.is_clear(label.area(*at, *anchor)));
+            if sheet.label(&label, &places).is_some() {
+                break;
+            }
+        }
+    }
+}
+
+/// The cursor's time relative to the latest fault of the last tier: `27 s after the pause`.
+pub(super) fn since_latest(plot: &Plot<'_>) -> Option<String> {
+    let fault = plot.chart.faults.iter().max_by_key(|fault| fault.to_us)?;
+    let seconds = ((plot.chart.now_us - fault.to_us as f64) / 1e6).floor();
+    let when = if seconds < 0.0 { "during" } else { "after" };
+    Some(plot.text(&format!("{}.{when}", key(fault.kind)), &[("seconds", &(seconds as u64).to_string())]))
+}
