@@ -190,9 +190,9 @@ fn changes(scenario: &Compiled, plan: &Plan) -> Vec<String> {
 
 #[test]
 fn a_cured_storm_ends_with_its_recovery() {
-    let scenario = built_in("rpc/metastable");
+    let scenario = built_in("rpc/token-budget");
     let mut plan = scenario.plan.clone();
-    plan.settings.push(setting("budget_capacity_mtok", 100_000));
+    plan.settings.push(setting("attempts", 1));
     let mut lab = opened(&scenario, &plan);
     finish(&mut lab);
     assert_eq!(met(&lab)[1..], [None; 3], "there is no storm");
@@ -312,9 +312,9 @@ fn a_reader_who_sets_one_old_default_has_changed_a_setting() {
 #[test]
 fn a_file_of_a_run_with_other_settings_lacks_the_scenarios_texts() {
     let (story, mut plan) = (library::find("rpc/metastable"), built_in("rpc/metastable").plan);
-    assert!(write::run(&plan, story, 0).expect("it can be saved").contains("320 attempts"));
+    assert!(write::run(&plan, story, 0).expect("it can be saved").contains("metastable failure:"));
     plan.cluster.clients = 1;
-    assert!(!write::run(&plan, story, 0).expect("it can be saved").contains("320 attempts"));
+    assert!(!write::run(&plan, story, 0).expect("it can be saved").contains("metastable failure:"));
 }
 
 #[test]

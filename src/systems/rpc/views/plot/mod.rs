@@ -90,7 +90,8 @@ struct Plot<'a> {
 impl<'a> Plot<'a> {
     fn new(chart: &'a Chart, options: &ViewOptions) -> Plot<'a> {
         let columns = Columns::new(options, true);
-        let (from_us, to_us) = options.span.unwrap_or(((chart.now_us - SPAN_US.1).max(0.0), chart.now_us.max(SPAN_US.0)));
+        let end_us = chart.seconds.last().map_or(0.0, |last| last.span().1).max(chart.now_us);
+        let (from_us, to_us) = options.span.unwrap_or(((end_us - SPAN_US.1).max(0.0), end_us.max(SPAN_US.0)));
         let seconds = &chart.seconds[chart.seconds.partition_point(|second| second.span().1 <= from_us)..];
         Plot {
             chart,
