@@ -719,7 +719,7 @@ fn goodput_and_how_long_calls_took() {
     for width in [320.0, 360.0, 768.0, 1140.0] {
         for height in [150.0, 300.0] {
             let named = |lang, name: &str| to_svg(&picture(width, height, lang), Theme::Light.palette()).matches(name).count();
-            for name in [">calls per second<", ">attempts/s<", ">Offered load<", ">Fault</text>"] {
+            for name in [">78<", ">attempts/s<", ">Offered load<", ">Fault</text>"] {
                 assert_eq!(named(Lang::En, name), 1, "{name} at {width} x {height}");
             }
             assert_eq!(named(Lang::De, ">Störung</text>"), 1, "{width} x {height}");

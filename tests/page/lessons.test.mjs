@@ -89,22 +89,32 @@ test("a step whose action is refused can be played to", async (t) => {
 });
 
 test("a cured storm is not told as a storm", async (t) => {
-  const visit = await lab.visit(t, { path: "?tab=settings#rpc/metastable", calm: true });
+  const visit = await lab.visit(t, { path: "?tab=settings#rpc/above-the-boundary", calm: true });
   const { page } = visit;
   await set(page, "Requests per client per second", "5");
   assert.match(await story(page), /Settings changed\..*Requests per client per second: 5\./);
-  assert.doesNotMatch(await story(page), /80 calls|keeps it overloaded|prediction/);
+  assert.doesNotMatch(await story(page), /receives only 30|Is it safe|prediction/);
   assert.ok((await press(page)).length <= 3);
   for (const reloaded of [false, true]) {
     if (reloaded) await page.reload();
     await page.getByRole("heading", { name: "What happened" }).waitFor();
     assert.match(
       await story(page),
-      /Settings changed[\s\S]*multiply\sThe expected result did not come by [\d.]+ s[\s\S]*recovered at 1\d\.000 s/,
+      /Settings changed[\s\S]*after the slowdown\sThe expected result did not come by [\d.]+ s[\s\S]*recovered at 1\d\.000 s/,
     );
-    assert.doesNotMatch(await story(page), /320 attempts|expired requests/);
+    assert.doesNotMatch(await story(page), /120 per second|sustains itself/);
   }
   await visit.assertAccessible();
+});
+
+test("the retry budget is shown and typed in whole tokens", async (t) => {
+  const { page } = await lab.visit(t, { path: "?tab=settings#rpc/above-the-boundary", calm: true });
+  assert.equal(await page.locator("#setting-budget_timeout_mtok").inputValue(), "14");
+  assert.match(await page.locator("#about-budget_capacity_mtok").innerText(), /Try 100 tokens/);
+  await set(page, "Retry budget", "100");
+  assert.match(await story(page), /Retry budget: 100 tokens/);
+  const { settings } = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
+  assert.equal(settings.findLast(({ name }) => name === "budget_capacity_mtok").value, 100_000);
 });
 
 test("a finished lesson stays finished when a setting of the second run prevents a step", async (t) => {
@@ -136,7 +146,7 @@ test("earlier runs are in one menu, which names their settings", async (t) => {
   ]);
   await visit.assertAccessible();
   await page.getByRole("menuitem").last().click();
-  await page.locator(".question", { hasText: "What keeps it overloaded?" }).waitFor({ state: "attached" });
+  await page.locator(".question", { hasText: "A server stalls for three seconds." }).waitFor({ state: "attached" });
 });
 
 test("every empty cluster opens with its nodes started, also after a change of settings", async (t) => {

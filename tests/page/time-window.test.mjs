@@ -207,7 +207,7 @@ test("a plot and leases show the time bar's window", async (t) => {
     page.locator("#stage").evaluate((element, view) => {
       const stage = element;
       const svg = stage.app.lab.svg(view, stage.options()).value;
-      const lines = [...new DOMParser().parseFromString(svg, "image/svg+xml").querySelectorAll("polyline[stroke-width='2']")];
+      const lines = [...new DOMParser().parseFromString(svg, "image/svg+xml").querySelectorAll("polyline[stroke-width='1.5']")];
       const [x] = lines.map((line) => line.getAttribute("points")?.split(" ") ?? []).find(([from, , to]) => from === to) ?? [];
       return stage.getBoundingClientRect().left + Number(x);
     }, view);

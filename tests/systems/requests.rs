@@ -65,7 +65,7 @@ fn a_server_that_asks_is_named_as_what_it_is() {
 /// Also where rows have one line.
 #[test]
 fn an_open_breaker_is_seen_at_every_size() {
-    let mut lab = watched("rpc/breaker", Lang::En);
+    let mut lab = watched("rpc/never-half-opens", Lang::En);
     at(&mut lab, 13 * SECOND);
     for (width, height) in [(360.0, 240.0), (1200.0, 700.0)] {
         let scene = lab.scene("requests", &ViewOptions::sized(width, height)).expect("there is such a view");
@@ -76,7 +76,7 @@ fn an_open_breaker_is_seen_at_every_size() {
 
 #[test]
 fn what_waits_for_nobody_is_told() {
-    let mut lab = watched("rpc/metastable", Lang::En);
+    let mut lab = watched("rpc/token-budget", Lang::En);
     at(&mut lab, 20 * SECOND);
     let requests = requests_of(lab.session().run()).expect("there are requests");
     let (waiting, late) = requests.server.as_ref().expect("a server").waiting;
@@ -86,7 +86,7 @@ fn what_waits_for_nobody_is_told() {
 
 #[test]
 fn everything_stays_within_every_size_in_every_language() {
-    for (id, at_us) in [("rpc/metastable", 14 * SECOND), ("rpc/slow-server", 350 * MS), ("rpc/first-call", 50 * MS)] {
+    for (id, at_us) in [("rpc/token-budget", 14 * SECOND), ("rpc/slow-server", 350 * MS), ("rpc/first-call", 50 * MS)] {
         for lang in Lang::ALL {
             let mut lab = watched(id, lang);
             at(&mut lab, at_us);

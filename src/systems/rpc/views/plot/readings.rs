@@ -9,6 +9,8 @@ use crate::drawing::scene::{Anchor, Role, Shape};
 const GAP: f64 = 6.0;
 /// The least width of a card with its words beside the number. A narrower one is higher and has them below.
 const WIDE_CARD: f64 = 196.0;
+/// Below this height a column has room only for a small card, pixels.
+const LOW_COLUMN: f64 = 260.0;
 
 /// A curve's value at the cursor.
 pub(super) struct Reading {
@@ -39,8 +41,9 @@ impl Reading {
 
     fn height(&self, plot: &Plot<'_>) -> f64 {
         match self.content {
+            Content::Card(_) if plot.columns.side.height < LOW_COLUMN => 64.0,
             Content::Card(_) if plot.columns.side.width >= WIDE_CARD => 100.0,
-            Content::Card(_) => plot.columns.side.height.min(140.0),
+            Content::Card(_) => 140.0,
             _ => self.size(plot) * 1.25,
         }
     }
