@@ -99,7 +99,7 @@ pub struct ViewOptions {
     pub width: f64,
     /// Height in logical pixels.
     pub height: f64,
-    /// Id of the selected shape.
+    /// Id of the selected shape. Two shapes that are picked for comparison have a comma between their ids.
     pub selected: Option<String>,
     /// Id of the shape under the pointer.
     pub hover: Option<String>,

@@ -3,6 +3,10 @@
 use crate::base::{EventId, NodeId};
 use crate::words;
 
+/// The start of the ids of shapes that the reader compares in pairs. The page passes the picked ids as the selection, with a comma
+/// between them, and the shape that the keyboard is on as the focus.
+pub(crate) const PICK: &str = "pick:";
+
 /// A node, a message in flight or a directed link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Selectable {

@@ -152,9 +152,17 @@ impl<'a> Past<'a> {
                 open.to_us.get_or_insert(event.at_us);
             }
             if matches!(event.kind, EventKind::Paused | EventKind::Crashed) {
-                outages.push(Outage { node, is_pause: event.kind == EventKind::Paused, from_us: event.at_us, to_us: None });
+                let is_pause = event.kind == EventKind::Paused;
+                let to_us = if is_pause { None } else { self.restart_us(&event) };
+                outages.push(Outage { node, is_pause, from_us: event.at_us, to_us });
             }
         }
         outages
+    }
+
+    /// The time of a crashed node's next event, if the cursor has passed it. A planned restart is not among the faults.
+    fn restart_us(&self, crash: &Event) -> Option<u64> {
+        let at_us = self.0?.time_of(EventId::new(crash.id.place(), crash.id.n() + 1))?;
+        (at_us > crash.at_us && !self.positions(&(at_us..=at_us)).is_empty()).then_some(at_us)
     }
 }

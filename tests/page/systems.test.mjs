@@ -8,8 +8,8 @@ import { go, opens, twin, until } from "./reading.mjs";
 const lab = laboratory();
 
 const SHOWN = [
-  ["clock/vectors-tell", "cluster", [/\(0, 5, 2\)/]],
-  ["clock/siblings", "cluster", [/running/]],
+  ["clock/vectors-tell", "clocks", [/S3 at .*: receives \(1, 2, 1\)/]],
+  ["clock/siblings", "clocks", [/running/, /x = 2, x = 3/]],
   [
     "lock/clock-jump",
     "leases",

@@ -18,6 +18,9 @@ export type CutMode = {
   sides: Map<number, number>;
 };
 
+/** Whether the item is one of those that a view compares in pairs. */
+export const isPickable = (id: string | null): id is `pick:${string}` => id?.startsWith("pick:") ?? false;
+
 export class Look {
   view: ViewName = "cluster";
   /** Set in an embed without tabs, where the reader could not return from another view. */
@@ -79,7 +82,7 @@ export class Look {
       height,
       dpr,
       theme: this.theme,
-      selected: this.selected,
+      ...(isPickable(this.selected) ? { selected: this.selection, focus: this.selected } : { selected: this.selected }),
       hover: this.hovered,
       reduced_motion: this.settings.reducedMotion,
       verdicts_elsewhere: true,
@@ -90,6 +93,15 @@ export class Look {
 
   select(id: string | null) {
     if (this.selected === id) return;
+    this.selected = id;
+    if (!isPickable(id)) this.sight.picked = [];
+    this.frames.changed("look");
+  }
+
+  /** Adds an item to the comparison or takes it out. A third item starts a new comparison. */
+  pick(id: string) {
+    const picked = isPickable(this.selected) ? this.sight.picked : [];
+    this.sight.picked = picked.includes(id) ? picked.filter((each) => each !== id) : picked.length < 2 ? [...picked, id] : [id];
     this.selected = id;
     this.frames.changed("look");
   }
@@ -107,9 +119,10 @@ export class Look {
     this.frames.changed("look");
   }
 
-  /** The selection in URL form. Several nodes are `node:0,3`, the inspected one first. */
+  /** The selection in URL form. Several nodes are `node:0,3`, the inspected one first. Picked items are `pick:a,pick:b`. */
   get selection() {
     const { selected, selectedNode } = this;
+    if (isPickable(selected)) return this.sight.picked.join() || null;
     return selected && [selected, ...[...this.sight.chosen].filter((node) => node !== selectedNode)].join();
   }
 

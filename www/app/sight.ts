@@ -24,6 +24,8 @@ export class Sight {
   span: [number, number] | null = null;
   /** Nodes selected together. */
   chosen: Set<number> = new Set();
+  /** The items to compare, at most two; see `Look.pick`. */
+  picked: string[] = [];
   /** Whether a click adds to the selection. */
   choosing = false;
   /** Positions of dragged nodes, for each layout. */
@@ -35,6 +37,7 @@ export class Sight {
     this.log = { first: null, row: 0 };
     this.history = {};
     this.chosen = new Set();
+    this.picked = [];
     this.choosing = false;
     this.#moved = {};
   }

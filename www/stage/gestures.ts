@@ -4,12 +4,13 @@
  * A click selects and inspects an item, and a second click opens its actions. So does a long press or right click. Shift or
  * *Select more* adds to the selection. Dragging a node moves it. Dragging from empty space draws a partition line, selects a
  * rectangle with Shift, or pans when zoomed in. Ctrl+wheel and pinching zoom. While editing a partition, a click moves a node to
- * the other side.
+ * the other side. In a view that compares two items, a click or Enter picks one of them.
  *
  * Shift+Up/Down extends the selection, Shift+Space toggles a node, Alt+arrows move a node, Z and Shift+Z zoom, Ctrl+arrows pan,
  * and 0 shows everything.
  */
 
+import { isPickable } from "../app/look.ts";
 import { s } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Choosing, nodeOf } from "./choosing.ts";
@@ -123,7 +124,7 @@ export class Gestures {
 
   #hover(id: string | null) {
     this.#app.look.hover(id);
-    const clickable = this.#app.look.cut ? nodeOf(id) !== null : isInspected(id);
+    const clickable = this.#app.look.cut ? nodeOf(id) !== null : isInspected(id) || isPickable(id);
     const movable = this.#stage.zooms && this.#lens.zoom > 1;
     this.#stage.style.cursor = clickable ? "pointer" : movable ? "grab" : "";
   }
@@ -293,6 +294,7 @@ export class Gestures {
       if (node !== null) switchSide(this.#app, node);
       return;
     }
+    if (isPickable(click.id)) return this.#app.look.pick(click.id);
     if (node !== null && (click.shift || this.#sight.choosing)) return this.#choosing.toggle(node);
     const again = click.id !== null && click.id === this.#app.look.selected;
     if (again) return this.#menu(click.id as string);

@@ -1,6 +1,7 @@
 /** Node and message actions, shared by the menus and Inspect. */
 
 import type { App } from "../app/app.ts";
+import { isPickable } from "../app/look.ts";
 import { onlyEventsOf } from "../details/event-filter.ts";
 import { switchItems } from "../map/switches.ts";
 import type { Action, MessageRow, NodeRow } from "../netsplit.js";
@@ -121,7 +122,7 @@ export function severalOf({ lab, look: { sight, selectedNode } }: App): NodeRow[
   return [...chosen].sort((a, b) => a - b).flatMap((id) => lab?.node(id) ?? []);
 }
 
-/** Opens an item's action menu. */
+/** Opens an item's action menu. The only action of a pickable item is to pick it. */
 export function openActions(app: App, id: string, at: DOMRect) {
   const number = id.startsWith("node:") ? Number(id.slice("node:".length)) : null;
   const node = number === null ? null : app.lab?.node(number);
@@ -132,5 +133,6 @@ export function openActions(app: App, id: string, at: DOMRect) {
   else if (node) openMenu(node.name, [...switchItems(app, node.id), ...nodeActions(app, node), inspect], at);
   else if (message) openMenu(message.kind_name, [...messageActions(app, message), inspect], at);
   else if (id.startsWith("link:")) openLinkActions(app, id, at);
+  else if (isPickable(id)) app.look.pick(id);
   else app.look.openPanel("inspect");
 }

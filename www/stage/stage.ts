@@ -8,6 +8,7 @@
  */
 
 import { HOME, parseAddress } from "../app/address.ts";
+import { isPickable } from "../app/look.ts";
 import type { Target, ViewName, Which } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -180,8 +181,11 @@ export class Stage extends Part {
     const targets = this.targets();
     const name = this.app.run.isPair && this.app.lab?.summaries().find(({ run }) => run === this.run)?.name;
     this.#twin.ariaLabel = name ? `${name}. ${this.#label}` : this.#label;
-    const marked = (id: string) => id === selected || (id.startsWith("node:") && sight.chosen.has(Number(id.slice(5))));
-    redraw(this.#twin, [targets.map(({ id, label }) => [id, label]), selected, [...sight.chosen]], () =>
+    const marked = (id: string) =>
+      isPickable(id)
+        ? sight.picked.includes(id)
+        : id === selected || (id.startsWith("node:") && sight.chosen.has(Number(id.slice(5))));
+    redraw(this.#twin, [targets.map(({ id, label }) => [id, label]), selected, [...sight.chosen], sight.picked], () =>
       targets.map(({ id, label }) =>
         h("li", { role: "option", id: this.#twinId(id), "aria-selected": String(marked(id)) }, label),
       ),

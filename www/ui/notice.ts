@@ -7,13 +7,14 @@ import { html, render } from "lit-html";
 import { type LookQuery, linkTo, type Problem, SEED_MAX } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { branchesOf } from "../app/branches.ts";
+import { isPickable } from "../app/look.ts";
 import { h } from "./dom.ts";
 import { t } from "./language.ts";
 import { Part } from "./part.ts";
 import { list } from "./words.ts";
 
 /** Ids of selectable items. Node numbers are checked separately. */
-const SELECTABLE = /^(node|message|link|entry|event|edge):./;
+const SELECTABLE = /^(node|message|link|entry|event|edge|pick):./;
 
 /** Notices of a file that are shown in full. */
 const LISTED = 2;
@@ -48,6 +49,11 @@ export function showFileNotice(app: App) {
 /** @param select in the format of `Look.selection` */
 function choose(app: App, select: string) {
   const [first = "", ...others] = select.startsWith("node:") ? select.split(",") : [select];
+  if (isPickable(first)) {
+    app.look.select(null);
+    for (const id of first.split(",")) app.look.pick(id);
+    return;
+  }
   app.look.select(first);
   app.look.sight.chosen = new Set(others.length ? [app.look.selectedNode ?? 0, ...others.map(Number)] : []);
 }

@@ -46,8 +46,11 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::clock::TEXTS,
-    views: &[View { id: "intervals", axis: Axis::None, draw: |input| views::intervals::draw(input, Past::default()) }],
-    controls: Controls { draw_past: &[("intervals", views::intervals::draw)], ..Controls::NONE },
+    views: &[
+        views::clocks::VIEW,
+        View { id: "intervals", axis: Axis::None, draw: |input| views::intervals::draw(input, Past::default()) },
+    ],
+    controls: Controls { draw_past: &[("clocks", views::clocks::draw), ("intervals", views::intervals::draw)], ..Controls::NONE },
     shelf: Category { id: "order", broken_rules: false },
     template: "clock/vectors-tell",
     usual_verb: "put",
@@ -222,7 +225,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: &[],
         verbs: VERBS,
-        views: &["cluster", "intervals", "space-time"],
+        views: &["cluster", "clocks", "intervals", "space-time"],
         promises: Promises {
             survives_damaged_disks: false,
             premises: &[("interval", Premise::TrueClocks), ("external-consistency", Premise::TrueClocks)],

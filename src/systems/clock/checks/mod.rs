@@ -10,6 +10,7 @@
 //! but the clock algorithm is not at fault. Damaged records violate no property.
 
 mod broadcast;
+pub(crate) mod event_log;
 mod happens_before;
 pub mod notes;
 mod offsets;
@@ -24,6 +25,7 @@ use crate::contract::violation::properties;
 use crate::sim::kernel::Process;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
+use crate::systems::clock::core::Order;
 use crate::systems::clock::core::broadcaster::Broadcaster;
 use crate::systems::clock::core::config::Mode;
 use crate::systems::clock::core::message::Object;
@@ -31,6 +33,7 @@ use crate::systems::clock::core::node::Node;
 use crate::systems::clock::core::time_node::TIME_SERVER;
 use crate::systems::clock::readings::Readings;
 use broadcast::Broadcasts;
+use event_log::EventLog;
 use offsets::Offsets;
 use processes::Processes;
 use std::sync::Arc;
@@ -75,6 +78,7 @@ pub struct ClockChecks {
     violations: Violations,
     memory: Memory,
     readings: Readings,
+    event_log: EventLog,
 }
 
 impl ClockChecks {
@@ -93,12 +97,24 @@ impl ClockChecks {
             violations: Violations::default(),
             memory,
             readings: Readings::new(mode),
+            event_log: EventLog::new(servers),
         }
     }
 
     /// The records for the Intervals view.
     pub(super) fn readings(&self) -> &Readings {
         &self.readings
+    }
+
+    /// The latest events with their logical clocks.
+    pub(crate) fn event_log(&self) -> &EventLog {
+        &self.event_log
+    }
+
+    /// The true order of two written values of a key, by what their writers had read; `None` if it is not tracked.
+    pub(crate) fn order_of_writes(&self, key: u32, a: u64, b: u64) -> Option<Order> {
+        let Memory::Versions(memory) = &self.memory else { return None };
+        (!memory.lost).then(|| Order::of(a == b || memory.replaced_by(key, a, b), a == b || memory.replaced_by(key, b, a)))
     }
 
     /// The properties of the current mode.
@@ -196,6 +212,7 @@ impl<D: Deployment<Node = Node>> Checker<D> for ClockChecks {
         if world.process(node) != Process::Running {
             return;
         }
+        self.event_log.step(event, node, world);
         let violations = &mut self.violations;
         match (&mut self.memory, world.core(node)) {
             (Memory::Processes(memory), Node::Process(process)) => {

@@ -106,7 +106,8 @@ impl Versions {
         object.iter().any(|(_, sibling)| *sibling == value || self.replaced_by(key, value, *sibling))
     }
 
-    fn replaced_by(&self, key: u32, value: u64, by: u64) -> bool {
+    /// Whether the writer of `by` had read `value`, or a value that replaces it.
+    pub(super) fn replaced_by(&self, key: u32, value: u64, by: u64) -> bool {
         self.writes.get(&(key, by)).is_some_and(|write| write.replaces.contains(&value))
     }
 

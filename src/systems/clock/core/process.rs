@@ -28,7 +28,9 @@ pub struct Process {
     ready: bool,
     /// Number of its events since it started.
     events: u64,
-    /// Stamp of the last one.
+    /// The number of its latest local event, for display.
+    last_local: u64,
+    /// Stamp of its last event.
     stamp: Stamp,
     /// Selects its next spontaneous action.
     turn: u32,
@@ -40,7 +42,7 @@ pub struct Process {
     taken: Vec<(Actor, u64)>,
 }
 
-encode_fields!(Process { actor, ready, events, stamp, turn, names, left, taken; skip id, carried, config, starting });
+encode_fields!(Process { actor, ready, events, stamp, turn, names, left, taken; skip id, carried, config, starting, last_local });
 
 /// Accessors.
 impl Process {
@@ -56,6 +58,7 @@ impl Process {
             starting: None,
             ready: false,
             events: 0,
+            last_local: 0,
             stamp: Stamp::default(),
             turn: 0,
             names,
@@ -67,6 +70,17 @@ impl Process {
     /// Number of events since it started, counted independently of its clocks.
     pub fn events(&self) -> u64 {
         self.events
+    }
+
+    /// Whether its last event was neither a send nor a receive.
+    pub(crate) fn is_last_event_local(&self) -> bool {
+        self.last_local == self.events
+    }
+
+    /// The stamp of its last event. After it has left, the interval tree is the one that it left with.
+    pub(crate) fn last_stamp(&self) -> Stamp {
+        let left = || self.carried.itc.then(|| self.left.clone());
+        Stamp { itc: self.stamp.itc.clone().or_else(left), ..self.stamp.clone() }
     }
 
     /// The stamp of its last event.
@@ -214,6 +228,7 @@ impl Process {
         if self.can(out) {
             let vector = self.stamp.vector.as_ref().map(|vector| Arc::new(vector.ticked(self.actor)));
             self.tick(vector, now);
+            self.last_local = self.events;
             out.note(Note::new(&notes::ACTS, [self.events]));
         }
     }

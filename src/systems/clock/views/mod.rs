@@ -1,3 +1,4 @@
 //! The views that only the clock system has.
 
+pub(super) mod clocks;
 pub(super) mod intervals;

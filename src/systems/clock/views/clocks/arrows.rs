@@ -1,0 +1,200 @@
+//! The messages between servers, and the bands along them that show what A and B have seen.
+
+use super::diagram::{Diagram, Mark};
+use super::{Frame, LETTERS, hue};
+use crate::drawing::geometry::{Area, Point, direction_at};
+use crate::drawing::lanes::{Head, Label, Sheet};
+use crate::drawing::scene::{Dash, Role, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::sim::trace::{Event, EventKind, Loss};
+use crate::systems::clock::checks::event_log::{Activity, Subject};
+use crate::systems::past::{Fate, Flight, Past};
+
+/// The greatest number of messages that are drawn.
+const ARROWS_MAX: usize = 200;
+/// The greatest number of lost messages that get a label.
+const LOSS_LABELS: usize = 3;
+
+/// A message in the picture.
+pub(super) struct Arrow {
+    flight: Flight,
+    from: Point,
+    /// The receiving event, the tip of a message in flight, or the cross of a lost one.
+    to: Point,
+    /// The position among the marks of the event that received it.
+    target: Option<usize>,
+}
+
+/// The messages between servers. Background traffic is left out unless an event sent it or it caused one.
+pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -> Vec<Arrow> {
+    let (run, now_us, start_us) = (frame.input.run, frame.input.now_us, diagram.axis.start_us());
+    let senders = senders(past, diagram, run.now_us());
+    let arrow = |flight: Flight| {
+        let is_source = |(event, _): &&(Event, Point)| match flight.fate {
+            Fate::InFlight => event.node() == Some(flight.from) && event.at_us == flight.sent_us,
+            _ => event.id == flight.sent_by,
+        };
+        let source = senders.iter().find(is_source).map(|(_, at)| *at);
+        let target = match flight.fate {
+            Fate::Delivered(event) => diagram.marks.iter().position(|mark| mark.entry.event == event.id),
+            _ => None,
+        };
+        let is_background = matches!(run.info().messages.get(usize::from(flight.kind))?.name, "Gossip" | "Sync");
+        if is_background && source.is_none() && target.is_none() {
+            return None;
+        }
+        let (from_y, to_y) = (diagram.y(flight.from), diagram.y(flight.to));
+        let part = |at_us: f64| (at_us - flight.sent_us as f64) / (flight.end_us.saturating_sub(flight.sent_us).max(1)) as f64;
+        let on_the_way =
+            |at_us: f64, part: f64| Point::new(diagram.axis.x(at_us), from_y + (to_y - from_y) * part.clamp(0.0, 1.0));
+        let from = source.unwrap_or(on_the_way(flight.sent_us as f64, part(start_us as f64)));
+        let end_x = diagram.axis.x(flight.end_us as f64).max(from.x);
+        let to = match flight.fate {
+            Fate::InFlight => on_the_way(now_us, if flight.end_us as f64 > now_us { part(now_us) } else { 0.5 }),
+            Fate::Delivered(_) => target.map_or(Point::new(end_x, to_y), |target| diagram.marks[target].at),
+            // Half a lane before the receiver, so that the cross is not on a lane.
+            Fate::Lost(_) => Point::new(end_x, to_y - (to_y - from_y).signum() * diagram.pitch / 2.0),
+        };
+        Some(Arrow { flight, from, to, target })
+    };
+    let flights = past.flights(run, start_us..=run.now_us()).into_iter().rev();
+    let between_servers = flights.filter(|flight| flight.from.index().max(flight.to.index()) < frame.servers());
+    between_servers.filter(|flight| flight.end_us > start_us).filter_map(arrow).take(ARROWS_MAX).collect()
+}
+
+/// The trace events whose messages start at a mark: its own event, and the disk write that its messages wait for.
+fn senders(past: Past<'_>, diagram: &Diagram<'_>, now_us: u64) -> Vec<(Event, Point)> {
+    let mut senders = Vec::new();
+    past.visit(diagram.axis.start_us()..=now_us, |event, _| {
+        let own = if event.kind == EventKind::Persisted { event.cause } else { event.id };
+        senders.extend(diagram.marks.iter().find(|mark| mark.entry.event == own).map(|mark| (*event, mark.at)));
+    });
+    senders
+}
+
+impl Arrow {
+    /// Whether the line passes through an area.
+    pub(super) fn crosses(&self, area: Area) -> bool {
+        let (upper, lower) = if self.from.y < self.to.y { (self.from, self.to) } else { (self.to, self.from) };
+        let x = |y: f64| upper.towards(lower, ((y - upper.y) / (lower.y - upper.y).max(1.0)).clamp(0.0, 1.0)).x;
+        let (a, b) = (x(area.top), x(area.bottom()));
+        upper.y < area.bottom() && area.top < lower.y && a.min(b) < area.right() + 3.0 && area.left - 3.0 < a.max(b)
+    }
+}
+
+/// Draws the messages. Those in flight can be selected, for example to drop them.
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
+    let width = diagram.sized(1.4, 2.4);
+    for arrow in &diagram.arrows {
+        let Arrow { flight, from, to, target } = *arrow;
+        let id = || Selectable::Message(flight.id).id();
+        let text = |key| frame.text(key, &[("from", &frame.name(flight.from)), ("to", &frame.name(flight.to))]);
+        match (flight.fate, target.map(|target| &diagram.marks[target])) {
+            (Fate::Lost(_), _) => {
+                let (arm, lane_y) = (2.0 + 3.5 * width, diagram.y(flight.to));
+                let end_x = to.x + (to.x - from.x) * diagram.pitch / 2.0 / (to.y - from.y).abs().max(diagram.pitch / 2.0);
+                let end = Point::new(end_x.min(diagram.plot.right()), lane_y);
+                sheet.push(Shape::line(from, to.along(to.direction(from), arm + 3.0)).outlined(Role::Ink, width));
+                sheet.push(Shape::line(to, end).stroked(Role::Line, 1.5, Dash::Dotted));
+                let cross = sheet.cross(to, arm);
+                sheet.describe(cross, id, || text("clocks.spoken.lost"));
+            }
+            (Fate::InFlight, _) => {
+                sheet.arrow(from, to, Role::Ink, width, Head::Filled);
+                let tip = Area::around(to, 12.0, 12.0);
+                if frame.input.options.selected.as_ref().is_some_and(|selected| *selected == id()) {
+                    sheet.push(Shape::circle(to, 13.0).outlined(Role::Ink, 3.0));
+                }
+                sheet.describe(tip, id, || text("clocks.spoken.in-flight"));
+            }
+            (Fate::Delivered(_), Some(mark)) => {
+                let is_about_message =
+                    mark.entry.activity != Activity::DropCopy && matches!(mark.entry.subject, Subject::Message { .. });
+                let role = mark.letter.filter(|_| is_about_message).map_or(Role::Ink, hue);
+                sheet.arrow(from, to.along(to.direction(from), mark.radius + 2.0), role, width, Head::Filled);
+            }
+            (Fate::Delivered(_), None) => sheet.arrow(from, to, Role::Line, width * 0.7, Head::Hollow),
+        }
+    }
+}
+
+/// Labels the latest lost messages with the reason.
+pub(super) fn label_losses(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
+    let losses = diagram.arrows.iter().filter_map(|arrow| match arrow.flight.fate {
+        Fate::Lost(loss) => Some((arrow, loss)),
+        _ => None,
+    });
+    for (arrow, loss) in losses.take(LOSS_LABELS) {
+        let why = match loss {
+            Loss::Hand => "clocks.lost.dropped",
+            Loss::Cut => "clocks.lost.cut",
+            Loss::ReceiverDown => "clocks.lost.down",
+            Loss::Chance | Loss::QueueFull => "",
+        };
+        let lost = frame.text("clocks.lost", &[("to", &frame.name(arrow.flight.to))]);
+        let why = if why.is_empty() { String::new() } else { frame.text(why, &[]) };
+        let full =
+            Label::new(lost, diagram.sized(12.0, 15.0), Role::Ink).bold().line(why, diagram.sized(12.0, 13.0), Role::Muted);
+        let short = Label::new(frame.text("clocks.lost.short", &[]), 12.0, Role::Ink).bold();
+        [full, short].iter().skip(usize::from(frame.is_narrow())).any(|label| {
+            let (aside, up) = (diagram.sized(11.0, 18.0) + label.width() / 2.0, label.height() / 2.0);
+            let places = [-up, 0.0, up].map(|dy| [aside, -aside].map(|dx| arrow.to.by(dx, dy))).concat();
+            diagram.label(sheet, label, &places)
+        });
+    }
+}
+
+/// The visible causal past of A or B: stretches of lanes, newest first, and messages.
+fn seen(frame: &Frame<'_>, diagram: &Diagram<'_>, letter: usize) -> [Vec<(Point, Point)>; 2] {
+    let (index, entry) = frame.compared[letter];
+    if matches!(entry.subject, Subject::Version { .. }) {
+        return Default::default();
+    }
+    let has_seen = frame.log.causal_past(index, frame.log.indexes().start);
+    let stretch = |mark: &Mark<'_>| {
+        let previous = mark.entry.previous.filter(|_| has_seen(mark.index))?;
+        let earlier = diagram.marks.iter().find(|earlier| earlier.index == previous);
+        Some((earlier.map_or(Point::new(diagram.plot.left, mark.at.y), |earlier| earlier.at), mark.at))
+    };
+    let message = |arrow: &Arrow| {
+        let mark = &diagram.marks[arrow.target?];
+        let has_learned = mark.entry.activity != Activity::DropCopy && has_seen(mark.entry.source?);
+        (has_learned && has_seen(mark.index)).then_some((arrow.from, arrow.to))
+    };
+    [diagram.marks.iter().rev().filter_map(stretch).collect(), diagram.arrows.iter().filter_map(message).collect()]
+}
+
+/// Draws the bands. A's is narrower, so that both show where they overlap.
+pub(super) fn draw_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
+    for letter in (0..frame.compared.len()).rev() {
+        let width = diagram.sized(14.0, 28.0).min(diagram.pitch) * if letter == 0 { 0.65 } else { 1.0 };
+        let mut lines = seen(frame, diagram, letter).concat();
+        // Four short strokes make an octagon, which rounds a joint. One path keeps the tint even.
+        let joint = |at: Point| {
+            [0.0, 0.125, 0.25, 0.375]
+                .map(|turns| (at.along(direction_at(turns), -width * 0.207), at.along(direction_at(turns), width * 0.207)))
+        };
+        lines.extend(lines.clone().into_iter().flat_map(|(from, _)| joint(from)));
+        if !lines.is_empty() {
+            sheet.push(Shape::hatch(lines).outlined(hue(letter), width).faded(0.24));
+        }
+    }
+}
+
+/// Labels each band beside one of its stretches.
+pub(super) fn label_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
+    for (letter, name) in LETTERS.into_iter().enumerate().take(frame.compared.len()) {
+        let label = Label::new(frame.text("clocks.seen", &[("letter", name)]), diagram.sized(12.0, 14.0), hue(letter)).bold();
+        let [stretches, _] = seen(frame, diagram, letter);
+        let aside = diagram.sized(18.0, 28.0);
+        let beside = |(from, to): &(Point, Point)| {
+            [0.5, 0.7, 0.3].map(|part| [aside, -aside].map(|dy| from.towards(*to, part).by(0.0, dy))).concat()
+        };
+        let mut places: Vec<Point> = stretches.iter().take(6).flat_map(beside).collect();
+        let beyond = |(_, to): &(Point, Point)| [0.0, 0.25, 0.5].map(|shift| to.by(shift * label.width(), aside + 2.0));
+        places.extend(stretches.first().into_iter().flat_map(beyond));
+        let area = |at: &Point| Area::around(*at, label.width() / 2.0, label.height() / 2.0);
+        places.retain(|at| !diagram.arrows.iter().any(|arrow| arrow.crosses(area(at))));
+        diagram.label(sheet, &label, &places);
+    }
+}

@@ -1,0 +1,153 @@
+//! The card below the lanes: a table of A's and B's entries, and the verdict beside it.
+
+use super::comparison::{Column, Comparison};
+use super::{Frame, LETTERS, hue};
+use crate::base::sorted;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::scene::{Anchor, Role, Shape, Text};
+use std::cmp::Ordering;
+
+/// The card's height at which its type has the full size, pixels.
+const FULL_HEIGHT: f64 = 190.0;
+/// The room for the number of columns that are left out, pixels.
+const MORE_WIDTH: f64 = 28.0;
+
+/// Draws the disc with the letter of A (0) or B (1).
+pub(super) fn draw_letter(sheet: &mut Sheet, at: Point, radius: f64, letter: usize, is_solid: bool) {
+    let (fill, rim, text) =
+        if is_solid { (hue(letter), Role::Ink, Role::OnEpoch) } else { (Role::Paper, hue(letter), hue(letter)) };
+    sheet.push(Shape::circle(at, radius).filled(fill).outlined(rim, (radius / 7.0).max(1.5)));
+    sheet.write(&Label::new(LETTERS[letter], radius.round(), text).bold(), at, Anchor::Middle);
+}
+
+/// Draws the card.
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, card: Area) {
+    sheet.push(Shape::rect(card.corner(), card.width, card.height, 10.0).filled(Role::Raised));
+    let scale = (card.height / FULL_HEIGHT).min(card.width / 1000.0).clamp(0.45, 1.0);
+    let inner = card.inset(if frame.is_narrow() { 6.0 } else { 10.0 * scale });
+    let mut rest = inner;
+    if !comparison.rows.is_empty() {
+        let gap = if frame.is_narrow() { 7.0 } else { 30.0 * scale };
+        let right = draw_table(sheet, frame, comparison, inner, scale) + gap;
+        let divider = Shape::line(Point::new(right, inner.top + 6.0), Point::new(right, inner.bottom() - 6.0));
+        sheet.push(divider.outlined(Role::Line, 1.0).faded(0.5));
+        rest = inner.split_left(right + gap - inner.left).1;
+    }
+    draw_verdict(sheet, frame, comparison, rest, scale);
+    sheet.reserve(card);
+}
+
+/// Draws the rows of A and B, and returns the table's right edge.
+fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, area: Area, scale: f64) -> f64 {
+    let has_footer = !frame.is_narrow() && area.height >= 130.0;
+    let line = 14.0 + 8.0 * scale;
+    let cell_height = ((area.height - line * if has_footer { 3.0 } else { 2.0 }) / 2.0).max(1.0);
+    let row_y = |row: usize| area.top + line + cell_height / 2.0 + row as f64 * (cell_height + line);
+    let radius = (17.0 * scale).max(9.0);
+    let mut left = area.left + if frame.is_narrow() { 0.0 } else { 8.0 };
+    let mut names_width: f64 = 0.0;
+    for (row, [what, when]) in comparison.rows.iter().enumerate() {
+        draw_letter(sheet, Point::new(left + radius, row_y(row)), radius, row, true);
+        if !frame.is_narrow() {
+            let label = Label::new(what, 15.0 * scale, Role::Ink).bold().within(170.0).line(when, 13.0 * scale, Role::Muted);
+            sheet.write(&label, Point::new(left + 2.0 * radius + 10.0, row_y(row)), Anchor::Start);
+            names_width = names_width.max(label.width() + 14.0);
+        }
+    }
+    left += 2.0 * radius + 3.0 + names_width;
+    let room = area.left + area.width * if frame.is_narrow() { 0.42 } else { 0.57 } - left;
+    let texts = comparison.columns.iter().flat_map(|column| &column.values);
+    let least = texts.map(|text| Text::width_of(text, Text::LEAST) * Text::BOLD + 12.0).fold(36.0, f64::max);
+    let slots = |room: f64| ((room / least) as usize).max(2);
+    let room = if comparison.columns.len() > slots(room) { room - MORE_WIDTH } else { room };
+    let (columns, hidden) = fitting(&comparison.columns, slots(room));
+    let widest = if columns.len() < 3 { 190.0 } else { 150.0 } * scale;
+    let width = (room / columns.len().max(1) as f64).min(widest).max(least);
+    let has_room = |column: &&Column| Text::width_of(&column.headings[0], Text::LEAST) < width - 4.0;
+    let heading = usize::from(!columns.iter().all(has_room));
+    for column in columns {
+        let x = left + width / 2.0;
+        let mut write = |label: Label, y: f64| sheet.write(&label, Point::new(x, y), Anchor::Middle);
+        write(Label::new(&column.headings[heading], 13.0 * scale, Role::Muted).within(width - 2.0), area.top + line / 2.0 - 1.0);
+        let (sign, ahead) = match column.order {
+            Ordering::Greater => (">", Some(0)),
+            Ordering::Equal => ("=", None),
+            Ordering::Less => ("<", Some(1)),
+        };
+        if let [a, b] = &column.values[..] {
+            let full = Label::new(format!("{a} {sign} {b}"), 15.0 * scale, Role::Ink).bold();
+            write(
+                if full.width() < width { full } else { Label::new(sign, 14.0, Role::Ink).bold() },
+                (row_y(0) + row_y(1)) / 2.0,
+            );
+        }
+        if let Some(letter) = ahead.filter(|_| has_footer) {
+            let label = Label::new(frame.text("clocks.ahead", &[("letter", LETTERS[letter])]), 14.0 * scale, hue(letter)).bold();
+            if label.width() < width {
+                write(label, area.bottom() - line / 2.0 + 2.0);
+            }
+        }
+        for (row, value) in column.values.iter().enumerate() {
+            let half_width = (width - 4.0).min((102.0 * scale).max(least * 1.4)) / 2.0;
+            let cell = Area::around(Point::new(x, row_y(row)), half_width, cell_height / 2.0);
+            draw_cell(sheet, cell, value, (ahead == Some(row)).then(|| hue(row)));
+        }
+        left += width;
+    }
+    if hidden > 0 {
+        let label = Label::new(format!("+{hidden}"), Text::LEAST, Role::Muted);
+        sheet.write(&label, Point::new(left + MORE_WIDTH / 2.0, (row_y(0) + row_y(1)) / 2.0), Anchor::Middle);
+        left += MORE_WIDTH;
+    }
+    left
+}
+
+/// The columns for this many slots, and the number of those left out. The columns that decide the order are always among them.
+fn fitting(all: &[Column], slots: usize) -> (Vec<&Column>, usize) {
+    let shown = all.len().min(slots);
+    let first = |order| all.iter().position(|column| column.order == order);
+    let deciding = [first(Ordering::Greater), first(Ordering::Less)];
+    let mut indexes: Vec<usize> = (0..all.len()).collect();
+    sorted::sort_by_key(&mut indexes, |at| (!deciding.contains(&Some(*at)), all[*at].order == Ordering::Equal, *at));
+    ((0..all.len()).filter(|at| indexes[..shown].contains(at)).map(|at| &all[at]).collect(), all.len() - shown)
+}
+
+fn draw_cell(sheet: &mut Sheet, cell: Area, value: &str, fill: Option<Role>) {
+    let rect = || Shape::rect(cell.corner(), cell.width, cell.height, 6.0);
+    sheet.push(rect().filled(fill.unwrap_or(Role::Paper)));
+    sheet.push(rect().outlined(fill.unwrap_or(Role::Line), 1.0).faded(0.6));
+    let role = if fill.is_some() { Role::OnEpoch } else { Role::Muted };
+    let label = Label::new(value, (cell.height * 0.66).round(), role).bold().within(cell.width - 6.0);
+    sheet.write(&label, cell.middle(), Anchor::Middle);
+}
+
+fn draw_verdict(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, area: Area, scale: f64) {
+    let Comparison { claim, headline, reason, is_violation, .. } = comparison;
+    let alarm = |usual| if *is_violation { Role::Violated } else { usual };
+    let large = ((if claim.is_empty() { 54.0 } else { 42.0 }) * scale).round();
+    let label = Label::new(claim, (24.0 * scale).round().max(14.0), alarm(Role::Muted)).bold().within(area.width);
+    let role = if claim.is_empty() { alarm(Role::Ink) } else { Role::Ink };
+    // A long headline takes two lines instead of a small size.
+    let size = (large * 0.75).round();
+    let is_long = Text::width_of(headline, size) * Text::BOLD > area.width && claim.is_empty();
+    let label = match headline.match_indices(' ').find(|(at, _)| is_long && 2 * at >= headline.len()) {
+        Some((at, _)) => [&headline[..at], &headline[at + 1..]]
+            .into_iter()
+            .fold(label, |label, line| label.line(line, size, role).bold().within(area.width)),
+        None => label.line(headline, large, role).bold().within(area.width),
+    };
+    let size = (17.0 * scale).round().max(Text::LEAST);
+    let lines = ((area.height - label.height()) / (size * 1.25)) as usize;
+    let role = if headline.is_empty() { Role::Muted } else { Role::Ink };
+    let mut label = label.wrapped(if lines > 0 { reason } else { "" }, size, role, area.width, lines);
+    let hint = Label::new(frame.text("clocks.hint.two", &[]), Text::LEAST, Role::Muted);
+    if comparison.rows.len() == 2 && !frame.is_narrow() && label.height() + 24.0 < area.height && hint.width() < area.width {
+        sheet.write(&hint, Point::new(area.right() - 4.0, area.bottom() - 6.0), Anchor::End);
+        label = label.line(" ", Text::LEAST, Role::Muted);
+    }
+    match comparison.rows.is_empty() {
+        true => sheet.write(&label, area.middle(), Anchor::Middle),
+        false => sheet.write(&label, Point::new(area.left, area.middle().y), Anchor::Start),
+    }
+}

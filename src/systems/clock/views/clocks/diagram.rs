@@ -1,0 +1,266 @@
+//! The lanes with their events, clocks and notes.
+
+use super::arrows::{self, Arrow};
+use super::card::draw_letter;
+use super::chips::Chip;
+use super::comparison::Comparison;
+use super::order_axis::{OrderAxis, Stop};
+use super::{EVENTS_MAX, Frame, hue, selection};
+use crate::base::NodeId;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, Sheet, SpanStyle};
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::systems::clock::checks::event_log::{Activity, LogEntry, Subject};
+use crate::systems::past::Past;
+use crate::words::{self, render};
+
+/// The least height of a lane in which every event shows its clock, pixels.
+const CLOCKS_FROM: f64 = 40.0;
+
+/// An event in the picture.
+pub(super) struct Mark<'a> {
+    pub(super) index: usize,
+    pub(super) entry: &'a LogEntry,
+    pub(super) at: Point,
+    pub(super) radius: f64,
+    /// 0 if it is about A, 1 if it is about B.
+    pub(super) letter: Option<usize>,
+    /// Whether A or B first appears here.
+    is_origin: bool,
+    chip: Option<Chip>,
+}
+
+/// The positions of lanes, events and messages.
+pub(super) struct Diagram<'a> {
+    /// The lanes from their names to the cursor.
+    pub(super) plot: Area,
+    /// The height of a lane, pixels.
+    pub(super) pitch: f64,
+    /// The room for each event, from 0 (phone) to 1 (desktop).
+    room: f64,
+    pub(super) axis: OrderAxis,
+    pub(super) marks: Vec<Mark<'a>>,
+    pub(super) arrows: Vec<Arrow>,
+}
+
+/// Draws the lanes. Labels come last, the most important ones first.
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, comparison: &Comparison, area: Area) {
+    let mut diagram = Diagram::new(frame, area);
+    diagram.arrows = arrows::arrows(frame, past, &diagram);
+    arrows::draw_bands(sheet, frame, &diagram);
+    diagram.draw_lanes(sheet, frame, area);
+    let outages = diagram.draw_spans(sheet, frame, past);
+    arrows::draw(sheet, frame, &diagram);
+    diagram.marks.iter().for_each(|mark| draw_mark(sheet, frame, comparison, mark));
+    diagram.marks.iter().filter(|mark| mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, mark));
+    diagram.marks.iter().rev().filter(|mark| !mark.is_origin).for_each(|mark| diagram.draw_chip(sheet, mark));
+    arrows::label_losses(sheet, frame, &diagram);
+    let (urgent, usual): (Vec<_>, Vec<_>) = diagram.marks.iter().rev().partition(|mark| is_urgent(frame, mark.entry));
+    urgent.into_iter().chain(usual).for_each(|mark| diagram.draw_note(sheet, frame, mark));
+    for (key, span) in outages {
+        let label = Label::new(frame.text(key, &[]), diagram.sized(12.0, 14.0), Role::Ink).bold();
+        diagram.label(sheet, &label, &[1.0, -1.0].map(|side| span.middle().by(0.0, side * (span.height / 2.0 + 11.0))));
+    }
+    arrows::label_bands(sheet, frame, &diagram);
+}
+
+impl<'a> Diagram<'a> {
+    fn new(frame: &Frame<'a>, area: Area) -> Diagram<'a> {
+        let pitch = area.height / frame.servers() as f64;
+        let room = ((pitch - 60.0) / 66.0).min((area.width - 400.0) / 500.0).clamp(0.0, 1.0);
+        let sized = |small: f64, large: f64| small + (large - small) * room;
+        let first = frame.log.indexes().end.saturating_sub(EVENTS_MAX);
+        let mark = |(index, entry): (usize, &'a LogEntry)| {
+            let letter = frame.letter_of(entry);
+            let is_origin = frame.compared.iter().any(|(origin, _)| *origin == index);
+            let is_large = is_origin && !matches!(entry.subject, Subject::Version { .. });
+            let size = if is_large { sized(13.0, 24.0) } else { sized(12.0, 15.0) }.round();
+            let chip = (is_origin || pitch >= CLOCKS_FROM).then(|| Chip::new(frame, entry, size).within(area.width * 0.27));
+            let radius = match letter.filter(|_| entry.activity != Activity::DropCopy) {
+                Some(_) if is_origin => sized(9.0, 17.0),
+                Some(_) => sized(8.5, 14.0),
+                None => sized(4.0, 6.5).min(pitch / 3.0),
+            };
+            Mark { index, entry, at: Point::default(), radius, letter, is_origin, chip }
+        };
+        let mut marks: Vec<Mark<'a>> = frame.log.since(first).map(mark).collect();
+        let stop = |mark: &Mark<'_>| {
+            let width = mark.chip.as_ref().map_or(0.0, Chip::width).max(2.0 * mark.radius) + sized(4.0, 14.0);
+            Stop { at_us: mark.entry.at_us, lane: mark.entry.node.index(), width }
+        };
+        let (left, right) = (sized(30.0, 84.0), sized(26.0, 62.0));
+        let plot = Area { left: area.left + left, width: (area.width - left - right).max(1.0), ..area };
+        let start_us = first.checked_sub(1).and_then(|index| frame.log.get(index)).map_or(0, |entry| entry.at_us);
+        let axis =
+            OrderAxis::new(plot, &marks.iter().map(stop).collect::<Vec<_>>(), (start_us, frame.input.now_us), sized(10.0, 24.0));
+        marks.drain(..marks.len() - axis.stops().len());
+        for (mark, x) in marks.iter_mut().zip(axis.stops()) {
+            mark.at = Point::new(x, plot.top + pitch * (mark.entry.node.index() as f64 + 0.5));
+        }
+        Diagram { plot, pitch, room, axis, marks, arrows: Vec::new() }
+    }
+
+    /// A size between that on a phone and that on a desktop.
+    pub(super) fn sized(&self, small: f64, large: f64) -> f64 {
+        small + (large - small) * self.room
+    }
+
+    pub(super) fn y(&self, node: NodeId) -> f64 {
+        self.plot.top + self.pitch * (node.index() as f64 + 0.5)
+    }
+
+    /// The free area of this size around one of the centers that the fewest messages cross.
+    fn place(&self, sheet: &Sheet, (width, height): (f64, f64), centers: &[Point]) -> Option<Area> {
+        let areas = centers.iter().map(|at| Area::around(*at, width / 2.0, height / 2.0));
+        areas
+            .filter(|area| sheet.is_free(*area))
+            .min_by_key(|area| self.arrows.iter().filter(|arrow| arrow.crosses(*area)).count())
+    }
+
+    /// Writes a label at the best of these centers, and returns whether one was free.
+    pub(super) fn label(&self, sheet: &mut Sheet, label: &Label, centers: &[Point]) -> bool {
+        let place = self.place(sheet, (label.width(), label.height()), centers);
+        place.and_then(|area| sheet.label(label, &[(area.middle(), Anchor::Middle)])).is_some()
+    }
+
+    /// The centers for something of this size above and below a mark, the side away from the middle lane first.
+    fn around(&self, mark: &Mark<'_>, (width, height): (f64, f64)) -> Vec<Point> {
+        let away = if mark.at.y <= self.plot.middle().y + 1.0 { -1.0 } else { 1.0 };
+        let dy = away * (mark.radius.max(self.sized(7.0, 12.0)) + self.sized(2.0, 5.0) + height / 2.0);
+        [0.0, -0.3, 0.3, -0.55, 0.55].iter().flat_map(|shift| [dy, -dy].map(|dy| mark.at.by(shift * width, dy))).collect()
+    }
+
+    fn draw_lanes(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
+        let radius = self.sized(13.0, 32.0);
+        let has_circles = self.pitch >= 2.0 * radius + 2.0;
+        for node in (0..frame.servers() as u16).map(NodeId) {
+            let (center, id) =
+                (Point::new(area.left + radius + self.sized(1.0, 12.0), self.y(node)), Selectable::Node(node).id());
+            let line = Shape::line(center.by(radius, 0.0), Point::new(self.plot.right(), center.y));
+            sheet.push(line.outlined(Role::Line, self.sized(1.0, 2.0)).faded(0.7));
+            if has_circles {
+                let width = if frame.input.options.selected.as_ref() == Some(&id) { 4.0 } else { self.sized(1.5, 2.0) };
+                sheet.push(Shape::circle(center, radius).filled(Role::Paper).outlined(Role::Ink, width));
+                sheet.reserve(Area::around(center, radius, radius));
+            }
+            let label = Label::new(frame.name(node), self.sized(12.0, 22.0).round(), Role::Ink).bold().within(2.0 * radius + 2.0);
+            match has_circles {
+                true => sheet.write(&label, center, Anchor::Middle),
+                false => _ = sheet.label(&label, &[(center, Anchor::Middle)]),
+            }
+            let place = Area::around(center, radius, radius.min(self.pitch / 2.0));
+            let input = frame.input;
+            let text = || input.run.node(node).map(|view| words::node_label(input.options.lang, &view, &input.names));
+            sheet.describe(place, || id, || text().unwrap_or_default());
+        }
+        let cursor = Point::new(self.plot.right(), self.plot.top);
+        sheet.push(Shape::line(cursor, cursor.by(0.0, (self.plot.height - 6.0).max(0.0))).outlined(Role::Line, 1.0).faded(0.6));
+    }
+
+    /// Draws the periods in which a message is held back or a server does not run. Returns the latter with the keys of their labels.
+    fn draw_spans(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(&'static str, Area)> {
+        let height = self.sized(10.0, 18.0).min(self.pitch);
+        let span = |left: f64, right: f64, y: f64| Area { left, top: y - height / 2.0, width: (right - left).max(2.0), height };
+        let outages = past.outages();
+        for (at, held) in self.marks.iter().enumerate().filter(|(_, mark)| mark.entry.activity == Activity::HoldBack) {
+            let ends =
+                |mark: &&Mark<'_>| mark.entry.node == held.entry.node && selection::has_same_subject(mark.entry, held.entry);
+            let crash = outages
+                .iter()
+                .find(|outage| outage.node == held.entry.node && !outage.is_pause && outage.from_us >= held.entry.at_us);
+            let right = self.axis.x(crash.map_or(f64::MAX, |crash| crash.from_us as f64));
+            let right = self.marks[at + 1..].iter().find(ends).map_or(right, |mark| mark.at.x.min(right));
+            sheet.span(span(held.at.x, right, held.at.y), SpanStyle::Tinted(held.letter.map_or(Role::Ink, hue)), &[]);
+        }
+        let mut labels = Vec::new();
+        for outage in outages {
+            if outage.node.index() < frame.servers() && outage.to_us.is_none_or(|to_us| to_us > self.axis.start_us()) {
+                let right = self.axis.x(outage.to_us.map_or(f64::MAX, |to_us| to_us as f64));
+                let area = span(self.axis.x(outage.from_us as f64), right, self.y(outage.node));
+                sheet.span(area, SpanStyle::Hatched, &[]);
+                labels.push((if outage.is_pause { "status.paused" } else { "status.crashed" }, area));
+            }
+        }
+        labels
+    }
+
+    fn draw_chip(&self, sheet: &mut Sheet, mark: &Mark<'_>) {
+        let Some(chip) = &mark.chip else { return };
+        let size = (chip.width(), chip.height());
+        if let Some(area) = self.place(sheet, size, &self.around(mark, size)) {
+            let is_filled = mark.is_origin && !matches!(mark.entry.subject, Subject::Version { .. });
+            chip.draw(sheet, area, mark.letter.filter(|_| is_filled).map(hue));
+        }
+    }
+
+    /// Writes what the server did, unless the arrows say it. The note is red where that violated a property.
+    fn draw_note(&self, sheet: &mut Sheet, frame: &Frame<'_>, mark: &Mark<'_>) {
+        if self.pitch < CLOCKS_FROM || matches!(mark.entry.subject, Subject::Event { .. }) {
+            return;
+        }
+        let is_violation = frame.violations.contains(&mark.entry.event);
+        let label = |role| Label::new(activity(frame, mark.entry), self.sized(12.0, 14.0).round(), role);
+        let label = if is_violation { label(Role::Violated).bold() } else { label(Role::Muted) };
+        let mut places = self.around(mark, (label.width(), label.height()));
+        if is_urgent(frame, mark.entry) {
+            places.push(mark.at.by(-mark.radius - 8.0 - label.width() / 2.0, 0.0));
+        } else if self.room == 0.0 {
+            places.retain(|at| !self.arrows.iter().any(|arrow| arrow.crosses(label.area(*at, Anchor::Middle))));
+        }
+        self.label(sheet, &label, &places);
+    }
+}
+
+/// Whether an entry's note matters more than the others.
+fn is_urgent(frame: &Frame<'_>, entry: &LogEntry) -> bool {
+    entry.activity == Activity::HoldBack || frame.violations.contains(&entry.event)
+}
+
+fn activity(frame: &Frame<'_>, entry: &LogEntry) -> String {
+    let (key, client) = match entry.activity {
+        Activity::Local => ("clocks.does.local", None),
+        Activity::Send => ("clocks.does.send", None),
+        Activity::Receive => ("clocks.does.receive", None),
+        Activity::Broadcast => ("clocks.does.broadcast", None),
+        Activity::Deliver => ("clocks.does.deliver", None),
+        Activity::HoldBack => ("clocks.does.hold-back", None),
+        Activity::DropCopy => ("clocks.does.drop-copy", None),
+        Activity::Write(client) => ("clocks.does.write", Some(client)),
+        Activity::Read(client) => ("clocks.does.read", Some(client)),
+        Activity::Merge => ("clocks.does.merge", None),
+    };
+    frame.text(key, &[("client", &client.map(|client| frame.name(client)).unwrap_or_default())])
+}
+
+/// Draws an event's dot or letter, which the reader can pick.
+fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, mark: &Mark<'_>) {
+    let Mark { entry, at, radius, .. } = *mark;
+    let id = || selection::id(frame.log, (mark.index, entry));
+    match mark.letter.filter(|_| entry.activity != Activity::DropCopy) {
+        Some(letter) => draw_letter(sheet, at, radius, letter, entry.activity != Activity::HoldBack),
+        None => {
+            let is_hollow = matches!(entry.activity, Activity::HoldBack | Activity::DropCopy);
+            let (fill, rim) = if is_hollow { (Role::Paper, Role::Ink) } else { (Role::Ink, Role::Paper) };
+            sheet.push(Shape::circle(at, radius).filled(fill).outlined(rim, 1.5));
+        }
+    }
+    if frame.violations.contains(&entry.event) {
+        sheet.push(Shape::circle(at, radius + 2.0).outlined(Role::Violated, 3.0));
+    }
+    let options = frame.input.options;
+    if [&options.focus, &options.hover].into_iter().flatten().any(|pointed| *pointed == id()) {
+        sheet.push(Shape::circle(at, radius + 5.0).outlined(Role::Ink, 2.0));
+    }
+    let area = Area::around(at, radius, radius);
+    sheet.reserve(area);
+    sheet.describe(area, id, || {
+        let (node, time, clock) = (frame.name(entry.node), frame.time(entry.at_us), Chip::new(frame, entry, 12.0).spoken());
+        let args = [("node", &*node), ("time", &*time), ("does", &*activity(frame, entry)), ("clock", &*clock)];
+        let event = render::capital(frame.text("clocks.spoken.event", &args));
+        match mark.letter {
+            Some(letter) => format!("{}: {event} {}", super::LETTERS[letter], comparison.spoken(frame)),
+            None => event,
+        }
+    });
+}

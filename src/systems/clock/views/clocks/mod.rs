@@ -1,0 +1,149 @@
+//! The Clocks view: a lane per server with the logical clock at each event, and below it two events compared entry by entry.
+//!
+//! The compared things are called A and B. In causal broadcast they are messages, and with version vectors they are versions,
+//! so each can appear at several events.
+
+mod arrows;
+mod card;
+mod chips;
+mod comparison;
+mod diagram;
+mod order_axis;
+mod selection;
+
+use crate::base::{EventId, NodeId};
+use crate::contract::system::CheckedWorld;
+use crate::drawing::geometry::Area;
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::layout::NARROW;
+use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::systems::clock::Clocks;
+use crate::systems::clock::checks::event_log::{EventLog, LogEntry, Subject};
+use crate::systems::clock::core::Vector;
+use crate::systems::clock::core::config::Mode;
+use crate::systems::clock::core::stamp::{Actor, Stamp};
+use crate::systems::past::Past;
+use crate::systems::{Axis, View, ViewInput};
+use crate::words;
+use comparison::Comparison;
+
+pub(crate) const VIEW: View = View { id: "clocks", axis: Axis::None, draw: |input| draw(input, Past::default()) };
+
+/// The names of the two compared things.
+const LETTERS: [&str; 2] = ["A", "B"];
+/// The greatest number of events in the picture.
+const EVENTS_MAX: usize = 80;
+
+/// The clock that is shown, of those that processes carry.
+#[derive(Clone, Copy, PartialEq)]
+enum ClockKind {
+    Vector,
+    Tree,
+    Lamport,
+    Hybrid,
+}
+
+/// The inputs that all parts of the picture share.
+struct Frame<'a> {
+    input: &'a ViewInput<'a>,
+    run: &'a CheckedWorld<Clocks>,
+    log: &'a EventLog,
+    /// A and B with their indexes in the log. There may be fewer.
+    compared: Vec<(usize, &'a LogEntry)>,
+    /// The events at which a property was violated.
+    violations: Vec<EventId>,
+    /// Whether the Clock Condition is violated, which only a Lamport or hybrid clock can show.
+    prefers_counters: bool,
+    /// The entries of the vectors, in the order of their cells.
+    actors: Vec<Actor>,
+}
+
+/// Draws the view.
+pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let mut sheet = Sheet::new(input.options);
+    let stage = Area { left: 0.0, top: 0.0, width: input.options.width, height: input.options.height };
+    let Some(frame) = Frame::new(input) else {
+        let text = words::word(input.options.lang, "clocks.none");
+        let label = Label::new("", 12.0, Role::Muted).wrapped(text, 16.0, Role::Muted, stage.width - 24.0, 3);
+        sheet.label(&label, &[(stage.middle(), Anchor::Middle)]);
+        return sheet.finish(text.to_owned());
+    };
+    let (margin, card_height) = if frame.is_narrow() { (4.0, 104.0) } else { (12.0, (stage.height * 0.32).clamp(104.0, 200.0)) };
+    let inner = stage.inset(margin);
+    let (lanes, card) = inner.split_top(inner.height - card_height.min(inner.height * 0.55));
+    let comparison = Comparison::new(&frame);
+    card::draw(&mut sheet, &frame, &comparison, card);
+    diagram::draw(&mut sheet, &frame, past, &comparison, lanes);
+    sheet.finish(format!("{} {}", frame.text("clocks.summary", &[]), comparison.spoken(&frame)))
+}
+
+/// The hue of A (0) or B (1).
+fn hue(letter: usize) -> Role {
+    Role::epoch(letter as u64 + 1)
+}
+
+impl<'a> Frame<'a> {
+    /// The frame of a run with logical clocks; `None` for any other run.
+    fn new(input: &'a ViewInput<'a>) -> Option<Frame<'a>> {
+        let run = CheckedWorld::<Clocks>::of(input.run)?;
+        if matches!(run.world().deployment().mode(), Mode::TrueTime | Mode::Sync) {
+            return None;
+        }
+        let log = run.checks().event_log();
+        let verdicts = if input.run.fallen() > 0 { input.run.verdicts() } else { Vec::new() };
+        let evidence: Vec<_> = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).collect();
+        let compared = selection::compared(log, input.options.selected.as_deref(), &evidence);
+        let mut entries = Vector::new();
+        (0..input.run.cluster().servers).for_each(|node| entries.set(Actor { node: NodeId(node), incarnation: 0 }, 1));
+        for (_, entry) in log.since(log.indexes().end.saturating_sub(EVENTS_MAX)).chain(compared.iter().copied()) {
+            if let Subject::Event { actor, stamp: Stamp { vector: Some(vector), .. }, .. } = &entry.subject {
+                let restarted = vector.iter().map(|(actor, _)| actor).chain([actor]).filter(|actor| actor.incarnation > 0);
+                restarted.for_each(|actor| entries.set(*actor, 1));
+            }
+        }
+        Some(Frame {
+            input,
+            run,
+            log,
+            compared,
+            violations: evidence.iter().filter_map(|evidence| evidence.event).collect(),
+            prefers_counters: verdicts.iter().any(|verdict| verdict.property == "clock-condition" && verdict.witness.is_some()),
+            actors: entries.iter().map(|(actor, _)| *actor).collect(),
+        })
+    }
+
+    fn is_narrow(&self) -> bool {
+        self.input.options.width < NARROW
+    }
+
+    fn servers(&self) -> usize {
+        self.input.run.cluster().servers.into()
+    }
+
+    fn text(&self, key: &str, args: &[(&str, &str)]) -> String {
+        words::format(self.input.options.lang, key, args)
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        words::node_name(self.input.options.lang, node, self.input.names.nodes)
+    }
+
+    fn time(&self, at_us: u64) -> String {
+        words::time(self.input.options.lang, at_us)
+    }
+
+    /// The most telling clock of a stamp.
+    fn clock_of(&self, stamp: &Stamp) -> ClockKind {
+        match stamp {
+            Stamp { vector: Some(_), .. } if !self.prefers_counters => ClockKind::Vector,
+            Stamp { itc: Some(_), .. } if !self.prefers_counters => ClockKind::Tree,
+            Stamp { lamport: Some(_), .. } => ClockKind::Lamport,
+            _ => ClockKind::Hybrid,
+        }
+    }
+
+    /// The letter of the thing that an entry is about: 0 for A, 1 for B.
+    fn letter_of(&self, entry: &LogEntry) -> Option<usize> {
+        self.compared.iter().position(|(_, compared)| selection::has_same_subject(entry, compared))
+    }
+}

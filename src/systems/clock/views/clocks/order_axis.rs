@@ -1,0 +1,74 @@
+//! A horizontal axis that keeps the order of time and gives every event room for its clock.
+//!
+//! The distance between two events grows with the square root of their time apart, so long waits stay short.
+
+use crate::drawing::geometry::Area;
+
+/// An event that needs a place on the axis.
+pub(super) struct Stop {
+    pub(super) at_us: u64,
+    pub(super) lane: usize,
+    /// The room that it needs in its lane, pixels.
+    pub(super) width: f64,
+}
+
+/// The positions of the latest events that fit, and of the times between them.
+pub(super) struct OrderAxis {
+    /// Times in microseconds with their x: the left edge, each visible event, and the cursor.
+    knots: Vec<(f64, f64)>,
+}
+
+impl OrderAxis {
+    /// Places `stops`, oldest first. `start_us` is the time of the event before them, or 0. Events are at least `step` pixels apart.
+    pub(super) fn new(plot: Area, stops: &[Stop], (start_us, now_us): (u64, f64), step: f64) -> OrderAxis {
+        let tightest = distances(stops, now_us, step, 0.0);
+        let fitting = stops.iter().rev().zip(&tightest).take_while(|(stop, far)| **far + stop.width / 2.0 <= plot.width).count();
+        let (hidden, stops) = stops.split_at(stops.len() - fitting);
+        let start_us = hidden.last().map_or(start_us, |stop| stop.at_us) as f64;
+        let fits = |scale: f64| {
+            let all = distances(stops, now_us, step, scale);
+            stops.iter().rev().zip(all).all(|(stop, far)| far + stop.width.max(plot.width * 0.1) / 2.0 <= plot.width)
+        };
+        let (mut low, mut high) = (0.0, 4.0);
+        for _ in 0..16 {
+            let scale = (low + high) / 2.0;
+            (low, high) = if fits(scale) { (scale, high) } else { (low, scale) };
+        }
+        let xs = distances(stops, now_us, step, low).into_iter().rev().map(|far| plot.right() - far);
+        let mut knots = vec![(start_us, plot.left)];
+        knots.extend(stops.iter().map(|stop| stop.at_us as f64).zip(xs));
+        knots.push((now_us, plot.right()));
+        OrderAxis { knots }
+    }
+
+    /// The x positions of the visible events, which are the last of the stops.
+    pub(super) fn stops(&self) -> impl ExactSizeIterator<Item = f64> {
+        self.knots[1..self.knots.len() - 1].iter().map(|(_, x)| *x)
+    }
+
+    /// The time at the left edge, microseconds.
+    pub(super) fn start_us(&self) -> u64 {
+        self.knots[0].0 as u64
+    }
+
+    /// The x position of a time, clamped to the plot.
+    pub(super) fn x(&self, at_us: f64) -> f64 {
+        let next = self.knots.partition_point(|(knot_us, _)| *knot_us < at_us).clamp(1, self.knots.len() - 1);
+        let ((from_us, left), (to_us, right)) = (self.knots[next - 1], self.knots[next]);
+        left + (right - left) * ((at_us - from_us) / (to_us - from_us).max(1.0)).clamp(0.0, 1.0)
+    }
+}
+
+/// The distances of the stops from the cursor, newest first. `scale` is in pixels per square root of a microsecond.
+fn distances(stops: &[Stop], now_us: f64, step: f64, scale: f64) -> Vec<f64> {
+    let mut taken: Vec<Option<f64>> = vec![None; stops.iter().map(|stop| stop.lane + 1).max().unwrap_or(0)];
+    let (mut far, mut later_us, mut least) = (0.0, now_us, 0.0);
+    let place = |stop: &Stop| {
+        far += (scale * (later_us - stop.at_us as f64).max(0.0).sqrt()).max(least);
+        far = taken[stop.lane].map_or(far, |edge| f64::max(far, edge + stop.width / 2.0));
+        taken[stop.lane] = Some(far + stop.width / 2.0);
+        (later_us, least) = (stop.at_us as f64, step);
+        far
+    };
+    stops.iter().rev().map(place).collect()
+}
