@@ -188,3 +188,12 @@ test("the catalogue opens without the telephone's keyboard over it; elsewhere on
     assert.equal(await page.evaluate(() => document.activeElement?.matches("input")), !touch);
   }
 });
+
+test("on its side, with the panel open, a phone gives the stage the toolbar's width and keeps the tabs in one row", async (t) => {
+  const { page } = await lab.visit(t, { size: { width: 740, height: 360 }, touch: true, calm: true });
+  await page.getByRole("button", { name: "Details", exact: true }).tap();
+  await page.locator("netsplit-actions").waitFor({ state: "hidden" });
+  const stage = await box(page, "netsplit-stage");
+  assert.ok(stage.width >= 360 && stage.height >= 160, `${stage.width} x ${stage.height}`);
+  assert.deepEqual(await misplaced(page, { touch: true }), []);
+});
