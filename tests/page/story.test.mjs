@@ -19,12 +19,12 @@ const done = (page) =>
   );
 
 test("a story that begins with watching waits for who is to watch it; one that begins with a deed plays until then", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/even-majority" });
+  const { page } = await lab.visit(t, { path: "#raft/split-vote" });
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing), false);
   assert.equal(await filled(page).innerText(), "Play to the next step");
-  await page.evaluate(() => void (location.hash = "#raft/minority-partition"));
-  await page.getByRole("button", { name: "Cut off S1, S2 and client 1" }).waitFor();
+  await page.evaluate(() => void (location.hash = "#raft/asymmetric-partition"));
+  await page.getByRole("button", { name: "Block the followers' messages to the leader" }).waitFor();
   await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
 });
 
@@ -150,8 +150,8 @@ test("who reads for a while and crashes the leader late is not told the answer b
 });
 
 test("a story whose broken rule was put right comes to its end and tells what the checks say", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=rules#raft/even-majority", calm: true });
-  await page.getByRole("switch", { name: "even_majority" }).click();
+  const { page } = await lab.visit(t, { path: "?tab=rules#raft/count-dup-votes", calm: true });
+  await page.getByRole("switch", { name: "count_dup_votes" }).click();
   await page.getByText("You changed the rules of this run.").waitFor();
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   for (let n = 1; n <= 2; n++) {
@@ -164,7 +164,7 @@ test("a story whose broken rule was put right comes to its end and tells what th
   await page.getByRole("heading", { name: "What happened" }).waitFor();
   const told = await page.locator("netsplit-story").innerText();
   assert.match(told, /None of the 9 checks failed\./);
-  assert.doesNotMatch(told, /the broken rule made both leader of term 1/);
+  assert.doesNotMatch(told, /became leader in the same term as S3/);
 });
 
 test("a story that waits for a time can be finished though nothing happens meanwhile", async (t) => {
