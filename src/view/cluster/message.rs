@@ -1,155 +1,25 @@
-//! Messages in flight: each glides along the right-hand lane of its link, so that those going the other way pass beside it.
+//! Draws messages in flight and their labels.
 //!
 //! Messages become dots if they are routine traffic in a large cluster, or too many to tell apart. Many messages on one link form
 //! a band whose width grows with their number.
 
+use super::DIMMED;
 use super::frame::Frame;
 use super::label::Labels;
-use super::{DIMMED, Placement, link};
-use crate::base::NodeId;
-use crate::contract::inspect::{MessageView, NodeStatus};
-use crate::drawing::arrangement::gap;
+use super::travel::{BAND_FROM, HALF, Placed};
+use crate::contract::inspect::MessageView;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::layout::NARROW;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::node::{Class, Shape as Glyph};
 use crate::words;
-use std::collections::BTreeMap;
 
 /// Kinds are written while no more than this many messages that are not routine are in view.
 const WRITTEN_UP_TO: usize = 12;
-/// More messages than this on one way from node to node are a band.
-const BAND_FROM: usize = 6;
-/// Above this many messages, routine ones are drawn as dots.
-const GLYPHS_UP_TO: usize = 150;
-/// Above this many messages, all are drawn as dots.
-const DOTS_FROM: usize = 400;
-/// Up to this many messages, all pairs are checked for overlap; above it, only neighbors.
-const APART_UP_TO: usize = 64;
-/// How far to the right of the middle of the link a message travels.
-const LANE: f64 = 9.0;
-/// Half of a glyph's extent.
-const HALF: f64 = 7.0;
-/// A lost message gets so far; then it fades, and a cross marks the place.
-const LOST_AT: f64 = 0.6;
 const FAINT: f64 = 0.4;
 /// Opacity of a message while it passes a value or a remark.
 const BEHIND_TEXT: f64 = 0.15;
-
-/// A message where it is at the cursor.
-#[derive(Clone, Copy)]
-pub(super) struct Placed<'a> {
-    message: &'a MessageView,
-    from: Point,
-    to: Point,
-    at: Point,
-    /// Part of its way in time, 0 to 1.
-    part: f64,
-    /// How many go the same way, this one included.
-    crowd: usize,
-    /// The first of those, which draws their band.
-    first: bool,
-    /// Drawn as a dot.
-    dot: bool,
-}
-
-impl Placed<'_> {
-    fn is_vanishing(&self) -> bool {
-        self.message.lost && self.part >= 0.85
-    }
-}
-
-/// Where all messages are.
-pub(super) fn place<'a>(input: &Frame<'a>) -> Vec<Placed<'a>> {
-    let messages = input.input.messages;
-    let mut all: Vec<Placed<'a>> = Vec::with_capacity(messages.len());
-    // Messages are in the order of their ids: those on one link come one after the other.
-    let way = |at: usize| messages.get(at).map(|message| (message.from, message.to));
-    let (mut run, mut run_end, mut run_placed) = (0, 0, 0);
-    for (i, message) in messages.iter().enumerate() {
-        if i >= run_end {
-            (run, run_end, run_placed) = (i, i + 1, all.len());
-            while way(run_end) == way(run) {
-                run_end += 1;
-            }
-        }
-        let placements = &input.placements;
-        let (Some(&from), Some(&to)) = (placements.get(message.from.index()), placements.get(message.to.index())) else {
-            continue;
-        };
-        let mut lane = LANE * (from.radius.min(to.radius) / Placement::FULL).clamp(0.45, 1.0);
-        let (mut start, mut end) = link::ends(input, message.from, message.to, lane);
-        let before = if all.len() <= APART_UP_TO { &all[..] } else { &all[run_placed..] };
-        let ahead = before.iter().filter(|other| (other.message.from, other.message.to) == (message.from, message.to));
-        let length = start.distance(end);
-        let crowd = run_end - run;
-        let waiting_before = ahead.clone().filter(|other| other.message.waiting).count();
-        let (part, way) = progress(input, message, (start, end), waiting_before);
-        // Two at the same place on one lane: the later one steps aside.
-        let near = |other: &&Placed<'_>| other.at.distance(start.towards(end, way)) < HALF * 1.6 && !message.waiting;
-        let beside = if crowd > BAND_FROM { 0 } else { ahead.filter(near).count() };
-        if beside > 0 && length > 0.0 {
-            lane += 10.0 * beside.min(3) as f64;
-            (start, end) = link::ends(input, message.from, message.to, lane);
-        }
-        let much = messages.len() > DOTS_FROM || crowd > BAND_FROM;
-        let routine = message.faint && (input.is_crowd() || messages.len() > GLYPHS_UP_TO);
-        let dot = (much || routine) && !input.points_at(Selectable::Message(message.id));
-        all.push(Placed { message, from: start, to: end, at: start.towards(end, way), part, crowd, first: i == run, dot });
-    }
-    if input.panels.iter().any(|panel| panel.has_many_clients()) {
-        bundle(input, &mut all);
-    }
-    all
-}
-
-/// Many messages between a server and a group of clients become dots, on one band per kind while the group is closed.
-fn bundle(input: &Frame<'_>, all: &mut [Placed<'_>]) {
-    let end = |node: NodeId| {
-        let panel = input.panel(node);
-        if panel.has_many_clients() && input.cluster().is_client(node) { panel.clients[0] } else { node }
-    };
-    let mut bundles: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    for (n, placed) in all.iter().enumerate() {
-        bundles.entry((end(placed.message.from), end(placed.message.to), placed.message.kind)).or_default().push(n);
-    }
-    for ((from, to, _), bundle) in bundles.into_iter().filter(|(_, bundle)| bundle.len() > BAND_FROM) {
-        for &n in &bundle {
-            all[n].dot = !input.points_at(Selectable::Message(all[n].message.id));
-            if input.group(from).or(input.group(to)).is_some() {
-                (all[n].crowd, all[n].first) = (bundle.len(), n == bundle[0]);
-            }
-        }
-    }
-}
-
-/// The part of its way at which a lost message ends: in the gap between two sides, if it would cross one.
-fn lost_at(input: &Frame<'_>, message: &MessageView, from: Point, to: Point) -> f64 {
-    let own = input.panel(message.from).area.inset(-gap(input.options.width) / 2.0);
-    let edge = own.nearest(to).x;
-    if edge == to.x || from.x == to.x { LOST_AT } else { ((edge - from.x) / (to.x - from.x)).clamp(0.0, 1.0) }
-}
-
-/// How much of its time has passed, and how much of its way lies behind it.
-fn progress(input: &Frame<'_>, message: &MessageView, (from, to): (Point, Point), waiting_before: usize) -> (f64, f64) {
-    let length = from.distance(to);
-    let receiver = input.nodes.get(message.to.index());
-    if message.waiting || message.due_us.is_none() {
-        // A message queued at a paused or slow node waits next to that node; others wait in the middle of the link.
-        let at_door = receiver.is_some_and(|node| node.status == NodeStatus::Paused || node.queue.is_some());
-        let back = waiting_before as f64 * (2.0 * HALF + 6.0) / length.max(1.0);
-        let way = if at_door { 1.0 - 12.0 / length.max(12.0) - back } else { 0.5 - back };
-        return (1.0, way.max(0.05));
-    }
-    let (sent, due) = (message.sent_us as f64, message.due_us.unwrap_or(message.sent_us) as f64);
-    let mut part = if due > sent { ((input.now_us - sent) / (due - sent)).clamp(0.0, 1.0) } else { 1.0 };
-    if input.options.reduced_motion {
-        // It hops: three places on the way.
-        part = ((part * 3.0).floor().min(2.0) + 0.5) / 3.0;
-    }
-    (part, if message.lost { part.min(0.85) / 0.85 * lost_at(input, message, from, to) } else { part })
-}
 
 fn hue(message: &MessageView) -> Role {
     message.epoch.filter(|&epoch| epoch > 0).map_or(Role::Muted, Role::epoch)

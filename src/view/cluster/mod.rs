@@ -17,6 +17,7 @@ mod node;
 mod notes;
 mod remarks;
 mod sides;
+mod travel;
 mod votes;
 
 use super::sides::sides_of_links;
@@ -133,7 +134,7 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     link::draw(&mut scene, &mut labels, &frame, &sides);
     votes::draw(&mut scene, &mut labels, &frame);
     let has_lost_mark = sides::draw_cut(&mut scene, &mut labels, &frame, past);
-    let placed = message::place(&frame);
+    let placed = travel::place(&frame);
     message::draw_beneath(&mut scene, &frame, &placed);
     draw_nodes(&mut scene, &mut labels, &frame, &nodes);
     message::draw(&mut scene, &mut labels, &frame, &placed, has_lost_mark);

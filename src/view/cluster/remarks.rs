@@ -87,7 +87,10 @@ fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored)
         operations.iter().find(|last| last.returned_us.is_some() && !yields && write.is_none_or(|write| write.n != last.n));
 
     let mut ticked = write.filter(|_| !is_small || (!is_overdue && last.is_none())).map(|write| remark(write, Role::Ink, true));
-    ticked.iter_mut().flat_map(|remark| &mut remark.wordings).for_each(|text| text.insert_str(0, item::TICK));
+    if let Some(Remark { wordings, .. }) = &mut ticked {
+        // With its duration, the text of a small client would reach in between the servers.
+        *wordings = wordings.iter().skip(usize::from(is_small)).map(|text| format!("{}{text}", item::TICK)).collect();
+    }
     let last = last.map(|last| remark(last, Role::Ink, false));
     let open = open.map(|open| remark(open, if is_overdue { Role::Ink } else { Role::Muted }, is_overdue && ticked.is_none()));
     [ticked, last, open].into_iter().flatten().collect()
