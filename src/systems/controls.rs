@@ -28,6 +28,8 @@ pub struct Controls {
     /// The views that also read the trace, by id. The lab calls these functions instead of [`View::draw`](super::View::draw), which
     /// passes `Past::default()` to them.
     pub draw_past: &'static [(&'static str, DrawPast)],
+    /// The system's phases and curve on the time bar, from the start of the run up to its present.
+    pub overlay: fn(&dyn Run, Lang) -> Option<Overlay>,
 }
 
 /// Draws a view from the run at the cursor and its earlier events.
@@ -46,7 +48,35 @@ impl Controls {
         request_words: |_, _, _| None,
         table_rows: |_| None,
         draw_past: &[],
+        overlay: |_, _| None,
     };
+}
+
+/// A system's own additions to the time bar.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Overlay {
+    /// Periods such as the parts of an outage. They may overlap.
+    #[cfg_attr(test, ts(inline))]
+    pub phases: Vec<Phase>,
+    /// A quantity over time: each change with its time in microseconds. The quantity starts at 0.
+    pub curve: Vec<(u64, u32)>,
+    /// The quantity's name and its greatest value.
+    pub curve_label: String,
+}
+
+/// A named period of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Phase {
+    /// Virtual time of the start.
+    pub from_us: u64,
+    /// Virtual time of the end; `None` if the period has not ended.
+    pub to_us: Option<u64>,
+    /// One of the four hues, from 1; `None` for gray.
+    pub hue: Option<u8>,
+    /// Alternative labels, longest first.
+    pub labels: Vec<String>,
 }
 
 /// An active fault in a system's own terms.

@@ -1388,6 +1388,12 @@ export interface TimeBar {
     /** Such as `Crash S2`. */
     label: string;
   }>;
+  /** The phases and the curve that the system adds, if any. */
+  overlay: {
+    phases: Array<{ from_us: Microseconds; to_us: Microseconds | null; hue: number | null; labels: Array<string> }>;
+    curve: Array<[number, number]>;
+    curve_label: string;
+  } | null;
 }
 
 /** What the lines of a log show about one property. */

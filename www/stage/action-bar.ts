@@ -31,6 +31,7 @@ class Actions extends Part {
     const focused = this.contains(document.activeElement);
     this.dataset.note = this.app.run.isPair ? t("Each action reaches both runs") : "";
     const boards = boardsOf(this.app);
+    this.classList.toggle("with-boards", boards.length > 0);
     redraw(this, [hurt, down, boards], () => [
       boards.length > 0
         ? boards.map((board) => this.#button(board.id, `${board.title}…`, () => openBoard(this.app, board)))

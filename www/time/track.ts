@@ -1,6 +1,7 @@
 /**
  * Draws the time bar's track. Leaders and lock holders are bands in their hues, stacked where they coincide. Partitions, faults
- * and violations stand above the track, commits below. A label appears only where it covers no other label or mark.
+ * and violations stand above the track, commits below. A system may add phases as bands, and a curve above them.
+ * A label appears only where it covers no other label or mark.
  */
 
 import type { Mark, TimeBar } from "../netsplit.js";
@@ -9,14 +10,18 @@ import { t } from "../ui/language.ts";
 
 /** A horizontal range in pixels. */
 type Extent = { left: number; right: number };
-type Band = Extent & { hue: number; labels: string[] };
+type Band = Extent & { kind: string; hue: number | null; labels: string[] };
 /** A piece of a band that shares the track's height with `lanes - 1` others. */
 type Piece = Extent & { lane: number; lanes: number };
+/** A vertical range in pixels. */
+type Strip = { top: number; height: number };
 /** The visible time range in microseconds, and the position of a time. */
 type Scale = { from: number; to: number; x: (us: number) => number };
 
 const TOP = 18;
 const HEIGHT = 14;
+/** The height of the bands if a curve shares the track with them. */
+const THIN = 5;
 const GAP = 4;
 const MARK_RADIUS = 6;
 /** If space is short, earlier shapes win. */
@@ -31,8 +36,8 @@ const PATHS = {
   intervention: "M-1 14V2h7l-2 3 2 3h-6V14Z",
 };
 
-export const shape = (name: Mark["shape"], x = 0) =>
-  s("g", { class: name, transform: `translate(${x.toFixed(1)} 0)` }, s("path", { d: PATHS[name] }));
+export const shape = (name: Mark["shape"], x = 0, y = 0) =>
+  s("g", { class: name, transform: `translate(${x.toFixed(1)} ${y})` }, s("path", { d: PATHS[name] }));
 
 /** The meaning of each shape, for legends. */
 export const timeMarks = (): [Mark["shape"], string][] => [
@@ -44,15 +49,22 @@ export const timeMarks = (): [Mark["shape"], string][] => [
   ["intervention", t("your action")],
 ];
 
-/** @param scale its `to` is no later than the end of the branch */
-export function track(bar: TimeBar, { from, to, x }: Scale, width: number): SVGElement[] {
+/**
+ * @param scale its `to` is no later than the end of the branch
+ * @param lift the pixels between the track and the marks, for a curve
+ */
+export function track(bar: TimeBar, scale: Scale, width: number, lift: number): SVGElement[] {
+  const { from, to, x } = scale;
+  const bandHeight = bar.overlay && lift === 0 ? THIN : HEIGHT;
+  const bandStrip = { top: TOP + HEIGHT - bandHeight, height: bandHeight };
+  const curve = drawCurve(bar.overlay?.curve ?? [], scale, { top: TOP - lift, height: bandStrip.top - TOP + lift });
   const visible = (us: number) => us >= from && us <= to;
   const clip = (start: number, end: number | null): Extent[] => {
     if (start > to || (end ?? to) < from) return [];
     const left = Math.round(x(Math.max(start, from)));
     return [{ left, right: Math.max(left + 1, Math.round(x(Math.min(end ?? to, to)))) }];
   };
-  const row = new Row(width);
+  const row = new Row(width, 12 - lift);
   const all = PRIORITY.flatMap((name) => bar.marks.filter((mark) => mark.shape === name && visible(mark.at_us))).map((mark) => ({
     ...mark,
     left: x(mark.at_us) - MARK_RADIUS,
@@ -60,7 +72,9 @@ export function track(bar: TimeBar, { from, to, x }: Scale, width: number): SVGE
   }));
   const marks = all.filter((mark) => row.take(mark));
   const partitions = bar.partitions.flatMap(([start, end]) => clip(start, end));
-  const bands = bar.roles
+  const bands = [
+...bar.roles.map((role) => ({ ...role, kind: "epoch" })), ...(bar.overlay?.phases ?? []).map((phase) => ({ ...phase, kind: "phase" }))]
+    .sort((a, b) => a.from_us - b.from_us)
     .flatMap((role) => clip(role.from_us, role.to_us).map((extent) => ({ ...role, ...extent })))
     // A long run has many bands within one pixel. The first stands for all.
     .filter((band, n, bands) => band.right - band.left > 1 || bands[n - 1]?.left !== band.left);
@@ -74,18 +88,32 @@ export function track(bar: TimeBar, { from, to, x }: Scale, width: number): SVGE
     ...clip(0, null).map(({ left, right }) =>
       s("rect", { class: "played", x: left, y: TOP, width: right - left, height: HEIGHT }),
     ),
-    ...marks.map((mark) => shape(mark.shape, x(mark.at_us))),
+    ...(curve ? [curve.path] : []),
+    ...marks.map((mark) => shape(mark.shape, x(mark.at_us), -lift)),
     ...marks.filter((mark) => mark.shape === "violation").flatMap(label),
     ...partitions.flatMap((extent) => [
-      s("path", { class: "partition", d: `M${extent.left} ${TOP + HEIGHT}V${TOP - 2}H${extent.right}V${TOP + HEIGHT}` }),
+      s("path", { class: "partition", d: `M${extent.left} ${TOP + HEIGHT}V${TOP - 2 - lift}H${extent.right}V${TOP + HEIGHT}` }),
       ...row.over(extent, [t("partition")], ""),
     ]),
     ...marks.filter((mark) => mark.shape !== "violation").flatMap(label),
-    ...[...stack(bands)].map(([band, pieces]) => drawBand(band, pieces, row)),
+    ...(curve && bar.overlay ? row.over(curve, [bar.overlay.curve_label], "") : []),
+    ...[...stack(bands)].map(([band, pieces]) => drawBand(band, pieces, bandStrip, row)),
     ...(commits.size > 0
       ? [s("path", { class: "commit", d: [...commits].map((at) => `M${at} ${TOP + HEIGHT + 1}v4`).join("") })]
       : []),
   ];
+}
+
+/** The area under the visible part of a curve, from its first rise. Null if the curve is zero there. */
+function drawCurve(points: [number, number][], { from, to, x }: Scale, { top, height }: Strip) {
+  const shown = points.filter(([at], n) => at <= to && (points[n + 1]?.[0] ?? Infinity) > from);
+  const rise = shown.find(([, value]) => value > 0);
+  if (!rise) return null;
+  const most = Math.max(...points.map(([, value]) => value));
+  const place = (us: number) => Math.round(x(Math.max(us, from)));
+  const [left, right, base] = [place(rise[0]), place(to), top + height];
+  const steps = shown.slice(shown.indexOf(rise)).map(([at, value]) => `H${place(at)}V${(base - (height * value) / most).toFixed(1)}`);
+  return { left, right, path: s("path", { class: "curve", d: `M${left} ${base}${steps.join("")}H${right}V${base}` }) };
 }
 
 /** Splits the bands wherever one starts or ends. They come in the order of their starts. */
@@ -101,19 +129,19 @@ function stack(bands: Band[]): Map<Band, Piece[]> {
 }
 
 /** The label goes inside the band if it fits, and otherwise above it. */
-function drawBand(band: Band, pieces: Piece[], row: Row) {
+function drawBand(band: Band, pieces: Piece[], { top, height }: Strip, row: Row) {
   const [inside] = band.labels.flatMap((label) =>
     pieces
-      .filter(({ left, right, lanes }) => lanes === 1 && widthOf(label) + 2 * GAP <= right - left)
+      .filter(({ left, right, lanes }) => lanes === 1 && height === HEIGHT && widthOf(label) + 2 * GAP <= right - left)
       .map(({ left }) => ({ left, label })),
   );
   const rect = ({ left, right, lane, lanes }: Piece) => {
-    const step = (HEIGHT + 1) / lanes;
-    return s("rect", { x: left, y: TOP + lane * step, width: right - left, height: Math.max(1, step - 1) });
+    const step = (height + 1) / lanes;
+    return s("rect", { x: left, y: top + lane * step, width: right - left, height: Math.max(1, step - 1) });
   };
   return s(
     "g",
-    { class: `epoch hue-${band.hue}` },
+    { class: `${band.kind} hue-${band.hue ?? "none"}` },
     pieces.map(rect),
     inside
       ? s("text", { class: "inside", x: inside.left + GAP, y: TOP + 11 }, inside.label)
@@ -125,7 +153,10 @@ function drawBand(band: Band, pieces: Piece[], row: Row) {
 class Row {
   #taken: Extent[] = [];
 
-  constructor(private readonly width: number) {}
+  constructor(
+    private readonly width: number,
+    private readonly baseline: number,
+  ) {}
 
   take({ left, right }: Extent): boolean {
     const free = left >= 0 && right <= this.width && this.#taken.every((other) => right <= other.left || other.right <= left);
@@ -153,7 +184,7 @@ class Row {
   #write(label: string, kind: string, places: number[]) {
     const width = widthOf(label) + 2 * GAP;
     const left = places.find((left) => this.take({ left, right: left + width }));
-    return left === undefined ? [] : [s("text", { class: kind, x: left + GAP, y: 12 }, label)];
+    return left === undefined ? [] : [s("text", { class: kind, x: left + GAP, y: this.baseline }, label)];
   }
 }
 

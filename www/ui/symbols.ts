@@ -23,7 +23,6 @@ const SYMBOLS: Record<string, Record<string, string>> = {
   diamond: { full: DIAMOND },
   disc: { full: DISC },
   "dotted-line": { dotted: LINE },
-  eye: { open: DISC, full: "M-2 0A2 2 0 0 0 2 0A2 2 0 0 0-2 0Z" },
   gauge: { hue: "M-7 0H7V7H-7Z", open: SQUARE },
   histogram: { strong: "M-9-6h5M-9-2h11M-9 2h18M-9 6h8" },
   "hollow-bar": { open: BAR },

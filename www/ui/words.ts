@@ -6,9 +6,12 @@ const LADDER_US_PER_MS = [1, 2, 5, 10, 20, 33, 50, 100, 200, 500, 1000, 2000, 50
 /** The maximum speed: as many events as fit in a frame. */
 const FASTEST = 1_000_000;
 
-/** Virtual time, e.g. `1.204 s`: cut off, not rounded, as the command line writes it. */
+/** Virtual time, cut off and not rounded: `1.204 s` as the command line writes it, and from one hour on `23:36:47.812`. */
 export function time(us: number) {
-  return `${figure(Math.floor(us / 1e3) / 1e3, 3, 3)} s`;
+  const ms = Math.floor(us / 1e3);
+  if (ms < 3_600_000) return `${figure(ms / 1e3, 3, 3)} s`;
+  const minutes = String(Math.floor(ms / 60_000) % 60).padStart(2, "0");
+  return `${Math.floor(ms / 3_600_000)}:${minutes}:${figure((ms % 60_000) / 1e3, 3, 3).padStart(6, "0")}`;
 }
 
 /** A length of time, with the same digits as in the lab's sentences: `850 µs`, `3.2 ms`, `214 ms`, `1.2 s`. */

@@ -3,12 +3,16 @@
 use super::Playback;
 use crate::base::RunSide;
 use crate::sim::plan::Action;
+use crate::systems::controls::Overlay;
 use crate::timeline::spans::{Condition, Span};
 use crate::timeline::{Mark, MarkShape};
 use crate::view::rows::RowContext;
 use crate::view::sentences;
 use crate::words;
 use serde::Serialize;
+
+/// The changes of a curve that are kept on either side of the cursor. The others are folded into as many again.
+const CURVE_POINTS: usize = 400;
 
 /// The time bar of the current branch, as far as it has been played.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -24,6 +28,9 @@ pub struct TimeBarRow {
     /// Faults, user actions and violations, except for the starts and ends of partitions.
     #[cfg_attr(test, ts(inline))]
     pub marks: Vec<ShortMarkRow>,
+    /// The phases and the curve that the system adds, if any.
+    #[cfg_attr(test, ts(inline))]
+    pub overlay: Option<Overlay>,
 }
 
 /// A period in which a node believes that it leads or holds a lock.
@@ -75,7 +82,13 @@ impl Playback {
             partitions: partitions().map(|span| (span.from.at_us, span.to.map(|to| to.at_us))).collect(),
             commits_us: marks.iter().filter(|mark| mark.shape == MarkShape::Commit).map(|mark| mark.at_us).collect(),
             marks: labeled,
+            overlay: self.overlay(),
         }
+    }
+
+    fn overlay(&self) -> Option<Overlay> {
+        let overlay = (self.controls().overlay)(self.session.furthest_run(), self.row_context.lang)?;
+        Some(Overlay { curve: thinned(&overlay.curve, self.session.run().now_us()), ..overlay })
     }
 
     fn role_span(&self, span: &Span) -> Option<RoleSpanRow> {
@@ -108,5 +121,37 @@ impl Playback {
             }
         };
         Some(ShortMarkRow { at_us: mark.at_us, shape, label })
+    }
+}
+
+/// A curve with all its changes near the cursor, and only the peaks of those farther away.
+fn thinned(curve: &[(u64, u32)], cursor_us: u64) -> Vec<(u64, u32)> {
+    let here = curve.partition_point(|(at_us, _)| *at_us <= cursor_us);
+    let (from, to) = (here.saturating_sub(CURVE_POINTS), (here + CURVE_POINTS).min(curve.len()));
+    let mut points = Vec::new();
+    for (part, size) in
+        [(&curve[..from], from.div_ceil(CURVE_POINTS)), (&curve[from..to], 1), (&curve[to..], curve.len() / CURVE_POINTS)]
+    {
+        for chunk in part.chunks(size.max(1)) {
+            let peak = chunk.iter().map(|(_, value)| *value).max().unwrap_or(0);
+            points.push((chunk[0].0, peak));
+            // The last value may last long, so the peak must not stand for it.
+            points.extend(chunk.last().filter(|(_, value)| *value != peak));
+        }
+    }
+    points
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_curve_keeps_its_peak_its_end_and_all_changes_near_the_cursor() {
+        let curve: Vec<(u64, u32)> = (0..100_000).map(|n| (u64::from(n), if n == 777 { 50 } else { (n + 1) % 2 })).collect();
+        let points = thinned(&curve, 60_000);
+        assert!(points.len() <= 7 * CURVE_POINTS && points.is_sorted_by_key(|(at_us, _)| *at_us));
+        assert!(points.iter().any(|(_, value)| *value == 50) && points.last() == curve.last());
+        assert!(curve[59_700..60_300].iter().all(|point| points.contains(point)));
     }
 }

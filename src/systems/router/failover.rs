@@ -8,6 +8,10 @@ use super::traffic::RegionTraffic;
 use crate::base::NodeId;
 use crate::base::time::SECOND;
 
+/// The hues, from 1, of health checks and of DNS caches, on the map and on the time bar.
+pub(super) const CHECKS_HUE: u8 = 2;
+pub(super) const CACHES_HUE: u8 = 3;
+
 /// A failover, finished or in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Failover {
@@ -32,14 +36,17 @@ pub struct Wait {
 
 impl Wait {
     fn new(checks_us: u64, total_us: u64) -> Wait {
-        let [checks_s, total_s] = [checks_us, total_us].map(|us| (us + SECOND / 2) / SECOND);
-        Wait { checks_s, caches_s: total_s.saturating_sub(checks_s) }
+        Wait { checks_s: rounded_s(checks_us), caches_s: rounded_s(total_us.saturating_sub(checks_us)) }
     }
 
     /// Both parts together.
     pub fn total_s(self) -> u64 {
         self.checks_s + self.caches_s
     }
+}
+
+pub(super) fn rounded_s(us: u64) -> u64 {
+    (us + SECOND / 2) / SECOND
 }
 
 /// The failover from the region whose outage began last. `None` if that region had no users, or DNS has nowhere else to send them.

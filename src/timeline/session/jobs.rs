@@ -49,7 +49,10 @@ impl Session {
         }
         self.here.recent.retain(|player| player.position() < worker.position());
         recent.into_iter().for_each(|player| keep_recent(&mut self.here.recent, &player));
-        self.here.player = worker;
+        let left = std::mem::replace(&mut self.here.player, worker);
+        if left.position() > self.furthest_player().position() {
+            self.furthest = Some((self.here.branch, left));
+        }
         Progress { events, stop: Some(if quiet { Stop::Quiet } else { Stop::Reached }) }
     }
 

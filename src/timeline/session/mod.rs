@@ -146,6 +146,8 @@ pub struct Session {
     pub(super) here: BranchCursor,
     /// The second cursor, on the compared branch.
     pub(super) there: Option<BranchCursor>,
+    /// The furthest world that the cursor has left by seeking back, and its branch.
+    furthest: Option<(BranchId, Player)>,
     pause_on_violation: bool,
     /// Properties whose violation does not pause playback.
     plays_on: Vec<String>,
@@ -227,6 +229,7 @@ impl Session {
             plan,
             here: BranchCursor::new(BranchId(0), player),
             there: None,
+            furthest: None,
             pause_on_violation: true,
             plays_on: Vec::new(),
             focus: Cell::default(),
@@ -252,6 +255,18 @@ impl Session {
     /// The world at the cursor; in a pair, the one with the focus.
     pub fn run(&self) -> &dyn Run {
         self.part(self.focus())
+    }
+
+    /// Like [`Session::run`], but at the furthest point that the cursor has reached since it came to this branch.
+    pub(crate) fn furthest_run(&self) -> &dyn Run {
+        part(self.furthest_player().run(), self.focus())
+    }
+
+    fn furthest_player(&self) -> &Player {
+        match &self.furthest {
+            Some((branch, player)) if *branch == self.here.branch && player.position() > self.here.player.position() => player,
+            _ => &self.here.player,
+        }
     }
 
     /// One run of a pair at the cursor, or the only run.

@@ -13,6 +13,7 @@ mod caches;
 mod charges;
 mod health;
 pub mod notes;
+pub(super) mod outages;
 pub mod seconds;
 mod votes;
 mod writes;

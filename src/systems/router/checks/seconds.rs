@@ -4,6 +4,7 @@
 //! Requests count in the second in which they are sent, errors and latencies in that in which users learn of them. The exception is
 //! [`Seconds::flow`], whose two figures are read as a part and its whole.
 
+use super::outages::Outages;
 use crate::base::NodeId;
 use crate::base::chunked::Chunked;
 use crate::base::sorted;
@@ -57,6 +58,8 @@ struct Flow {
     outcome: (Rate, u64),
     /// See [`Seconds::flow`].
     last: Rate,
+    /// The latency of the last successful reply, microseconds.
+    latency_us: Option<u64>,
 }
 
 impl Flow {
@@ -94,6 +97,9 @@ pub struct Seconds {
     troubles: Vec<Trouble>,
     /// The regions that fail every health check.
     failing: Regions,
+    outages: Outages,
+    /// See [`Seconds::failures`].
+    failures: Chunked<(u64, u32)>,
 }
 
 impl Seconds {
@@ -116,6 +122,8 @@ impl Seconds {
             unresolved: [vec![0; config.users.len()], vec![0; config.users.len()]],
             troubles: vec![Trouble::default(); config.regions.len()],
             failing: Regions::default(),
+            outages: Outages::new(config.regions.len()),
+            failures: Chunked::new(),
             places,
         }
     }
@@ -166,6 +174,20 @@ impl Seconds {
         self.troubles.get(usize::from(region)).copied().unwrap_or_default()
     }
 
+    /// The latency of the last successful reply from a region to some users, microseconds.
+    pub(crate) fn latency_us(&self, users: usize, region: u8) -> Option<u64> {
+        self.flows.get(users * self.rates.len() + usize::from(region))?.latency_us
+    }
+
+    /// Each second in which the number of failing requests changed, with that number. They are counted as in [`Seconds::flow`].
+    pub(crate) fn failures(&self) -> impl Iterator<Item = (u64, u32)> {
+        self.failures.iter().copied()
+    }
+
+    pub(crate) fn outages(&self) -> &Outages {
+        &self.outages
+    }
+
     /// Time passes up to an event.
     #[inline]
     pub(super) fn passes(&mut self, event: &Event) {
@@ -186,6 +208,11 @@ impl Seconds {
         self.flows.iter_mut().for_each(|flow| flow.end(self.now));
         self.unresolved.swap(0, 1);
         self.unresolved[0].fill(0);
+        let errors = self.flows.iter().map(|flow| &flow.last.errors).chain(&self.unresolved[1]);
+        let errors = errors.fold(0, |sum: u32, errors| sum.saturating_add(*errors));
+        if errors != self.failures.last().map_or(0, |(_, errors)| *errors) {
+            self.failures.push((self.now, errors));
+        }
     }
 
     /// Users did something.
@@ -201,11 +228,13 @@ impl Seconds {
             let (region, rate) = match *step {
                 Step::Sends { region, count } => {
                     self.troubles[usize::from(region)].last_request_us = Some(event.at_us);
+                    self.outages.record_request(event.at_us, region);
                     (Some(region), Rate { requests: count, errors: 0 })
                 }
                 Step::Gets { region, served, failed, after_us } => {
                     if served > 0 {
                         self.latencies[column].push(after_us.min(u32::MAX.into()) << 32 | u64::from(served));
+                        self.flows[at * regions + usize::from(region)].latency_us = Some(after_us);
                     }
                     (Some(region), Rate { requests: 0, errors: failed })
                 }
@@ -234,7 +263,7 @@ impl Seconds {
         let trouble = &mut self.troubles[usize::from(at)];
         if runs && percent == 0 && slower_us == 0 {
             (trouble.since_us, self.failing) = (None, self.failing.set(at, false));
-            return;
+            return self.outages.set_failing(event.at_us, at, false);
         }
         let is_failing = !runs || fails_checks(config, at, percent, slower_us);
         // A failover is not timed from a small delay that came before the outage.
@@ -242,12 +271,14 @@ impl Seconds {
             trouble.since_us = Some(event.at_us);
         }
         self.failing = self.failing.set(at, is_failing);
+        self.outages.set_failing(event.at_us, at, is_failing || percent > 0);
     }
 
     /// The DNS service considers these regions healthy.
     pub(super) fn health(&mut self, event: &Event, healthy: Regions) {
         for (trouble, region) in self.troubles.iter_mut().zip(0..) {
             trouble.out_since_us = if healthy.has(region) { None } else { trouble.out_since_us.or(Some(event.at_us)) };
+            self.outages.set_healthy(event.at_us, region, healthy.has(region));
         }
     }
 }

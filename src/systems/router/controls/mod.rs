@@ -3,6 +3,7 @@
 mod active;
 mod faults;
 mod orders;
+mod overlay;
 mod serving;
 
 use super::Router;
@@ -23,6 +24,7 @@ pub(super) const CONTROLS: Controls = Controls {
     ],
     uses_setting,
     faults: active::faults,
+    overlay: overlay::overlay,
     request_words: orders::words,
     ..Controls::NONE
 };

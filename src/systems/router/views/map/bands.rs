@@ -1,74 +1,93 @@
-//! Traffic from users to regions, and broken links.
+//! Traffic from users to regions.
 
+use super::way::Way;
 use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
-use crate::contract::inspect::LinkView;
 use crate::drawing::geometry::Point;
-use crate::drawing::scene::{Dash, Role, Scene, Shape};
+use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
-use crate::systems::router::traffic::{Rate, UsersTraffic};
-use crate::words;
+use crate::systems::router::traffic::{Rate, RegionTraffic, UsersTraffic};
 
-/// No more broken links than this are drawn, each between two nodes; of more, the picture says how many there are.
-pub(super) const FAULTS_UP_TO: usize = 60;
-/// Shorter links have no room for a cross.
-const CROSSED: f64 = 36.0;
-/// How far the middle of a band is from the straight line, in parts of its length.
-const BOW: f64 = 0.14;
-/// Length of a band's straight pieces, pixels.
-const PIECE: f64 = 22.0;
-/// How thick the bars across failing traffic are, and the gaps between them.
-pub(super) const BAR: f64 = 3.0;
+/// The bows that a band tries, in this order, to pass no other node.
+const BOWS: [f64; 6] = [0.1, 0.2, -0.1, 0.3, -0.2, 0.0];
+/// The most pairs of users and regions for which bands avoid nodes, and labels avoid bands.
+const FEW_PAIRS: usize = 100;
+/// The thickness of the bars across failing traffic, and of the gaps between them.
+const BAR: f64 = 3.0;
 
-/// The way between two points, bowed to the north.
-fn way(from: Point, to: Point) -> Vec<Point> {
-    let length = from.distance(to);
-    let right = from.direction(to).right();
-    let north = if right.y < 0.0 || (right.y == 0.0 && right.x > 0.0) { 1.0 } else { -1.0 };
-    let over = from.towards(to, 0.5).along(right, 2.0 * BOW * length * north);
-    let pieces = (length / PIECE).ceil().clamp(2.0, 24.0);
-    let at = |n: f64| from.towards(over, n / pieces).towards(over.towards(to, n / pieces), n / pieces);
-    (0..=pieces as u32).map(|n| at(f64::from(n))).collect()
+/// The requests of some users to a region.
+pub(super) struct Band {
+    users: NodeId,
+    region: NodeId,
+    rate: Rate,
+    way: Way,
 }
 
-/// Draws traffic: the width is the rate. Across what fails there are bars of ink, as long as its share is wide.
-pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
+fn is_sparse(frame: &Frame<'_>) -> bool {
+    frame.input.traffic.users.len() * frame.input.traffic.regions.len() <= FEW_PAIRS
+}
+
+/// All bands. Failing ones come last, so that they are drawn on top.
+pub(super) fn all(frame: &Frame<'_>) -> Vec<Band> {
+    let traffic = frame.input.traffic;
+    let flows = || traffic.users.iter().flat_map(|users| users.flows.iter().map(move |(region, rate)| (users, *region, *rate)));
+    let band = |(users, region, rate): (&UsersTraffic, u8, Rate)| {
+        let region = traffic.regions.get(usize::from(region))?;
+        Some(Band { users: users.node, region: region.node, rate, way: way(frame, users, region) })
+    };
+    flows().filter(|flow| flow.2.errors == 0).chain(flows().filter(|flow| flow.2.errors > 0)).filter_map(band).collect()
+}
+
+fn way(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) -> Way {
+    let (from, to) = (frame.spots[users.node.index()].center, frame.spots[region.node.index()].center);
+    let bowed = |bow| Way::new(&frame.stage, (from, users.place), (to, region.place), bow);
+    let is_clear = |way: &Way| {
+        let others = frame.spots.iter().filter(|spot| spot.center != from && spot.center != to && frame.stage.sees(spot.center));
+        !others.into_iter().any(|spot| way.touches(spot))
+    };
+    let tried = if is_sparse(frame) { &BOWS[..] } else { &[] };
+    tried.iter().map(|bow| bowed(*bow)).find(is_clear).unwrap_or_else(|| bowed(BOWS[0]))
+}
+
+/// The points of bands that labels should not cover.
+pub(super) fn points(frame: &Frame<'_>, bands: &[Band]) -> Vec<Point> {
+    if is_sparse(frame) { bands.iter().flat_map(|band| band.way.points()).collect() } else { Vec::new() }
+}
+
+/// Draws traffic: the width is the rate. Across failing traffic there are bars of ink, as long as its share is wide.
+pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, bands: &[Band]) {
     let users = &frame.input.traffic.users;
-    let widest = if frame.stage.is_narrow() { 6.0 } else { 9.0 };
+    let widest = if frame.stage.is_narrow() { 3.0 } else { 4.5 } * if users.len() <= 6 { 1.4 } else { 1.0 };
     let most = users.iter().map(|users| users.rate().requests).max().unwrap_or(0);
     let scale = widest / f64::from(most.max(1));
-    let flows = || users.iter().flat_map(|users| users.flows.iter().map(move |(region, rate)| (users, *region, *rate)));
-    let fails = |(_, _, rate): &(&UsersTraffic, u8, Rate)| rate.errors > 0;
-    // Failing traffic is drawn on top.
-    for (users, region, rate) in flows().filter(|flow| !fails(flow)).chain(flows().filter(fails)) {
-        let Some(region) = frame.input.traffic.regions.get(usize::from(region)).map(|region| region.node) else { continue };
-        draw_band(scene, frame, (users.node, region), rate, scale);
+    for band in bands {
+        band.way.0.iter().for_each(|line| draw_line(scene, frame, band, line, scale));
     }
 }
 
-fn draw_band(scene: &mut Scene, frame: &Frame<'_>, (users, region): (NodeId, NodeId), rate: Rate, scale: f64) {
-    let points = way(frame.spots[users.index()].center, frame.spots[region.index()].center);
+fn draw_line(scene: &mut Scene, frame: &Frame<'_>, band: &Band, line: &[Point], scale: f64) {
+    let &Band { users, region, rate, .. } = band;
     let (requests, errors) = (f64::from(rate.requests.max(rate.errors)), f64::from(rate.errors));
     let thing = Selectable::Link(region.min(users), region.max(users));
     // Without a GPU, browsers draw a line of one pixel much faster than a slightly wider one.
     let (width, opacity) = if requests * scale < 1.5 { (1.0, 0.9) } else { (requests * scale, 0.6) };
+    let stroke = |role, width| Shape::polyline(line.to_vec()).outlined(role, width);
     if frame.points_at(thing) {
-        scene.push(Shape::polyline(points.clone()).outlined(Role::Ink, width + 4.0));
-        scene.push(Shape::polyline(points.clone()).outlined(Role::Paper, width + 1.0));
+        scene.push(stroke(Role::Ink, width + 4.0));
+        scene.push(stroke(Role::Paper, width + 1.0));
     }
-    let band =
-        Shape::polyline(points.clone()).outlined(if errors < requests { TRAFFIC } else { Role::Paper }, width).faded(opacity);
-    scene.push(frame.named(band, thing, || says::band(frame.input, users, region, rate)));
+    let shape = stroke(if errors < requests { TRAFFIC } else { Role::Paper }, width).faded(opacity);
+    scene.push(frame.named(shape, thing, || says::band(frame.input, users, region, rate)));
     if errors > 0.0 {
-        scene.push(Shape::hatch(bars(&points, (errors * scale).max(4.0))).outlined(Role::Ink, BAR));
+        scene.push(Shape::hatch(bars(line, (errors * scale).max(3.0))).outlined(Role::Ink, BAR));
     }
 }
 
-/// Bars across a way, each so long.
-pub(super) fn bars(way: &[Point], length: f64) -> Vec<(Point, Point)> {
+/// Bars of this length across a line.
+fn bars(line: &[Point], length: f64) -> Vec<(Point, Point)> {
     let mut bars = Vec::new();
     let mut next = BAR;
-    for ends in way.windows(2) {
+    for ends in line.windows(2) {
         let (piece, along) = (ends[0].distance(ends[1]), ends[0].direction(ends[1]));
         while next < piece {
             let at = ends[0].along(along, next);
@@ -78,37 +97,4 @@ pub(super) fn bars(way: &[Point], length: f64) -> Vec<(Point, Point)> {
         next -= piece;
     }
     bars
-}
-
-/// The links with something wrong, each once for both directions.
-pub(super) fn faults(links: &[LinkView]) -> Vec<&LinkView> {
-    let is_first = |link: &&LinkView| {
-        let back = || links.iter().any(|other| (other.from, other.to) == (link.to, link.from));
-        link.from < link.to || !back()
-    };
-    links.iter().filter(is_first).collect()
-}
-
-/// Draws links with something wrong as dashes; across one on which nothing passes there is a cross.
-pub(super) fn draw_faults(scene: &mut Scene, frame: &Frame<'_>) {
-    let links = faults(frame.input.links);
-    let all = links.len() <= FAULTS_UP_TO;
-    for link in links {
-        let thing = Selectable::Link(link.from, link.to);
-        let pointed = frame.points_at(thing) || frame.points_at(Selectable::Link(link.to, link.from));
-        let (Some(from), Some(to)) = (frame.spots.get(link.from.index()), frame.spots.get(link.to.index())) else { continue };
-        if !all && !pointed {
-            continue;
-        }
-        let points = way(from.center, to.center);
-        let middle = points[points.len() / 2];
-        let line = Shape::polyline(points).stroked(Role::Ink, if pointed { 3.0 } else { 1.5 }, Dash::Dashed);
-        scene.push(frame.named(line, thing, || words::link_label(frame.input.options.lang, link, &frame.input.names)));
-        if link.cut && from.center.distance(to.center) > CROSSED {
-            scene.push(Shape::circle(middle, 7.0).filled(Role::Paper));
-            for side in [-4.5, 4.5] {
-                scene.push(Shape::line(middle.by(-4.5, -side), middle.by(4.5, side)).outlined(Role::Ink, 2.0));
-            }
-        }
-    }
 }

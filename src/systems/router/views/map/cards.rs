@@ -1,11 +1,12 @@
 //! Labels next to nodes: a card per region, the names of users, and details on hover. No label covers another label or
 //! a node.
 
+use super::room::{Area, Room};
 use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
 use crate::base::sorted;
 use crate::drawing::geometry::Point;
-use crate::drawing::layout::{NARROW, Placement, ViewOptions};
+use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
 use crate::drawing::selectable::Selectable;
 use crate::systems::router::conditions;
@@ -23,8 +24,8 @@ const EDGES: f64 = 4.0;
 const BETWEEN: f64 = 14.0;
 /// With more regions than this on a wide stage, cards have one line, and a second one for what is wrong.
 const FEW: usize = 8;
-
-type Area = (f64, f64, f64, f64);
+/// The most groups of users that are named on a narrow stage.
+const FEW_NAMES: usize = 4;
 
 /// The contents of a card.
 #[derive(Clone)]
@@ -65,77 +66,10 @@ impl Card {
     }
 }
 
-/// Tracks occupied areas to prevent overlaps.
-struct Room {
-    taken: Vec<Area>,
-    right: f64,
-    bottom: f64,
-}
-
-impl Room {
-    /// The first free place beside a node, from the right clockwise and then farther away.
-    fn find(&self, Placement { center, radius }: Placement, (width, height): (f64, f64), away: &[f64]) -> Option<Area> {
-        let beside = |away: &f64| {
-            let far = radius + away;
-            let (x, y) = (center.x - width / 2.0, center.y - height / 2.0);
-            let (left, right) = (center.x - far - width, center.x + far);
-            let (above, beneath) = (center.y - far - height, center.y + far);
-            let (low, high) = (center.y - radius, center.y + radius - height);
-            [
-                (right, y),
-                (x, beneath),
-                (left, y),
-                (x, above),
-                (right, low),
-                (right, high),
-                (left, low),
-                (left, high),
-                (center.x - 8.0, beneath),
-                (center.x + 8.0 - width, beneath),
-                (center.x - 8.0, above),
-                (center.x + 8.0 - width, above),
-            ]
-        };
-        let areas = away.iter().flat_map(beside).map(|(x, y)| (x, y, x + width, y + height));
-        areas.into_iter().find(|area| self.is_free(area))
-    }
-
-    /// The nearest free place above or beneath a node, moved sideways to stay in the picture.
-    fn find_farther(&self, Placement { center, radius }: Placement, (width, height): (f64, f64)) -> Option<Area> {
-        let left = (center.x - width / 2.0).min(self.right - 4.0 - width).max(3.0);
-        let distances = (1..=20).map(|step| radius + 5.0 * f64::from(step));
-        let tops = distances.flat_map(|far| [center.y - far - height, center.y + far]);
-        tops.map(|top| (left, top, left + width, top + height)).find(|area| self.is_free(area))
-    }
-
-    fn is_free(&self, &(left, top, right, bottom): &Area) -> bool {
-        let inside = left >= 3.0 && top >= 3.0 && right <= self.right - 3.0 && bottom <= self.bottom - 1.0;
-        inside && !self.taken.iter().any(|other| left < other.2 && other.0 < right && top < other.3 && other.1 < bottom)
-    }
-
-    fn take(&mut self, (left, top, right, bottom): Area) {
-        self.taken.push((left - 3.0, top - 3.0, right + 3.0, bottom + 3.0));
-    }
-
-    /// As near to a node as it goes, whatever it covers.
-    fn force(&self, Placement { center, radius }: Placement, (width, height): (f64, f64)) -> Area {
-        let left = (center.x - width / 2.0).clamp(3.0, (self.right - 3.0 - width).max(3.0));
-        let above = center.y - radius - 10.0 - height;
-        let top = if above >= 3.0 { above } else { center.y + radius + 10.0 };
-        (left, top, left + width, top + height)
-    }
-}
-
 /// Draws all cards and names for which there is room.
-pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
+pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, mut room: Room, link_names: Vec<(Point, String)>) {
     let traffic = frame.input.traffic;
-    let around = |spot: &Placement| {
-        let (Point { x, y }, r) = (spot.center, spot.radius + 2.0);
-        (x - r, y - r, x + r, y + r)
-    };
-    let taken = frame.spots.iter().map(around).collect();
-    let mut room = Room { taken, right: frame.stage.width(), bottom: frame.stage.bottom };
-    draw_failover(scene, frame, &mut room);
+    link_names.iter().for_each(|(at, _)| room.take((at.x - 4.0, at.y - 4.0, at.x + 4.0, at.y + 4.0)));
     draw_pointed(scene, frame, &mut room);
     let is_pointed = |node: NodeId| frame.points_at(Selectable::Node(node));
     let mut regions: Vec<&RegionTraffic> =
@@ -169,6 +103,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
             );
         }
     }
+    link_names.into_iter().for_each(|name| draw_link_name(scene, &mut room, name));
     // Users without an address have no band that could show their errors.
     for users in traffic.users.iter().filter(|users| users.unresolved > 0 && frame.sees(users.node) && !is_pointed(users.node)) {
         let card = users_card(frame, users);
@@ -177,7 +112,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>) {
             card.draw(scene, area, Role::Ink);
         }
     }
-    if !frame.stage.is_narrow() {
+    if !frame.stage.is_narrow() || traffic.users.len() <= FEW_NAMES {
         draw_names(scene, frame, &mut room);
     }
 }
@@ -193,30 +128,13 @@ fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Placement, mut cards: 
     card.draw(scene, area, rim);
 }
 
-/// Whether the South Pacific is large enough for the failover card. Otherwise the legend gives its figures.
-pub(super) fn fits_failover(options: &ViewOptions) -> bool {
-    options.width >= NARROW && options.height >= 460.0
-}
-
-/// The duration of a failover and its parts, in the lower left corner.
-fn draw_failover(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
-    let (input, lang) = (frame.input, frame.input.options.lang);
-    let Some(failover) = input.traffic.failover.filter(|_| fits_failover(input.options)) else { return };
-    let region = words::node_name(lang, failover.region, input.names.nodes);
-    let title = if failover.is_over { "router.map.moved" } else { "router.map.moving" };
-    let card = Card {
-        title: words::format(lang, title, &[("region", &*region)]),
-        figure: (format!("{} s", count(lang, failover.elapsed.total_s())), TRAFFIC),
-        lines: vec![
-            (says::wait(input, "router.map.wait.checks", failover.elapsed), Role::Ink),
-            (says::wait(input, "router.map.wait.caches", failover.elapsed), Role::Ink),
-            (says::wait(input, "router.map.limit", failover.limit), Role::Muted),
-        ],
-    };
-    let ((width, height), left, bottom) = (card.size(), 12.0, room.bottom - 8.0);
-    let area = (left, bottom - height, left + width, bottom);
-    room.take(area);
-    card.draw(scene, area, Role::Ink);
+/// Writes a name beside the middle of a faulty link.
+fn draw_link_name(scene: &mut Scene, room: &mut Room, (center, name): (Point, String)) {
+    let spot = Placement { center, radius: 6.0 };
+    if let Some(area) = room.find(spot, (Text::width_of(&name, SIZE) * Text::BOLD, SIZE + 2.0), &[3.0]) {
+        room.take(area);
+        scene.push(Shape::text(Point::new(area.0, (area.1 + area.3) / 2.0), name, SIZE).anchored(Anchor::Start).bold().rimmed());
+    }
 }
 
 /// The names of places where users live, unless a region there has the same.
@@ -244,7 +162,7 @@ fn draw_pointed(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
     let mut seen = Vec::new();
     for thing in [frame.selected, frame.focused, frame.hovered].into_iter().flatten() {
         let Selectable::Node(node) = thing else { continue };
-        let is_out_of_view = || frame.is_on_map(node) && !frame.sees(node);
+        let is_out_of_view = || frame.input.is_on_map(node) && !frame.sees(node);
         if seen.contains(&node) || node.index() >= frame.spots.len() || is_out_of_view() {
             continue;
         }
@@ -285,7 +203,7 @@ fn region_card(frame: &Frame<'_>, region: &RegionTraffic) -> Card {
         lines.push((conditions.join(", "), Role::Ink));
     }
     if region.votes() < region.voters {
-        lines.push(say("router.map.health", &[("votes", &region.votes().to_string()), ("checkers", &region.voters.to_string())]));
+        lines.push((says::votes(frame.input, region), Role::Ink));
     }
     if region.rate.errors > 0 {
         lines.push((errors(lang, region.rate.errors), Role::Ink));

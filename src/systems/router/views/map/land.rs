@@ -5,9 +5,6 @@ use crate::drawing::geometry::Point;
 /// The coastline credit shown on the map.
 pub(super) const SOURCE: &str = "Natural Earth";
 
-/// Longitudes are drawn this much closer than on a globe's equator, so that land fills a stage better.
-const HIGHER: f64 = 1.15;
-
 /// Where a place is, by tenths of a degree to the east and north: radians to the right and down of longitude 0 on the equator.
 ///
 /// The Natural Earth projection by its polynomials (Šavrič and others 2011): no function that differs between machines.
@@ -17,7 +14,7 @@ pub(super) fn project(east: i32, north: i32) -> Point {
     let (y2, y4) = (y * y, y * y * y * y);
     let width = 0.8707 - 0.131979 * y2 + y4 * (-0.013791 + y4 * (0.003971 * y2 - 0.001529 * y4));
     let height = 1.007226 + y2 * (0.015085 + y4 * (-0.044475 + 0.028874 * y2 - 0.005916 * y4));
-    Point::new(x * width, -y * height * HIGHER)
+    Point::new(x * width, -y * height)
 }
 
 /// Land without Antarctica: rings of places, each as tenths of a degree to the east and north. From Natural Earth 1:110m (public

@@ -17,7 +17,7 @@ fn add(input: &MapInput<'_>, said: &mut String, key: &str, args: &[(&str, &str)]
     said.push_str(&words::format_sentence(input.options.lang, key, args));
 }
 
-fn name(input: &MapInput<'_>, node: NodeId) -> String {
+pub(super) fn name(input: &MapInput<'_>, node: NodeId) -> String {
     words::node_name(input.options.lang, node, input.names.nodes)
 }
 
@@ -83,19 +83,29 @@ pub(super) fn region(input: &MapInput<'_>, region: &RegionTraffic, status: NodeS
 }
 
 /// A text about the duration of a failover and its parts.
-pub(super) fn wait(input: &MapInput<'_>, key: &str, wait: Wait) -> String {
+fn wait(input: &MapInput<'_>, key: &str, wait: Wait) -> String {
     let [checks, caches, total] =
         [wait.checks_s, wait.caches_s, wait.total_s()].map(|seconds| format!("{} s", count(input.options.lang, seconds)));
     words::format(input.options.lang, key, &[("checks", &*checks), ("caches", &*caches), ("total", &*total)])
 }
 
-/// Under weighted routing, a text with a region's actual and expected share of requests.
-pub(super) fn share(input: &MapInput<'_>, key: &str, region: &RegionTraffic) -> Option<String> {
-    let (lang, expected_ppm) = (input.options.lang, region.expected_ppm?);
+/// A region's votes: `15 of 16 vote healthy`.
+pub(super) fn votes(input: &MapInput<'_>, region: &RegionTraffic) -> String {
+    let args = [("votes", &*region.votes().to_string()), ("checkers", &*region.voters.to_string())];
+    words::format(input.options.lang, "router.map.health", &args)
+}
+
+/// Under weighted routing, a region's actual and expected share of requests.
+pub(super) fn shares(input: &MapInput<'_>, region: &RegionTraffic) -> Option<[String; 2]> {
     let all = sum(input.traffic.regions.iter().map(|region| region.rate)).requests;
     let ppm = u64::from(region.rate.requests) * 1_000_000 / u64::from(all.max(1));
-    let [share, expected] = [ppm, expected_ppm].map(|ppm| words::render::per_cent(lang, (ppm + 500) / 1_000 * 1_000));
-    Some(words::format(lang, key, &[("share", &*share), ("expected", &*expected)]))
+    Some([ppm, region.expected_ppm?].map(|ppm| words::render::per_cent(input.options.lang, (ppm + 500) / 1_000 * 1_000)))
+}
+
+/// A text with the [`shares`] of a region.
+pub(super) fn share(input: &MapInput<'_>, key: &str, region: &RegionTraffic) -> Option<String> {
+    let [share, expected] = shares(input, region)?;
+    Some(words::format(input.options.lang, key, &[("share", &*share), ("expected", &*expected)]))
 }
 
 /// Users: where their requests go.

@@ -8,34 +8,32 @@ use crate::drawing::layout::{Camera, NARROW, Placement, ViewOptions};
 use crate::drawing::scene::{Role, Scene, Shape};
 use crate::systems::router::traffic::PLACES;
 
-/// A part of the world, as [`project`] gives places: left, top, right, bottom.
-type Part = (f64, f64, f64, f64);
-
-/// All coasts but the farthest north and south.
-const WORLD: Part = (-2.2, -1.42, 2.6, 1.0);
-/// On narrow stages: where there are places, with a little room around, and above for the cards of the north.
-const PLACED: Part = (-2.0, -1.5, 2.36, 0.8);
+/// The bounds of all land, as [`project`] gives places: left, top, right, bottom.
+const WORLD: (f64, f64, f64, f64) = (-2.14, -1.39, 2.58, 0.99);
+/// The most that the world is stretched to fill a stage: across and down.
+const STRETCH: (f64, f64) = (1.08, 1.2);
 /// Between the edges of two nodes: some of what is between them is seen.
-const GAP: f64 = 8.0;
+const GAP: f64 = 7.0;
 
 /// The part of the picture in which the map is.
 pub(super) struct Stage {
     width: f64,
     height: f64,
-    /// Where the foot begins.
+    /// The lower edge of the head.
+    pub(super) top: f64,
+    /// The upper edge of the foot.
     pub(super) bottom: f64,
-    part: Part,
-    scale: f64,
+    /// Pixels per unit of the projection, across and down.
+    scale: (f64, f64),
     camera: Camera,
 }
 
 impl Stage {
-    pub(super) fn new(options: &ViewOptions, foot: f64) -> Stage {
+    pub(super) fn new(options: &ViewOptions, top: f64, foot: f64) -> Stage {
         let &ViewOptions { width, height, camera, .. } = options;
-        let bottom = (height - foot).max(1.0);
-        let part = if width < NARROW { PLACED } else { WORLD };
-        let scale = (width / (part.2 - part.0)).min(bottom / (part.3 - part.1));
-        Stage { width, height, bottom, part, scale, camera }
+        let bottom = (height - foot).max(top + 1.0);
+        let (across, down) = (width / (WORLD.2 - WORLD.0), (bottom - top) / (WORLD.3 - WORLD.1));
+        Stage { width, height, top, bottom, scale: (across.min(down * STRETCH.0), down.min(across * STRETCH.1)), camera }
     }
 
     pub(super) fn is_narrow(&self) -> bool {
@@ -48,16 +46,28 @@ impl Stage {
 
     /// Where a place is, by tenths of a degree to the east and north.
     fn at(&self, east: i32, north: i32) -> Point {
-        let (left, top, right, bottom) = self.part;
+        let (left, top, right, bottom) = WORLD;
         let p = project(east, north);
-        let x = self.width / 2.0 + (p.x - (left + right) / 2.0) * self.scale;
-        let y = self.bottom / 2.0 + (p.y - (top + bottom) / 2.0) * self.scale;
+        let x = self.width / 2.0 + (p.x - (left + right) / 2.0) * self.scale.0;
+        let y = (self.top + self.bottom) / 2.0 + (p.y - (top + bottom) / 2.0) * self.scale.1;
         self.camera.look(Point::new(x, y), self.width, self.height)
     }
 
-    /// Whether a point is in view, and not beneath the foot.
+    /// The point of a place, by its index in [`PLACES`].
+    pub(super) fn place(&self, place: u8) -> Point {
+        let place = &PLACES[usize::from(place)];
+        self.at(place.longitude, place.latitude)
+    }
+
+    /// The left and right edge of the whole map, where the Pacific is cut.
+    pub(super) fn edges(&self) -> (f64, f64) {
+        let edge = |x: f64| self.camera.look(Point::new(x, 0.0), self.width, self.height).x;
+        (edge(0.0), edge(self.width))
+    }
+
+    /// Whether a point is in view, between head and foot.
     pub(super) fn sees(&self, p: Point) -> bool {
-        (0.0..=self.width).contains(&p.x) && (0.0..=self.bottom).contains(&p.y)
+        (0.0..=self.width).contains(&p.x) && (self.top..=self.bottom).contains(&p.y)
     }
 
     pub(super) fn draw_land(&self, scene: &mut Scene) {
@@ -70,17 +80,12 @@ impl Stage {
 
 /// Where every node stands, by number. At places where there are several they stand beside each other.
 pub(super) fn spots(input: &MapInput<'_>, stage: &Stage, foot: &Foot) -> Vec<Placement> {
-    let (region, users, single) = if stage.is_narrow() { (7.0, 4.5, 3.5) } else { (10.0, 6.0, 4.5) };
+    let (region, users, single) = if stage.is_narrow() { (6.5, 3.5, 2.5) } else { (10.0, 5.0, 3.5) };
     let traffic = input.traffic;
     let regions = traffic.regions.iter().map(|at| (at.node, at.place, region));
     let all_users = traffic.users.iter().map(|at| (at.node, at.place, if at.is_single { single } else { users }));
-    let (nodes, mut placed): (Vec<_>, Vec<Placement>) = regions
-        .chain(all_users)
-        .map(|(node, place, radius)| {
-            let place = &PLACES[usize::from(place)];
-            (node, Placement { center: stage.at(place.longitude, place.latitude), radius })
-        })
-        .unzip();
+    let (nodes, mut placed): (Vec<_>, Vec<Placement>) =
+        regions.chain(all_users).map(|(node, place, radius)| (node, Placement { center: stage.place(place), radius })).unzip();
     part(&mut placed, stage);
     let mut spots = vec![Placement { center: Point::new(-100.0, -100.0), radius: 0.0 }; input.names.cluster.nodes()];
     for (node, spot) in nodes.into_iter().zip(placed).chain(foot.spots(stage)) {
@@ -113,8 +118,8 @@ fn part(spots: &mut [Placement], stage: &Stage) {
         }
         for (spot, _) in spots.iter_mut().zip(&in_view).filter(|(_, in_view)| **in_view) {
             let edge = spot.radius + 3.0;
-            let inside = |at: f64, extent: f64| at.clamp(edge, (extent - edge).max(edge));
-            spot.center = Point::new(inside(spot.center.x, stage.width), inside(spot.center.y, stage.bottom));
+            let inside = |at: f64, from: f64, to: f64| at.min(to - edge).max(from + edge);
+            spot.center = Point::new(inside(spot.center.x, 0.0, stage.width), inside(spot.center.y, stage.top, stage.bottom));
         }
         if !moved {
             break;

@@ -1,0 +1,85 @@
+//! The history of each region's outages, phase by phase. It is shown, and no verdict rests on it.
+
+use crate::base::chunked::Chunked;
+use crate::systems::router::core::config::Regions;
+
+/// How a region's state and its health in DNS relate.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stage {
+    /// The region fails, but DNS finds it healthy.
+    Unnoticed,
+    /// The region fails, and DNS finds it unhealthy.
+    Noticed,
+    /// The region works, but DNS finds it unhealthy.
+    Distrusted,
+}
+
+/// The time that a region spends in one stage, microseconds.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Period {
+    pub(crate) region: u8,
+    pub(crate) stage: Stage,
+    pub(crate) from_us: u64,
+    pub(crate) to_us: Option<u64>,
+    /// The last request that users sent to the region in this period, or else its start.
+    pub(crate) last_request_us: u64,
+}
+
+/// The periods up to now. A clone shares them.
+#[derive(Clone, Debug)]
+pub(crate) struct Outages {
+    periods: Chunked<Period>,
+    /// For each region, the index of its period that has not ended.
+    open: Vec<Option<usize>>,
+    failing: Regions,
+    unhealthy: Regions,
+}
+
+impl Outages {
+    pub(super) fn new(regions: usize) -> Outages {
+        Outages { periods: Chunked::new(), open: vec![None; regions], failing: Regions::default(), unhealthy: Regions::default() }
+    }
+
+    /// The periods in the order of their starts.
+    pub(crate) fn periods(&self) -> impl Iterator<Item = &Period> {
+        self.periods.iter()
+    }
+
+    pub(super) fn set_failing(&mut self, at_us: u64, region: u8, is_failing: bool) {
+        if self.failing.has(region) != is_failing {
+            self.failing = self.failing.set(region, is_failing);
+            self.begin_period(at_us, region);
+        }
+    }
+
+    pub(super) fn set_healthy(&mut self, at_us: u64, region: u8, is_healthy: bool) {
+        if self.unhealthy.has(region) == is_healthy {
+            self.unhealthy = self.unhealthy.set(region, !is_healthy);
+            self.begin_period(at_us, region);
+        }
+    }
+
+    pub(super) fn record_request(&mut self, at_us: u64, region: u8) {
+        if let Some(period) = self.open_period(region) {
+            period.last_request_us = at_us;
+        }
+    }
+
+    fn open_period(&mut self, region: u8) -> Option<&mut Period> {
+        self.periods.get_mut(self.open[usize::from(region)]?)
+    }
+
+    fn begin_period(&mut self, at_us: u64, region: u8) {
+        if let Some(period) = self.open_period(region) {
+            period.to_us = Some(at_us);
+        }
+        let stage = match (self.failing.has(region), self.unhealthy.has(region)) {
+            (true, false) => Some(Stage::Unnoticed),
+            (true, true) => Some(Stage::Noticed),
+            (false, true) => Some(Stage::Distrusted),
+            (false, false) => None,
+        };
+        self.open[usize::from(region)] = stage.map(|_| self.periods.len());
+        self.periods.extend(stage.map(|stage| Period { region, stage, from_us: at_us, to_us: None, last_request_us: at_us }));
+    }
+}

@@ -1,0 +1,214 @@
+//! The headline above the map: the quantity that matters most at the cursor, and the parts that it consists of.
+
+use super::{MapInput, TRAFFIC, says, sum};
+use crate::contract::inspect::Status;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::lanes::Figure;
+use crate::drawing::scene::Role;
+use crate::systems::router::Router;
+use crate::systems::router::core::places::{distance_km, round_trip_us};
+use crate::systems::router::core::policy::Policy;
+use crate::systems::router::core::role::Role as Core;
+use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE};
+use crate::systems::router::traffic::{RegionTraffic, UsersTraffic, place_name};
+use crate::words::{self, render};
+
+/// A figure and its bar.
+#[derive(Default)]
+pub(super) struct Headline {
+    pub(super) figure: Figure,
+    /// At most two parts.
+    pub(super) parts: Vec<Part>,
+    /// The amount that fills the bar, unless the parts need more.
+    pub(super) whole: u64,
+    /// True if the parts are alternatives, each with a bar of its own. Otherwise they add up.
+    pub(super) compares: bool,
+}
+
+pub(super) struct Part {
+    pub(super) amount: u64,
+    pub(super) label: String,
+    pub(super) role: Role,
+}
+
+impl Headline {
+    /// The first headline that applies. Without the run there is none about payments or latency.
+    pub(super) fn of(input: &MapInput<'_>, run: Option<&dyn Run>) -> Headline {
+        let writer = Writer { input };
+        (run.and_then(|run| writer.double_charge(run)))
+            .or_else(|| writer.overload())
+            .or_else(|| writer.failover())
+            .or_else(|| writer.failures())
+            .or_else(|| writer.votes())
+            .or_else(|| writer.share())
+            .or_else(|| writer.latency(run?))
+            .unwrap_or_else(|| writer.traffic())
+    }
+
+    /// The figure and its parts as one text for screen readers.
+    pub(super) fn text(&self) -> String {
+        self.parts.iter().fold(self.figure.text(), |text, part| format!("{text} {}.", part.label))
+    }
+}
+
+struct Writer<'a> {
+    input: &'a MapInput<'a>,
+}
+
+impl Writer<'_> {
+    fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
+        words::format(self.input.options.lang, &format!("router.headline.{key}"), args)
+    }
+
+    fn about(&self, key: &str, region: &RegionTraffic) -> String {
+        self.say(key, &[("region", &says::name(self.input, region.node))])
+    }
+
+    fn count(&self, n: impl Into<u64>) -> String {
+        render::count(self.input.options.lang, n.into())
+    }
+
+    fn figure(&self, title: &str, value: String, finding: String, remark: String) -> Figure {
+        Figure { title: self.say(title, &[]), value, finding, remark, ..Figure::default() }
+    }
+
+    fn part(&self, key: &str, amount: impl Into<u64>, role: Role) -> Part {
+        let amount = amount.into();
+        Part { amount, label: self.say(key, &[("n", &self.count(amount))]), role }
+    }
+
+    fn double_charge(&self, run: &dyn Run) -> Option<Headline> {
+        let verdicts = if run.fallen() > 0 { run.verdicts() } else { Vec::new() };
+        verdicts.iter().find(|verdict| verdict.property == "charged-once" && verdict.status == Status::Violated)?;
+        let Core::Payments(payments) = CheckedWorld::<Router>::of(run)?.world().core(self.input.traffic.payments) else {
+            return None;
+        };
+        let total: u64 = payments.balances().iter().map(|(_, value)| value).sum();
+        let charges = self.say("charges", &[("n", &payments.charges().to_string())]);
+        let figure = self.figure("charged", self.count(total), self.say("charged.wrong", &[]), charges);
+        Some(Headline { figure: Figure { is_violated: true, ..figure }, ..Headline::default() })
+    }
+
+    fn overload(&self) -> Option<Headline> {
+        let overloaded = self.input.traffic.regions.iter().filter(|region| region.is_overloaded());
+        let region = overloaded.max_by_key(|region| region.load_percent())?;
+        let errors = self.say("failing", &[("n", &self.count(region.rate.errors))]);
+        let value = format!("{} %", self.count(region.load_percent()));
+        let excess = self.part("excess", region.rate.requests - region.capacity, Role::Ink);
+        Some(Headline {
+            figure: self.figure("load", value, self.about("overloaded", region), errors),
+            parts: vec![self.part("capacity", region.capacity, TRAFFIC), excess],
+            ..Headline::default()
+        })
+    }
+
+    fn failover(&self) -> Option<Headline> {
+        let failover = self.input.traffic.failover?;
+        let (title, finding) = if failover.is_over { ("failover", "moved") } else { ("failover.so-far", "moving") };
+        let finding = self.say(finding, &[("region", &says::name(self.input, failover.region))]);
+        let limit = self.say("limit", &[("n", &self.count(failover.limit.total_s()))]);
+        let checks = self.part("checks", failover.elapsed.checks_s, Role::epoch(CHECKS_HUE.into()));
+        let caches = self.part("caches", failover.elapsed.caches_s, Role::epoch(CACHES_HUE.into()));
+        Some(Headline {
+            figure: self.figure(title, format!("{} s", self.count(failover.elapsed.total_s())), finding, limit),
+            parts: vec![checks, caches],
+            whole: failover.limit.total_s(),
+            compares: false,
+        })
+    }
+
+    /// Also applies while a region fails only a few requests, so that the headline does not change from second to second.
+    fn failures(&self) -> Option<Headline> {
+        let traffic = self.input.traffic;
+        let all = sum(traffic.users.iter().map(UsersTraffic::rate));
+        let worst = traffic.regions.iter().max_by_key(|region| (region.rate.errors, region.fails_percent))?;
+        if all.errors == 0 && worst.fails_percent == 0 {
+            return None;
+        }
+        let none_healthy = traffic.regions.iter().all(|region| !region.is_healthy).then(|| self.say("none-healthy", &[]));
+        let (finding, remark) = match none_healthy {
+            _ if traffic.users.iter().any(|users| users.unresolved > 0) => {
+                (self.say("unresolved", &[]), none_healthy.unwrap_or_default())
+            }
+            Some(finding) => (finding, String::new()),
+            None => (self.about("errors-in", worst), says::votes(self.input, worst)),
+        };
+        Some(Headline { figure: self.figure("failures", self.count(all.errors), finding, remark), ..self.traffic() })
+    }
+
+    fn votes(&self) -> Option<Headline> {
+        let doubted = self.input.traffic.regions.iter().filter(|region| region.votes() < region.voters || !region.is_healthy);
+        let region = doubted.min_by_key(|region| (region.is_healthy, region.votes()))?;
+        let (votes, voters) = (region.votes() as u64, region.voters as u64);
+        let finding = self.about(if region.is_healthy { "kept" } else { "removed" }, region);
+        let works = region.runs && region.fails_percent == 0 && region.slower_us == 0;
+        let remark = if works { self.say("works", &[]) } else { String::new() };
+        let healthy = self.part("healthy", votes, Role::epoch(CHECKS_HUE.into()));
+        Some(Headline {
+            figure: self.figure("votes", format!("{votes}/{voters}"), finding, remark),
+            parts: vec![healthy, self.part("unhealthy", voters - votes, Role::Ink)],
+            ..Headline::default()
+        })
+    }
+
+    /// Under weighted routing, the share of the region with the least weight.
+    fn share(&self) -> Option<Headline> {
+        let regions = &self.input.traffic.regions;
+        let region = regions.iter().min_by_key(|region| region.weight)?;
+        let [share, expected] = says::shares(self.input, region)?;
+        let (name, own) = (says::name(self.input, region.node), region.rate.requests);
+        let finding = self.say("weight", &[("region", &name), ("n", &region.weight.to_string())]);
+        let label = self.say("to", &[("region", &name), ("n", &self.count(own))]);
+        let others = self.part("elsewhere", sum(regions.iter().map(|region| region.rate)).requests - own, Role::Muted);
+        Some(Headline {
+            figure: self.figure("share", share, finding, self.say("expected", &[("share", &expected)])),
+            parts: vec![Part { amount: own.into(), label, role: TRAFFIC }, others],
+            ..Headline::default()
+        })
+    }
+
+    /// The latency of the users who are farthest from their region, beside that to another region which they have used. It
+    /// applies if DNS routes by location, if a region is drained, or if there is only one group of users.
+    fn latency(&self, run: &dyn Run) -> Option<Headline> {
+        let (traffic, lang, live) = (self.input.traffic, self.input.options.lang, CheckedWorld::<Router>::of(run)?);
+        let by_location = matches!(live.world().deployment().config().policy, Policy::Geolocation | Policy::Geoproximity);
+        if !by_location && traffic.users.len() > 1 && traffic.regions.iter().all(|region| !region.is_drained) {
+            return None;
+        }
+        let place_of = |region: u8| traffic.regions[usize::from(region)].place;
+        let busiest = |(at, users): (usize, &UsersTraffic)| {
+            Some((at, users.place, users.flows.iter().max_by_key(|(_, rate)| rate.requests)?.0))
+        };
+        let routes = traffic.users.iter().enumerate().filter_map(busiest);
+        let (users, home, region) = routes.max_by_key(|&(_, home, region)| round_trip_us(home, place_of(region)))?;
+        let part = |region: u8, role| {
+            let amount = live.checks().seconds().latency_us(users, region)?;
+            let (name, km) = (place_name(lang, place_of(region)), self.count(distance_km(home, place_of(region))));
+            let label = self.say("route", &[("region", name), ("km", &km), ("time", &words::duration(lang, amount))]);
+            Some(Part { amount, label, role })
+        };
+        let current = part(region, TRAFFIC)?;
+        let other = (0..traffic.regions.len() as u8).filter(|other| *other != region).find_map(|other| part(other, Role::Muted));
+        let finding = self.say("from-to", &[("users", place_name(lang, home)), ("region", place_name(lang, place_of(region)))]);
+        Some(Headline {
+            figure: self.figure("latency", words::duration(lang, current.amount), finding, String::new()),
+            parts: other.into_iter().chain([current]).collect(),
+            whole: LATENCY_SCALE_US,
+            compares: true,
+        })
+    }
+
+    fn traffic(&self) -> Headline {
+        let all = sum(self.input.traffic.users.iter().map(UsersTraffic::rate));
+        let served = self.part("served", all.requests.saturating_sub(all.errors), TRAFFIC);
+        Headline {
+            figure: self.figure("requests", self.count(all.requests), self.say("no-failures", &[]), String::new()),
+            parts: [served].into_iter().chain((all.errors > 0).then(|| self.part("failing", all.errors, Role::Ink))).collect(),
+            ..Headline::default()
+        }
+    }
+}
+
+/// The latency that fills a bar, microseconds: about the longest round trip between two places.
+const LATENCY_SCALE_US: u64 = 420_000;
