@@ -147,7 +147,9 @@ fn the_map_shows_a_failover_with_its_worst_case_at_every_width() {
     let run = run(3, 6, 0, &[Action::Crash(NodeId(2))]);
     for (width, height) in [(360.0, 280.0), (1140.0, 600.0)] {
         let svg = to_svg(&map(&*run, &ViewOptions::sized(width, height)), Theme::Light.palette());
-        assert!(svg.contains("102 s + 60 s = 162 s</text>"), "at {width}");
+        for text in ["10 s", "Users still try Virginia", "10 s health checks", "0 s DNS caches", "Planned worst case: 162 s"] {
+            assert!(svg.contains(&format!(">{text}</text>")), "{text} at {width}");
+        }
     }
 }
 
@@ -166,7 +168,7 @@ fn requests_without_an_address_count_as_errors() {
     let settings = [("regions", 1), ("policy", 1), ("default_record", 0), ("ttl_us", 86_400_000_000)];
     plan.settings = settings.map(|(name, value)| Setting { name: name.to_owned(), value }).into();
     let (run, options) = (crate::common::run(&plan, 10 * SECOND), ViewOptions::sized(1140.0, 600.0));
-    assert!(map(&*run, &options).label.ends_with("100 requests fail per second."));
+    assert!(map(&*run, &options).label.contains("100 requests fail per second. Failures per second: 100. DNS gives no address."));
     assert!(draw("regions", &*run, &options).label.ends_with("and 100 fail."));
 }
 
@@ -176,6 +178,48 @@ fn each_of_four_regions_has_a_card_on_a_phone() {
         let scene = map(&*run(4, 12, 0, done), &ViewOptions::sized(360.0, 280.0));
         for name in ["Virginia", "Ireland", "Tokyo", "Oregon"] {
             assert!(scene.shapes.iter().any(|shape| matches!(&shape.form, Form::Text(text) if text.content == name)), "{name}");
+        }
+    }
+}
+
+/// The lines that are drawn for links, each with its id.
+fn lines(scene: &Scene) -> Vec<(&str, &Shape)> {
+    let lines = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Line { .. }));
+    lines.filter_map(|shape| Some((shape.id.as_deref()?, shape))).collect()
+}
+
+#[test]
+fn a_broken_link_is_one_line_and_a_blind_checker_has_none() {
+    let (virginia, ireland, tokyo, sydney) = (NodeId(2), NodeId(3), NodeId(4), NodeId(11));
+    let both_ways = [(virginia, ireland), (ireland, virginia)];
+    // Each region also loses the two checkers at the other one's place.
+    let replies = [(virginia, NodeId(9)), (virginia, NodeId(17)), (ireland, NodeId(6)), (ireland, NodeId(14))];
+    let probes = [virginia, ireland, tokyo, NodeId(5)].map(|region| (sydney, region));
+    let cut = Action::Cut(Cut::Links([&both_ways[..], &replies, &probes].concat()));
+    let scene = map(&*run(4, 0, 0, &[cut]), &ViewOptions::sized(1140.0, 600.0));
+    assert_eq!(lines(&scene).iter().map(|(id, _)| *id).collect::<Vec<_>>(), ["link:2:3"]);
+    let label = scene.find("node:11").and_then(|shape| shape.label.as_deref()).unwrap_or_default();
+    assert!(label.ends_with("Checker Sydney is blind: it reaches no region."), "{label}");
+}
+
+#[test]
+fn traffic_across_the_pacific_leaves_by_the_edges() {
+    let scene = map(&*run(3, 8, 3, &[]), &ViewOptions::sized(1140.0, 600.0));
+    let california_to_tokyo = lines(&scene).into_iter().filter(|(id, _)| *id == "link:4:28");
+    let extents: Vec<_> = california_to_tokyo.map(|(_, line)| (line.bounds().0, line.bounds().2)).collect();
+    let [(tokyo, right), (left, california)] = extents[..] else { panic!("{extents:?}") };
+    assert!(left == 0.0 && california < 250.0 && tokyo > 900.0 && right == 1140.0, "{extents:?}");
+}
+
+#[test]
+fn no_coast_is_cut_off() {
+    let run = run(4, 12, 0, &[]);
+    for (width, height) in [(360.0, 330.0), (768.0, 420.0), (1140.0, 600.0), (1600.0, 600.0)] {
+        let scene = map(&*run, &ViewOptions::sized(width, height));
+        let [head, foot] = ["figure", "node:0"].map(|id| scene.find(id).expect("it is drawn").bounds());
+        for land in scene.shapes.iter().take_while(|shape| matches!(shape.form, Form::Polygon { .. })) {
+            let (left, top, right, bottom) = land.bounds();
+            assert!(left >= 0.0 && right <= width && top >= head.3 && bottom <= foot.1, "{:?} at {width}", land.bounds());
         }
     }
 }

@@ -240,3 +240,42 @@ fn only_the_names_that_the_router_chose_are_translated() {
     let german = [1, 2, 3, 7, 15, 22].map(|node| node_name(Lang::De, NodeId(node), names));
     assert_eq!(german, ["Zahlungsdienst", "Milan", "Irland", "Checker Kalifornien", "Checker Kalifornien 2", "Nutzer in Paris"]);
 }
+
+#[test]
+fn the_headline_names_what_matters_most() {
+    let fast = [("check_interval_us", 2_000_000), ("ttl_us", 2_000_000)];
+    let one_checker = Action::Cut(Cut::Links(vec![(NodeId(12), NodeId(3))]));
+    for (settings, fault, wanted) in [
+        (&[][..], None, "Requests per second: 1200. No request fails."),
+        (&[("capacity", 500)], None, "Capacity in use: 120 %. Ireland is overloaded."),
+        (&[("deep_check", 0)], Some(order("fail", "Tokyo", &[100])), "second: 200. Tokyo fails requests. 16 of 16 vote healthy."),
+        (&fast, Some(one_checker), "15/16. DNS keeps Ireland. The region itself works."),
+        (&fast, Some(Action::Crash(VIRGINIA)), "Users have left Virginia. Planned worst case: 20 s."),
+        (&[("policy", 2)], None, "Cape Town to Ireland."),
+    ] {
+        let mut plan = world(settings);
+        plan.faults.extend(fault.map(|action| at(5_000, action)));
+        let label = view("map", &*run(&plan, 30 * SECOND), Lang::En).label;
+        assert!(label.contains(wanted), "{label}");
+    }
+}
+
+#[test]
+fn the_time_bar_shows_an_outage_as_the_map_measures_it_also_after_seeking_back() {
+    let mut plan = world(&[]);
+    plan.faults = vec![at(60_000, Action::Crash(VIRGINIA)), at(240_000, Action::Restart { node: VIRGINIA, empty: false })];
+    let wait = traffic_of(&*run(&plan, 230 * SECOND)).and_then(|traffic| traffic.failover).expect("a failover").elapsed;
+    let mut session = Session::open(plan, Default::default(), open).expect("it opens");
+    for second in [400, 100, 10] {
+        session.seek_time(second * SECOND);
+    }
+    let overlay = Playback::new(session, Lang::En, Goals::default(), 1.0).time_bar().overlay.expect("the router has one");
+    let [unnoticed, cached, left, distrusted] = &overlay.phases[..] else { panic!("{:?}", overlay.phases) };
+    assert_eq!(unnoticed.labels[0], format!("DNS has not noticed: {} s", wait.checks_s));
+    assert_eq!(cached.labels[0], format!("users still try Virginia: {} s", wait.caches_s));
+    assert_eq!((unnoticed.from_us, left.to_us, distrusted.from_us), (60 * SECOND, Some(240 * SECOND), 240 * SECOND));
+    assert!(overlay.phases.windows(2).all(|pair| pair[0].to_us == Some(pair[1].from_us)) && distrusted.to_us.is_some());
+    let (first, last) = (overlay.curve[0], overlay.curve[overlay.curve.len() - 1]);
+    assert!((60 * SECOND..64 * SECOND).contains(&first.0) && overlay.curve.iter().any(|(_, errors)| *errors == 300), "{first:?}");
+    assert!(last.1 == 0 && last.0.abs_diff(left.from_us) <= SECOND, "{last:?}");
+}

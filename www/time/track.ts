@@ -73,7 +73,9 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number): 
   const marks = all.filter((mark) => row.take(mark));
   const partitions = bar.partitions.flatMap(([start, end]) => clip(start, end));
   const bands = [
-...bar.roles.map((role) => ({ ...role, kind: "epoch" })), ...(bar.overlay?.phases ?? []).map((phase) => ({ ...phase, kind: "phase" }))]
+    ...bar.roles.map((role) => ({ ...role, kind: "epoch" })),
+    ...(bar.overlay?.phases ?? []).map((phase) => ({ ...phase, kind: "phase" })),
+  ]
     .sort((a, b) => a.from_us - b.from_us)
     .flatMap((role) => clip(role.from_us, role.to_us).map((extent) => ({ ...role, ...extent })))
     // A long run has many bands within one pixel. The first stands for all.
@@ -112,7 +114,9 @@ function drawCurve(points: [number, number][], { from, to, x }: Scale, { top, he
   const most = Math.max(...points.map(([, value]) => value));
   const place = (us: number) => Math.round(x(Math.max(us, from)));
   const [left, right, base] = [place(rise[0]), place(to), top + height];
-  const steps = shown.slice(shown.indexOf(rise)).map(([at, value]) => `H${place(at)}V${(base - (height * value) / most).toFixed(1)}`);
+  const steps = shown
+    .slice(shown.indexOf(rise))
+    .map(([at, value]) => `H${place(at)}V${(base - (height * value) / most).toFixed(1)}`);
   return { left, right, path: s("path", { class: "curve", d: `M${left} ${base}${steps.join("")}H${right}V${base}` }) };
 }
 

@@ -182,7 +182,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("view.regions.name", "Regions"),
     ("router.map.dns", "DNS: {policy}, TTL {ttl}"),
     ("router.map.payments", "payments"),
-    ("router.map.checkers", "{n} {n|checker|checkers}"),
+    ("router.map.checkers", "{n} health {n|checker|checkers}"),
+    ("router.map.checkers.short", "{n} {n|checker|checkers}"),
     ("router.map.source", "{coasts}; latencies: {latencies}"),
     ("router.map.rate", "{requests} /s"),
     ("router.map.errors", "{errors} /s fail"),
@@ -259,7 +260,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.headline.from-to", "{users} to {region}"),
     ("router.headline.route", "{region}, {km} km: {time}"),
     ("router.headline.charged", "Total charged"),
-    ("router.headline.charged.wrong", "One charge too many"),
+    ("router.headline.charged.wrong", "Charged too often"),
     ("router.headline.charges", "{n} {n|charge|charges} in all"),
     // The time bar
     ("router.overlay.failures", "failed requests: up to {errors} /s"),

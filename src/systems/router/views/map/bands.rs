@@ -1,5 +1,6 @@
 //! Traffic from users to regions.
 
+use super::room::Room;
 use super::way::Way;
 use super::{Frame, TRAFFIC, says};
 use crate::base::NodeId;
@@ -16,7 +17,7 @@ const FEW_PAIRS: usize = 100;
 const BAR: f64 = 3.0;
 
 /// The requests of some users to a region.
-pub(super) struct Band {
+struct Band {
     users: NodeId,
     region: NodeId,
     rate: Rate,
@@ -28,7 +29,7 @@ fn is_sparse(frame: &Frame<'_>) -> bool {
 }
 
 /// All bands. Failing ones come last, so that they are drawn on top.
-pub(super) fn all(frame: &Frame<'_>) -> Vec<Band> {
+fn all(frame: &Frame<'_>) -> Vec<Band> {
     let traffic = frame.input.traffic;
     let flows = || traffic.users.iter().flat_map(|users| users.flows.iter().map(move |(region, rate)| (users, *region, *rate)));
     let band = |(users, region, rate): (&UsersTraffic, u8, Rate)| {
@@ -49,18 +50,16 @@ fn way(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) -> Way {
     tried.iter().map(|bow| bowed(*bow)).find(is_clear).unwrap_or_else(|| bowed(BOWS[0]))
 }
 
-/// The points of bands that labels should not cover.
-pub(super) fn points(frame: &Frame<'_>, bands: &[Band]) -> Vec<Point> {
-    if is_sparse(frame) { bands.iter().flat_map(|band| band.way.points()).collect() } else { Vec::new() }
-}
-
 /// Draws traffic: the width is the rate. Across failing traffic there are bars of ink, as long as its share is wide.
-pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, bands: &[Band]) {
+pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) {
     let users = &frame.input.traffic.users;
     let widest = if frame.stage.is_narrow() { 3.0 } else { 4.5 } * if users.len() <= 6 { 1.4 } else { 1.0 };
     let most = users.iter().map(|users| users.rate().requests).max().unwrap_or(0);
     let scale = widest / f64::from(most.max(1));
-    for band in bands {
+    for band in &all(frame) {
+        if is_sparse(frame) {
+            room.avoid(band.way.points());
+        }
         band.way.0.iter().for_each(|line| draw_line(scene, frame, band, line, scale));
     }
 }

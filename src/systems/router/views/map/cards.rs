@@ -69,7 +69,6 @@ impl Card {
 /// Draws all cards and names for which there is room.
 pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, mut room: Room, link_names: Vec<(Point, String)>) {
     let traffic = frame.input.traffic;
-    link_names.iter().for_each(|(at, _)| room.take((at.x - 4.0, at.y - 4.0, at.x + 4.0, at.y + 4.0)));
     draw_pointed(scene, frame, &mut room);
     let is_pointed = |node: NodeId| frame.points_at(Selectable::Node(node));
     let mut regions: Vec<&RegionTraffic> =
@@ -130,7 +129,7 @@ fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Placement, mut cards: 
 
 /// Writes a name beside the middle of a faulty link.
 fn draw_link_name(scene: &mut Scene, room: &mut Room, (center, name): (Point, String)) {
-    let spot = Placement { center, radius: 6.0 };
+    let spot = Placement { center, radius: 7.0 };
     if let Some(area) = room.find(spot, (Text::width_of(&name, SIZE) * Text::BOLD, SIZE + 2.0), &[3.0]) {
         room.take(area);
         scene.push(Shape::text(Point::new(area.0, (area.1 + area.3) / 2.0), name, SIZE).anchored(Anchor::Start).bold().rimmed());

@@ -31,7 +31,8 @@ impl Foot {
     pub(super) fn new(input: &MapInput<'_>) -> Foot {
         let (&ViewOptions { width, height, lang, .. }, traffic) = (input.options, input.traffic);
         let mut foot = Foot { rows: 1.0, marks: Vec::new(), texts: Vec::new() };
-        let checkers = words::format(lang, "router.map.checkers", &[("n", &traffic.checkers.len().to_string())]);
+        let key = if width < NARROW { "router.map.checkers.short" } else { "router.map.checkers" };
+        let checkers = words::format(lang, key, &[("n", &traffic.checkers.len().to_string())]);
         let needed = Text::width_of(&checkers, SIZE) + 24.0 + traffic.checkers.len() as f64 * 8.0;
         let mut at = Point::new(if width < NARROW { 14.0 } else { 22.0 }, ROW / 2.0);
         for node in [traffic.dns, traffic.payments] {

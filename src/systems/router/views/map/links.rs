@@ -1,5 +1,6 @@
 //! Faulty links: one dashed line for all those between two places. A fault without a line is a mark on its nodes.
 
+use super::room::Room;
 use super::way::Way;
 use super::{Frame, MapInput, says};
 use crate::base::NodeId;
@@ -74,8 +75,9 @@ fn blind_checkers(input: &MapInput<'_>) -> Vec<NodeId> {
     checkers.filter(|checker| senders.iter().filter(|from| *from == checker).count() == regions.len()).collect()
 }
 
-/// Draws the lines, with a cross on those that are cut. Returns the middle and the name of each that belongs to a checker.
-pub(super) fn draw_lines(scene: &mut Scene, frame: &Frame<'_>) -> Vec<(Point, String)> {
+/// Draws the lines, with a cross on those that are cut. Keeps `room` clear of them, and returns the middle and the name
+/// of each that belongs to a checker.
+pub(super) fn draw_lines(scene: &mut Scene, frame: &Frame<'_>, room: &mut Room) -> Vec<(Point, String)> {
     let mut labels = Vec::new();
     for &(_, link) in &frame.faults.lines {
         let end = |node: NodeId| {
@@ -90,10 +92,13 @@ pub(super) fn draw_lines(scene: &mut Scene, frame: &Frame<'_>) -> Vec<(Point, St
             let line = Shape::polyline(line.clone()).stroked(Role::Ink, if is_pointed { 3.0 } else { 1.5 }, Dash::Dashed);
             scene.push(named(frame, line, link));
         }
+        room.avoid(way.points());
         scene.push(Shape::dots(vec![from.0, to.0], 3.0).filled(Role::Ink));
         if link.cut && from.0.distance(to.0) > CROSSED {
             scene.push(Shape::circle(way.middle(), 7.0).filled(Role::Paper));
             draw_cross(scene, way.middle(), 4.5);
+            let Point { x, y } = way.middle();
+            room.take((x - 4.0, y - 4.0, x + 4.0, y + 4.0));
         }
         let checker = frame.input.traffic.checkers.iter().find(|checker| [link.from, link.to].contains(&checker.node));
         labels.extend(checker.map(|checker| (way.middle(), says::name(frame.input, checker.node))));

@@ -163,9 +163,9 @@ fn scene(input: &MapInput<'_>, run: Option<&dyn Run>) -> Scene {
     let label = if options.naming == Naming::Full { format!("{} {}", says::map(input), headline.text()) } else { String::new() };
     let mut scene = Scene::new(options.width, options.height, label);
     frame.stage.draw_land(&mut scene);
-    let bands = bands::all(&frame);
-    bands::draw(&mut scene, &frame, &bands);
-    let link_names = links::draw_lines(&mut scene, &frame);
+    let mut room = Room::new(&frame);
+    bands::draw(&mut scene, &frame, &mut room);
+    let link_names = links::draw_lines(&mut scene, &frame, &mut room);
     for users in traffic.users.iter().filter(|users| frame.sees(users.node)) {
         nodes::draw_users(&mut scene, &frame, users);
     }
@@ -175,6 +175,6 @@ fn scene(input: &MapInput<'_>, run: Option<&dyn Run>) -> Scene {
     links::draw_marks(&mut scene, &frame);
     head.draw(&mut scene, options, &headline);
     foot.draw(&mut scene, &frame);
-    cards::draw(&mut scene, &frame, Room::new(&frame, bands::points(&frame, &bands)), link_names);
+    cards::draw(&mut scene, &frame, room, link_names);
     scene
 }

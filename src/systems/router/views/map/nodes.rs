@@ -21,7 +21,8 @@ pub(super) fn draw_region(scene: &mut Scene, frame: &Frame<'_>, region: &RegionT
     let rim = if runs { TRAFFIC } else { Role::Ink };
     // A rim of paper keeps it apart from the bands.
     scene.push(square(Placement { radius: spot.radius + 2.0, ..spot }, 5.0).filled(Role::Paper));
-    let body = square(spot, 3.0).filled(Role::Paper).stroked(rim, 2.0, if is_named { Dash::Solid } else { Dash::Dashed });
+    let (width, dash) = if is_named { (2.0, Dash::Solid) } else { (1.5, Dash::Dashed) };
+    let body = square(spot, 3.0).filled(Role::Paper).stroked(rim, width, dash);
     scene.push(frame.named(body, Selectable::Node(region.node), || says::region(frame.input, region, frame.status(region.node))));
     let load = f64::from(region.rate.requests) / f64::from(region.capacity.max(1));
     if runs && load > 0.0 {

@@ -10,7 +10,7 @@ pub(super) type Area = (f64, f64, f64, f64);
 /// Tracks occupied areas to prevent overlaps.
 pub(super) struct Room {
     taken: Vec<Area>,
-    /// Points of bands, which a label covers only if it must.
+    /// Points of lines, which a label covers only if it must.
     avoided: Vec<Point>,
     top: f64,
     right: f64,
@@ -19,7 +19,7 @@ pub(super) struct Room {
 
 impl Room {
     /// The map with only its nodes on it.
-    pub(super) fn new(frame: &Frame<'_>, avoided: Vec<Point>) -> Room {
+    pub(super) fn new(frame: &Frame<'_>) -> Room {
         let around = |spot: &Placement| {
             let (Point { x, y }, r) = (spot.center, spot.radius + 2.0);
             (x - r, y - r, x + r, y + r)
@@ -27,14 +27,14 @@ impl Room {
         let stage = &frame.stage;
         Room {
             taken: frame.spots.iter().map(around).collect(),
-            avoided,
+            avoided: Vec::new(),
             top: stage.top,
             right: stage.width(),
             bottom: stage.bottom,
         }
     }
 
-    /// The free place beside a node that covers the least of the bands. Among equals: from the right clockwise, then farther away.
+    /// The free place beside a node that covers the least of the lines. Among equals: from the right clockwise, then farther away.
     pub(super) fn find(
         &self,
         Placement { center, radius }: Placement,
@@ -73,6 +73,10 @@ impl Room {
         let distances = (1..=20).map(|step| radius + 5.0 * f64::from(step));
         let tops = distances.flat_map(|far| [center.y - far - height, center.y + far]);
         tops.map(|top| (left, top, left + width, top + height)).find(|area| self.is_free(area))
+    }
+
+    pub(super) fn avoid(&mut self, points: impl Iterator<Item = Point>) {
+        self.avoided.extend(points);
     }
 
     fn covered(&self, &(left, top, right, bottom): &Area) -> usize {
