@@ -114,7 +114,7 @@ fn what_is_pointed_at_has_its_card_also_on_a_telephone() {
 fn a_closer_look_moves_the_map_and_leaves_the_foot() {
     let run = run(4, 12, 0, &[]);
     let look = |zoom: f64| {
-        let (camera, selected) = (Camera::new(zoom, 0.45, 0.15), Some("node:5".to_owned()));
+        let (camera, selected) = (Camera::new(zoom, 0.45, 0.28), Some("node:5".to_owned()));
         map(&*run, &ViewOptions { camera, selected, naming: Naming::Ids, ..ViewOptions::sized(1140.0, 600.0) })
     };
     let (whole, near) = (look(1.0), look(4.0));

@@ -5,7 +5,7 @@ use crate::systems::router::core::config::Regions;
 
 /// How a region's state and its health in DNS relate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stage {
+pub(crate) enum Detection {
     /// The region fails, but DNS finds it healthy.
     Unnoticed,
     /// The region fails, and DNS finds it unhealthy.
@@ -14,11 +14,11 @@ pub(crate) enum Stage {
     Distrusted,
 }
 
-/// The time that a region spends in one stage, microseconds.
+/// The time that a region spends in one state of detection, microseconds.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Period {
     pub(crate) region: u8,
-    pub(crate) stage: Stage,
+    pub(crate) detection: Detection,
     pub(crate) from_us: u64,
     pub(crate) to_us: Option<u64>,
     /// The last request that users sent to the region in this period, or else its start.
@@ -73,13 +73,19 @@ impl Outages {
         if let Some(period) = self.open_period(region) {
             period.to_us = Some(at_us);
         }
-        let stage = match (self.failing.has(region), self.unhealthy.has(region)) {
-            (true, false) => Some(Stage::Unnoticed),
-            (true, true) => Some(Stage::Noticed),
-            (false, true) => Some(Stage::Distrusted),
+        let detection = match (self.failing.has(region), self.unhealthy.has(region)) {
+            (true, false) => Some(Detection::Unnoticed),
+            (true, true) => Some(Detection::Noticed),
+            (false, true) => Some(Detection::Distrusted),
             (false, false) => None,
         };
-        self.open[usize::from(region)] = stage.map(|_| self.periods.len());
-        self.periods.extend(stage.map(|stage| Period { region, stage, from_us: at_us, to_us: None, last_request_us: at_us }));
+        self.open[usize::from(region)] = detection.map(|_| self.periods.len());
+        self.periods.extend(detection.map(|detection| Period {
+            region,
+            detection,
+            from_us: at_us,
+            to_us: None,
+            last_request_us: at_us,
+        }));
     }
 }

@@ -6,7 +6,7 @@ use crate::contract::run::Run;
 use crate::contract::system::CheckedWorld;
 use crate::systems::controls::{Overlay, Phase};
 use crate::systems::router::Router;
-use crate::systems::router::checks::outages::{Period, Stage};
+use crate::systems::router::checks::outages::{Detection, Period};
 use crate::systems::router::failover::{CACHES_HUE, CHECKS_HUE, rounded_s};
 use crate::words::render::count;
 use crate::words::{self, Lang};
@@ -30,10 +30,10 @@ fn phases(period: &Period, region: &str, now_us: u64, lang: Lang) -> Vec<Phase> 
         Phase { from_us, to_us, hue, labels: labels.into() }
     };
     let length_s = rounded_s(to_us.unwrap_or(now_us) - from_us);
-    match period.stage {
-        Stage::Unnoticed => vec![phase("unnoticed", Some(CHECKS_HUE), from_us, to_us, length_s)],
-        Stage::Distrusted => vec![phase("distrusted", None, from_us, to_us, length_s)],
-        Stage::Noticed => {
+    match period.detection {
+        Detection::Unnoticed => vec![phase("unnoticed", Some(CHECKS_HUE), from_us, to_us, length_s)],
+        Detection::Distrusted => vec![phase("distrusted", None, from_us, to_us, length_s)],
+        Detection::Noticed => {
             let cached = phase("cached", Some(CACHES_HUE), from_us, Some(last_request_us), rounded_s(last_request_us - from_us));
             // Users send once a second, so a shorter silence does not mean that they have left.
             let has_left = to_us.unwrap_or(now_us) - last_request_us > SECOND;

@@ -69,10 +69,10 @@ impl Room {
 
     /// The nearest free place above or beneath a node, moved sideways to stay in the picture.
     pub(super) fn find_farther(&self, Placement { center, radius }: Placement, (width, height): (f64, f64)) -> Option<Area> {
-        let left = (center.x - width / 2.0).min(self.right - 4.0 - width).max(3.0);
+        let lefts = [0.5, 0.0, 1.0].map(|share| (center.x - width * share).min(self.right - 4.0 - width).max(3.0));
         let distances = (1..=20).map(|step| radius + 5.0 * f64::from(step));
         let tops = distances.flat_map(|far| [center.y - far - height, center.y + far]);
-        tops.map(|top| (left, top, left + width, top + height)).find(|area| self.is_free(area))
+        tops.flat_map(|top| lefts.map(|left| (left, top, left + width, top + height))).find(|area| self.is_free(area))
     }
 
     pub(super) fn avoid(&mut self, points: impl Iterator<Item = Point>) {

@@ -9,7 +9,7 @@ use crate::drawing::scene::{Role, Scene, Shape};
 use crate::systems::router::traffic::PLACES;
 
 /// The bounds of all land, as [`project`] gives places: left, top, right, bottom.
-const WORLD: (f64, f64, f64, f64) = (-2.14, -1.39, 2.58, 0.99);
+const WORLD: (f64, f64, f64, f64) = (-2.17, -1.39, 2.58, 0.99);
 /// The most that the world is stretched to fill a stage: across and down.
 const STRETCH: (f64, f64) = (1.08, 1.2);
 /// Between the edges of two nodes: some of what is between them is seen.
