@@ -9,7 +9,7 @@ use crate::drawing::scene::{Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
 use crate::systems::router::traffic::{Rate, RegionTraffic, UsersTraffic};
 
-/// The bows that a band tries, in this order, to pass no other node.
+/// The bows that a band tries, in this order, to pass no other node and stay below the head.
 const BOWS: [f64; 6] = [0.1, 0.2, -0.1, 0.3, -0.2, 0.0];
 /// The most pairs of users and regions for which bands avoid nodes, and labels avoid bands.
 const FEW_PAIRS: usize = 100;
@@ -43,8 +43,9 @@ fn way(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) -> Way {
     let (from, to) = (frame.spots[users.node.index()].center, frame.spots[region.node.index()].center);
     let bowed = |bow| Way::new(&frame.stage, (from, users.place), (to, region.place), bow);
     let is_clear = |way: &Way| {
-        let others = frame.spots.iter().filter(|spot| spot.center != from && spot.center != to && frame.stage.sees(spot.center));
-        !others.into_iter().any(|spot| way.touches(spot))
+        let mut others =
+            frame.spots.iter().filter(|spot| spot.center != from && spot.center != to && frame.stage.sees(spot.center));
+        way.points().all(|point| point.y > frame.stage.top) && !others.any(|spot| way.touches(spot))
     };
     let tried = if is_sparse(frame) { &BOWS[..] } else { &[] };
     tried.iter().map(|bow| bowed(*bow)).find(is_clear).unwrap_or_else(|| bowed(BOWS[0]))

@@ -24,6 +24,8 @@ const EDGES: f64 = 4.0;
 const BETWEEN: f64 = 14.0;
 /// With more regions than this on a wide stage, cards have one line, and a second one for what is wrong.
 const FEW: usize = 8;
+/// On a lower map, all cards have one line.
+const LOW: f64 = 170.0;
 /// The most groups of users that are named on a narrow stage.
 const FEW_NAMES: usize = 4;
 
@@ -75,10 +77,11 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, mut room: Room, link_na
         traffic.regions.iter().filter(|region| frame.sees(region.node) && !is_pointed(region.node)).collect();
     sorted::sort_by_key(&mut regions, |region| (!is_troubled(frame, region), Reverse(region.rate.requests), region.node));
     let is_short = frame.stage.is_narrow() || regions.len() > FEW;
+    let is_low = frame.stage.bottom - frame.stage.top < LOW;
     for region in regions {
         let card = region_card(frame, region);
         let rim = if is_troubled(frame, region) { Role::Ink } else { Role::Line };
-        let most = if !is_short { card.lines.len() } else { usize::from(is_troubled(frame, region)) };
+        let most = if !is_short { card.lines.len() } else { usize::from(is_troubled(frame, region) && !is_low) };
         let card = if is_short { Card { lines: card.lines[1..].to_vec(), ..card } } else { card };
         // On a card of one line, a fault takes the place of the rate.
         let fault = conditions::labels(frame.input.options.lang, region).into_iter().next().filter(|_| region.runs);
@@ -88,8 +91,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, mut room: Room, link_na
             room.find(frame.spots[region.node.index()], card.size(), &[5.0, 14.0]).map(|area| (card, area))
         });
         if let Some((card, area)) = found {
-            room.take(area);
-            card.draw(scene, area, rim);
+            draw_with_line(scene, &mut room, frame.spots[region.node.index()], (area, card), rim);
         } else if traffic.regions.len() <= FEW {
             let name = Card { figure: (String::new(), Role::Ink), ..card.cut(0) };
             let has_fault = brief.figure.1 != TRAFFIC;
@@ -116,10 +118,16 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, mut room: Room, link_na
     }
 }
 
-/// The first of these cards that fits into a crowded part of the map, with a line that leads to its node.
+/// The first of these cards that fits into a crowded part of the map.
 fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Placement, mut cards: impl Iterator<Item = Card>, rim: Role) {
     let place = |size| room.find(spot, size, &[5.0, 14.0, 24.0]).or_else(|| room.find_farther(spot, size));
-    let Some((area, card)) = cards.find_map(|card| Some((place(card.size())?, card))) else { return };
+    if let Some(placed) = cards.find_map(|card| Some((place(card.size())?, card))) {
+        draw_with_line(scene, room, spot, placed, rim);
+    }
+}
+
+/// Draws a card, and a line from it to its node.
+fn draw_with_line(scene: &mut Scene, room: &mut Room, spot: Placement, (area, card): (Area, Card), rim: Role) {
     let end = Point::new(spot.center.x.clamp(area.0, area.2), spot.center.y.clamp(area.1, area.3));
     let start = spot.center.along(spot.center.direction(end), spot.radius + 1.0);
     scene.push(Shape::line(start, end).outlined(Role::Muted, 1.0));

@@ -9,7 +9,9 @@ use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 /// Lower pictures have no head.
 const LEAST_HEIGHT: f64 = 150.0;
 /// Lower pictures that are narrow have no bar.
-const BAR_FROM_HEIGHT: f64 = 240.0;
+const BAR_FROM_HEIGHT: f64 = 200.0;
+/// Lower pictures that are narrow have no room for the figure's remark.
+const REMARK_FROM_HEIGHT: f64 = 270.0;
 
 /// The areas of the head. They depend only on the picture's size, so the map does not move when the headline changes.
 #[derive(Default)]
@@ -26,13 +28,13 @@ impl Head {
             return Head::default();
         }
         if width < NARROW {
-            let has_bar = height >= BAR_FROM_HEIGHT;
-            let figure = Area { left: 6.0, top: 2.0, width: (width - 12.0).max(1.0), height: if has_bar { 56.0 } else { 40.0 } };
+            let card = if height >= REMARK_FROM_HEIGHT { 56.0 } else { 40.0 };
+            let figure = Area { left: 6.0, top: 2.0, width: (width - 12.0).max(1.0), height: card };
             let bar = Area { left: 8.0, top: figure.bottom() + 5.0, width: (width - 16.0).max(1.0), height: 30.0 };
-            return Head { figure: Some(figure), bar: has_bar.then_some(bar), size: 12.0 };
+            return Head { figure: Some(figure), bar: (height >= BAR_FROM_HEIGHT).then_some(bar), size: 12.0 };
         }
-        let (card, size) = if height >= 420.0 { (68.0, 17.0) } else { (54.0, 13.0) };
-        let figure = Area { left: 16.0, top: 4.0, width: (width * 0.48).min(460.0), height: card };
+        let (card, size) = if height >= 420.0 && width >= 860.0 { (68.0, 17.0) } else { (54.0, 13.0) };
+        let figure = Area { left: 16.0, top: 4.0, width: (width * 0.44).min(460.0), height: card };
         let left = figure.right() + 24.0;
         Head { figure: Some(figure), bar: Some(Area { left, top: 10.0, width: width - 16.0 - left, height: card - 10.0 }), size }
     }

@@ -12,6 +12,8 @@ pub(super) struct Room {
     taken: Vec<Area>,
     /// Points of lines, which a label covers only if it must.
     avoided: Vec<Point>,
+    /// The middles of the regions. A label beside another region than its own would be misread.
+    regions: Vec<Point>,
     top: f64,
     right: f64,
     bottom: f64,
@@ -28,6 +30,7 @@ impl Room {
         Room {
             taken: frame.spots.iter().map(around).collect(),
             avoided: Vec::new(),
+            regions: frame.input.traffic.regions.iter().map(|region| frame.spots[region.node.index()].center).collect(),
             top: stage.top,
             right: stage.width(),
             bottom: stage.bottom,
@@ -64,7 +67,11 @@ impl Room {
         };
         let areas = away.iter().flat_map(beside).map(|(x, y)| (x, y, x + width, y + height));
         let mut free = areas.filter(|area| self.is_free(area));
-        if self.avoided.is_empty() { free.next() } else { free.min_by_key(|area| self.covered(area)) }
+        if self.avoided.is_empty() {
+            free.next()
+        } else {
+            free.min_by_key(|area| (self.strangers(center, area), self.covered(area)))
+        }
     }
 
     /// The nearest free place above or beneath a node, moved sideways to stay in the picture.
@@ -77,6 +84,12 @@ impl Room {
 
     pub(super) fn avoid(&mut self, points: impl Iterator<Item = Point>) {
         self.avoided.extend(points);
+    }
+
+    /// The number of regions that are at least as near to an area as its own node.
+    fn strangers(&self, own: Point, &(left, top, right, bottom): &Area) -> usize {
+        let distance = |p: Point| p.distance(Point::new(p.x.clamp(left, right), p.y.clamp(top, bottom)));
+        self.regions.iter().filter(|other| **other != own && distance(**other) <= distance(own) + 4.0).count()
     }
 
     fn covered(&self, &(left, top, right, bottom): &Area) -> usize {
