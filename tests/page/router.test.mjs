@@ -45,6 +45,29 @@ test("the lesson stops when no request fails any more, and says so in German wit
   assert.doesNotMatch(said, /pro Sekunde fehl|Ireland|users/);
 });
 
+test("the answer is in view on a phone, and a board does not cover it", async (t) => {
+  const { page } = await lab.visit(t, { path: "?lang=de#router/region-down", size: sizes.phone, calm: true });
+  const box = async (selector) => await page.locator(selector).first().boundingBox();
+  const [tab, details] = [await box("#view-map"), await page.getByRole("button", { name: "Details" }).boundingBox()];
+  assert(details.y < tab.y + tab.height, "tabs and checks share a row");
+  await page.locator("[data-key='router.board.regions']").click();
+  const [stage, sheet] = [await box("netsplit-stage canvas"), await box("dialog[open]")];
+  assert(sheet.y >= stage.y + 0.8 * stage.height, `the sheet begins at ${sheet.y}`);
+});
+
+test("the time bar shows an outage with its phases and failed requests, and hours as h:min:s", async (t) => {
+  const { page } = await lab.visit(t, { path: "#router/always-passes", calm: true });
+  const seek = (us) => page.evaluate((us) => document.querySelector("netsplit-lab").app.time.seekTime(us), us);
+  await page.locator("[data-key=step]").click();
+  await pause(page);
+  await seek(100e6);
+  await page.locator(".marks .phase", { hasText: /DNS has not noticed: \d+\ss/ }).waitFor();
+  await page.locator(".marks .curve").waitFor();
+  await page.locator(".marks text", { hasText: /failed requests: up to 3\d\d/ }).waitFor();
+  await seek(3_665.5e6);
+  await page.locator(".now", { hasText: "1:01:05.500" }).waitFor();
+});
+
 test("each fault is listed by name, and the time bar names a failing region", async (t) => {
   const { page } = await lab.visit(t, { path: "#router/region-down", calm: true });
   await pause(page);
