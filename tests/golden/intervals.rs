@@ -76,6 +76,7 @@ fn a_missing_wait_reverses_the_timestamps() {
     let said = scene.find("commit:2").and_then(|shape| shape.label.as_deref());
     assert_eq!(said, Some("Commit 2, from client 1 to S2: acknowledged. Its timestamp is 107 ms."));
     assert!(!is_red(&desktop(&plan, 107)), "commit 2 is not acknowledged yet");
+    assert_shows(&draw(&at(&plan, 109 * MS), &ViewOptions::sized(360.0, 180.0)), &["115", "107", "8 ms earlier"]);
     golden("intervals-missing-wait", &scene, Theme::Light);
 }
 
@@ -147,7 +148,7 @@ fn no_text_overlaps_another_or_leaves_the_stage() {
     for (n, plan) in names.map(performed).into_iter().chain(crowds).chain(far_off).enumerate() {
         for at_ms in [0, 101, 105, 119, 140, 230, 700] {
             let run = at(&plan, at_ms * MS);
-            for (width, height) in [(1100.0, 600.0), (768.0, 420.0), (360.0, 330.0), (320.0, 280.0)] {
+            for (width, height) in [(1100.0, 600.0), (768.0, 420.0), (360.0, 330.0), (320.0, 280.0), (360.0, 180.0)] {
                 for lang in Lang::ALL {
                     let scene = draw(&run, &ViewOptions { lang, ..ViewOptions::sized(width, height) });
                     let (texts, what) = (texts(&scene), format!("plan {n} at {at_ms} ms, {width} x {height}"));

@@ -39,7 +39,7 @@ impl Picture<'_> {
 
     /// Draws the line from the lane through the card to the axis. It bends if the card had to make way.
     fn stem(&mut self, card: &Card, area: Area) {
-        let top = self.at(card.value_us as f64, card.from_y);
+        let top = self.at(card.value_us as f64, card.from_y.min(self.foot.top));
         let (bend, end) = (Point::new(top.x, self.foot.top), Point::new(top.x, self.foot.bottom()));
         let x = top.x.max(area.left + 8.0).min(area.right() - 8.0);
         let points = vec![top, bend, Point::new(x, area.top), Point::new(x, area.bottom()), end];
@@ -82,7 +82,7 @@ fn divide(row: Area, stems: &[f64]) -> (Area, Area) {
 /// The areas of one or two cards: as near to their stems as the room allows, with space for an arrow between them.
 fn spread(room: Area, stems: &[f64]) -> Vec<Area> {
     let gap = (room.width * 0.1).min(56.0);
-    let width = (room.height * 2.1).min(164.0).min((room.width - gap) / 2.0);
+    let width = (room.height * 2.1).clamp(96.0, 164.0).min((room.width - gap) / 2.0);
     let inside = |x: f64, reach: f64| x.min(room.right() - reach).max(room.left + reach);
     let card = |x: f64| Area::around(Point::new(x, room.middle().y), width / 2.0, room.height / 2.0);
     let centers: Vec<f64> = stems.iter().map(|x| inside(*x, width / 2.0)).collect();

@@ -76,6 +76,9 @@ pub(super) fn draw(moment: &Moment<'_>, commits: &Commits) -> Scene {
     let is_sequence = matches!(&pair[..], [first, second] if first.precedes(second));
     let arrow = is_sequence.then_some(if is_wrong { Role::Violated } else { Role::Ink });
     picture.cards("timestamps", &pair.iter().filter_map(card).collect::<Vec<_>>(), arrow, &figure);
+    if !picture.has_lanes() {
+        return picture.finish(&figure);
+    }
     for (lane, side) in rows() {
         draw_interval(&mut picture, lane, side);
         if let Some((commit, timestamp)) = lane.commit.zip(lane.timestamp()) {

@@ -92,6 +92,9 @@ pub(super) fn draw(moment: &Moment<'_>, estimates: &NodeMap<Estimate>) -> Scene 
         ])
     });
     picture.cards("readings", cards.as_ref().map_or(&[], |cards| cards), None, &figure);
+    if !picture.has_lanes() {
+        return picture.finish(&figure);
+    }
     for (exchange, side) in rows() {
         if let Some(estimate) = &exchange.estimate {
             draw_estimate(&mut picture, exchange.client, estimate, side);

@@ -81,6 +81,9 @@ pub(super) fn draw(moment: &Moment<'_>, events: &HybridEvents) -> Scene {
     lanes.iter().for_each(|lane| picture.lane(lane.node, lane.events));
     let figure = figure(moment, featured);
     picture.cards("hybrid-times", &cards(moment, featured, &marks, &lanes), None, &figure);
+    if !picture.has_lanes() {
+        return picture.finish(&figure);
+    }
     lanes.iter().for_each(|lane| draw_bar(&mut picture, lane));
     draw_messages(&mut picture, &marks, &lanes);
     let mut taken = Vec::new();

@@ -15,6 +15,8 @@ use crate::words;
 const PADDING: f64 = 0.07;
 /// The least width and height of a plot that has room for the figure beside the cards, pixels.
 const ROOMY: (f64, f64) = (700.0, 430.0);
+/// The least height of a plot with lanes, pixels. A lower one shows only the cards.
+const LANES_FROM: f64 = 140.0;
 /// The height of the figure's strip above a smaller plot, pixels.
 const STRIP: f64 = 56.0;
 
@@ -73,7 +75,11 @@ impl<'a> Picture<'a> {
         let linear = TimeAxis::new(columns.plot, (from_us - padding_us, to_us + padding_us));
         let padded = times_us.iter().flat_map(|at| [at - padding_us / 2.0, at + padding_us / 2.0]).map(|at| at as u64);
         let axis = if has_gap { linear.compressed_by(padded, f64::INFINITY) } else { linear };
-        let foot_height = if strip.is_some() { (columns.plot.height * 0.27).min(96.0) } else { 156.0 };
+        let foot_height = match strip {
+            _ if columns.plot.height < LANES_FROM => columns.plot.height,
+            Some(_) => (columns.plot.height * 0.27).clamp(44.0, 96.0),
+            None => 156.0,
+        };
         let (body, foot) = columns.plot.split_top(columns.plot.height - foot_height);
         let size = if columns.is_narrow || body.height < 280.0 { 12.0 } else { 14.0 };
         let mut picture =
@@ -97,6 +103,10 @@ impl<'a> Picture<'a> {
             let cursor = Shape::line(self.at(now_us, plot.top), self.at(now_us, plot.bottom()));
             self.sheet.push(cursor.stroked(Role::Muted, 1.5, Dash::Dotted));
         }
+    }
+
+    pub(super) fn has_lanes(&self) -> bool {
+        self.body.height > 0.0
     }
 
     /// The rows of an upper server, of the middle lane and of a lower server.
@@ -123,6 +133,9 @@ impl<'a> Picture<'a> {
 
     /// Draws the line of a node's lane, with its pauses and crashes.
     pub(super) fn lane(&mut self, node: NodeId, lane: Area) {
+        if !self.has_lanes() {
+            return;
+        }
         self.sheet.lane_line(lane);
         for outage in self.moment.past.outages().iter().filter(|outage| outage.node == node) {
             let period = (outage.from_us as f64, outage.to_us.unwrap_or(self.moment.now_us) as f64);
