@@ -47,7 +47,7 @@ fn a_verdict_does_not_quote_numbers_that_are_within_the_limit() {
         ("rpc/no-jitter", "waits 100 ms instead of picking at random from 0 ms to 100 ms."),
         ("rpc/no-cap", "waits 800 ms instead of 400 ms."),
         ("rpc/deadline-restarted", "call 1 has taken longer than its limit of 2 s."),
-        ("rpc/reply-lost", "receives 10 for call 1, whose first execution gave 5."),
+        ("rpc/reply-lost", "call 1 leaves a balance of 10 instead of 5."),
     ]);
 }
 

@@ -21,6 +21,7 @@ use crate::contract::validate::{OpenError, check_operations};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::controls::Controls;
 use crate::systems::rpc::checks::{PROPERTIES, RpcChecks};
 use crate::systems::rpc::core::backoff::Backoff;
 use crate::systems::rpc::core::config::{Config, ConfigError, Work};
@@ -52,6 +53,7 @@ pub static ENTRY: Entry = Entry {
         ("hedges_free", "rpc/hedge-storm"),
     ],
     views: &[views::requests::VIEW, views::plot::VIEW],
+    controls: Controls { draw_past: &[("requests", views::requests::draw)], ..Controls::NONE },
     template: "rpc/first-call",
     usual_verb: "charge",
     numbers: &[("charge", &[AMOUNT]), ("faulty", &[AMOUNT]), ("reuse", &[AMOUNT, CALL])],

@@ -159,7 +159,11 @@ impl Effects {
                 violations.at(PropertyId::OkMeansDone, event, note, &first, &[node]);
             }
             CallOutcome::Ok(value) if value != known.result => {
-                let note = Note::new(&notes::OK_MEANS_DONE_VIOLATED_OTHER, [event.at_us, client, n, value, known.result]);
+                // If no other charge came between the two, the first result is the right balance.
+                let amount = if let Some(Ask::Charge { amount, .. }) = known.ask { amount } else { 0 };
+                let is_doubled = known.times == 2 && known.result.checked_add(amount) == Some(value);
+                let kind = if is_doubled { &notes::OK_MEANS_DONE_VIOLATED_TWICE } else { &notes::OK_MEANS_DONE_VIOLATED_OTHER };
+                let note = Note::new(kind, [event.at_us, client, n, value, known.result]);
                 violations.at(PropertyId::OkMeansDone, event, note, &first, &[node]);
             }
             CallOutcome::Fail if known.times > 0 => self.fails(event, id, &first, violations),

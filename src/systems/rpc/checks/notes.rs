@@ -18,6 +18,8 @@ note_kinds! {
     OK_MEANS_DONE_VIOLATED = "rpc.ok-means-done.violated", ["at": TimeUs, "node": Node, "n": Int];
     /// A call returns the wrong result.
     OK_MEANS_DONE_VIOLATED_OTHER = "rpc.ok-means-done.violated-other", ["at": TimeUs, "node": Node, "n": Int, "value": Int, "result": Int];
+    /// A call returns the result of its own second effect.
+    OK_MEANS_DONE_VIOLATED_TWICE = "rpc.ok-means-done.violated-twice", ["at": TimeUs, "node": Node, "n": Int, "value": Int, "result": Int];
 
     /// No call reported as failed took effect.
     FAIL_MEANS_NONE_HOLDS = "rpc.fail-means-none.holds", [];

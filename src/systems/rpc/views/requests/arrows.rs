@@ -1,0 +1,176 @@
+//! The diagram's messages: arrows between the lanes, crosses for losses, and their labels.
+
+use super::calls::{Arrow, Content, Episode};
+use super::diagram::Layout;
+use super::stage::Stage;
+use crate::base::NodeId;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Head, Label};
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::sim::trace::Loss;
+use crate::systems::past::Fate;
+use crate::systems::rpc::show::request_text;
+use crate::words;
+
+/// The least room per message for a bold arrow with a label, pixels.
+const ROOMY: f64 = 36.0;
+/// The least room per message for an arrow with a head, pixels.
+const CROWDED: f64 = 4.0;
+
+/// An arrow that has room for a label.
+pub(super) struct Drawn {
+    arrow: Arrow,
+    from: Point,
+    to: Point,
+    /// The cross of a lost message.
+    cross: Option<Area>,
+}
+
+/// Draws all messages and returns those that are to be labeled.
+pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) -> Vec<Drawn> {
+    let mut drawn = Vec::new();
+    for tier in (0..stage.tiers()).map(NodeId) {
+        let crosses = |arrow: &&Arrow| tier == if arrow.content.is_reply() { arrow.flight.from } else { arrow.flight.to };
+        let room = stage.columns.plot.width / episode.arrows.iter().filter(crosses).count().max(1) as f64;
+        for arrow in episode.arrows.iter().filter(crosses) {
+            let one = draw_arrow(stage, layout, *arrow, room);
+            describe(stage, &one);
+            if room >= ROOMY {
+                reserve(stage, &one);
+                drawn.push(one);
+            }
+        }
+    }
+    drawn
+}
+
+/// The height at which an arrow leaves or meets a node.
+fn edge(stage: &Stage<'_>, layout: &Layout, arrow: &Arrow, node: NodeId) -> f64 {
+    let is_caller = (node == arrow.flight.to) == arrow.content.is_reply();
+    let strip = layout.nodes.get(node.index()).copied().unwrap_or(stage.columns.plot);
+    match node {
+        _ if stage.input.names.cluster.is_client(node) => layout.calls[arrow.origin.call].1.bottom(),
+        _ if is_caller || node != stage.worker() => strip.middle().y,
+        _ => strip.top,
+    }
+}
+
+fn draw_arrow(stage: &mut Stage<'_>, layout: &Layout, arrow: Arrow, room: f64) -> Drawn {
+    let (flight, now) = (arrow.flight, stage.circumstances.now_us as f64);
+    let (sent, end) = (flight.sent_us as f64, flight.end_us as f64);
+    let from = Point::new(layout.axis.x(sent), edge(stage, layout, &arrow, flight.from));
+    let arrival = Point::new(layout.axis.x(end.min(now)), edge(stage, layout, &arrow, flight.to));
+    let to = match flight.fate {
+        Fate::InFlight => Point::new(arrival.x, from.y + (arrival.y - from.y) * ((now - sent) / (end - sent).max(1.0)).min(0.96)),
+        // The cross stands halfway, at the time of the loss.
+        Fate::Lost(Loss::Chance | Loss::Cut | Loss::Hand) => {
+            Point::new((2.0 * arrival.x - from.x).min(stage.columns.plot.right()), arrival.y)
+        }
+        Fate::Lost(_) | Fate::Delivered(_) => arrival,
+    };
+    let bold = if stage.columns.is_narrow { 2.0 } else { 3.0 };
+    let width = (room / 12.0).clamp(1.0, bold);
+    let (hue, is_lost) = (layout.hue(arrow.origin), matches!(flight.fate, Fate::Lost(_)));
+    let mut cross = None;
+    match arrow.content {
+        Content::Cancellation if is_lost => cross = Some(stage.sheet.lost(from, to, Role::Muted, 1.0)),
+        Content::Cancellation => stage.sheet.push(Shape::line(from, to).stroked(Role::Muted, 1.5, Dash::Dashed)),
+        _ if is_lost => cross = Some(stage.sheet.lost(from, to, hue, width)),
+        // Among many arrows, the attempts are what counts.
+        content if content.is_reply() && room < ROOMY => stage.sheet.push(Shape::line(from, to).outlined(hue, 1.0).faded(0.22)),
+        content if content.is_reply() => stage.sheet.arrow(from, to, hue, width * 0.75, Head::Hollow),
+        _ if room < CROWDED => stage.sheet.push(Shape::line(from, to).outlined(hue, 1.0)),
+        _ => stage.sheet.arrow(from, to, hue, width, Head::Filled),
+    }
+    Drawn { arrow, from, to, cross }
+}
+
+/// Names a message in flight, so that it can be selected, and a lost one.
+fn describe(stage: &mut Stage<'_>, drawn: &Drawn) {
+    let flight = drawn.arrow.flight;
+    let (area, id, what) = match (flight.fate, drawn.cross) {
+        (Fate::InFlight, _) => (Area::around(drawn.to, 12.0, 12.0), words::message_id(flight.id), content_text(stage, &drawn.arrow)),
+        (_, Some(cross)) => (cross, format!("lost-{}", words::message_id(flight.id)), lost_text(stage, &drawn.arrow).to_owned()),
+        _ => return,
+    };
+    let text = stage.text("requests.message", &[("what", &what), ("from", &stage.name(flight.from)), ("to", &stage.name(flight.to))]);
+    stage.sheet.describe(area, || id, || text);
+}
+
+/// Keeps labels off an arrow.
+fn reserve(stage: &mut Stage<'_>, drawn: &Drawn) {
+    const PIECES: u32 = 8;
+    let at = |n: u32| Area::around(drawn.from.towards(drawn.to, f64::from(n) / f64::from(PIECES)), 1.0, 0.0);
+    let pieces = if drawn.cross.is_some() { PIECES / 2 } else { PIECES };
+    (0..pieces).for_each(|n| stage.sheet.reserve(at(n).union(at(n + 1))));
+}
+
+fn content_text(stage: &Stage<'_>, arrow: &Arrow) -> String {
+    match arrow.content {
+        Content::Attempt => stage.counted("requests.attempt", arrow.origin.attempt),
+        Content::Hedge => stage.word("requests.hedge").to_owned(),
+        Content::Result(value) => stage.counted("requests.result", value),
+        Content::SavedResult(value) => stage.counted("requests.saved-result", value),
+        Content::Rejection => stage.word("requests.rejection").to_owned(),
+        Content::Cancellation => stage.word("requests.cancellation").to_owned(),
+    }
+}
+
+fn lost_text(stage: &Stage<'_>, arrow: &Arrow) -> &'static str {
+    stage.word(match arrow.content {
+        Content::Attempt | Content::Hedge => "requests.lost.request",
+        Content::Cancellation => "requests.lost.cancellation",
+        _ => "requests.lost.reply",
+    })
+}
+
+/// Labels the first loss of each kind, then the clients' attempts, then the replies to them.
+pub(super) fn label(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, drawn: &[Drawn]) {
+    let mut losses = Vec::new();
+    for one in drawn {
+        let text = lost_text(stage, &one.arrow);
+        if !losses.contains(&text) && label_loss(stage, one, text) {
+            losses.push(text);
+        }
+    }
+    let cluster = stage.input.names.cluster;
+    for one in drawn.iter().filter(|one| one.arrow.content.is_attempt() && cluster.is_client(one.arrow.flight.from)) {
+        let name = Label::new(content_text(stage, &one.arrow), stage.size(16.0), layout.hue(one.arrow.origin)).bold();
+        let request = request_text(&episode.calls[one.arrow.origin.call].request);
+        let whole = name.clone().line(request, stage.size(14.0), layout.hue(one.arrow.origin));
+        _ = label_beside(stage, one, &whole) || label_beside(stage, one, &name);
+    }
+    for one in drawn.iter().filter(|one| !one.arrow.content.is_attempt() && one.cross.is_none()) {
+        let role = if one.arrow.content.is_reply() { layout.hue(one.arrow.origin) } else { Role::Muted };
+        label_beside(stage, one, &Label::new(content_text(stage, &one.arrow), stage.size(15.0), role).bold());
+    }
+}
+
+fn label_loss(stage: &mut Stage<'_>, drawn: &Drawn, text: &str) -> bool {
+    let Some(cross) = drawn.cross else { return false };
+    let why = match drawn.arrow.flight.fate {
+        Fate::Lost(Loss::Hand) => stage.word("requests.lost.by-you"),
+        Fate::Lost(Loss::Cut) => stage.word("requests.lost.cut"),
+        _ => "",
+    };
+    let reach = cross.width / 2.0 + 8.0;
+    let places = [(cross.middle().by(reach, 0.0), Anchor::Start), (cross.middle().by(-reach, 0.0), Anchor::End)];
+    let short = Label::new(text, stage.size(15.0), Role::Ink).bold();
+    let whole = Label::new(text, stage.size(20.0), Role::Ink).bold().line(why, stage.size(14.0), Role::Muted);
+    stage.label_in_plot(&whole, &places) || stage.label_in_plot(&short, &places)
+}
+
+/// Writes a label left of an attempt or right of a reply, or else on the other side.
+fn label_beside(stage: &mut Stage<'_>, drawn: &Drawn, label: &Label) -> bool {
+    let (run, rise) = ((drawn.to.x - drawn.from.x).abs(), (drawn.to.y - drawn.from.y).abs());
+    if rise < label.height() * 1.5 {
+        return false;
+    }
+    let gap = 7.0 + run * (label.height() / 2.0 / rise + 0.125);
+    let sides = if drawn.arrow.content.is_attempt() { [-1.0, 1.0] } else { [1.0, -1.0] };
+    let place = |side: f64, part: f64| {
+        (drawn.from.towards(drawn.to, part).by(side * gap, 0.0), if side < 0.0 { Anchor::End } else { Anchor::Start })
+    };
+    let places: Vec<_> = sides.into_iter().flat_map(|side| [0.5, 0.76, 0.24].map(|part| place(side, part))).collect();
+    stage.label_in_plot(label, &places)
+}

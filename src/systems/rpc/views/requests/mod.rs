@@ -1,0 +1,123 @@
+//! The requests view: a lane for the clients and for each tier, on a time axis.
+//!
+//! - A few calls are shown one by one. `calls` and `reader` take them from the trace; `diagram`, `arrows` and `account` draw them.
+//! - Many calls fold into bars per time slice. `tally` counts them, and `summary` draws them.
+//! - Both draw on a `stage` and end with their `figures`.
+
+mod account;
+mod arrows;
+mod calls;
+mod diagram;
+mod figures;
+mod reader;
+mod stage;
+mod summary;
+mod tally;
+
+use crate::contract::inspect::{NodeView, Verdict};
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::layout::ViewOptions;
+use crate::drawing::scene::Scene;
+use crate::sim::World;
+use crate::systems::past::{Outage, Past};
+use crate::systems::rpc::Calls;
+use crate::systems::rpc::core::config::Trigger;
+use crate::systems::rpc::requests::{RequestsView, requests_of};
+use crate::systems::{Axis, View, ViewInput};
+use crate::words::Names;
+use calls::Episode;
+use stage::Stage;
+use tally::Tally;
+
+/// The view.
+pub(crate) const VIEW: View = View { id: "requests", axis: Axis::None, draw: |input| draw(input, Past::default()) };
+
+/// The most clients that get a lane each.
+const CLIENTS_MAX: u16 = 4;
+/// The most calls that are shown one by one.
+const CALLS_MAX: usize = 8;
+/// The most events that those calls may have.
+const EVENTS_MAX: usize = 1_000;
+
+/// The input of the view.
+#[derive(Clone, Copy, Debug)]
+pub struct RequestsInput<'a> {
+    /// Calls, the server, effects.
+    pub requests: &'a RequestsView,
+    /// All nodes, by number.
+    pub nodes: &'a [NodeView],
+    /// The names of nodes.
+    pub names: Names,
+    /// Size, language and other display options.
+    pub options: &'a ViewOptions,
+}
+
+/// A run at the cursor, with its trace.
+#[derive(Clone, Copy)]
+struct Source<'a> {
+    run: &'a dyn Run,
+    world: &'a World<Calls>,
+    past: Past<'a>,
+    now_us: u64,
+}
+
+/// The cursor's time, and the faults and violations up to it.
+#[derive(Default)]
+struct Circumstances {
+    now_us: u64,
+    /// The shortest time axis, microseconds.
+    least_us: u64,
+    outages: Vec<Outage>,
+    slowdown: Option<Trigger>,
+    violations: Vec<Verdict>,
+}
+
+/// Draws the view of a state without a trace: the lanes are empty, and the figures say what is open. Ids: `node:0`.
+pub fn requests_scene(input: &RequestsInput<'_>) -> Scene {
+    let stage = Stage::new(input, Circumstances::default());
+    match input.names.cluster.clients > CLIENTS_MAX {
+        true => summary::draw(stage, &Tally::default()),
+        false => diagram::draw(stage, &Episode::default()),
+    }
+}
+
+/// Draws the view of a run.
+pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+    let &ViewInput { run, names, options, now_us } = input;
+    let requests = requests_of(run).unwrap_or_default();
+    let input = RequestsInput { requests: &requests, nodes: &run.node_sketches(), names, options };
+    let Some(checked) = CheckedWorld::<Calls>::of(run) else { return requests_scene(&input) };
+    let source = Source { run, world: checked.world(), past, now_us: (now_us as u64).max(run.now_us()) };
+    let stage = Stage::new(&input, source.circumstances());
+    match source.episode_start_us() {
+        Some(from_us) => diagram::draw(stage, &reader::read(source, from_us)),
+        None => summary::draw(stage, &Tally::read(source)),
+    }
+}
+
+impl Source<'_> {
+    fn circumstances(self) -> Circumstances {
+        let mut violations = if self.run.fallen() > 0 { self.run.verdicts() } else { Vec::new() };
+        violations.retain(|verdict| verdict.witness.is_some());
+        Circumstances {
+            now_us: self.now_us,
+            least_us: self.world.plan().network.default.delay_us_max.saturating_mul(8),
+            outages: self.past.outages(),
+            slowdown: Some(self.world.deployment().config().trigger).filter(|trigger| trigger.for_us > 0),
+            violations,
+        }
+    }
+
+    /// The start of the latest calls, or `None` if the run is too busy to show them one by one. A busy plan is folded from its
+    /// start, so that the picture keeps its form.
+    fn episode_start_us(self) -> Option<u64> {
+        let plan = self.world.plan();
+        if plan.cluster.clients > CLIENTS_MAX || plan.workload.generator.is_some() || plan.workload.operations.len() > CALLS_MAX {
+            return None;
+        }
+        let operations = self.world.history().operations();
+        let from_us = operations.get(operations.len().saturating_sub(CALLS_MAX)).map_or(self.now_us, |first| first.invoked.0);
+        (self.past.count(from_us..=self.now_us) <= EVENTS_MAX).then_some(from_us)
+    }
+}

@@ -1,0 +1,203 @@
+//! What the diagram and the summary share: texts, the time axis, the lanes' names, faults and violations.
+
+use super::{Circumstances, RequestsInput};
+use crate::base::NodeId;
+use crate::contract::inspect::{NodeStatus, Verdict};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Columns, Label, Sheet, SpanStyle, TimeAxis};
+use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::systems::rpc::requests::ServerView;
+use crate::words;
+
+/// The room right of the time axis for the outcome of a call that has just ended, pixels.
+const TAIL: f64 = 26.0;
+
+/// A picture under construction.
+pub(super) struct Stage<'a> {
+    pub(super) input: &'a RequestsInput<'a>,
+    pub(super) circumstances: Circumstances,
+    pub(super) columns: Columns,
+    pub(super) sheet: Sheet,
+}
+
+impl<'a> Stage<'a> {
+    pub(super) fn new(input: &'a RequestsInput<'a>, circumstances: Circumstances) -> Stage<'a> {
+        Stage { input, circumstances, columns: Columns::new(input.options, true), sheet: Sheet::new(input.options) }
+    }
+
+    pub(super) fn word(&self, key: &'static str) -> &'static str {
+        words::word(self.input.options.lang, key)
+    }
+
+    pub(super) fn text(&self, key: &str, args: &[(&str, &str)]) -> String {
+        words::format(self.input.options.lang, key, args)
+    }
+
+    /// A text whose only argument is the number `n`.
+    pub(super) fn counted(&self, key: &str, n: impl TryInto<u64>) -> String {
+        self.text(key, &[("n", &n.try_into().unwrap_or(u64::MAX).to_string())])
+    }
+
+    /// A text whose only argument is a duration, `length`.
+    pub(super) fn timed(&self, key: &str, length_us: u64) -> String {
+        self.text(key, &[("length", &words::duration(self.input.options.lang, length_us))])
+    }
+
+    pub(super) fn name(&self, node: NodeId) -> String {
+        words::node_name(self.input.options.lang, node, self.input.names.nodes)
+    }
+
+    /// A font size for a wide stage, or the least one on a narrow stage.
+    pub(super) fn size(&self, wide: f64) -> f64 {
+        if self.columns.is_narrow { 12.0 } else { wide }
+    }
+
+    pub(super) fn tiers(&self) -> u16 {
+        self.input.names.cluster.servers
+    }
+
+    pub(super) fn worker(&self) -> NodeId {
+        NodeId(self.tiers().saturating_sub(1))
+    }
+
+    /// The number of calls that clients wait for.
+    pub(super) fn open_calls(&self) -> usize {
+        let is_client = |node| self.input.names.cluster.is_client(node);
+        self.input.requests.clients.iter().filter(|caller| is_client(caller.node)).map(|client| client.open).sum()
+    }
+
+    /// A linear axis from just before the first call to the cursor. Once nothing is open, it ends just after `last_us`.
+    pub(super) fn axis(&self, first_us: u64, last_us: Option<u64>) -> TimeAxis {
+        let Circumstances { now_us, least_us, .. } = self.circumstances;
+        let (first, now) = (first_us as f64, now_us as f64);
+        let last = last_us.map_or(now, |last_us| now.min(last_us as f64 + (last_us as f64 - first) * 0.08));
+        let length = (last - first).max(least_us.max(10_000) as f64);
+        let lead = (length * 0.06).min(least_us as f64 / 8.0);
+        let plot = Area { width: (self.columns.plot.width - TAIL).max(1.0), ..self.columns.plot };
+        TimeAxis::new(plot, ((first - lead).max(0.0), first + length))
+    }
+
+    /// Writes a label at the first free place that does not reach into the figures' column. Returns whether there was one.
+    pub(super) fn label_in_plot(&mut self, label: &Label, places: &[(Point, Anchor)]) -> bool {
+        let right = self.columns.plot.right() + 4.0;
+        let mut inside = places.iter().filter(|(at, anchor)| label.area(*at, *anchor).right() <= right);
+        inside.any(|place| self.sheet.label(label, &[*place]).is_some())
+    }
+
+    /// Writes a lane's name. Its area selects the node.
+    pub(super) fn name_lane(&mut self, node: NodeId, lane: Area) {
+        let name = words::render::capital(self.name(node));
+        let about = self.about(node);
+        self.columns.name(&mut self.sheet, lane, (&name, &about), Role::Ink);
+        self.describe_node(node, lane);
+    }
+
+    /// Makes the left end of a lane the target for a node.
+    pub(super) fn describe_node(&mut self, node: NodeId, lane: Area) {
+        let (options, id) = (self.input.options, Selectable::Node(node).id());
+        let area = Area { left: 4.0, width: (self.columns.plot.left - 8.0).max(56.0), ..lane };
+        let is = |pointed: &Option<String>| pointed.as_deref() == Some(id.as_str());
+        let outlines = [(&options.selected, Role::Ink, 3.0), (&options.focus, Role::Ink, 2.0), (&options.hover, Role::Line, 1.0)];
+        if let Some((_, role, width)) = outlines.into_iter().find(|(pointed, ..)| is(pointed)) {
+            self.sheet.push(Shape::rect(area.corner(), area.width, area.height, 6.0).outlined(role, width));
+        }
+        let input = self.input;
+        self.sheet.describe(area, || id, || node_text(input, node));
+    }
+
+    fn about(&self, node: NodeId) -> String {
+        let key = match node {
+            _ if self.input.names.cluster.is_client(node) => "requests.lane.client",
+            _ if node == self.worker() => "requests.lane.worker",
+            _ => "requests.lane.relay",
+        };
+        status(self.input, node).unwrap_or(self.word(key)).to_owned()
+    }
+
+    /// Draws a node's pauses and crashes, and the last tier's slowdown, across a strip.
+    pub(super) fn draw_faults(&mut self, axis: &TimeAxis, node: NodeId, strip: Area) {
+        let now_us = self.circumstances.now_us;
+        let outages = self.circumstances.outages.iter().filter(|outage| outage.node == node).map(|outage| {
+            (outage.from_us, outage.to_us.unwrap_or(now_us), if outage.is_pause { "status.paused" } else { "status.crashed" })
+        });
+        let slowdown = self.circumstances.slowdown.filter(|_| node == self.worker());
+        let slow = slowdown.map(|slow| (slow.at_us, slow.at_us.saturating_add(slow.for_us).min(now_us), "requests.slow"));
+        for (from_us, to_us, key) in outages.chain(slow).collect::<Vec<_>>() {
+            let Some(bar) = axis.bar((from_us as f64, to_us as f64), strip.middle().y, strip.height) else { continue };
+            self.sheet.panel(bar, SpanStyle::Hatched);
+            let label = Label::new(self.word(key), self.size(14.0), Role::Ink).bold();
+            let inside = Point::new(bar.middle().x, bar.middle().y.min(bar.top + 24.0));
+            let outside = [bar.bottom() + 9.0, bar.top - 9.0].map(|y| (Point::new(inside.x, y), Anchor::Middle));
+            let first = if label.width() < bar.width { (inside, Anchor::Middle) } else { outside[0] };
+            self.sheet.label(&label, &[first, outside[0], outside[1]]);
+        }
+    }
+
+    pub(super) fn is_violated(&self, property: &str) -> bool {
+        self.circumstances.violations.iter().any(|verdict| verdict.property == property)
+    }
+
+    /// Marks each violation at its time, at the height that `y_of` gives for its node. A repeated charge has its own figure.
+    pub(super) fn draw_violations(&mut self, axis: &TimeAxis, y_of: impl Fn(NodeId) -> f64) {
+        let is_charged_twice = self.is_violated("effect-once");
+        for Verdict { property, witness, .. } in self.circumstances.violations.clone() {
+            let Some(evidence) = witness else { continue };
+            let name = words::text(self.input.options.lang, &format!("requests.violated.{property}"));
+            let Some(name) = name.filter(|_| !(is_charged_twice && property == "ok-means-done")) else { continue };
+            let Some(node) = evidence.nodes.first().filter(|_| axis.shows(evidence.at_us as f64)) else { continue };
+            let label = Label::new(name, self.size(15.0), Role::Violated).bold();
+            let at = Point::new(axis.x(evidence.at_us as f64), y_of(*node));
+            let signs = [0.0, 22.0, -22.0, 44.0].map(|down| at.by(0.0, down));
+            let Some(at) = signs.into_iter().find(|at| self.sheet.is_free(Area::around(*at, 10.0, 10.0))) else { continue };
+            self.sheet.violation_sign(at);
+            self.label_in_plot(&label, &[(at.by(15.0, 0.0), Anchor::Start), (at.by(-15.0, 0.0), Anchor::End)]);
+        }
+    }
+
+    /// The finished scene, whose label ends with the figure's text.
+    pub(super) fn finish(self, figure: &str) -> Scene {
+        let (waiting, late) = self.input.requests.server.as_ref().map_or((0, 0), |server| server.waiting);
+        let counts = [self.open_calls(), waiting, late].map(|count| count.to_string());
+        let state = self.text("requests.label", &[("open", &counts[0]), ("waiting", &counts[1]), ("late", &counts[2])]);
+        self.sheet.finish(format!("{state} {figure}"))
+    }
+}
+
+fn status(input: &RequestsInput<'_>, node: NodeId) -> Option<&'static str> {
+    let status = input.nodes.get(node.index()).map(|node| node.status).filter(|status| *status != NodeStatus::Running)?;
+    Some(words::status(input.options.lang, status))
+}
+
+/// A node's state for screen readers.
+fn node_text(input: &RequestsInput<'_>, node: NodeId) -> String {
+    let (lang, name) = (input.options.lang, words::node_name(input.options.lang, node, input.names.nodes));
+    let caller = input.requests.clients.iter().find(|caller| caller.node == node);
+    let state = match (caller, &input.requests.server) {
+        (Some(caller), _) => {
+            words::format_sentence(lang, "requests.client", &[("client", &name), ("open", &caller.open.to_string())])
+        }
+        (None, Some(server)) => server_text(input, server, &name),
+        (None, None) => name,
+    };
+    let breaker = caller.and_then(|caller| caller.breaker).map(|key| words::word(lang, key));
+    breaker.into_iter().chain(status(input, node)).fold(state, |text, remark| format!("{text} ({remark})"))
+}
+
+fn server_text(input: &RequestsInput<'_>, server: &ServerView, name: &str) -> String {
+    let twice = input.requests.effects.iter().filter(|effect| effect.times > 1).count();
+    let numbers = [
+        ("waiting", server.waiting.0),
+        ("late", server.waiting.1),
+        ("capacity", server.capacity),
+        ("progress", server.known.0),
+        ("done", server.known.1),
+        ("twice", twice),
+        ("count", server.set_aside.1),
+    ];
+    let numbers = numbers.map(|(name, number)| (name, number.to_string()));
+    let args: Vec<(&str, &str)> = numbers.iter().map(|(name, number)| (*name, &**number)).chain([("server", name)]).collect();
+    let keys = [if server.working.is_some() { "requests.works" } else { "requests.idle" }, "requests.queue", "requests.effects"];
+    let keys = keys.into_iter().chain((server.set_aside.1 > 0).then_some("requests.aside"));
+    keys.map(|key| words::format_sentence(input.options.lang, key, &args)).collect::<Vec<_>>().join(" ")
+}
