@@ -84,6 +84,12 @@ impl<'a> Past<'a> {
         times_us.start().checked_sub(1).map_or(0, |before| trace.position_at(before))..trace.position_at(*times_us.end())
     }
 
+    /// The number of events within these times, without reading them.
+    pub(crate) fn count(&self, times_us: RangeInclusive<u64>) -> u64 {
+        let Range { start, end } = self.positions(&times_us);
+        end.saturating_sub(start)
+    }
+
     /// The time from which [`visit`](Past::visit) reads every event of this range. A view must not claim anything about earlier times.
     pub(crate) fn complete_from_us(&self, times_us: RangeInclusive<u64>) -> u64 {
         let all = self.positions(&times_us);

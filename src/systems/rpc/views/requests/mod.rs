@@ -38,7 +38,7 @@ const CLIENTS_MAX: u16 = 4;
 /// The most calls that are shown one by one.
 const CALLS_MAX: usize = 8;
 /// The most events that those calls may have.
-const EVENTS_MAX: usize = 1_000;
+const EVENTS_MAX: u64 = 1_000;
 
 /// The input of the view.
 #[derive(Clone, Copy, Debug)]

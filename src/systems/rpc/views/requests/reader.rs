@@ -72,6 +72,10 @@ pub(super) fn read(source: Source<'_>, from_us: u64) -> Episode {
     let mut reader = Reader { episode, ..Reader::default() };
     source.past.visit(from_us..=source.now_us, |event, notes| reader.event(event, notes, config.worker()));
     let mut flights = source.past.flights(source.run, from_us..=source.now_us);
+    // A message that the link will lose is due halfway, but must look like any other until then.
+    for doomed in source.run.message_sketches().iter().filter(|message| message.lost) {
+        flights.iter_mut().filter(|flight| flight.id == doomed.id).for_each(|flight| flight.end_us += flight.end_us.saturating_sub(flight.sent_us));
+    }
     sorted::sort_by_key(&mut flights, |flight| (flight.sent_us, flight.id.n()));
     reader.episode.arrows = flights.into_iter().filter_map(|flight| reader.arrow(flight)).collect();
     reader.follow_account(source, config.worker());
