@@ -272,7 +272,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("requests.lane.relay", "forwards calls"),
     ("requests.lane.worker", "does the work"),
     ("requests.lane.account", "balance"),
-    ("requests.lane.ends", "calls ended per {length}"),
+    ("requests.lane.ends", "calls per {length}"),
     ("requests.lane.attempts", "attempts per {length}"),
     ("requests.one-call", "One call: {request}"),
     ("requests.call", "Call {n}: {request}"),

@@ -134,13 +134,14 @@ pub(super) fn label(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, d
         }
     }
     let cluster = stage.input.names.cluster;
-    for one in drawn.iter().filter(|one| one.arrow.content.is_attempt() && cluster.is_client(one.arrow.flight.from)) {
+    let counted = || drawn.iter().filter(|one| layout.is_counted(one.arrow.origin.call));
+    for one in counted().filter(|one| one.arrow.content.is_attempt() && cluster.is_client(one.arrow.flight.from)) {
         let name = Label::new(content_text(stage, &one.arrow), stage.size(16.0), layout.hue(one.arrow.origin)).bold();
         let request = request_text(&episode.calls[one.arrow.origin.call].request);
         let whole = name.clone().line(request, stage.size(14.0), layout.hue(one.arrow.origin));
         _ = label_beside(stage, one, &whole) || label_beside(stage, one, &name);
     }
-    for one in drawn.iter().filter(|one| !one.arrow.content.is_attempt() && one.cross.is_none()) {
+    for one in counted().filter(|one| !one.arrow.content.is_attempt() && one.cross.is_none()) {
         let role = if one.arrow.content.is_reply() { layout.hue(one.arrow.origin) } else { Role::Muted };
         label_beside(stage, one, &Label::new(content_text(stage, &one.arrow), stage.size(15.0), role).bold());
     }

@@ -15,8 +15,9 @@ use crate::words;
 
 /// The heights of the parts, relative to each other.
 const CALL_ROW: f64 = 1.0;
+const MINOR_ROW: f64 = 0.3;
 const HOPS: f64 = 1.7;
-const HOP_IN_CHAIN: f64 = 1.25;
+const HOP_IN_CHAIN: f64 = 1.3;
 const RELAY: f64 = 0.2;
 const WORKER: f64 = 0.45;
 const ACCOUNT: f64 = 2.3;
@@ -32,7 +33,7 @@ pub(super) struct Layout {
     /// By tier: the room above it, which the arrows cross.
     pub(super) hops: Vec<Area>,
     pub(super) account: Option<Area>,
-    /// In a chain of tiers, the call whose attempts are counted.
+    /// In a chain of tiers, the call whose attempts are counted, if any call reaches the last tier more than once.
     pub(super) focus: Option<usize>,
 }
 
@@ -42,7 +43,9 @@ impl Layout {
         let rows = rows(episode, cluster.servers, cluster.clients);
         let has_account = episode.account.is_some() || (episode.calls.is_empty() && tiers == 1);
         let hop = if tiers == 1 { HOPS } else { HOP_IN_CHAIN };
-        let row_weight = |(_, calls): &(NodeId, Vec<usize>)| if calls.is_empty() && rows.len() > 1 { 0.6 } else { CALL_ROW };
+        let focus = episode.busiest_call(stage.tiers()).filter(|call| tiers > 1 && episode.attempts(stage.worker(), Some(*call)) > 1);
+        let is_minor = |calls: &[usize]| focus.is_some_and(|focus| !calls.contains(&focus));
+        let row_weight = |(_, calls): &(NodeId, Vec<usize>)| if is_minor(calls) { MINOR_ROW } else { CALL_ROW };
         let mut weights: Vec<f64> = rows.iter().map(row_weight).collect();
         weights.extend((1..=tiers).flat_map(|tier| [hop, if tier == tiers { WORKER } else { RELAY }]));
         weights.push(if has_account { ACCOUNT } else { FOOT });
@@ -51,7 +54,8 @@ impl Layout {
         let mut nodes: Vec<Area> = below.iter().skip(1).step_by(2).map(|lane| strip_in(*lane, lane.height.min(40.0))).collect();
         let mut calls = vec![(stage.columns.plot, stage.columns.plot); episode.calls.len()];
         for ((client, members), row) in rows.iter().zip(call_rows) {
-            let strip = row.split_top(row.height - (row.height * 0.54).clamp(14.0_f64.min(row.height), 48.0)).1;
+            let height = if is_minor(members) { row.height * 0.85 } else { (row.height * 0.54).clamp(14.0_f64.min(row.height), 48.0) };
+            let strip = row.split_top(row.height - height).1;
             members.iter().for_each(|call| calls[*call] = (*row, strip));
             match nodes.get_mut(client.index()) {
                 Some(lane) => *lane = lane.union(strip),
@@ -64,13 +68,17 @@ impl Layout {
             calls,
             hops: below.iter().step_by(2).take(tiers).copied().collect(),
             account: below.last().copied().filter(|_| has_account),
-            focus: episode.busiest_call(stage.tiers()).filter(|_| tiers > 1),
+            focus,
         }
     }
 
     /// An attempt's hue. In a chain of tiers, only the counted call has hues.
     pub(super) fn hue(&self, origin: Origin) -> Role {
-        if self.focus.is_none_or(|focus| focus == origin.call) { origin.hue() } else { Role::Muted }
+        if self.is_counted(origin.call) { origin.hue() } else { Role::Muted }
+    }
+
+    pub(super) fn is_counted(&self, call: usize) -> bool {
+        self.focus.is_none_or(|focus| focus == call)
     }
 }
 
@@ -115,13 +123,13 @@ pub(super) fn draw(mut stage: Stage<'_>, episode: &Episode) -> Scene {
     layout.axis.draw(&mut stage.sheet, stage.input.options.lang);
     let figure = figures::of_episode(&mut stage, &layout, episode);
     layout.nodes.iter().for_each(|strip| stage.sheet.lane_line(*strip));
-    (0..episode.calls.len()).for_each(|call| draw_phases(&mut stage, &layout, episode, call));
-    draw_work(&mut stage, &layout, episode);
     for (node, strip) in (0..).map(NodeId).zip(&layout.nodes) {
         let lane = if stage.columns.is_narrow { Area { top: strip.top - 14.0, ..*strip } } else { strip_in(*strip, strip.height.max(44.0)) };
         stage.name_lane(node, lane);
         stage.draw_faults(&layout.axis, node, *strip);
     }
+    (0..episode.calls.len()).for_each(|call| draw_phases(&mut stage, &layout, episode, call));
+    draw_work(&mut stage, &layout, episode);
     let arrows = arrows::draw(&mut stage, &layout, episode);
     account::draw(&mut stage, &layout, episode);
     stage.draw_violations(&layout.axis, |node| layout.nodes.get(node.index()).map_or(0.0, |strip| strip.bottom() + 14.0));
@@ -148,7 +156,7 @@ fn draw_phases(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, index:
             PhaseKind::Backoff(_) | PhaseKind::Held => SpanStyle::Hatched,
             PhaseKind::Joined(_) => SpanStyle::Dashed(Role::Ink),
         };
-        let texts = if bar.width > 12.0 { phase_texts(stage, phase.kind) } else { Vec::new() };
+        let texts = if layout.is_counted(index) { phase_texts(stage, phase.kind) } else { vec![request_text(&call.request)] };
         stage.sheet.span(bar, style, &texts.iter().map(String::as_str).collect::<Vec<_>>());
     }
     if let Some((_, outcome)) = &call.end {
@@ -195,18 +203,17 @@ fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, index: 
     let whole = outcome_text(stage, call).map_or(title.clone(), |outcome| format!("{title}, {outcome}"));
     let room = strip.top - row.top;
     let (size, y) = (stage.size((room * 0.5).floor().min(17.0)), strip.top - (room / 2.0).clamp(8.0, 22.0));
-    let role = if layout.focus.is_none_or(|focus| focus == index) { Role::Ink } else { Role::Muted };
     let places = [(bar.middle().x, Anchor::Middle), (bar.left, Anchor::Start), (bar.right(), Anchor::End), (row.right(), Anchor::End)];
     let places = places.map(|(x, anchor)| (Point::new(x, y), anchor));
-    let written = [&whole, &title, &request].into_iter().find_map(|text| {
-        let label = Label::new(text, size, role).bold();
+    let written = [&whole, &title, &request].into_iter().filter(|_| layout.is_counted(index)).find_map(|text| {
+        let label = Label::new(text, size, Role::Ink).bold();
         let is_inside = |(at, anchor): &(Point, Anchor)| label.area(*at, *anchor).right() <= row.right() + 1.0 && label.area(*at, *anchor).left >= row.left;
         stage.sheet.label(&label, &places.into_iter().filter(is_inside).collect::<Vec<_>>())
     });
     if let Some(text) = written.filter(|text| room >= 24.0 && text.left > bar.left + 12.0 && text.right() < bar.right() - 12.0) {
         for (end, inner) in [(bar.left, text.left - 10.0), (bar.right(), text.right() + 10.0)] {
             let arm = vec![Point::new(end, y + 10.0), Point::new(end, y), Point::new(inner, y)];
-            stage.sheet.push(Shape::polyline(arm).outlined(role, 1.5));
+            stage.sheet.push(Shape::polyline(arm).outlined(Role::Ink, 1.5));
         }
     }
     let phases = call.phases.iter().rev().take(12).rev().filter_map(|phase| phase_texts(stage, phase.kind).into_iter().next());

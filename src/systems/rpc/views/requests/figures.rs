@@ -47,7 +47,7 @@ impl Count {
 /// Draws the card and the counts at their heights, and returns their texts.
 fn draw(stage: &mut Stage<'_>, figure: &Figure, counts: &[(f64, Count)]) -> String {
     let side = stage.columns.side;
-    let card = if stage.columns.is_narrow { side } else { side.split_top(side.height - (side.height * 0.34).min(CARD)).1 };
+    let card = if stage.columns.is_narrow { side } else { side.split_top(side.height - (side.height * if stage.tiers() > 1 { 0.29 } else { 0.34 }).min(CARD)).1 };
     figure.draw(&mut stage.sheet, card);
     counts.iter().fold(figure.text(), |text, (y, count)| format!("{text} {}", count.draw(stage, *y)))
 }
@@ -90,7 +90,7 @@ pub(super) fn of_episode(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
 }
 
 fn calls_count(stage: &Stage<'_>, layout: &Layout, episode: &Episode) -> Count {
-    let calls = episode.calls.iter().enumerate().filter(|(call, _)| layout.focus.is_none_or(|focus| focus == *call));
+    let calls = episode.calls.iter().enumerate().filter(|(call, _)| layout.is_counted(*call));
     let ends: Vec<_> = calls.map(|(_, call)| call.end.as_ref().map(|(_, outcome)| outcome)).collect();
     let count = |is_it: fn(&&Option<&Outcome<_>>) -> bool| ends.iter().filter(is_it).count();
     let open = if ends.is_empty() { stage.open_calls() } else { count(|end| end.is_none()) };
