@@ -7,5 +7,6 @@ mod history;
 mod intervals;
 mod pictures;
 mod replicas;
+mod requests;
 mod space_time;
 mod stage;

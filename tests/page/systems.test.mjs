@@ -15,7 +15,7 @@ const SHOWN = [
     "leases",
     [/Client 1 believes it holds x until/, /Client 2 believes it holds x until/, /S3 keeps x for client 2/],
   ],
-  ["rpc/reply-lost", "requests", [/1 took effect more than once/]],
+  ["rpc/id-per-attempt", "requests", [/1 took effect more than once/]],
   ["rpc/metastable", "plot", [/In second (9|1\d),/]],
   ["router/region-down", "map", [/Virginia \(us-east-1\) gets \d+ requests/, /Checker \w+ finds every region healthy/]],
 ];

@@ -14,6 +14,7 @@ mod no_effect;
 mod raft;
 mod raft_locks;
 mod requests;
+mod requests_view;
 mod router;
 mod router_controls;
 mod router_faults;

@@ -3,7 +3,7 @@
 use netsplit::base::time::{MS, SECOND};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
-use netsplit::drawing::scene::{Form, Role, Shape};
+use netsplit::drawing::scene::{Form, Shape};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{compile, library};
 use netsplit::systems::rpc::requests::requests_of;
@@ -29,37 +29,6 @@ fn drawn(lab: &Playback, view: &str) -> Scene {
 
 fn labels(scene: &Scene, id: &str) -> Vec<String> {
     scene.targets().into_iter().filter(|target| target.id == id).map(|target| target.label).collect()
-}
-
-#[test]
-fn requests_say_what_is_open_and_how_often_it_was_done() {
-    let mut lab = watched("rpc/reply-lost", Lang::En);
-    at(&mut lab, SECOND);
-    let scene = drawn(&lab, "requests");
-    assert_eq!(scene.label, "1 call open; 0 requests queued, 0 of them expired.");
-    let client = labels(&scene, "node:1").join(" ");
-    assert!(client.contains("Client 1 has 1 open call. The oldest is call 1, on attempt 1, with 9.1 s"), "{client}");
-    at(&mut lab, 2 * SECOND);
-    let scene = drawn(&lab, "requests");
-    let server = labels(&scene, "node:0").join(" ");
-    assert!(server.contains("0 in progress and 0 done; 1 took effect more than once"), "{server}");
-    let text = |text: &str| scene.shapes.iter().any(|shape| matches!(&shape.form, Form::Text(is) if is.content == text));
-    assert!(text("Client 1, call 1: done 2 times, reply ok"), "the cell of the call says so too");
-}
-
-/// S3 is asked by S2: it is no client, and has neither the number nor the hue of one.
-#[test]
-fn a_server_that_asks_is_named_as_what_it_is() {
-    let mut lab = watched("rpc/three-tiers", Lang::En);
-    at(&mut lab, 6 * SECOND);
-    let scene = drawn(&lab, "requests");
-    let text =
-        |start: &str| scene.shapes.iter().any(|shape| matches!(&shape.form, Form::Text(is) if is.content.starts_with(start)));
-    assert!(text("S2, call 2, attempt 1: ") && !text("Client 1, call 2"), "what S3 works on");
-    let fills: Vec<Role> =
-        scene.shapes.iter().filter_map(|shape| shape.fill).filter(|fill| matches!(fill, Role::Epoch(_))).collect();
-    let of_first = fills.iter().filter(|fill| **fill == Role::epoch(1)).count();
-    assert!(fills.len() >= 4 && of_first == 1, "client 1 has no call open, only its part of the legend: {fills:?}");
 }
 
 /// Also where rows have one line.

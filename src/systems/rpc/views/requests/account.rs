@@ -14,13 +14,21 @@ const FILL: f64 = 0.54;
 pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
     let Some(lane) = layout.account else { return };
     let (account, balance) = episode.account.unwrap_or_default();
+    let name = stage.text("requests.account", &[("account", &words::key_name(account.into()))]);
+    let about = stage.word("requests.lane.account");
+    let foot = if stage.columns.is_narrow { lane.split_top(20.0).1 } else { lane.split_top(lane.height * 0.5).1 };
+    stage.columns.name(&mut stage.sheet, foot, (&name, about), Role::Ink);
     let charges: Vec<&Charge> = episode.account_charges().collect();
     let start = charges.first().map_or(balance, |first| first.before);
     // The scale leaves room for a second charge, so that the first one keeps its size.
     let top = charges.iter().map(|charge| charge.after.max((charge.after - charge.before).saturating_mul(2))).max();
     let (floor, unit) = (lane.bottom() - 5.0, lane.height * FILL / top.unwrap_or(start).max(1) as f64);
     let y = |balance: u64| floor - balance as f64 * unit;
-    let right = if layout.axis.span().1 > stage.circumstances.now_us as f64 { layout.axis.x(stage.circumstances.now_us as f64) } else { lane.right() };
+    let right = if layout.axis.span().1 > stage.circumstances.now_us as f64 {
+        layout.axis.x(stage.circumstances.now_us as f64)
+    } else {
+        lane.right()
+    };
     let base = Area { left: lane.left, top: y(start) - 2.0, width: right - lane.left, height: floor - y(start) + 2.0 };
     stage.sheet.panel(base, SpanStyle::Solid(Role::Muted));
     let mut steps = vec![(Point::new(lane.left, base.top), start, Role::Muted)];
@@ -37,12 +45,11 @@ pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
         let label = Label::new(balance.to_string(), size, role).bold();
         let at = corner.by(0.0, -label.height() / 2.0 - 1.0);
         let before = at.by(-6.0, 0.0);
-        stage.label_in_plot(&label, &[(at.by(8.0, 0.0), Anchor::Start), (before, Anchor::End), (before.by(0.0, size * 0.7), Anchor::End)]);
+        stage.label_in_plot(
+            &label,
+            &[(at.by(8.0, 0.0), Anchor::Start), (before, Anchor::End), (before.by(0.0, size * 0.7), Anchor::End)],
+        );
     }
-    let name = stage.text("requests.account", &[("account", &words::key_name(account.into()))]);
-    let about = stage.word("requests.lane.account");
-    let foot = if stage.columns.is_narrow { lane.split_top(20.0).1 } else { lane.split_top(lane.height * 0.5).1 };
-    stage.columns.name(&mut stage.sheet, foot, (&name, about), Role::Ink);
 }
 
 fn draw_layer(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, charge: &Charge, layer: Area) {

@@ -5,7 +5,7 @@ use super::diagram::Layout;
 use super::stage::Stage;
 use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Head, Label};
+use crate::drawing::lanes::{Head, Label, SpanStyle};
 use crate::drawing::scene::{Anchor, Dash, Role, Shape};
 use crate::sim::trace::Loss;
 use crate::systems::past::Fate;
@@ -26,6 +26,16 @@ pub(super) struct Drawn {
     cross: Option<Area>,
 }
 
+impl Drawn {
+    /// Keeps later labels off the arrow.
+    pub(super) fn reserve(&self, stage: &mut Stage<'_>) {
+        const PIECES: u32 = 8;
+        let at = |n: u32| Area::around(self.from.towards(self.to, f64::from(n) / f64::from(PIECES)), 1.0, 0.0);
+        let pieces = if self.cross.is_some() { PIECES / 2 } else { PIECES };
+        (0..pieces).for_each(|n| stage.sheet.reserve(at(n).union(at(n + 1))));
+    }
+}
+
 /// Draws all messages and returns those that are to be labeled.
 pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) -> Vec<Drawn> {
     let mut drawn = Vec::new();
@@ -36,7 +46,7 @@ pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) ->
             let one = draw_arrow(stage, layout, *arrow, room);
             describe(stage, &one);
             if room >= ROOMY {
-                reserve(stage, &one);
+                draw_instant_reply(stage, layout, &one);
                 drawn.push(one);
             }
         }
@@ -89,20 +99,29 @@ fn draw_arrow(stage: &mut Stage<'_>, layout: &Layout, arrow: Arrow, room: f64) -
 fn describe(stage: &mut Stage<'_>, drawn: &Drawn) {
     let flight = drawn.arrow.flight;
     let (area, id, what) = match (flight.fate, drawn.cross) {
-        (Fate::InFlight, _) => (Area::around(drawn.to, 12.0, 12.0), words::message_id(flight.id), content_text(stage, &drawn.arrow)),
+        (Fate::InFlight, _) => {
+            (Area::around(drawn.to, 12.0, 12.0), words::message_id(flight.id), content_text(stage, &drawn.arrow))
+        }
         (_, Some(cross)) => (cross, format!("lost-{}", words::message_id(flight.id)), lost_text(stage, &drawn.arrow).to_owned()),
         _ => return,
     };
-    let text = stage.text("requests.message", &[("what", &what), ("from", &stage.name(flight.from)), ("to", &stage.name(flight.to))]);
+    let text =
+        stage.text("requests.message", &[("what", &what), ("from", &stage.name(flight.from)), ("to", &stage.name(flight.to))]);
     stage.sheet.describe(area, || id, || text);
 }
 
-/// Keeps labels off an arrow.
-fn reserve(stage: &mut Stage<'_>, drawn: &Drawn) {
-    const PIECES: u32 = 8;
-    let at = |n: u32| Area::around(drawn.from.towards(drawn.to, f64::from(n) / f64::from(PIECES)), 1.0, 0.0);
-    let pieces = if drawn.cross.is_some() { PIECES / 2 } else { PIECES };
-    (0..pieces).for_each(|n| stage.sheet.reserve(at(n).union(at(n + 1))));
+/// Marks the moment at which the idle last tier replies without any work.
+fn draw_instant_reply(stage: &mut Stage<'_>, layout: &Layout, drawn: &Drawn) {
+    let is_instant = matches!(drawn.arrow.content, Content::SavedResult(_) | Content::Rejection);
+    let Some(strip) =
+        layout.nodes.get(stage.worker().index()).filter(|_| is_instant && drawn.arrow.flight.from == stage.worker())
+    else {
+        return;
+    };
+    let mark = Area { left: drawn.from.x - 5.0, width: 10.0, ..*strip };
+    if stage.sheet.is_free(mark) {
+        stage.sheet.span(mark, SpanStyle::Tinted(layout.hue(drawn.arrow.origin)), &[]);
+    }
 }
 
 fn content_text(stage: &Stage<'_>, arrow: &Arrow) -> String {
@@ -141,7 +160,9 @@ pub(super) fn label(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, d
         let whole = name.clone().line(request, stage.size(14.0), layout.hue(one.arrow.origin));
         _ = label_beside(stage, one, &whole) || label_beside(stage, one, &name);
     }
-    for one in counted().filter(|one| !one.arrow.content.is_attempt() && one.cross.is_none()) {
+    // In a chain whose attempts are counted, the phases say enough about the errors.
+    let is_worth_it = |content| layout.focus.is_none() || content != Content::Rejection;
+    for one in counted().filter(|one| !one.arrow.content.is_attempt() && one.cross.is_none() && is_worth_it(one.arrow.content)) {
         let role = if one.arrow.content.is_reply() { layout.hue(one.arrow.origin) } else { Role::Muted };
         label_beside(stage, one, &Label::new(content_text(stage, &one.arrow), stage.size(15.0), role).bold());
     }

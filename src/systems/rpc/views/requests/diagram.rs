@@ -1,17 +1,13 @@
 //! A few calls, one by one: their phases at the clients, the messages, the work at the last tier and the account.
 
-use super::calls::{AttemptEnd, Call, Episode, Job, JobResult, Origin, PhaseKind};
+use super::calls::{Episode, Job, JobResult, Origin};
 use super::stage::Stage;
-use super::{account, arrows, figures};
+use super::{account, arrows, clients, figures};
 use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Label, SpanStyle, TimeAxis};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
-use crate::node::Outcome;
 use crate::systems::past::Fate;
-use crate::systems::rpc::core::message::Ask;
-use crate::systems::rpc::show::request_text;
-use crate::words;
 
 /// The heights of the parts, relative to each other.
 const CALL_ROW: f64 = 1.0;
@@ -43,7 +39,8 @@ impl Layout {
         let rows = rows(episode, cluster.servers, cluster.clients);
         let has_account = episode.account.is_some() || (episode.calls.is_empty() && tiers == 1);
         let hop = if tiers == 1 { HOPS } else { HOP_IN_CHAIN };
-        let focus = episode.busiest_call(stage.tiers()).filter(|call| tiers > 1 && episode.attempts(stage.worker(), Some(*call)) > 1);
+        let focus =
+            episode.busiest_call(stage.tiers()).filter(|call| tiers > 1 && episode.attempts(stage.worker(), Some(*call)) > 1);
         let is_minor = |calls: &[usize]| focus.is_some_and(|focus| !calls.contains(&focus));
         let row_weight = |(_, calls): &(NodeId, Vec<usize>)| if is_minor(calls) { MINOR_ROW } else { CALL_ROW };
         let mut weights: Vec<f64> = rows.iter().map(row_weight).collect();
@@ -54,7 +51,8 @@ impl Layout {
         let mut nodes: Vec<Area> = below.iter().skip(1).step_by(2).map(|lane| strip_in(*lane, lane.height.min(40.0))).collect();
         let mut calls = vec![(stage.columns.plot, stage.columns.plot); episode.calls.len()];
         for ((client, members), row) in rows.iter().zip(call_rows) {
-            let height = if is_minor(members) { row.height * 0.85 } else { (row.height * 0.54).clamp(14.0_f64.min(row.height), 48.0) };
+            let height =
+                if is_minor(members) { row.height * 0.85 } else { (row.height * 0.54).clamp(14.0_f64.min(row.height), 48.0) };
             let strip = row.split_top(row.height - height).1;
             members.iter().for_each(|call| calls[*call] = (*row, strip));
             match nodes.get_mut(client.index()) {
@@ -124,124 +122,38 @@ pub(super) fn draw(mut stage: Stage<'_>, episode: &Episode) -> Scene {
     let figure = figures::of_episode(&mut stage, &layout, episode);
     layout.nodes.iter().for_each(|strip| stage.sheet.lane_line(*strip));
     for (node, strip) in (0..).map(NodeId).zip(&layout.nodes) {
-        let lane = if stage.columns.is_narrow { Area { top: strip.top - 14.0, ..*strip } } else { strip_in(*strip, strip.height.max(44.0)) };
+        let is_minor = stage.input.names.cluster.is_client(node) && strip.height < 20.0;
+        let lane = match stage.columns.is_narrow {
+            true => Area { top: strip.top - 14.0, ..*strip },
+            false => strip_in(*strip, strip.height.max(if is_minor { 16.0 } else { 44.0 })),
+        };
         stage.name_lane(node, lane);
         stage.draw_faults(&layout.axis, node, *strip);
     }
-    (0..episode.calls.len()).for_each(|call| draw_phases(&mut stage, &layout, episode, call));
+    (0..episode.calls.len()).for_each(|call| clients::draw_phases(&mut stage, &layout, episode, call));
     draw_work(&mut stage, &layout, episode);
     let arrows = arrows::draw(&mut stage, &layout, episode);
-    account::draw(&mut stage, &layout, episode);
+    (0..episode.calls.len()).rev().for_each(|call| clients::draw_title(&mut stage, &layout, episode, call));
     stage.draw_violations(&layout.axis, |node| layout.nodes.get(node.index()).map_or(0.0, |strip| strip.bottom() + 14.0));
-    (0..episode.calls.len()).rev().for_each(|call| draw_title(&mut stage, &layout, episode, call));
+    arrows.iter().for_each(|arrow| arrow.reserve(&mut stage));
+    account::draw(&mut stage, &layout, episode);
     draw_remarks(&mut stage, &layout, episode);
     arrows::label(&mut stage, &layout, episode, &arrows);
-    layout.axis.draw_cursor(&mut stage.sheet, stage.circumstances.now_us as f64);
-    stage.finish(&figure)
-}
-
-/// A call's start and its end, which is the cursor while it is open.
-fn period(stage: &Stage<'_>, call: &Call) -> (f64, f64) {
-    (call.from_us as f64, call.end.as_ref().map_or(stage.circumstances.now_us, |(end_us, _)| *end_us) as f64)
-}
-
-fn draw_phases(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, index: usize) {
-    let (call, (_, strip)) = (&episode.calls[index], layout.calls[index]);
-    let (_, end_us) = period(stage, call);
-    let ends = call.phases.iter().skip(1).map(|next| next.from_us as f64).chain([end_us]);
-    for (phase, to_us) in call.phases.iter().zip(ends) {
-        let Some(bar) = layout.axis.bar((phase.from_us as f64, to_us), strip.middle().y, strip.height) else { continue };
-        let style = match phase.kind {
-            PhaseKind::Attempt(attempt, _) => SpanStyle::Tinted(layout.hue(Origin { call: index, attempt })),
-            PhaseKind::Backoff(_) | PhaseKind::Held => SpanStyle::Hatched,
-            PhaseKind::Joined(_) => SpanStyle::Dashed(Role::Ink),
-        };
-        let texts = if layout.is_counted(index) { phase_texts(stage, phase.kind) } else { vec![request_text(&call.request)] };
-        stage.sheet.span(bar, style, &texts.iter().map(String::as_str).collect::<Vec<_>>());
-    }
-    if let Some((_, outcome)) = &call.end {
-        let radius = (strip.height / 2.0).clamp(7.0, 11.0);
-        let at = Point::new(layout.axis.x(end_us) + radius + 4.0, strip.middle().y);
-        stage.sheet.push(Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5));
-        let arm = radius * 0.42;
-        match outcome {
-            Outcome::Ok(_) => {
-                let tick = vec![at.by(-arm * 1.1, 0.0), at.by(-arm * 0.3, arm * 0.8), at.by(arm * 1.1, -arm * 0.8)];
-                stage.sheet.push(Shape::polyline(tick).outlined(Role::Ink, 2.0));
-            }
-            Outcome::Fail => _ = stage.sheet.cross(at, arm),
-            Outcome::Unknown => stage.sheet.write(&Label::new("?", radius * 1.3, Role::Ink).bold(), at, Anchor::Middle),
-        }
-        stage.sheet.reserve(Area::around(at, radius, radius));
-    }
-}
-
-/// The texts for a phase, longest first.
-fn phase_texts(stage: &Stage<'_>, kind: PhaseKind) -> Vec<String> {
-    let word = |key| stage.word(key).to_owned();
-    match kind {
-        PhaseKind::Attempt(attempt, AttemptEnd::Timeout(after_us)) => {
-            vec![stage.timed("requests.no-reply", after_us), stage.timed("requests.timeout-after", after_us), word("requests.timeout"), attempt.to_string()]
-        }
-        PhaseKind::Attempt(attempt, AttemptEnd::Rejected) => {
-            vec![stage.counted("requests.attempt-rejected", attempt), word("requests.rejected"), attempt.to_string()]
-        }
-        PhaseKind::Attempt(attempt, AttemptEnd::None) => vec![stage.counted("requests.attempt", attempt), attempt.to_string()],
-        PhaseKind::Backoff(for_us) => vec![stage.timed("requests.backoff-for", for_us), word("requests.backoff")],
-        PhaseKind::Held => vec![word("requests.held")],
-        PhaseKind::Joined(other) => vec![stage.counted("requests.joined", other)],
-    }
-}
-
-/// Draws the bracket over a call, with its request and outcome, and describes the call.
-fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, index: usize) {
-    let (call, (row, strip)) = (&episode.calls[index], layout.calls[index]);
-    let Some(bar) = layout.axis.bar(period(stage, call), strip.middle().y, strip.height) else { return };
-    let request = request_text(&call.request);
-    let key = if episode.calls.len() == 1 { "requests.one-call" } else { "requests.call" };
-    let title = stage.text(key, &[("n", &call.n.to_string()), ("request", &request)]);
-    let whole = outcome_text(stage, call).map_or(title.clone(), |outcome| format!("{title}, {outcome}"));
-    let room = strip.top - row.top;
-    let (size, y) = (stage.size((room * 0.5).floor().min(17.0)), strip.top - (room / 2.0).clamp(8.0, 22.0));
-    let places = [(bar.middle().x, Anchor::Middle), (bar.left, Anchor::Start), (bar.right(), Anchor::End), (row.right(), Anchor::End)];
-    let places = places.map(|(x, anchor)| (Point::new(x, y), anchor));
-    let written = [&whole, &title, &request].into_iter().filter(|_| layout.is_counted(index)).find_map(|text| {
-        let label = Label::new(text, size, Role::Ink).bold();
-        let is_inside = |(at, anchor): &(Point, Anchor)| label.area(*at, *anchor).right() <= row.right() + 1.0 && label.area(*at, *anchor).left >= row.left;
-        stage.sheet.label(&label, &places.into_iter().filter(is_inside).collect::<Vec<_>>())
-    });
-    if let Some(text) = written.filter(|text| room >= 24.0 && text.left > bar.left + 12.0 && text.right() < bar.right() - 12.0) {
-        for (end, inner) in [(bar.left, text.left - 10.0), (bar.right(), text.right() + 10.0)] {
-            let arm = vec![Point::new(end, y + 10.0), Point::new(end, y), Point::new(inner, y)];
-            stage.sheet.push(Shape::polyline(arm).outlined(Role::Ink, 1.5));
-        }
-    }
-    let phases = call.phases.iter().rev().take(12).rev().filter_map(|phase| phase_texts(stage, phase.kind).into_iter().next());
-    let text = phases.fold(format!("{}. {whole}.", words::render::capital(stage.name(call.client))), |text, phase| format!("{text} {phase}."));
-    stage.sheet.describe(bar, || format!("call:{}:{}", call.client.0, call.n), || text);
-}
-
-fn outcome_text(stage: &Stage<'_>, call: &Call) -> Option<String> {
-    let (end_us, outcome) = call.end.as_ref()?;
-    Some(match outcome {
-        Outcome::Ok(_) if matches!(call.request.ask, Ask::Redrive { .. }) => return None,
-        Outcome::Ok(balance) => stage.counted("requests.returned", balance.0),
-        Outcome::Fail => stage.timed("requests.failed-after", end_us - call.from_us),
-        Outcome::Unknown => stage.timed("requests.unknown-after", end_us - call.from_us),
-    })
+    stage.finish(&layout.axis, &figure)
 }
 
 /// Draws the last tier's work as boxes, and the waits in its queue as dotted lines below them.
 fn draw_work(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
     let Some(strip) = layout.nodes.get(stage.worker().index()).copied() else { return };
     let now_us = stage.circumstances.now_us;
-    let bar = |job: &Job| layout.axis.bar((job.from_us as f64, job.to_us.unwrap_or(now_us) as f64), strip.middle().y, strip.height);
+    let bar =
+        |job: &Job| layout.axis.bar((job.from_us as f64, job.to_us.unwrap_or(now_us) as f64), strip.middle().y, strip.height);
     let waits = episode.waits.iter().filter_map(|wait| Some((wait, bar(wait).filter(|bar| bar.width > 6.0)?)));
     let mut first_wait: Option<Area> = None;
     for (n, (wait, bar)) in (0..).zip(waits) {
         let left = Point::new(bar.left, strip.bottom() + 5.0 + 5.0 * f64::from(n % 6));
         stage.sheet.push(Shape::line(left, left.by(bar.width, 0.0)).stroked(layout.hue(wait.origin), 2.5, Dash::Dotted));
-        first_wait = first_wait.or(Some(Area { top: left.y, ..bar }));
+        first_wait = first_wait.or(layout.is_counted(wait.origin.call).then_some(Area { top: left.y, ..bar }));
     }
     if let Some(first) = first_wait {
         let places = [(first.corner().by(-8.0, 5.0), Anchor::End), (first.corner().by(first.width / 2.0, 12.0), Anchor::Middle)];
@@ -253,7 +165,10 @@ fn draw_work(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
         let style = if job.result == JobResult::Failed { SpanStyle::Tinted(hue) } else { SpanStyle::Solid(hue) };
         let bar = Area { width: bar.width.max(4.0), ..bar };
         if !stage.sheet.span(bar, style, &[&text]) && matches!(job.result, JobResult::Charged(_)) {
-            let places = [(bar.middle().by(bar.width / 2.0 + 4.0, 0.0), Anchor::Start), (bar.middle().by(-bar.width / 2.0 - 4.0, 0.0), Anchor::End)];
+            let places = [
+                (bar.middle().by(bar.width / 2.0 + 4.0, 0.0), Anchor::Start),
+                (bar.middle().by(-bar.width / 2.0 - 4.0, 0.0), Anchor::End),
+            ];
             stage.sheet.label(&Label::new(text, stage.size(16.0), hue).bold(), &places);
         }
     }

@@ -11,8 +11,8 @@ use crate::drawing::scene::{Anchor, Role};
 use crate::node::Outcome;
 use crate::words;
 
-/// The greatest height of the card on a wide stage, pixels.
-const CARD: f64 = 180.0;
+/// The least and greatest height of the card on a wide stage, pixels.
+const CARD: (f64, f64) = (122.0, 180.0);
 /// The properties that limit the number of attempts.
 const ATTEMPT_LIMITS: [&str; 3] = ["bounded-attempts", "bounded-work", "retry-budget"];
 
@@ -37,8 +37,17 @@ impl Count {
         let at = Point::new(side.left, y.max(side.top + 26.0));
         if !stage.columns.is_narrow && stage.sheet.label(&number, &[(at, Anchor::Start)]).is_some() {
             let room = side.width - number.width() - 10.0;
-            let about = Label::new(&noun, 15.0, self.role).bold().within(room).wrapped(&self.remark, 13.0, Role::Muted, room, 2);
-            stage.sheet.label(&about, &[(at.by(number.width() + 10.0, 0.0), Anchor::Start)]);
+            let noun = Label::new(&noun, 15.0, self.role).bold().within(room);
+            let remark =
+                |label: Label| self.remark.split(", ").take(2).fold(label, |label, part| label.line(part, 13.0, Role::Muted));
+            let (whole, beside) = (remark(noun.clone()), [(at.by(number.width() + 10.0, 0.0), Anchor::Start)]);
+            if whole.width() <= room {
+                stage.sheet.label(&whole, &beside);
+            } else {
+                let below = remark(Label::new("", 13.0, Role::Muted));
+                stage.sheet.label(&noun, &beside);
+                stage.sheet.label(&below, &[(at.by(0.0, (number.height() + below.height()) / 2.0 + 0.5), Anchor::Start)]);
+            }
         }
         if self.remark.is_empty() { format!("{} {noun}.", self.n) } else { format!("{} {noun} ({}).", self.n, self.remark) }
     }
@@ -47,7 +56,14 @@ impl Count {
 /// Draws the card and the counts at their heights, and returns their texts.
 fn draw(stage: &mut Stage<'_>, figure: &Figure, counts: &[(f64, Count)]) -> String {
     let side = stage.columns.side;
-    let card = if stage.columns.is_narrow { side } else { side.split_top(side.height - (side.height * if stage.tiers() > 1 { 0.29 } else { 0.34 }).min(CARD)).1 };
+    let card = if stage.columns.is_narrow {
+        side
+    } else {
+        side.split_top(
+            side.height - (side.height * if stage.tiers() > 1 { 0.29 } else { 0.34 }).clamp(CARD.0, CARD.1).min(side.height),
+        )
+        .1
+    };
     figure.draw(&mut stage.sheet, card);
     counts.iter().fold(figure.text(), |text, (y, count)| format!("{text} {}", count.draw(stage, *y)))
 }
@@ -125,7 +141,11 @@ fn balance(stage: &Stage<'_>, episode: &Episode) -> Figure {
     };
     let surplus: u64 = episode.repeated_charges().map(|charge| charge.after - charge.before).sum();
     Figure {
-        finding: if times == 2 { stage.word("requests.charged.twice").to_owned() } else { stage.counted("requests.charged.times", times) },
+        finding: if times == 2 {
+            stage.word("requests.charged.twice").to_owned()
+        } else {
+            stage.counted("requests.charged.times", times)
+        },
         remark: stage.counted("requests.should-be", balance.saturating_sub(surplus)),
         is_violated: true,
         ..figure
@@ -134,10 +154,13 @@ fn balance(stage: &Stage<'_>, episode: &Episode) -> Figure {
 
 fn attempts_figure(stage: &Stage<'_>, attempts: usize, calls: usize) -> Figure {
     Figure {
-        title: stage.text("requests.attempts-to", &[("server", &stage.name(stage.worker()))]),
+        title: stage.word("requests.attempts").to_owned(),
         value: attempts.to_string(),
-        finding: if calls > 0 { stage.counted("requests.for-calls", calls) } else { String::new() },
-        remark: backlog(stage),
+        finding: if calls > 0 {
+            stage.text("requests.for-calls", &[("server", &stage.name(stage.worker())), ("n", &calls.to_string())])
+        } else {
+            String::new()
+        },
         is_violated: ATTEMPT_LIMITS.iter().any(|property| stage.is_violated(property)),
         ..Figure::default()
     }
@@ -148,7 +171,8 @@ pub(super) fn of_tally(stage: &mut Stage<'_>, lanes: &[Area], tally: &Tally) -> 
     let succeeded = tally.ends.iter().filter(|(_, is_ok)| *is_ok).count();
     let (failed, open) = (tally.ends.len() - succeeded, stage.open_calls());
     let calls = succeeded + failed + open;
-    let outcomes = listed(stage, &[("requests.n.succeeded", succeeded), ("requests.n.failed", failed), ("requests.n.open", open)]);
+    let outcomes =
+        listed(stage, &[("requests.n.succeeded", succeeded), ("requests.n.failed", failed), ("requests.n.open", open)]);
     let mut counts = vec![(lanes[0].middle().y, Count::new(calls, "requests.noun.calls", outcomes))];
     let mut at_worker = Counts::default();
     for (tier, lane) in (0..).map(NodeId).zip(&lanes[1..]) {
@@ -159,7 +183,8 @@ pub(super) fn of_tally(stage: &mut Stage<'_>, lanes: &[Area], tally: &Tally) -> 
     let figure = if calls == 0 || ATTEMPT_LIMITS.iter().any(|property| stage.is_violated(property)) {
         attempts_figure(stage, at_worker.all(), calls)
     } else {
-        let (title, value) = if failed > 0 { ("requests.failed-calls", failed) } else { ("requests.successful-calls", succeeded) };
+        let (title, value) =
+            if failed > 0 { ("requests.failed-calls", failed) } else { ("requests.successful-calls", succeeded) };
         Figure {
             title: stage.word(title).to_owned(),
             value: value.to_string(),

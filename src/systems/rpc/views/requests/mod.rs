@@ -1,12 +1,15 @@
 //! The requests view: a lane for the clients and for each tier, on a time axis.
 //!
-//! - A few calls are shown one by one. `calls` and `reader` take them from the trace; `diagram`, `arrows` and `account` draw them.
-//! - Many calls fold into bars per time slice. `tally` counts them, and `summary` draws them.
+//! - A few calls are shown one by one. `reader` takes the `calls` from the trace, and `diagram` draws them with `clients`,
+//!   `arrows` and `account`.
+//! - Many calls fold into bars per time slice. `tally` counts them, and `summary` draws them as `bars`.
 //! - Both draw on a `stage` and end with their `figures`.
 
 mod account;
 mod arrows;
+mod bars;
 mod calls;
+mod clients;
 mod diagram;
 mod figures;
 mod reader;
@@ -102,7 +105,7 @@ impl Source<'_> {
         violations.retain(|verdict| verdict.witness.is_some());
         Circumstances {
             now_us: self.now_us,
-            least_us: self.world.plan().network.default.delay_us_max.saturating_mul(8),
+            least_us: self.world.plan().network.default.delay_us_max.saturating_mul(4),
             outages: self.past.outages(),
             slowdown: Some(self.world.deployment().config().trigger).filter(|trigger| trigger.for_us > 0),
             violations,

@@ -74,7 +74,10 @@ pub(super) fn read(source: Source<'_>, from_us: u64) -> Episode {
     let mut flights = source.past.flights(source.run, from_us..=source.now_us);
     // A message that the link will lose is due halfway, but must look like any other until then.
     for doomed in source.run.message_sketches().iter().filter(|message| message.lost) {
-        flights.iter_mut().filter(|flight| flight.id == doomed.id).for_each(|flight| flight.end_us += flight.end_us.saturating_sub(flight.sent_us));
+        flights
+            .iter_mut()
+            .filter(|flight| flight.id == doomed.id)
+            .for_each(|flight| flight.end_us += flight.end_us.saturating_sub(flight.sent_us));
     }
     sorted::sort_by_key(&mut flights, |flight| (flight.sent_us, flight.id.n()));
     reader.episode.arrows = flights.into_iter().filter_map(|flight| reader.arrow(flight)).collect();
@@ -147,7 +150,9 @@ impl Reader {
             "rpc.is-held" => self.begin_phase(call, PhaseKind::Held),
             "rpc.joins-call" => self.begin_phase(call, PhaseKind::Joined(second)),
             "rpc.times-out" => self.end_attempt(call, second, AttemptEnd::Timeout(third)),
-            "rpc.is-turned-away" | "rpc.is-refused" | "rpc.hears-of-change" => self.end_attempt(call, second, AttemptEnd::Rejected),
+            "rpc.is-turned-away" | "rpc.is-refused" | "rpc.hears-of-change" => {
+                self.end_attempt(call, second, AttemptEnd::Rejected)
+            }
             "rpc.succeeds" => self.pass_back(call, Content::Result(second)),
             "rpc.fails" | "rpc.gives-up" => {
                 self.send(call, self.origin(call, second), Content::Cancellation);
@@ -184,7 +189,9 @@ impl Reader {
         let incoming = (NodeId(caller as u16), n);
         let origin = self.origin(incoming, attempt);
         match note.kind.key {
-            "rpc.passes-on" => self.forwarded.extend(origin.map(|origin| Forwarded { own: (self.node, fourth), incoming, origin })),
+            "rpc.passes-on" => {
+                self.forwarded.extend(origin.map(|origin| Forwarded { own: (self.node, fourth), incoming, origin }))
+            }
             "rpc.replays" => self.send(incoming, origin, Content::SavedResult(fourth)),
             "rpc.turns-away" | "rpc.stays-away" | "rpc.stays-aside" | "rpc.refuses" | "rpc.refuses-payload" | "rpc.is-at-it" => {
                 self.send(incoming, origin, Content::Rejection);
@@ -269,7 +276,11 @@ impl Reader {
     }
 
     fn last_balance(&self, account: u32) -> Option<u64> {
-        self.episode.charges.iter().rfind(|charge| charge.account == account && charge.lost_us.is_none()).map(|charge| charge.after)
+        self.episode
+            .charges
+            .iter()
+            .rfind(|charge| charge.account == account && charge.lost_us.is_none())
+            .map(|charge| charge.after)
     }
 
     /// Marks the charges that a crash has lost, which only a later, lower balance reveals.

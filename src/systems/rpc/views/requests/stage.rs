@@ -12,6 +12,8 @@ use crate::words;
 
 /// The room right of the time axis for the outcome of a call that has just ended, pixels.
 const TAIL: f64 = 26.0;
+/// The room left of the time axis for the names of tiers on a narrow stage, pixels.
+const GUTTER: f64 = 16.0;
 
 /// A picture under construction.
 pub(super) struct Stage<'a> {
@@ -73,8 +75,10 @@ impl<'a> Stage<'a> {
         let (first, now) = (first_us as f64, now_us as f64);
         let last = last_us.map_or(now, |last_us| now.min(last_us as f64 + (last_us as f64 - first) * 0.08));
         let length = (last - first).max(least_us.max(10_000) as f64);
-        let lead = (length * 0.06).min(least_us as f64 / 8.0);
-        let plot = Area { width: (self.columns.plot.width - TAIL).max(1.0), ..self.columns.plot };
+        let lead = (length * 0.06).min(least_us as f64 / 4.0);
+        let gutter = if self.columns.is_narrow && self.tiers() > 1 { GUTTER } else { 0.0 };
+        let plot = self.columns.plot.split_left(gutter).1;
+        let plot = Area { width: (plot.width - TAIL).max(1.0), ..plot };
         TimeAxis::new(plot, ((first - lead).max(0.0), first + length))
     }
 
@@ -125,12 +129,17 @@ impl<'a> Stage<'a> {
         let slow = slowdown.map(|slow| (slow.at_us, slow.at_us.saturating_add(slow.for_us).min(now_us), "requests.slow"));
         for (from_us, to_us, key) in outages.chain(slow).collect::<Vec<_>>() {
             let Some(bar) = axis.bar((from_us as f64, to_us as f64), strip.middle().y, strip.height) else { continue };
-            self.sheet.panel(bar, SpanStyle::Hatched);
+            // A high strip is the background of bars, and has no outline.
+            if bar.height > 60.0 {
+                self.sheet.hatch(bar)
+            } else {
+                self.sheet.panel(bar, SpanStyle::Hatched)
+            }
             let label = Label::new(self.word(key), self.size(14.0), Role::Ink).bold();
             let inside = Point::new(bar.middle().x, bar.middle().y.min(bar.top + 24.0));
             let outside = [bar.bottom() + 9.0, bar.top - 9.0].map(|y| (Point::new(inside.x, y), Anchor::Middle));
-            let first = if label.width() < bar.width { (inside, Anchor::Middle) } else { outside[0] };
-            self.sheet.label(&label, &[first, outside[0], outside[1]]);
+            let first = if label.width() < bar.width { (inside, Anchor::Middle) } else { outside[1] };
+            self.label_in_plot(&label, &[first, outside[1], outside[0]]);
         }
     }
 
@@ -148,15 +157,23 @@ impl<'a> Stage<'a> {
             let Some(node) = evidence.nodes.first().filter(|_| axis.shows(evidence.at_us as f64)) else { continue };
             let label = Label::new(name, self.size(15.0), Role::Violated).bold();
             let at = Point::new(axis.x(evidence.at_us as f64), y_of(*node));
-            let signs = [0.0, 22.0, -22.0, 44.0].map(|down| at.by(0.0, down));
-            let Some(at) = signs.into_iter().find(|at| self.sheet.is_free(Area::around(*at, 10.0, 10.0))) else { continue };
-            self.sheet.violation_sign(at);
-            self.label_in_plot(&label, &[(at.by(15.0, 0.0), Anchor::Start), (at.by(-15.0, 0.0), Anchor::End)]);
+            let signs = [0.0, 11.0, 22.0, 33.0, 44.0, 66.0, 88.0].map(|down| at.by(0.0, down));
+            for at in signs {
+                let sides = [(at.by(15.0, 0.0), Anchor::Start), (at.by(-15.0, 0.0), Anchor::End)];
+                if self.sheet.is_free(Area::around(at, 10.0, 10.0)) && self.label_in_plot(&label, &sides) {
+                    self.sheet.violation_sign(at);
+                    self.sheet.reserve(Area::around(at, 10.0, 10.0));
+                    break;
+                }
+            }
         }
     }
 
-    /// The finished scene, whose label ends with the figure's text.
-    pub(super) fn finish(self, figure: &str) -> Scene {
+    /// The finished scene, whose label ends with the figures' texts. It has the cursor's line only while a call is open.
+    pub(super) fn finish(mut self, axis: &TimeAxis, figure: &str) -> Scene {
+        if self.open_calls() > 0 {
+            axis.draw_cursor(&mut self.sheet, self.circumstances.now_us as f64);
+        }
         let (waiting, late) = self.input.requests.server.as_ref().map_or((0, 0), |server| server.waiting);
         let counts = [self.open_calls(), waiting, late].map(|count| count.to_string());
         let state = self.text("requests.label", &[("open", &counts[0]), ("waiting", &counts[1]), ("late", &counts[2])]);

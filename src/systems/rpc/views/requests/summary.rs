@@ -1,32 +1,19 @@
 //! Many calls, folded into bars per time slice: how the calls end at the clients, and the attempts at each tier.
 
+use super::bars::{Bar, Series, Slices, draw_bars, draw_floor, label_part, unit};
 use super::figures;
 use super::stage::Stage;
 use super::tally::{Attempt, AttemptFate, Counts, Tally};
 use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::{Area, Point};
-use crate::drawing::lanes::{Label, SpanStyle, TimeAxis};
-use crate::drawing::scale::nice_step;
+use crate::drawing::lanes::{Label, SpanStyle};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
 use crate::words;
 
-/// The least width of a time slice, pixels.
-const SLICE: f64 = 7.0;
-/// The width of a bar without neighbors, pixels.
-const BAR_MAX: f64 = 44.0;
-/// The room above the highest bar for its label, pixels.
-const HEADROOM: f64 = 30.0;
 /// The most bars of a lane that get a number.
 const PEAKS: usize = 4;
 const FIRST: Role = Role::Epoch(0);
 const RETRY: Role = Role::Epoch(1);
-
-/// One part of each bar in a lane.
-struct Series {
-    role: Role,
-    /// False for a pale part: calls or attempts that came to nothing.
-    is_solid: bool,
-}
 
 /// The parts of the clients' bars: successful and failed calls.
 const ENDS: [Series; 2] = [Series { role: Role::Epoch(2), is_solid: true }, Series { role: Role::Ink, is_solid: false }];
@@ -38,39 +25,11 @@ const ATTEMPTS: [Series; 4] = [
     Series { role: RETRY, is_solid: false },
 ];
 
-/// The events of one time slice.
-struct Bar {
-    first_us: u64,
-    last_us: u64,
-    /// By series.
-    counts: [usize; 4],
-    area: Area,
-}
-
-impl Bar {
-    fn total(&self) -> usize {
-        self.counts.iter().sum()
-    }
-
-    /// The area of this many events, above `below` others.
-    fn part(&self, below: usize, count: usize) -> Area {
-        let unit = self.area.height / self.total() as f64;
-        Area { top: self.area.bottom() - (below + count) as f64 * unit, height: count as f64 * unit, ..self.area }
-    }
-}
-
-/// The time axis and its slices.
-struct Slices {
-    axis: TimeAxis,
-    length_us: u64,
-}
-
 /// Draws the summary. Ids: `node:0`, `bar:0:1`, `figure`.
 pub(super) fn draw(mut stage: Stage<'_>, tally: &Tally) -> Scene {
     let last_us = tally.ends.first().map(|end| end.0).max(tally.attempts.last().map(|attempt| attempt.at_us));
     let axis = stage.axis(tally.from_us, last_us.filter(|_| stage.open_calls() == 0));
-    let (from_us, to_us) = axis.span();
-    let slices = Slices { axis, length_us: nice_step((to_us - from_us) * SLICE / stage.columns.plot.width) as u64 };
+    let slices = Slices::new(axis, stage.columns.plot.width, tally);
     let tiers = usize::from(stage.tiers());
     let weights: Vec<f64> = (0..=tiers).map(|lane| if lane == tiers { 1.9 } else { 1.0 }).collect();
     let lanes = stage.columns.lanes(&weights);
@@ -81,75 +40,7 @@ pub(super) fn draw(mut stage: Stage<'_>, tally: &Tally) -> Scene {
         draw_tier(&mut stage, &slices, *lane, tier, tally);
     }
     stage.draw_violations(&axis, |_| lanes[0].top + 12.0);
-    axis.draw_cursor(&mut stage.sheet, stage.circumstances.now_us as f64);
-    stage.finish(&figure)
-}
-
-impl Slices {
-    /// Folds events, each a time and a series, oldest first. The bars have no height yet.
-    fn bars(&self, events: impl Iterator<Item = (u64, usize)>, lane: Area) -> Vec<Bar> {
-        let mut bars: Vec<Bar> = Vec::new();
-        for (at_us, series) in events {
-            if bars.last().is_none_or(|bar| bar.first_us / self.length_us != at_us / self.length_us) {
-                bars.push(Bar { first_us: at_us, last_us: at_us, counts: [0; 4], area: lane });
-            }
-            let Some(bar) = bars.last_mut() else { continue };
-            bar.last_us = at_us;
-            bar.counts[series] += 1;
-        }
-        let lefts: Vec<f64> = bars.iter().map(|bar| self.axis.x((bar.first_us - bar.first_us % self.length_us) as f64)).collect();
-        let (from_us, to_us) = self.axis.span();
-        let slice = (self.axis.x(to_us) - self.axis.x(from_us)) * self.length_us as f64 / (to_us - from_us);
-        // All bars of a lane are equally wide, so that their areas compare. A few distant ones are wider than their slice.
-        let nearest = lefts.windows(2).map(|pair| pair[1] - pair[0]).fold(f64::INFINITY, f64::min);
-        let width = (nearest / 2.0).min(BAR_MAX.min(lane.width / 14.0)).max(slice - 1.5).max(1.0);
-        for (bar, left) in bars.iter_mut().zip(lefts) {
-            bar.area = Area { left: left.min(lane.right() - width), width, ..lane };
-        }
-        bars
-    }
-}
-
-/// Gives the bars their heights and draws them. `top` is the number that fills the lane.
-fn draw_bars(stage: &mut Stage<'_>, bars: &mut [Bar], series: &[Series], top: usize) {
-    for bar in bars {
-        let height = bar.total() as f64 * unit(bar.area, top);
-        bar.area = Area { top: bar.area.bottom() - height, height, ..bar.area };
-        let mut below = 0;
-        for (series, count) in series.iter().zip(bar.counts).filter(|(_, count)| *count > 0) {
-            let part = bar.part(below, count);
-            let rect = Shape::rect(part.corner(), part.width, part.height, 0.0);
-            if series.is_solid {
-                stage.sheet.push(rect.filled(series.role));
-            } else {
-                stage.sheet.push(rect.clone().filled(series.role).faded(0.22));
-                stage.sheet.push(rect.outlined(series.role, 1.0));
-            }
-            below += count;
-        }
-        stage.sheet.reserve(bar.area);
-    }
-}
-
-/// The height of one event, pixels.
-fn unit(lane: Area, top: usize) -> f64 {
-    (lane.height - HEADROOM).max(lane.height * 0.5) / top.max(1) as f64
-}
-
-fn draw_floor(stage: &mut Stage<'_>, lane: Area) {
-    let left = Point::new(lane.left, lane.bottom());
-    stage.sheet.push(Shape::line(left, left.by(lane.width, 0.0)).outlined(Role::Line, 1.0));
-}
-
-/// Writes a text beside a part of a bar, or else above the bar.
-fn label_part(stage: &mut Stage<'_>, bar: &Bar, part: Area, label: &Label) -> bool {
-    let y = part.middle().y.min(bar.area.bottom() - label.height() / 2.0 - 1.0);
-    let above = Point::new(part.middle().x, bar.area.top - label.height() / 2.0 - 2.0);
-    let beside = [(Point::new(part.right() + 5.0, y), Anchor::Start), (Point::new(part.left - 5.0, y), Anchor::End)];
-    let over = [(above, Anchor::Middle), (Point::new(part.right(), above.y), Anchor::End)];
-    let plot = stage.columns.plot;
-    let places: Vec<_> = beside.into_iter().chain(over).filter(|(at, anchor)| label.area(*at, *anchor).left >= plot.left).collect();
-    stage.label_in_plot(label, &places)
+    stage.finish(&axis, &figure)
 }
 
 fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tally) {
@@ -157,14 +48,17 @@ fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tall
     if cluster.clients == 1 {
         stage.describe_node(NodeId(cluster.servers), lane);
     }
-    let (name, about) = (stage.counted("requests.n.clients", cluster.clients), stage.timed("requests.lane.ends", slices.length_us));
+    let (name, about) = (stage.counted("requests.n.clients", cluster.clients), slices.about(stage, "requests.lane.ends"));
     stage.columns.name(&mut stage.sheet, lane, (&name, &about), Role::Ink);
     let blocked = stage.input.requests.clients.iter().filter(|client| client.breaker == Some("requests.breaker.open")).count();
-    for (from_us, to_us) in tally.blocked_periods(blocked, now_us) {
+    for (from_us, to_us) in tally.blocked_periods(blocked, now_us).into_iter().rev() {
         let Some(bar) = slices.axis.bar((from_us as f64, to_us as f64), lane.top + 15.0, 20.0) else { continue };
         let text = stage.word("requests.breaker.open");
         if !stage.sheet.span(bar, SpanStyle::Hatched, &[text]) {
-            let places = [(bar.middle().by(-bar.width / 2.0 - 5.0, 0.0), Anchor::End), (bar.middle().by(bar.width / 2.0 + 5.0, 0.0), Anchor::Start)];
+            let places = [
+                (bar.middle().by(-bar.width / 2.0 - 5.0, 0.0), Anchor::End),
+                (bar.middle().by(bar.width / 2.0 + 5.0, 0.0), Anchor::Start),
+            ];
             stage.label_in_plot(&Label::new(text, 12.0, Role::Ink).bold(), &places);
         }
     }
@@ -192,7 +86,7 @@ fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tall
 /// The number of open calls at the start of each slice and at the axis's end, with the x position, from left to right.
 fn open_calls(stage: &Stage<'_>, slices: &Slices, tally: &Tally) -> Vec<(f64, usize)> {
     let to_us = stage.circumstances.now_us.min(slices.axis.span().1 as u64);
-    let starts = (tally.from_us / slices.length_us..=to_us / slices.length_us).map(|slice| slice * slices.length_us);
+    let starts = (slices.of(tally.from_us)..=slices.of(to_us)).map(|slice| slices.start_us(slice));
     let open_at = |at_us: u64| {
         let ended_later = tally.ends.partition_point(|(end_us, _)| *end_us > at_us);
         (stage.open_calls() + ended_later).saturating_sub(tally.starts.partition_point(|start_us| *start_us > at_us))
@@ -202,7 +96,7 @@ fn open_calls(stage: &Stage<'_>, slices: &Slices, tally: &Tally) -> Vec<(f64, us
 
 fn draw_tier(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tier: NodeId, tally: &Tally) {
     let lane = lane.split_top(4.0).1;
-    let (name, about) = (stage.name(tier), stage.timed("requests.lane.attempts", slices.length_us));
+    let (name, about) = (stage.name(tier), slices.about(stage, "requests.lane.attempts"));
     stage.columns.name(&mut stage.sheet, lane, (&name, &about), Role::Ink);
     stage.describe_node(tier, lane);
     stage.draw_faults(&slices.axis, tier, lane.split_top((lane.height - unit(lane, 1)).min(lane.height - 1.0)).1);
@@ -242,7 +136,11 @@ fn label_peak(stage: &mut Stage<'_>, bar: &Bar, is_burst: bool, fate: &str, id: 
         stage.label_in_plot(&label, &places.map(|(x, anchor)| (Point::new(x, y), anchor)))
     });
     let parts = [(fate, accepted, failed), ("requests.n.accepted", 0, accepted)].into_iter().filter(|(.., count)| *count > 0);
-    let mut text = format!("{}: {}.", words::time(stage.input.options.lang, bar.first_us), stage.counted("requests.n.attempts", bar.total()));
+    let mut text = format!(
+        "{}: {}.",
+        words::time(stage.input.options.lang, bar.first_us),
+        stage.counted("requests.n.attempts", bar.total())
+    );
     for (key, below, count) in parts {
         let label = Label::new(stage.counted(key, count), stage.size(14.0), role);
         text = format!("{text} {}.", stage.counted(key, count));
@@ -257,12 +155,15 @@ fn label_peak(stage: &mut Stage<'_>, bar: &Bar, is_burst: bool, fate: &str, id: 
 fn label_series(stage: &mut Stage<'_>, peaks: &[&Bar]) {
     for (series, key, role) in [(1, "requests.retries", RETRY), (0, "requests.first-attempts", FIRST)] {
         let label = Label::new(stage.word(key), stage.size(14.0), role).bold();
-        let mut candidates = peaks.iter().filter(|bar| bar.counts[series] + bar.counts[series + 2] > 0).take(8);
+        let mut candidates = peaks.iter().filter(|bar| (bar.counts[series] + bar.counts[series + 2]) * 3 >= bar.total()).take(12);
         _ = candidates.any(|bar| {
             let y = (bar.area.top + 12.0).min(bar.area.bottom() - 10.0);
             let above = [12.0, 40.0].map(|up| (Point::new(bar.area.middle().x, bar.area.top - up), Anchor::Middle));
-            let beside = [(Point::new(bar.area.right() + 5.0, y), Anchor::Start), (Point::new(bar.area.left - 5.0, y), Anchor::End)];
-            stage.label_in_plot(&label, &[above[0], beside[0], beside[1], above[1]])
+            let beside =
+                [(Point::new(bar.area.right() + 5.0, y), Anchor::Start), (Point::new(bar.area.left - 5.0, y), Anchor::End)];
+            let is_inside = |(at, anchor): &(Point, Anchor)| label.area(*at, *anchor).left >= stage.columns.plot.left;
+            let places: Vec<_> = [above[0], beside[0], beside[1], above[1]].into_iter().filter(is_inside).collect();
+            stage.label_in_plot(&label, &places)
         });
     }
 }

@@ -89,12 +89,16 @@ impl Tally {
         let first_us = operations.get(0).map_or(source.now_us, |first| first.invoked.0);
         let from_us = source.past.complete_from_us(first_us..=source.now_us);
         let starts = (0..operations.len()).rev().filter_map(|index| Some(operations.get(index)?.invoked.0));
-        let returns = (0..history.returns().len()).rev().filter_map(|index| operations.get(*history.returns().get(index)? as usize));
+        let returns =
+            (0..history.returns().len()).rev().filter_map(|index| operations.get(*history.returns().get(index)? as usize));
         let ends = returns.filter_map(|operation| operation.returned.as_ref());
         let mut tally = Tally {
             from_us,
             starts: starts.take_while(|at_us| *at_us >= from_us).collect(),
-            ends: ends.map(|(at_us, _, outcome)| (*at_us, matches!(outcome, Outcome::Ok(_)))).take_while(|end| end.0 >= from_us).collect(),
+            ends: ends
+                .map(|(at_us, _, outcome)| (*at_us, matches!(outcome, Outcome::Ok(_))))
+                .take_while(|end| end.0 >= from_us)
+                .collect(),
             ..Tally::default()
         };
         let mut callers = vec![Caller::default(); source.run.cluster().nodes()];

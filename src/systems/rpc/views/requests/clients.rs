@@ -1,0 +1,120 @@
+//! The diagram's calls on the clients' lanes: attempts, backoff, outcomes and titles.
+
+use super::calls::{AttemptEnd, Call, Episode, Origin, PhaseKind};
+use super::diagram::Layout;
+use super::stage::Stage;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, SpanStyle};
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::node::Outcome;
+use crate::systems::rpc::core::message::{Ask, Balance};
+use crate::systems::rpc::show::request_text;
+use crate::words;
+
+/// A call's start and its end, which is the cursor while it is open.
+fn period(stage: &Stage<'_>, call: &Call) -> (f64, f64) {
+    (call.from_us as f64, call.end.as_ref().map_or(stage.circumstances.now_us, |(end_us, _)| *end_us) as f64)
+}
+
+/// Draws a call's phases and the sign of its outcome.
+pub(super) fn draw_phases(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, index: usize) {
+    let (call, (_, strip)) = (&episode.calls[index], layout.calls[index]);
+    let (_, end_us) = period(stage, call);
+    let ends = call.phases.iter().skip(1).map(|next| next.from_us as f64).chain([end_us]);
+    for (phase, to_us) in call.phases.iter().zip(ends) {
+        let Some(bar) = layout.axis.bar((phase.from_us as f64, to_us), strip.middle().y, strip.height) else { continue };
+        let style = match phase.kind {
+            PhaseKind::Attempt(attempt, _) => SpanStyle::Tinted(layout.hue(Origin { call: index, attempt })),
+            PhaseKind::Backoff(_) | PhaseKind::Held => SpanStyle::Hatched,
+            PhaseKind::Joined(_) => SpanStyle::Dashed(Role::Ink),
+        };
+        let texts = if layout.is_counted(index) { phase_texts(stage, phase.kind) } else { vec![request_text(&call.request)] };
+        stage.sheet.span(bar, style, &texts.iter().map(String::as_str).collect::<Vec<_>>());
+    }
+    if let Some((_, outcome)) = &call.end {
+        let radius = (strip.height / 2.0).clamp(7.0, 11.0);
+        draw_outcome(stage, outcome, Point::new(layout.axis.x(end_us) + radius + 4.0, strip.middle().y), radius);
+    }
+}
+
+/// Draws a ring with a tick, a cross or a question mark.
+fn draw_outcome(stage: &mut Stage<'_>, outcome: &Outcome<Balance>, at: Point, radius: f64) {
+    stage.sheet.push(Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5));
+    let arm = radius * 0.42;
+    match outcome {
+        Outcome::Ok(_) => {
+            let tick = vec![at.by(-arm * 1.1, 0.0), at.by(-arm * 0.3, arm * 0.8), at.by(arm * 1.1, -arm * 0.8)];
+            stage.sheet.push(Shape::polyline(tick).outlined(Role::Ink, 2.0));
+        }
+        Outcome::Fail => _ = stage.sheet.cross(at, arm),
+        Outcome::Unknown => stage.sheet.write(&Label::new("?", radius * 1.3, Role::Ink).bold(), at, Anchor::Middle),
+    }
+    stage.sheet.reserve(Area::around(at, radius, radius));
+}
+
+/// The texts for a phase, longest first.
+fn phase_texts(stage: &Stage<'_>, kind: PhaseKind) -> Vec<String> {
+    let word = |key| stage.word(key).to_owned();
+    match kind {
+        PhaseKind::Attempt(attempt, AttemptEnd::Timeout(after_us)) => {
+            vec![
+                stage.timed("requests.no-reply", after_us),
+                stage.timed("requests.timeout-after", after_us),
+                word("requests.timeout"),
+                attempt.to_string(),
+            ]
+        }
+        PhaseKind::Attempt(attempt, AttemptEnd::Rejected) => {
+            vec![stage.counted("requests.attempt-rejected", attempt), word("requests.rejected"), attempt.to_string()]
+        }
+        PhaseKind::Attempt(attempt, AttemptEnd::None) => vec![stage.counted("requests.attempt", attempt), attempt.to_string()],
+        PhaseKind::Backoff(for_us) => vec![stage.timed("requests.backoff-for", for_us), word("requests.backoff")],
+        PhaseKind::Held => vec![word("requests.held")],
+        PhaseKind::Joined(other) => vec![stage.counted("requests.joined", other)],
+    }
+}
+
+/// Draws the bracket over a call, with its request and outcome, and describes the call.
+pub(super) fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, index: usize) {
+    let (call, (row, strip)) = (&episode.calls[index], layout.calls[index]);
+    let Some(bar) = layout.axis.bar(period(stage, call), strip.middle().y, strip.height) else { return };
+    let request = request_text(&call.request);
+    let key = if episode.calls.len() == 1 { "requests.one-call" } else { "requests.call" };
+    let title = stage.text(key, &[("n", &call.n.to_string()), ("request", &request)]);
+    let whole = outcome_text(stage, call).map_or(title.clone(), |outcome| format!("{title}, {outcome}"));
+    let room = strip.top - row.top;
+    let (size, y) = (stage.size((room * 0.5).floor().min(17.0)), strip.top - (room / 2.0).clamp(8.0, 22.0));
+    let places =
+        [(bar.middle().x, Anchor::Middle), (bar.left, Anchor::Start), (bar.right(), Anchor::End), (row.right(), Anchor::End)];
+    // On a narrow stage, the lane's name is at the left end of the same line.
+    let places = places.map(|(x, anchor)| {
+        (Point::new(x + if stage.columns.is_narrow && anchor == Anchor::Middle { 14.0 } else { 0.0 }, y), anchor)
+    });
+    let written = [&whole, &title, &request].into_iter().filter(|_| layout.is_counted(index)).find_map(|text| {
+        let label = Label::new(text, size, Role::Ink).bold();
+        let is_inside = |(at, anchor): &(Point, Anchor)| {
+            label.area(*at, *anchor).right() <= row.right() + 1.0 && label.area(*at, *anchor).left >= row.left
+        };
+        stage.sheet.label(&label, &places.into_iter().filter(is_inside).collect::<Vec<_>>())
+    });
+    if let Some(text) = written.filter(|text| room >= 24.0 && text.left > bar.left + 12.0 && text.right() < bar.right() - 12.0) {
+        for (end, inner) in [(bar.left, text.left - 10.0), (bar.right(), text.right() + 10.0)] {
+            let arm = vec![Point::new(end, y + 10.0), Point::new(end, y), Point::new(inner, y)];
+            stage.sheet.push(Shape::polyline(arm).outlined(Role::Ink, 1.5));
+        }
+    }
+    let phases = call.phases.iter().rev().take(12).rev().filter_map(|phase| phase_texts(stage, phase.kind).into_iter().next());
+    let text = phases
+        .fold(format!("{}. {whole}.", words::render::capital(stage.name(call.client))), |text, phase| format!("{text} {phase}."));
+    stage.sheet.describe(bar, || format!("call:{}:{}", call.client.0, call.n), || text);
+}
+
+fn outcome_text(stage: &Stage<'_>, call: &Call) -> Option<String> {
+    let (end_us, outcome) = call.end.as_ref()?;
+    Some(match outcome {
+        Outcome::Ok(_) if matches!(call.request.ask, Ask::Redrive { .. }) => return None,
+        Outcome::Ok(balance) => stage.counted("requests.returned", balance.0),
+        Outcome::Fail => stage.timed("requests.failed-after", end_us - call.from_us),
+        Outcome::Unknown => stage.timed("requests.unknown-after", end_us - call.from_us),
+    })
+}
