@@ -138,9 +138,6 @@ pub(super) fn label_part(stage: &mut Stage<'_>, bar: &Bar, part: Area, label: &L
     let y = part.middle().y.min(bar.area.bottom() - label.height() / 2.0 - 1.0);
     let above = Point::new(part.middle().x, bar.area.top - label.height() / 2.0 - 2.0);
     let beside = [(Point::new(part.right() + 5.0, y), Anchor::Start), (Point::new(part.left - 5.0, y), Anchor::End)];
-    let over = [(above, Anchor::Middle), (Point::new(part.right(), above.y), Anchor::End)];
-    let plot = stage.columns.plot;
-    let places: Vec<_> =
-        beside.into_iter().chain(over).filter(|(at, anchor)| label.area(*at, *anchor).left >= plot.left).collect();
-    stage.label_in_plot(label, &places)
+    stage
+        .label_in_lanes(label, &[beside[0], beside[1], (above, Anchor::Middle), (Point::new(part.right(), above.y), Anchor::End)])
 }

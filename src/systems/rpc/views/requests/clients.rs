@@ -92,10 +92,9 @@ pub(super) fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
     });
     let written = [&whole, &title, &request].into_iter().filter(|_| layout.is_counted(index)).find_map(|text| {
         let label = Label::new(text, size, Role::Ink).bold();
-        let is_inside = |(at, anchor): &(Point, Anchor)| {
-            label.area(*at, *anchor).right() <= row.right() + 1.0 && label.area(*at, *anchor).left >= row.left
-        };
-        stage.sheet.label(&label, &places.into_iter().filter(is_inside).collect::<Vec<_>>())
+        let is_inside = |area: Area| area.left >= row.left && area.right() <= row.right() + 1.0;
+        let mut inside = places.iter().filter(|(at, anchor)| is_inside(label.area(*at, *anchor)));
+        inside.find_map(|place| stage.sheet.label(&label, &[*place]))
     });
     if let Some(text) = written.filter(|text| room >= 24.0 && text.left > bar.left + 12.0 && text.right() < bar.right() - 12.0) {
         for (end, inner) in [(bar.left, text.left - 10.0), (bar.right(), text.right() + 10.0)] {

@@ -195,7 +195,7 @@ fn draw_remarks(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
         let at = Point::new(layout.axis.x(at_us as f64), strip.bottom() + 11.0);
         let places = [0.0, 18.0].map(|down| [(at.by(-8.0, down), Anchor::End), (at.by(8.0, down), Anchor::Start)]);
         let label = Label::new(stage.word(key), stage.size(14.0), Role::Muted);
-        if stage.label_in_plot(&label, places.as_flattened()) {
+        if stage.label_in_lanes(&label, places.as_flattened()) {
             written.push((node, key));
         }
     }

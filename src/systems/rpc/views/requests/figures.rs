@@ -38,8 +38,7 @@ impl Count {
         if !stage.columns.is_narrow && stage.sheet.label(&number, &[(at, Anchor::Start)]).is_some() {
             let room = side.width - number.width() - 10.0;
             let noun = Label::new(&noun, 15.0, self.role).bold().within(room);
-            let remark =
-                |label: Label| self.remark.split(", ").take(2).fold(label, |label, part| label.line(part, 13.0, Role::Muted));
+            let remark = |label: Label| self.remark.split(", ").fold(label, |label, part| label.line(part, 13.0, Role::Muted));
             let (whole, beside) = (remark(noun.clone()), [(at.by(number.width() + 10.0, 0.0), Anchor::Start)]);
             if whole.width() <= room {
                 stage.sheet.label(&whole, &beside);

@@ -89,6 +89,13 @@ impl<'a> Stage<'a> {
         inside.any(|place| self.sheet.label(label, &[*place]).is_some())
     }
 
+    /// The same, and clear of the lanes' names too.
+    pub(super) fn label_in_lanes(&mut self, label: &Label, places: &[(Point, Anchor)]) -> bool {
+        let left = self.columns.plot.left;
+        let mut inside = places.iter().filter(|(at, anchor)| label.area(*at, *anchor).left >= left);
+        inside.any(|place| self.label_in_plot(label, &[*place]))
+    }
+
     /// Writes a lane's name. Its area selects the node.
     pub(super) fn name_lane(&mut self, node: NodeId, lane: Area) {
         let name = words::render::capital(self.name(node));

@@ -79,7 +79,7 @@ fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tall
     if let Some((x, most)) = open.iter().max_by_key(|(_, open)| *open).filter(|(_, most)| *most > 1 && *most * 2 >= top) {
         let label = Label::new(stage.counted("requests.n.waiting", *most), stage.size(14.0), Role::Muted);
         let places = [(10.0, Anchor::End), (10.0, Anchor::Start), (-9.0, Anchor::End)];
-        stage.label_in_plot(&label, &places.map(|(down, anchor)| (Point::new(*x, y(*most) + down), anchor)));
+        stage.label_in_lanes(&label, &places.map(|(down, anchor)| (Point::new(*x, y(*most) + down), anchor)));
     }
 }
 
@@ -161,9 +161,7 @@ fn label_series(stage: &mut Stage<'_>, peaks: &[&Bar]) {
             let above = [12.0, 40.0].map(|up| (Point::new(bar.area.middle().x, bar.area.top - up), Anchor::Middle));
             let beside =
                 [(Point::new(bar.area.right() + 5.0, y), Anchor::Start), (Point::new(bar.area.left - 5.0, y), Anchor::End)];
-            let is_inside = |(at, anchor): &(Point, Anchor)| label.area(*at, *anchor).left >= stage.columns.plot.left;
-            let places: Vec<_> = [above[0], beside[0], beside[1], above[1]].into_iter().filter(is_inside).collect();
-            stage.label_in_plot(&label, &places)
+            stage.label_in_lanes(&label, &[above[0], beside[0], beside[1], above[1]])
         });
     }
 }
