@@ -27,11 +27,6 @@ fn drawn(lab: &Playback, view: &str) -> Scene {
     lab.scene(view, &ViewOptions::sized(900.0, 500.0)).expect("there is such a view")
 }
 
-fn labels(scene: &Scene, id: &str) -> Vec<String> {
-    scene.targets().into_iter().filter(|target| target.id == id).map(|target| target.label).collect()
-}
-
-/// Also where rows have one line.
 #[test]
 fn an_open_breaker_is_seen_at_every_size() {
     let mut lab = watched("rpc/never-half-opens", Lang::En);

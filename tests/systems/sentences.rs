@@ -44,7 +44,7 @@ fn a_verdict_on_two_events_of_one_node_names_the_events() {
 #[test]
 fn a_verdict_does_not_quote_numbers_that_are_within_the_limit() {
     assert_told(&[
-        ("rpc/no-jitter", "waits 100 ms instead of picking at random from 0 ms to 100 ms."),
+        ("rpc/no-jitter", "waits 200 ms instead of picking at random from 0 ms to 200 ms."),
         ("rpc/no-cap", "waits 800 ms instead of 400 ms."),
         ("rpc/deadline-restarted", "call 1 has taken longer than its limit of 2 s."),
         ("rpc/reply-lost", "call 1 leaves a balance of 10 instead of 5."),

@@ -6,7 +6,7 @@ use super::{account, arrows, clients, figures};
 use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Label, SpanStyle, TimeAxis};
-use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use crate::systems::past::Fate;
 
 /// The heights of the parts, relative to each other.
@@ -18,6 +18,9 @@ const RELAY: f64 = 0.2;
 const WORKER: f64 = 0.45;
 const ACCOUNT: f64 = 2.3;
 const FOOT: f64 = 0.35;
+
+/// The greatest compression of an idle stretch: a backoff of minutes may lie between attempts of milliseconds.
+const COMPRESSION_MAX: f64 = 1_000.0;
 
 /// The positions of everything in the diagram.
 pub(super) struct Layout {
@@ -112,7 +115,7 @@ fn axis(stage: &Stage<'_>, episode: &Episode) -> TimeAxis {
     times.extend(faults.flatten());
     let axis = stage.axis(episode.from_us, times.iter().copied().max().filter(|_| !is_busy));
     times.push(now_us.min(axis.span().1 as u64));
-    axis.compressed(times)
+    axis.compressed_by(times, COMPRESSION_MAX)
 }
 
 /// Draws the diagram. Ids: `node:0`, `call:1:1`, `figure`, and those of messages.
@@ -121,17 +124,10 @@ pub(super) fn draw(mut stage: Stage<'_>, episode: &Episode) -> Scene {
     layout.axis.draw(&mut stage.sheet, stage.input.options.lang);
     let figure = figures::of_episode(&mut stage, &layout, episode);
     layout.nodes.iter().for_each(|strip| stage.sheet.lane_line(*strip));
-    for (node, strip) in (0..).map(NodeId).zip(&layout.nodes) {
-        let is_minor = stage.input.names.cluster.is_client(node) && strip.height < 20.0;
-        let lane = match stage.columns.is_narrow {
-            true => Area { top: strip.top - 14.0, ..*strip },
-            false => strip_in(*strip, strip.height.max(if is_minor { 16.0 } else { 44.0 })),
-        };
-        stage.name_lane(node, lane);
-        stage.draw_faults(&layout.axis, node, *strip);
-    }
     (0..episode.calls.len()).for_each(|call| clients::draw_phases(&mut stage, &layout, episode, call));
+    (0..).map(NodeId).zip(&layout.nodes).for_each(|(node, strip)| stage.draw_faults(&layout.axis, node, *strip));
     draw_work(&mut stage, &layout, episode);
+    (0..).map(NodeId).zip(&layout.nodes).for_each(|(node, strip)| draw_name(&mut stage, node, *strip));
     let arrows = arrows::draw(&mut stage, &layout, episode);
     (0..episode.calls.len()).rev().for_each(|call| clients::draw_title(&mut stage, &layout, episode, call));
     stage.draw_violations(&layout.axis, |node| layout.nodes.get(node.index()).map_or(0.0, |strip| strip.bottom() + 14.0));
@@ -140,6 +136,18 @@ pub(super) fn draw(mut stage: Stage<'_>, episode: &Episode) -> Scene {
     draw_remarks(&mut stage, &layout, episode);
     arrows::label(&mut stage, &layout, episode, &arrows);
     stage.finish(&layout.axis, &figure)
+}
+
+/// Names a node beside its strip. On a narrow stage the name stands above the strip or, without room there, on it.
+fn draw_name(stage: &mut Stage<'_>, node: NodeId, strip: Area) {
+    let lane = if stage.columns.is_narrow {
+        let above = Area { top: strip.top - 15.6, width: Text::width_of(&stage.name(node), 14.0), height: 15.0, ..strip };
+        Area { top: if stage.sheet.is_free(above) { above.top + 1.5 } else { strip.middle().y - 6.0 }, ..strip }
+    } else {
+        let is_minor = stage.input.names.cluster.is_client(node) && strip.height < 20.0;
+        strip_in(strip, strip.height.max(if is_minor { 16.0 } else { 44.0 }))
+    };
+    stage.name_lane(node, lane);
 }
 
 /// Draws the last tier's work as boxes, and the waits in its queue as dotted lines below them.
@@ -157,14 +165,16 @@ fn draw_work(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
     }
     if let Some(first) = first_wait {
         let places = [(first.corner().by(-8.0, 5.0), Anchor::End), (first.corner().by(first.width / 2.0, 12.0), Anchor::Middle)];
-        stage.sheet.label(&Label::new(stage.word("requests.queued"), stage.size(13.0), Role::Muted), &places);
+        stage.label_in_lanes(&Label::new(stage.word("requests.queued"), stage.size(13.0), Role::Muted), &places);
     }
     for job in &episode.jobs {
         let Some(bar) = bar(job) else { continue };
         let (hue, text) = (layout.hue(job.origin), job_text(stage, job));
         let style = if job.result == JobResult::Failed { SpanStyle::Tinted(hue) } else { SpanStyle::Solid(hue) };
         let bar = Area { width: bar.width.max(4.0), ..bar };
-        if !stage.sheet.span(bar, style, &[&text]) && matches!(job.result, JobResult::Charged(_)) {
+        // The name of a pause may stand there already.
+        let inside = stage.sheet.is_free(bar.inset(4.0)).then_some(text.as_str());
+        if !stage.sheet.span(bar, style, inside.as_slice()) && matches!(job.result, JobResult::Charged(_)) {
             let places = [
                 (bar.middle().by(bar.width / 2.0 + 4.0, 0.0), Anchor::Start),
                 (bar.middle().by(-bar.width / 2.0 - 4.0, 0.0), Anchor::End),
