@@ -103,14 +103,12 @@ test("by ear alone: crash the leader, hear who takes over and that the writes ar
   const elected = await ear.hears(/becomes leader of term 2/);
   const next = /S\d/.exec(elected)?.[0] ?? "";
   assert.notEqual(next, leader);
-  await ear.walkTo(/^button: Play to the next step Check that/, "Shift");
-  await page.keyboard.press("Enter");
   await ear.hears(/The scenario is complete/);
 
   // The focus is on what happened; it says why.
   assert.match(await ear.focus(), /^heading: What happened/);
-  const told = await page.evaluate(() => document.activeElement?.nextElementSibling?.textContent ?? "");
-  assert.match(told, /Every acknowledged write is on at least three/);
+  const told = await page.evaluate(() => document.activeElement?.parentElement?.textContent ?? "");
+  assert.match(told, /acknowledges a write only when a majority/);
 
   // The list tells the same: one is crashed, another leads.
   await ear.tabTo(/^(listbox|option): /);

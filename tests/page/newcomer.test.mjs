@@ -37,7 +37,7 @@ for (const [name, window] of WINDOWS) {
     assert.equal(pressed[0], "Crash the leader");
     const told = page.locator(".story-end h3 + p");
     await told.waitFor();
-    assert.match(await told.innerText(), /Winning takes three votes/);
+    assert.match(await told.innerText(), /the remaining servers elected/);
     assert.ok(await inView(page, ".story-end h3 + p"), "what happened is in view");
     const next = page.locator(".primary").filter({ visible: true });
     assert.deepEqual(await next.allInnerTexts(), ["Next: Cut off the minority"], "one thing to press, still");

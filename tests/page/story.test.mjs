@@ -138,13 +138,13 @@ test("who reads for a while and crashes the leader late is not told the answer b
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(1_600_000));
   await page.getByText("1.600 s").waitFor();
   await page.getByLabel("Speed").selectOption({ label: "real time" });
-  for (let n = 1; n <= 3; n++) {
+  for (let n = 1; n <= 2; n++) {
     await filled(page).click();
     await page
       .locator(".steps li.done")
       .nth(n - 1)
       .waitFor();
-    assert.equal(await page.locator(".story-end h3").count(), n === 3 ? 1 : 0, `after step ${n}`);
+    assert.equal(await page.locator(".story-end h3").count(), n === 2 ? 1 : 0, `after step ${n}`);
   }
   assert.equal(await page.getByRole("option", { name: /leader, term [2-9], running/ }).count(), 1);
 });
