@@ -87,20 +87,43 @@ fn no_flow_has_more_failures_than_requests_and_the_last_user_has_left_only_when_
     }
 }
 
+/// A scenario at the end of its last step.
+fn after_steps(id: &str) -> Session {
+    let Compiled { plan, lesson } = library::compiled(&format!("router/{id}")).expect("it is built in").expect("it compiles");
+    let mut session = Session::open(plan, Default::default(), open).expect("it opens");
+    session.seek_time(lesson.start_us);
+    for (n, step) in lesson.steps.iter().enumerate() {
+        if let Some(action) = lesson.action(n, session.run()) {
+            session.act(action.expect("it compiles")).expect("it is accepted");
+        }
+        session.run_until(step.until.clone(), lesson.end_us);
+        if step.wait_us > 0 {
+            session.seek_time(session.run().now_us() + step.wait_us);
+        }
+    }
+    assert!(session.run().now_us() < lesson.end_us, "{id}");
+    session
+}
+
 #[test]
 fn lessons_about_leaving_a_region_end_when_the_map_shows_no_request_to_it() {
     for (id, region) in [("region-down", 0), ("fast-checks", 0), ("no-cache", 0), ("one-vote", 1), ("nearest", 0)] {
-        let Compiled { plan, lesson } = library::compiled(&format!("router/{id}")).expect("it is built in").expect("it compiles");
-        let mut session = Session::open(plan, Default::default(), open).expect("it opens");
-        session.seek_time(lesson.start_us);
-        for (n, step) in lesson.steps.iter().enumerate() {
-            if let Some(action) = lesson.action(n, session.run()) {
-                session.act(action.expect("it compiles")).expect("it is accepted");
-            }
-            session.run_until(step.until.clone(), lesson.end_us);
-        }
-        assert!(session.run().now_us() < lesson.end_us, "{id}");
-        assert_eq!(traffic_of(session.run()).expect("a router").regions[region].rate, Default::default(), "{id}");
+        assert_eq!(traffic_of(after_steps(id).run()).expect("a router").regions[region].rate, Default::default(), "{id}");
+    }
+}
+
+#[test]
+fn the_last_picture_of_each_lesson_shows_its_answer() {
+    for (id, answer) in [
+        ("region-down", &["155 s", "Users have left Virginia", "98 s health checks", "57 s DNS caches"][..]),
+        ("blind-check", &["Ireland fails requests", "16 of 16 vote healthy"]),
+        ("one-vote", &["15/16", "DNS removed Ireland", "checker Tokyo"]),
+        ("herd", &["140 %", "1000 /s capacity", "400 /s too many"]),
+        ("nearest", &["São Paulo, 6342 km: 3", "Ireland, 9985 km: 1"]),
+    ] {
+        let map = view("map", after_steps(id).run(), Lang::En);
+        let written = texts(&map);
+        assert!(answer.iter().all(|part| written.iter().any(|text| text.starts_with(part))), "{id}: {written:?}");
     }
 }
 
