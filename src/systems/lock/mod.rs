@@ -25,6 +25,7 @@ use crate::judge::{Call, Model};
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::controls::Controls;
 use crate::systems::lock::checks::{LockChecks, PROPERTIES};
 use crate::systems::lock::core::config::{Config, ConfigError, Variant};
 use crate::systems::lock::core::message::{Ask, LockResponse, Message, Request, Timer};
@@ -49,6 +50,7 @@ pub static ENTRY: Entry = Entry {
     says: checks::notes::ALL,
     words: crate::words::index::lock::TEXTS,
     views: &[views::leases::VIEW, log_grid::VIEW],
+    controls: Controls { draw_past: &[("leases", views::leases::draw_past)], ..Controls::NONE },
     template: "lock/holder-crash",
     usual_verb: "acquire",
     numbers: &[("write", &[VALUE]), ("use", &[WORK_MS, VALUE]), ("read", &[WORK_MS])],

@@ -14,7 +14,7 @@ use crate::systems::replicated::locks::command::Revision;
 use std::collections::VecDeque;
 
 /// The maximum length of each history.
-const MOST: usize = 96;
+pub(crate) const MOST: usize = 96;
 
 /// An interval in which a client believed it held a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -13,6 +13,7 @@ mod belief;
 mod cover;
 mod effect;
 mod grant;
+pub(crate) mod history;
 pub mod leases;
 mod leftovers;
 mod liveness;
@@ -84,6 +85,7 @@ pub struct LockChecks {
     liveness: liveness::Liveness,
     leftovers: leftovers::Leftovers,
     leases: leases::Leases,
+    pub(crate) history: history::History,
     queues: queue::Queues,
     shown: shown::Shown,
     /// The Raft checks, in the consensus variant.
@@ -109,6 +111,7 @@ impl LockChecks {
             liveness: liveness::Liveness::default(),
             leftovers: leftovers::Leftovers::default(),
             leases: leases::Leases::default(),
+            history: history::History::default(),
         }
     }
 
@@ -172,6 +175,7 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
         {
             self.leases.crash(event, node, lock, world);
         }
+        self.history.step(event, world);
         let violations = &mut self.violations;
         if let Some(node) = event.node().filter(|node| event.kind.is_step() && world.process(*node) == Process::Running) {
             match (world.core(node), world.core(node).holder()) {

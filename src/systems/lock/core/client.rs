@@ -27,7 +27,7 @@ pub struct Client {
     config: Arc<Config>,
     sessions: Vec<Session>,
     alarms: Vec<Alarm>,
-    writes: Writes,
+    pub(super) writes: Writes,
     /// How many attempts it has begun.
     begun: u32,
     /// The timer deadlines: validity, reply, work, retry.

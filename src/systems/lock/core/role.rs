@@ -66,6 +66,15 @@ impl Role {
         }
     }
 
+    /// The value of a client's pending write, counted back from the latest one.
+    pub(crate) fn pending_value(&self, back: usize) -> Option<u64> {
+        match self {
+            Role::Client(client) => client.writes.value(back),
+            Role::Contender(client) => client.writes.value(back),
+            Role::Node(_) | Role::Resource(_) | Role::Replica(_) => None,
+        }
+    }
+
     /// The node's client state, if it is a client.
     pub fn holder(&self) -> Option<Holder<'_>> {
         match self {

@@ -23,12 +23,13 @@ pub(super) struct Write {
 pub(super) struct Open {
     pub(super) op: OpId,
     pub(super) token: Token,
+    value: u64,
     until_us: u64,
     /// Whether to release the lock when the reply arrives.
     pub(super) then_release: bool,
 }
 
-encode_fields!(Open { op => op.n, token, until_us, then_release });
+encode_fields!(Open { op => op.n, token, until_us, then_release; skip value });
 
 /// Pending writes, in the order they were sent.
 #[derive(Clone, Debug, Default)]
@@ -39,6 +40,11 @@ encode_fields!(Writes(open));
 impl Writes {
     pub(super) fn len(&self) -> usize {
         self.0.len()
+    }
+
+    /// The value of the pending write that was sent `back` writes before the latest one.
+    pub(super) fn value(&self, back: usize) -> Option<u64> {
+        self.0.iter().rev().nth(back).map(|write| write.value)
     }
 
     /// A holder writes, if it is one by its own clock; with sequencers it shows which lock it holds.
@@ -57,7 +63,7 @@ impl Writes {
             return None;
         }
         let until_us = now.monotonic_us.saturating_add(config.deadline_us);
-        self.0.push(Open { op, token, until_us, then_release });
+        self.0.push(Open { op, token, value, until_us, then_release });
         let place = session.place.as_ref().filter(|_| config.consensus.sequencers);
         let shown = place.map(|place| Sequencer { name: key, mode: place.mode, generation: place.created });
         out.note(match shown {

@@ -31,7 +31,7 @@ pub struct Contender {
     id: NodeId,
     config: Arc<Config>,
     sessions: Vec<Session>,
-    writes: Writes,
+    pub(in crate::systems::lock::core) writes: Writes,
     finder: Finder,
     /// The timer deadlines: validity, reply, work, keep-alive.
     armed: [Option<u64>; 4],

@@ -233,7 +233,7 @@ impl Replica {
 }
 
 /// The lock command of an entry, if it is one.
-fn lock_command(entry: &raft::Entry) -> Option<Command> {
+pub(crate) fn lock_command(entry: &raft::Entry) -> Option<Command> {
     match entry.command {
         raft::Command::Lock { command, .. } => Some(command),
         _ => None,

@@ -1,0 +1,233 @@
+//! The drawing surface. It places texts last, so that they avoid the arrows that cross their bars.
+
+use super::chart::Chart;
+use super::layout::{Lane, Layout, Subject};
+use super::state;
+use crate::base::{NodeId, sorted};
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Label, Sheet, SpanStyle};
+use crate::drawing::layout::{Naming, ViewOptions};
+use crate::drawing::scene::{Anchor, Role, Scene, Shape, Text};
+use crate::systems::lock::checks::history::OPEN;
+use crate::words::{self, render};
+
+/// A period in a lane.
+#[derive(Clone, Debug)]
+pub(super) struct Bar {
+    pub(super) from_us: u64,
+    pub(super) until_us: u64,
+    pub(super) style: SpanStyle,
+    /// The texts, longest first. The first that fits is written.
+    pub(super) texts: Vec<String>,
+}
+
+/// The places at which a label may stand, best first.
+pub(super) type Places = Vec<(Point, Anchor)>;
+
+pub(super) struct Canvas<'a> {
+    pub(super) chart: &'a Chart,
+    pub(super) layout: &'a Layout,
+    pub(super) sheet: Sheet,
+    options: &'a ViewOptions,
+    bars: Vec<(Area, Bar)>,
+    /// The x positions of vertical lines.
+    lines: Vec<f64>,
+    /// For each thing to label, its alternatives, longest first.
+    labels: Vec<(Vec<Label>, Places)>,
+    /// The lanes' contents for screen readers, with their times.
+    notes: Vec<(Subject, u64, String)>,
+}
+
+impl<'a> Canvas<'a> {
+    pub(super) fn new(chart: &'a Chart, layout: &'a Layout, options: &'a ViewOptions) -> Canvas<'a> {
+        let mut sheet = Sheet::new(options);
+        layout.axis.draw(&mut sheet, chart.lang);
+        layout.lanes.iter().filter(|lane| lane.subject != Subject::Storage).for_each(|lane| sheet.lane_line(lane.bar));
+        let mut canvas =
+            Canvas { chart, layout, sheet, options, bars: Vec::new(), lines: Vec::new(), labels: Vec::new(), notes: Vec::new() };
+        if layout.axis.span().0 < chart.complete_from_us as f64 {
+            let at = layout.columns.plot.corner().by(4.0, 8.0);
+            canvas.label(vec![Label::new(chart.text("forgotten", &[]), 12.0, Role::Muted)], vec![(at, Anchor::Start)]);
+        }
+        canvas
+    }
+
+    pub(super) fn x(&self, at_us: u64) -> f64 {
+        self.layout.axis.x(at_us.min(self.chart.now_us) as f64)
+    }
+
+    /// Whether a time has come and is in view.
+    pub(super) fn shows(&self, at_us: u64) -> bool {
+        at_us <= self.chart.now_us && self.layout.axis.shows(at_us as f64)
+    }
+
+    /// The part of a strip that a period covers up to the cursor; `None` if it is out of view.
+    pub(super) fn area(&self, strip: Area, from_us: u64, until_us: u64) -> Option<Area> {
+        let period = (from_us as f64, until_us.min(self.chart.now_us) as f64);
+        self.layout.axis.bar(period, strip.middle().y, strip.height).filter(|_| from_us < until_us)
+    }
+
+    /// The font size of labels beside things.
+    pub(super) fn font(&self) -> f64 {
+        if self.layout.columns.is_narrow { 12.0 } else { 14.0 }
+    }
+
+    /// Draws groups of bars in a lane. Groups that overlap in time share its height.
+    pub(super) fn stack(&mut self, lane: &Lane, mut groups: Vec<Vec<Bar>>) {
+        groups.iter_mut().for_each(|bars| bars.retain(|bar| self.area(lane.bar, bar.from_us, bar.until_us).is_some()));
+        groups.retain(|bars| !bars.is_empty());
+        sorted::sort_by_key(&mut groups, |bars| bars[0].from_us);
+        let mut ends_us: Vec<u64> = Vec::new();
+        let mut rows = Vec::new();
+        for bars in &groups {
+            let row = ends_us.iter().position(|end_us| *end_us <= bars[0].from_us).unwrap_or(ends_us.len());
+            ends_us.resize(ends_us.len().max(row + 1), 0);
+            ends_us[row] = bars.iter().map(|bar| bar.until_us).max().unwrap_or(0);
+            rows.push(row);
+        }
+        let pitch = (lane.bar.height + 2.0) / ends_us.len().max(1) as f64;
+        for (bars, row) in groups.into_iter().zip(rows) {
+            let strip = Area { top: lane.bar.top + pitch * row as f64, height: (pitch - 2.0).max(1.0), ..lane.bar };
+            bars.into_iter().for_each(|bar| self.bar(lane, strip, bar));
+        }
+    }
+
+    /// Draws a bar in a strip of a lane. If it lasts at the cursor, it fades out beyond it.
+    pub(super) fn bar(&mut self, lane: &Lane, strip: Area, bar: Bar) {
+        let Some(area) = self.area(strip, bar.from_us, bar.until_us) else { return };
+        if let SpanStyle::Solid(role) | SpanStyle::Tinted(role) = bar.style
+            && bar.until_us > self.chart.now_us
+            && self.layout.overhang > 0.0
+        {
+            let opacity = if bar.style == SpanStyle::Solid(role) { 0.35 } else { 0.14 };
+            let rest = Shape::rect(Point::new(self.x(OPEN), area.top), self.layout.overhang, area.height, 0.0);
+            self.sheet.push(rest.filled(role).faded(opacity));
+        }
+        self.sheet.panel(area, bar.style);
+        bar.texts.iter().take(1).for_each(|text| self.note(lane, bar.from_us, text));
+        self.bars.push((area, bar));
+    }
+
+    /// Draws a node's pauses and crashes in a strip of its lane, and its clock jumps.
+    pub(super) fn faults(&mut self, lane: &Lane, strip: Area, node: NodeId) {
+        let chart = self.chart;
+        for outage in chart.outages.iter().filter(|outage| outage.node == node) {
+            let (from_us, until_us) = (outage.from_us, outage.to_us.unwrap_or(OPEN));
+            let length = chart.duration(until_us.min(chart.now_us).saturating_sub(from_us));
+            let [long, short, end] = if outage.is_pause { ["paused-for", "paused", "resumes"] } else { ["crashed-for", "crashed", "restarts"] };
+            let texts = vec![chart.title(long, &[("length", &length)]), chart.title(short, &[])];
+            self.bar(lane, strip, Bar { from_us, until_us, style: SpanStyle::Hatched, texts });
+            if self.shows(until_us) {
+                let at = Point::new(self.x(until_us) + 7.0, strip.middle().y);
+                self.label(vec![Label::new(chart.text(end, &[]), self.font(), Role::Ink)], vec![(at, Anchor::Start)]);
+            }
+        }
+        for &(_, at_us, by_us) in chart.jumps.iter().filter(|(jumped, ..)| *jumped == node) {
+            let by = render::signed_duration(chart.lang, by_us);
+            self.mark(lane, at_us, &[chart.title("jump", &[("by", &by)]), chart.title("jump-short", &[("by", &by)]), by]);
+        }
+    }
+
+    /// Marks a fault or a failure in a lane with a cross, and writes the first of the texts that has room.
+    pub(super) fn mark(&mut self, lane: &Lane, at_us: u64, texts: &[String]) {
+        if !self.shows(at_us) {
+            return;
+        }
+        let at = Point::new(self.x(at_us), lane.bar.middle().y);
+        let radius = (lane.bar.height / 2.0).min(11.0);
+        self.sheet.push(Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5));
+        self.sheet.cross(at, radius * 0.42);
+        self.lines.push(at.x + radius);
+        let (beside, apart) = (radius + 5.0, lane.bar.height / 2.0 + 10.0);
+        let places = vec![
+            (at.by(beside, 0.0), Anchor::Start),
+            (at.by(-beside, 0.0), Anchor::End),
+            (at.by(0.0, apart), Anchor::Middle),
+            (at.by(0.0, apart), Anchor::End),
+        ];
+        self.label(texts.iter().map(|text| Label::new(text, self.font(), Role::Ink).bold()).collect(), places);
+        texts.iter().take(1).for_each(|text| self.note(lane, at_us, text));
+    }
+
+    /// Keeps texts off a vertical line.
+    pub(super) fn keep_clear(&mut self, x: f64, (a, b): (f64, f64)) {
+        self.sheet.reserve(Area { left: x - 3.0, top: a.min(b), width: 6.0, height: (a - b).abs() });
+        self.lines.push(x);
+    }
+
+    /// Asks for a label. Earlier ones get the first choice of places.
+    pub(super) fn label(&mut self, alternatives: Vec<Label>, places: Places) {
+        self.labels.push((alternatives, places));
+    }
+
+    /// Adds to a lane's description for screen readers.
+    pub(super) fn note(&mut self, lane: &Lane, at_us: u64, text: &str) {
+        if self.options.naming == Naming::Full {
+            self.notes.push((lane.subject, at_us, text.to_owned()));
+        }
+    }
+
+    pub(super) fn draw_cursor(&mut self) {
+        self.layout.axis.draw_cursor(&mut self.sheet, self.chart.now_us as f64);
+    }
+
+    pub(super) fn finish(mut self, summary: String) -> Scene {
+        let bars = std::mem::take(&mut self.bars);
+        sorted::sort_by(&mut self.lines, f64::total_cmp);
+        bars.iter().for_each(|(area, bar)| self.write_in(*area, bar));
+        // A label may stand on the hatching of a fault.
+        bars.iter().filter(|(_, bar)| bar.style != SpanStyle::Hatched).for_each(|(area, _)| self.sheet.reserve(*area));
+        for (alternatives, places) in &self.labels {
+            alternatives.iter().find_map(|label| self.sheet.label(label, places));
+        }
+        sorted::sort_by_key(&mut self.notes, |(_, at_us, _)| *at_us);
+        self.layout.lanes.iter().for_each(|lane| self.describe(lane));
+        self.sheet.finish(summary)
+    }
+
+    /// Writes a bar's text in the first stretch that no line crosses.
+    fn write_in(&mut self, area: Area, bar: &Bar) {
+        if area.height < Text::LEAST + 2.0 || area.width < 14.0 {
+            return;
+        }
+        let (role, largest) = match bar.style {
+            SpanStyle::Solid(_) => (Role::OnEpoch, 44.0),
+            SpanStyle::Tinted(role) | SpanStyle::Dashed(role) => (role, 15.0),
+            SpanStyle::Hatched => (Role::Ink, 21.0),
+        };
+        let margin = if area.width > 110.0 && area.height > 20.0 { 11.0 } else { 4.0 };
+        let crossings = self.lines.iter().copied().filter(|x| (area.left..area.right()).contains(x));
+        let starts: Vec<Point> = [area.left].into_iter().chain(crossings).map(|x| Point::new(x + margin, area.middle().y)).collect();
+        for text in &bar.texts {
+            // Only a bare value is written large.
+            let largest = if text.contains(' ') && role == Role::OnEpoch { 16.0 } else { largest };
+            let size = (area.height * 0.56).floor().min(largest);
+            for label in [size, (size * 0.8).floor(), (size * 0.5).floor()].map(|size| Label::new(text, size, role).bold()) {
+                let fits = |at: &&Point| at.x + label.width() <= area.right() - 2.0 && self.sheet.is_free(label.area(**at, Anchor::Start));
+                if let Some(at) = starts.iter().find(fits) {
+                    return self.sheet.write(&label, *at, Anchor::Start);
+                }
+            }
+        }
+    }
+
+    /// Makes a lane selectable, and outlines it while it is selected or pointed at.
+    fn describe(&mut self, lane: &Lane) {
+        let (chart, options) = (self.chart, self.options);
+        let id = match lane.subject {
+            Subject::Client(node) | Subject::Node(node) => format!("node:{}", node.0),
+            Subject::Storage => format!("node:{}", chart.storage().0),
+            Subject::Others => "clients".to_owned(),
+            Subject::Service => "service".to_owned(),
+            Subject::Leader => "leader".to_owned(),
+        };
+        let area = Area { left: 3.0, width: lane.bar.right() - 2.0, top: lane.bar.top - 2.0, height: lane.bar.height + 4.0 };
+        let rings = [(&options.selected, Role::Ink, 3.0), (&options.focus, Role::Ink, 2.0), (&options.hover, Role::Line, 1.0)];
+        if let Some((_, role, width)) = rings.into_iter().find(|(pointed, ..)| pointed.as_deref() == Some(&id)) {
+            self.sheet.push(Shape::rect(area.corner(), area.width, area.height, 5.0).outlined(role, width));
+        }
+        let notes = self.notes.iter().filter(|(subject, ..)| *subject == lane.subject);
+        let note = |(_, at_us, text): &(Subject, u64, String)| format!(" {}: {text}.", words::time(chart.lang, *at_us));
+        self.sheet.describe(area, || id, || state::sentence(chart, self.layout, lane.subject) + &notes.map(note).collect::<String>());
+    }
+}

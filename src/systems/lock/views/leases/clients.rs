@@ -1,0 +1,97 @@
+//! The clients' lanes: their waits, beliefs and faults, and the arrows of their grants.
+
+use super::canvas::{Bar, Canvas};
+use super::chart::{Chart, Hold};
+use super::layout::{Lane, Subject};
+use crate::base::NodeId;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Head, Label, SpanStyle};
+use crate::drawing::scene::{Anchor, Role};
+use crate::systems::lock::checks::history::{Grant, OPEN};
+use crate::words;
+
+pub(super) fn draw_client(canvas: &mut Canvas<'_>, lane: &Lane, client: NodeId) {
+    let chart = canvas.chart;
+    let waits = || chart.waits.iter().filter(move |wait| wait.client == client);
+    for wait in waits() {
+        let length = chart.duration(wait.until_us.min(chart.now_us).saturating_sub(wait.from_us));
+        let texts = vec![chart.text("waits-for", &[("length", &length)]), chart.text("waits", &[])];
+        let style = SpanStyle::Dashed(chart.hue(client));
+        canvas.bar(lane, lane.bar, Bar { from_us: wait.from_us, until_us: wait.until_us, style, texts });
+    }
+    canvas.stack(lane, chart.holds_of(client).map(|hold| bars(chart, hold)).collect());
+    let height = (lane.headroom.height - 4.0).clamp(1.0, 52.0);
+    canvas.faults(lane, Area { top: lane.bar.top - 3.0 - height, height, ..lane.bar }, client);
+    for wait in waits().filter(|wait| wait.has_failed) {
+        canvas.mark(lane, wait.until_us, &[chart.text("fails", &[])]);
+    }
+}
+
+/// The holds of all clients without a lane of their own.
+pub(super) fn draw_others(canvas: &mut Canvas<'_>, lane: &Lane) {
+    let (chart, layout) = (canvas.chart, canvas.layout);
+    let named = |hold: &Hold| {
+        let texts = vec![chart.name(hold.token.client)];
+        bars(chart, hold).into_iter().map(|bar| Bar { texts: texts.clone(), ..bar }).collect()
+    };
+    let visible = chart.holds.iter().filter(|hold| hold.until_us as f64 > layout.axis.span().0);
+    canvas.stack(lane, visible.filter(|hold| layout.is_folded(hold.token.client)).map(named).collect());
+}
+
+/// A hold as bars: the part that the lock service backs, then the part in which the client is wrong or cannot know.
+fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
+    let key = words::key_name(hold.key.into());
+    let bar = |from_us, until_us, style, keys: &[&str]| {
+        Bar { from_us, until_us, style, texts: keys.iter().map(|text| chart.text(text, &[("key", &key)])).collect() }
+    };
+    let (hue, wrong) = (SpanStyle::Tinted(chart.hue(hold.token.client)), SpanStyle::Tinted(Role::Violated));
+    let (style, keys): (_, &[&str]) = match hold {
+        _ if chart.is_excess(hold) => (wrong, &["excess"]),
+        Hold { is_shared: true, .. } => (hue, &["shares"]),
+        _ if chart.has_many_keys() => (hue, &["holds-key"]),
+        _ if chart.permits > 1 => (hue, &["holds-permit"]),
+        _ => (hue, &["holds", "holds-key"]),
+    };
+    let split_us = hold.backed_until_us.clamp(hold.from_us, hold.until_us.max(hold.from_us));
+    let mistaken = ["still-believes", "wrongly-believes", "mistaken"];
+    let mut bars = vec![
+        bar(hold.from_us, split_us, style, keys),
+        bar(split_us, hold.until_us, wrong, &mistaken[usize::from(split_us == hold.from_us)..]),
+    ];
+    if let Some(pause) = chart.outage_at(hold.token.client, hold.until_us).filter(|outage| outage.is_pause && outage.from_us < hold.until_us) {
+        bars.push(bar(hold.until_us, pause.to_us.unwrap_or(OPEN), SpanStyle::Dashed(Role::Muted), &["unaware", "unaware-short"]));
+    }
+    bars
+}
+
+/// Draws an arrow from each grant to the moment at which its client learns of it.
+pub(super) fn draw_grants(canvas: &mut Canvas<'_>) {
+    let (chart, layout) = (canvas.chart, canvas.layout);
+    for (n, hold) in chart.holds.iter().enumerate().rev() {
+        let is_first = || !chart.holds[..n].iter().any(|earlier| earlier.token == hold.token);
+        let Some(lane) = layout.lane(Subject::Client(hold.token.client)).filter(|_| canvas.shows(hold.from_us) && is_first()) else {
+            continue;
+        };
+        let own = || chart.keys.iter().chain(&chart.leases).filter(|grant| grant.token == hold.token);
+        let source = |grant: &Grant| Some((layout.lane(grant.node.map_or(Subject::Service, Subject::Node))?.bar, grant.from_us));
+        let distance = |(bar, _): &(Area, u64)| (bar.top - lane.bar.top).abs();
+        let Some((bar, granted_us)) = own().filter_map(source).min_by(|a, b| distance(a).total_cmp(&distance(b))) else { continue };
+        let (from_y, to_y) = if bar.top > lane.bar.top { (bar.top, lane.bar.bottom()) } else { (bar.bottom(), lane.bar.top) };
+        let x = |at_us: u64| (canvas.x(at_us) + 6.0).min(lane.bar.right());
+        let (from, to) = (Point::new(x(granted_us.min(hold.from_us)), from_y), Point::new(x(hold.from_us), to_y));
+        let hue = chart.hue(hold.token.client);
+        canvas.sheet.arrow(from, to, hue, 2.0, Head::Filled);
+        if to.x - from.x < 12.0 {
+            canvas.keep_clear(to.x, (from.y, to.y));
+        }
+        let mut texts = vec![chart.text("granted", &[])];
+        if layout.lane(Subject::Service).is_none() {
+            let votes = chart.lock_nodes().filter(|node| own().any(|grant| grant.node == Some(*node))).count().to_string();
+            let args = [("votes", &*votes), ("nodes", &*chart.lock_nodes().len().to_string())];
+            texts = vec![chart.text("granted-by", &args), chart.text("votes", &args)];
+        }
+        let y = to.y + ((from.y - to.y) / 2.0).clamp(-26.0, 26.0);
+        let places = vec![(Point::new(to.x + 9.0, y), Anchor::Start), (Point::new(from.x - 9.0, y), Anchor::End)];
+        canvas.label(texts.into_iter().map(|text| Label::new(text, canvas.font(), hue)).collect(), places);
+    }
+}

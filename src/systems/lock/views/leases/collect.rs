@@ -1,0 +1,169 @@
+//! Builds the chart from a run, or from the released `LeasesView`.
+
+use super::LeasesInput;
+use super::chart::{Chart, Hold, Outcome, Write};
+use crate::base::{NodeId, sorted};
+use crate::contract::inspect::NodeStatus;
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::node::Message as _;
+use crate::sim::plan::{Action, ClockAct, Plan};
+use crate::systems::ViewInput;
+use crate::systems::lock::Locks;
+use crate::systems::lock::checks::LockChecks;
+use crate::systems::lock::checks::history::{End, Grant, OPEN, Sent, Value};
+use crate::systems::lock::checks::leases::{self, Belief, MOST};
+use crate::systems::lock::core::config::{Config, Variant};
+use crate::systems::lock::core::message::{Accepted, Message, Token};
+use crate::systems::lock::leases::{Lease, LeaseKind};
+use crate::systems::past::{Outage, Past};
+use crate::words::{Lang, Names};
+
+fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
+    Chart {
+        lang,
+        names,
+        now_us: now_us as u64,
+        complete_from_us: 0,
+        ttl_us: config.ttl_us,
+        slack_us: config.node_timeout_us.min(config.ttl_us / 50),
+        permits: config.consensus.permits as usize,
+        is_on_raft: config.variant == Variant::Raft,
+        has_sequencers: config.consensus.sequencers,
+        keys_survive_crashes: config.persist,
+        expired_keys_block: !config.rules.may_set(Some(0)),
+        expects_writes: false,
+        holds: Vec::new(),
+        waits: Vec::new(),
+        keys: Vec::new(),
+        leases: Vec::new(),
+        leaders: Vec::new(),
+        delays: Vec::new(),
+        writes: Vec::new(),
+        values: Vec::new(),
+        outages: Vec::new(),
+        jumps: Vec::new(),
+    }
+}
+
+/// The chart of a run; `None` if it is not one of locks.
+pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
+    let live = CheckedWorld::<Locks>::of(input.run)?;
+    let (checks, history) = (live.checks(), &live.checks().history);
+    let jump = |(event, action): (crate::sim::trace::Event, Action)| match action {
+        Action::Clock { node, act: ClockAct::Jump(by_us) } => Some((node, event.at_us, by_us)),
+        _ => None,
+    };
+    let mut chart = Chart {
+        complete_from_us: complete_from_us(checks),
+        expects_writes: !history.sent.is_empty() || plans_writes(live.world().plan()),
+        waits: history.waits.all(),
+        leaders: history.service.leaders.all(),
+        delays: history.service.delays.all(),
+        values: history.values.all(),
+        outages: past.outages(),
+        jumps: past.actions().into_iter().filter_map(jump).collect(),
+        ..empty(input.options.lang, input.names, input.now_us, live.world().deployment().config())
+    };
+    if chart.is_on_raft {
+        chart.leases = history.service.grants.all();
+    } else {
+        chart.keys = history.service.grants.all();
+        chart.leases = chart.majorities();
+    }
+    chart.holds = checks.leases().beliefs().map(|belief| hold(&chart, belief)).collect();
+    chart.writes = writes(&chart, checks, input.run);
+    Some(chart)
+}
+
+fn complete_from_us(checks: &LockChecks) -> u64 {
+    let history = &checks.history;
+    let sent_us = history.sent.front().filter(|_| history.sent.len() == MOST).map_or(0, |sent| sent.at_us);
+    let held_us = checks.leases().beliefs().next().filter(|_| checks.leases().beliefs().count() == MOST).map_or(0, |belief| belief.from_us);
+    sent_us.max(held_us).max(history.waits.forgotten_us).max(history.service.grants.forgotten_us)
+}
+
+fn plans_writes(plan: &Plan) -> bool {
+    let writes = |verb: &str| matches!(verb, "write" | "use");
+    plan.workload.generator.is_some() || plan.workload.operations.iter().any(|planned| writes(&planned.operation.verb))
+}
+
+fn hold(chart: &Chart, belief: &Belief) -> Hold {
+    let &Belief { key, token, fence, shared, from_us, until_us, .. } = belief;
+    // Nothing is claimed about a hold whose grants may have been forgotten.
+    let unbacked_us = if from_us < chart.complete_from_us { OPEN } else { from_us };
+    let backed_until_us = chart.lease_of(token).map_or(unbacked_us, |lease| lease.until_us);
+    Hold { key, token, fence, is_shared: shared, from_us, until_us, backed_until_us }
+}
+
+/// Pairs each sent write with its arrival at the storage.
+fn writes(chart: &Chart, checks: &LockChecks, run: &dyn Run) -> Vec<Write> {
+    let mut arrivals: Vec<&leases::Write> = checks.leases().writes().collect();
+    let mut messages = None;
+    let mut is_under_way = |sent: &Sent| {
+        let messages = messages.get_or_insert_with(|| run.message_sketches());
+        let is_write = |kind: u8| Message::KINDS.get(usize::from(kind)).is_some_and(|kind| kind.name == "Write");
+        let is_queued = chart.outage_at(chart.storage(), chart.now_us).is_some_and(|pause| pause.is_pause && pause.from_us <= sent.at_us);
+        let own = (sent.write.token.client, sent.at_us);
+        is_queued || messages.iter().any(|message| (message.from, message.sent_us) == own && is_write(message.kind))
+    };
+    let write = |sent: &Sent| {
+        let is_same = |arrival: &&leases::Write| {
+            (arrival.write.token, arrival.write.value) == (sent.write.token, sent.write.value) && arrival.came_us >= sent.at_us
+        };
+        let (until_us, outcome) = match arrivals.iter().position(is_same).map(|at| arrivals.remove(at)) {
+            Some(arrival) => (arrival.ruled_us.unwrap_or(chart.now_us), outcome(arrival.ruled_us, arrival.accepted)),
+            None if is_under_way(sent) => (chart.now_us, Outcome::InFlight),
+            None => (sent.at_us, Outcome::Lost),
+        };
+        Write { write: sent.write, sent_us: sent.at_us, until_us, outcome }
+    };
+    checks.history.sent.iter().map(write).collect()
+}
+
+fn outcome(ruled_us: Option<u64>, is_accepted: bool) -> Outcome {
+    match ruled_us {
+        None => Outcome::Verifying,
+        Some(_) if is_accepted => Outcome::Accepted,
+        Some(_) => Outcome::Rejected,
+    }
+}
+
+/// The chart of a `LeasesView`. That type names a hold by its client and fencing token, and a write by no key.
+pub(super) fn of_leases(input: &LeasesInput<'_>) -> Chart {
+    let view = input.leases;
+    let mut chart = Chart {
+        ttl_us: view.ttl_us,
+        permits: view.permits.max(1),
+        has_sequencers: view.sequencers,
+        expects_writes: !view.writes.is_empty(),
+        ..empty(input.options.lang, input.names, input.now_us, &Config::default())
+    };
+    let token = |client: NodeId, fence: u64| Token { client, op: fence as u32, attempt: 0 };
+    for (row, lease) in view.rows.iter().flat_map(|row| row.leases.iter().map(move |lease| (row, lease))) {
+        let &Lease { key, fence, from_us, until_us, shared, .. } = lease;
+        let token = token(lease.holder, fence);
+        if row.kind == LeaseKind::Client {
+            chart.holds.push(Hold { key, token, fence, is_shared: shared, from_us, until_us, backed_until_us: OPEN });
+        } else {
+            let (node, end) = (Some(row.node), if lease.lost { End::Crash } else { End::Expiry });
+            chart.keys.push(Grant { node, key, token, from_us, until_us, expires_us: until_us, renewed_us: None, end });
+        }
+    }
+    sorted::sort_by_key(&mut chart.holds, |hold| hold.from_us);
+    chart.leases = chart.majorities();
+    for arrival in &view.writes {
+        let key = chart.holds.first().map_or(0, |hold| hold.key);
+        let write = Accepted { key, token: token(arrival.client, arrival.fence), fence: arrival.fence, value: arrival.value };
+        let until_us = arrival.ruled_us.unwrap_or(chart.now_us);
+        chart.writes.push(Write { write, sent_us: arrival.came_us, until_us, outcome: outcome(arrival.ruled_us, arrival.accepted) });
+        if arrival.accepted {
+            chart.values.iter_mut().rev().take(1).for_each(|value| value.until_us = until_us);
+            chart.values.push(Value { write, from_us: until_us, until_us: OPEN });
+        }
+    }
+    for node in input.nodes.iter().filter(|node| matches!(node.status, NodeStatus::Paused | NodeStatus::Crashed)) {
+        chart.outages.push(Outage { node: node.id, is_pause: node.status == NodeStatus::Paused, from_us: chart.now_us, to_us: None });
+    }
+    chart
+}

@@ -1,0 +1,164 @@
+//! Chooses the visible times and the lanes, and divides the stage among them.
+
+use super::chart::Chart;
+use crate::base::{NodeId, sorted};
+use crate::drawing::geometry::Area;
+use crate::drawing::lanes::{Columns, TimeAxis};
+use crate::drawing::layout::ViewOptions;
+use crate::systems::lock::checks::history::OPEN;
+
+/// The least height of a bar with a text, pixels.
+const BAR_MIN: f64 = 16.0;
+/// The least height of one unit of headroom, pixels. Below it, lanes are folded.
+const HEADROOM_MIN: f64 = 16.0;
+/// The greatest number of clients with lanes of their own.
+const CLIENTS_MAX: usize = 6;
+/// The width that one hold gets on average before older ones leave the picture, pixels.
+const HOLD_WIDTH: f64 = 72.0;
+/// The width of the lanes' names on a narrow stage, pixels.
+const NAMES_NARROW: f64 = 58.0;
+
+/// The owner of a lane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Subject {
+    Client(NodeId),
+    /// All clients without a lane of their own.
+    Others,
+    /// The lock service as a whole.
+    Service,
+    Node(NodeId),
+    Leader,
+    Storage,
+}
+
+/// A strip for bars, and the headroom above it for faults, arrows and labels.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Lane {
+    pub(super) subject: Subject,
+    pub(super) headroom: Area,
+    pub(super) bar: Area,
+}
+
+#[derive(Debug)]
+pub(super) struct Layout {
+    pub(super) columns: Columns,
+    pub(super) axis: TimeAxis,
+    /// The width right of the cursor in which unfinished bars fade out, pixels.
+    pub(super) overhang: f64,
+    pub(super) lanes: Vec<Lane>,
+    pub(super) figure: Area,
+    /// True if the service's single lane stands for nodes that all have the same keys.
+    pub(super) nodes_agree: bool,
+}
+
+/// A lane's subject, and the weights of its headroom and its bar.
+type Weights = (Subject, f64, f64);
+
+impl Layout {
+    pub(super) fn new(chart: &Chart, options: &ViewOptions) -> Layout {
+        let mut columns = Columns::new(options, true);
+        if columns.is_narrow {
+            columns.plot = columns.plot.split_left(NAMES_NARROW.min(columns.plot.width / 2.0)).1;
+        }
+        let overhang = if options.span.is_some() { 0.0 } else { (columns.plot.width * 0.04).floor() };
+        let axis = axis(chart, options, columns.plot.split_left(columns.plot.width - overhang).0);
+        let from_us = (axis.span().0 as u64).max(chart.complete_from_us);
+        let nodes_agree = chart.is_on_raft || chart.nodes_agree(from_us);
+        let lanes = stack(&choose(chart, nodes_agree, &columns), columns.plot);
+        let storage = lanes.last().map_or(0.0, |lane| lane.headroom.height + lane.bar.height);
+        let height = (storage - 30.0).clamp(132.0, 184.0).min(columns.side.height);
+        let figure = columns.side.split_top(if columns.is_narrow { 0.0 } else { columns.side.height - height }).1;
+        Layout { columns, axis, overhang, lanes, figure, nodes_agree }
+    }
+
+    pub(super) fn lane(&self, subject: Subject) -> Option<&Lane> {
+        self.lanes.iter().find(|lane| lane.subject == subject)
+    }
+
+    /// A client's own lane, or else the shared one.
+    pub(super) fn lane_of(&self, client: NodeId) -> Option<&Lane> {
+        self.lane(Subject::Client(client)).or_else(|| self.lane(Subject::Others))
+    }
+
+    pub(super) fn is_folded(&self, client: NodeId) -> bool {
+        self.lane(Subject::Client(client)).is_none()
+    }
+}
+
+/// The viewer's time window, or else the latest holds up to the cursor.
+fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
+    if let Some(span) = options.span {
+        return TimeAxis::new(plot, span);
+    }
+    let hidden = chart.holds.iter().rev().nth(((plot.width / HOLD_WIDTH) as usize).max(4));
+    let from_us = hidden.map_or(0, |hold| hold.from_us).max(chart.complete_from_us);
+    let mut busy_us = vec![from_us, chart.now_us];
+    busy_us.extend(chart.holds.iter().flat_map(|hold| [hold.from_us, hold.until_us]));
+    busy_us.extend(chart.waits.iter().flat_map(|wait| [wait.from_us, wait.until_us]));
+    busy_us.extend(chart.leases.iter().flat_map(|lease| [lease.from_us, lease.until_us]));
+    busy_us.extend(chart.leaders.iter().flat_map(|leader| [leader.from_us, leader.until_us]));
+    busy_us.extend(chart.writes.iter().flat_map(|write| [write.sent_us, write.until_us]));
+    busy_us.extend(chart.outages.iter().flat_map(|outage| [outage.from_us, outage.to_us.unwrap_or(OPEN)]));
+    busy_us.extend(chart.jumps.iter().map(|(_, at_us, _)| *at_us));
+    // Writes need room for their labels. Without them, lengths should stay comparable.
+    let share = if chart.expects_writes { 0.7 } else { 3.0 };
+    TimeAxis::new(plot, (from_us as f64, (chart.now_us as f64).max(1_000.0))).compressed_to(share, busy_us)
+}
+
+/// The most detailed lanes that fit. Clients are folded before the nodes are.
+fn choose(chart: &Chart, nodes_agree: bool, columns: &Columns) -> Vec<Weights> {
+    let ranked = by_importance(chart);
+    let with = |is_split: bool, count: usize| weights(chart, &ranked[..count.min(ranked.len())], is_split, columns.is_narrow);
+    let fits = |lanes: &Vec<Weights>| {
+        lanes.iter().map(|(_, headroom, _)| headroom * HEADROOM_MIN + BAR_MIN).sum::<f64>() <= columns.plot.height
+    };
+    let options = [!nodes_agree, false].into_iter().flat_map(|is_split| (2..=CLIENTS_MAX).rev().map(move |count| (is_split, count)));
+    options.map(|(is_split, count)| with(is_split, count)).find(fits).unwrap_or_else(|| with(false, 2))
+}
+
+/// The clients: present holders first, then those that held a lock most recently.
+fn by_importance(chart: &Chart) -> Vec<NodeId> {
+    let mut ranked: Vec<(u64, NodeId)> =
+        chart.clients().map(|client| (OPEN - chart.holds_of(client).map(|hold| hold.until_us).max().unwrap_or(0), client)).collect();
+    sorted::sort_by_key(&mut ranked, |rank| *rank);
+    ranked.into_iter().map(|(_, client)| client).collect()
+}
+
+/// The lanes from top to bottom. The lock service stands between the first client and the others.
+fn weights(chart: &Chart, shown: &[NodeId], is_split: bool, is_narrow: bool) -> Vec<Weights> {
+    let headroom = if shown.len() > 3 { 0.36 } else { 0.6 };
+    let mut clients = chart.clients().filter(|client| shown.contains(client)).map(|client| (Subject::Client(client), headroom, 0.28));
+    let mut lanes: Vec<Weights> = clients.next().into_iter().collect();
+    if is_split {
+        lanes.extend(chart.lock_nodes().map(|node| (Subject::Node(node), if node.0 == 0 { 0.45 } else { 0.08 }, 0.28)));
+    } else {
+        lanes.push((Subject::Service, 0.55, 0.45));
+    }
+    lanes.extend(chart.is_on_raft.then_some((Subject::Leader, 0.1, 0.28)));
+    lanes.extend(clients);
+    lanes.extend((shown.len() < chart.clients().len()).then_some((Subject::Others, 0.3, 0.28)));
+    lanes.push(match (chart.expects_writes, is_narrow) {
+        (true, _) => (Subject::Storage, 1.45, if is_narrow { 0.7 } else { 0.85 }),
+        (false, true) => (Subject::Storage, 0.3, 0.28),
+        (false, false) => (Subject::Storage, 1.2, 0.45),
+    });
+    lanes
+}
+
+/// Gives the bars their heights first, and the rest to the headroom.
+fn stack(weights: &[Weights], plot: Area) -> Vec<Lane> {
+    let height = (plot.height - 8.0).max(1.0);
+    let unit = height / weights.iter().map(|(_, headroom, bar)| headroom + bar).sum::<f64>();
+    let least = BAR_MIN.min(height * 0.8 / weights.len() as f64);
+    let bar_height = |weight: f64| (weight * unit.min(104.0)).max(least);
+    let spare = (height - weights.iter().map(|(.., bar)| bar_height(*bar)).sum::<f64>()).max(0.0);
+    let headroom_unit = spare / weights.iter().map(|(_, headroom, _)| headroom).sum::<f64>();
+    let mut rest = plot;
+    let lane = |&(subject, headroom, bar): &Weights| {
+        let (headroom, below) = rest.split_top(headroom * headroom_unit);
+        let (bar, below) = below.split_top(bar_height(bar));
+        rest = below;
+        Lane { subject, headroom, bar }
+    };
+    weights.iter().map(lane).collect()
+}

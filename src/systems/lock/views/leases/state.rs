@@ -1,0 +1,169 @@
+//! The words beside the lanes: their names, their state at the cursor, and the same for screen readers.
+
+use super::canvas::Canvas;
+use super::chart::{Chart, Hold, Outcome};
+use super::layout::{Lane, Layout, Subject};
+use crate::base::NodeId;
+use crate::drawing::geometry::Point;
+use crate::drawing::lanes::Label;
+use crate::drawing::scene::{Anchor, Role};
+use crate::systems::lock::checks::history::{End, Grant, OPEN};
+use crate::words::{self, render};
+
+/// A heading, its color, and a remark that may be empty.
+type Caption = (String, Role, String);
+
+pub(super) fn draw_name(canvas: &mut Canvas<'_>, lane: &Lane) {
+    let (plot, is_narrow) = (canvas.layout.columns.plot, canvas.layout.columns.is_narrow);
+    let (name, role, about) = name(canvas.chart, canvas.layout, lane.subject, is_narrow);
+    if is_narrow {
+        let label = Label::new(name, 12.0, role).bold().within(plot.left - 5.0);
+        canvas.sheet.label(&label, &[(Point::new(4.0, lane.bar.middle().y), Anchor::Start)]);
+    } else {
+        write_beside(canvas, lane, (14.0, plot.left - 20.0), 17.0, (name, role, about));
+    }
+}
+
+pub(super) fn draw_state(canvas: &mut Canvas<'_>, lane: &Lane) {
+    let columns = canvas.layout.columns;
+    if !columns.is_narrow && lane.subject != Subject::Storage {
+        write_beside(canvas, lane, (columns.side.left, columns.side.width + 10.0), 15.0, state(canvas.chart, canvas.layout, lane.subject));
+    }
+}
+
+/// Writes a caption at a lane's height. The thin lanes of the service get one line.
+fn write_beside(canvas: &mut Canvas<'_>, lane: &Lane, (left, width): (f64, f64), size: f64, (heading, role, remark): Caption) {
+    let is_thin = matches!(lane.subject, Subject::Node(_) | Subject::Leader) || lane.headroom.height + lane.bar.height < 42.0;
+    let short = Label::new(heading, if is_thin { 14.0 } else { size }, role).bold().within(width);
+    let long = short.clone().line(if is_thin { "" } else { &remark }, 13.0, Role::Muted).within(width);
+    let at = Point::new(left, lane.bar.middle().y);
+    [long, short].iter().find_map(|label| canvas.sheet.label(label, &[(at, Anchor::Start), (at.by(0.0, -8.0), Anchor::Start)]));
+}
+
+fn folded(chart: &Chart, layout: &Layout) -> Vec<NodeId> {
+    chart.clients().filter(|client| layout.is_folded(*client)).collect()
+}
+
+fn name(chart: &Chart, layout: &Layout, subject: Subject, is_short: bool) -> Caption {
+    let title = |key: &str, n: usize| chart.title(&format!("{key}{}", if is_short { "-short" } else { "" }), &[("n", &n.to_string())]);
+    match subject {
+        Subject::Client(client) => {
+            let token = chart.holds_of(client).next_back().map_or(String::new(), |hold| chart.token(hold.fence));
+            (render::capital(chart.name(client)), chart.hue(client), token)
+        }
+        Subject::Others => (title("others", folded(chart, layout).len()), Role::Ink, String::new()),
+        Subject::Service => {
+            let nodes = chart.lock_nodes().len();
+            let up = chart.lock_nodes().filter(|node| chart.outage_at(*node, chart.now_us).is_none()).count();
+            let key = match (chart.is_on_raft, layout.nodes_agree) {
+                (true, _) if up < nodes => "servers-up",
+                (true, _) => "servers",
+                (false, true) => "agree",
+                (false, false) => "majority",
+            };
+            (title("service", 0), Role::Ink, chart.text(key, &[("n", &nodes.to_string()), ("up", &up.to_string())]))
+        }
+        Subject::Node(node) if is_short => (chart.name(node), Role::Ink, String::new()),
+        Subject::Node(node) => (chart.title("node", &[("node", &chart.name(node))]), Role::Ink, String::new()),
+        Subject::Leader => (chart.title("leader", &[]), Role::Ink, String::new()),
+        Subject::Storage => {
+            let key = words::key_name(chart.holds.first().map_or(0, |hold| hold.key).into());
+            let about = if chart.has_many_keys() { "values" } else { "value-of" };
+            (chart.title("storage", &[]), Role::Ink, chart.text(about, &[("node", &chart.name(chart.storage())), ("key", &key)]))
+        }
+    }
+}
+
+fn state(chart: &Chart, layout: &Layout, subject: Subject) -> Caption {
+    let plain = |heading: String| (heading, Role::Ink, String::new());
+    match subject {
+        Subject::Client(client) => client_state(chart, client),
+        Subject::Others => {
+            let waiting = chart.waits.iter().filter(|wait| wait.until_us == OPEN && layout.is_folded(wait.client)).count();
+            plain(chart.title("others-wait", &[("n", &waiting.to_string())]))
+        }
+        Subject::Service => grant_state(chart, &chart.leases, None),
+        Subject::Node(node) => outage(chart, node).map_or_else(|| grant_state(chart, &chart.keys, Some(node)), plain),
+        Subject::Leader => plain(match chart.leaders.last().filter(|leader| leader.until_us == OPEN) {
+            Some(leader) => chart.title("leads", &[("node", &chart.name(leader.node))]),
+            None => chart.title("no-leader", &[]),
+        }),
+        Subject::Storage => {
+            let count = |outcome| chart.writes.iter().filter(|write| write.outcome == outcome).count().to_string();
+            let [accepted, rejected, open] = [Outcome::Accepted, Outcome::Rejected, Outcome::Verifying].map(count);
+            let args = [("accepted", &*accepted), ("rejected", &*rejected), ("open", &*open)];
+            let counts = chart.title(if chart.has_sequencers { "writes-verified" } else { "writes" }, &args);
+            (counts, Role::Ink, outage(chart, chart.storage()).unwrap_or_default())
+        }
+    }
+}
+
+/// `Paused` or `Crashed`; `None` if the node runs.
+fn outage(chart: &Chart, node: NodeId) -> Option<String> {
+    chart.outage_at(node, chart.now_us).map(|outage| chart.title(if outage.is_pause { "paused" } else { "crashed" }, &[]))
+}
+
+fn client_state(chart: &Chart, client: NodeId) -> Caption {
+    let since = |key: &str, at_us: u64| chart.text(key, &[("length", &chart.duration(chart.now_us.abs_diff(at_us)))]);
+    let hold = chart.holds_of(client).rfind(|hold| hold.covers(chart.now_us));
+    let wait = chart.waits.iter().rfind(|wait| wait.client == client);
+    let has_lost_write = chart.stored().and_then(|value| chart.overwritten_by(value)).is_some_and(|lost| lost.write.token.client == client);
+    let (key, role, remark) = match (hold, wait) {
+        (Some(hold), _) if hold.backed_until_us <= chart.now_us => {
+            ("mistaken-now", Role::Violated, chart.text(if chart.is_on_raft { "no-lease" } else { "no-majority" }, &[]))
+        }
+        (Some(_), _) if has_lost_write => ("lost-write", Role::Ink, chart.text("although", &[])),
+        (None, _) if has_lost_write => ("lost-write", Role::Ink, String::new()),
+        (Some(hold), _) if chart.is_excess(hold) => ("excess", Role::Violated, String::new()),
+        (Some(hold), _) => (if chart.permits > 1 { "holds-permit" } else { "holds" }, chart.hue(client), since("relies", hold.until_us)),
+        (None, Some(wait)) if wait.until_us == OPEN => ("waiting", Role::Ink, since("since", wait.from_us)),
+        (None, Some(wait)) if wait.has_failed => ("no-lock", Role::Ink, since("gave-up-ago", wait.until_us)),
+        (None, _) => {
+            let lease = chart.holds_of(client).next_back().and_then(|hold| chart.lease_of(hold.token));
+            let expired = lease.filter(|lease| lease.end == End::Expiry && lease.until_us <= chart.now_us);
+            ("no-lock", Role::Ink, expired.map_or(String::new(), |lease| since("expired-ago", lease.until_us)))
+        }
+    };
+    match outage(chart, client) {
+        Some(status) => (status, Role::Ink, chart.text(key, &[])),
+        None => (chart.title(key, &[]), role, remark),
+    }
+}
+
+/// The state of one node or, without a node, of the service.
+fn grant_state(chart: &Chart, grants: &[Grant], node: Option<NodeId>) -> Caption {
+    let own = || grants.iter().filter(move |grant| grant.node == node);
+    let current: Vec<&Grant> = own().filter(|grant| chart.is_now(grant.from_us, grant.until_us)).collect();
+    let plain = |key: &str| (chart.title(key, &[("n", &current.len().to_string())]), Role::Ink, String::new());
+    match current[..] {
+        [grant] => {
+            let has_timer = !chart.is_on_raft || chart.leaders.last().is_some_and(|leader| leader.until_us == OPEN);
+            let left = chart.text("left", &[("length", &chart.duration(grant.expires_us.saturating_sub(chart.now_us)))]);
+            let heading = chart.title("held-by", &[("client", &chart.name(grant.token.client))]);
+            (heading, chart.hue(grant.token.client), if has_timer { left } else { String::new() })
+        }
+        [_, ..] => plain("grants"),
+        [] if chart.delays.last().is_some_and(|delay| delay.until_us == OPEN) => plain("delay"),
+        [] if chart.expired_keys_block && !chart.is_on_raft && own().next_back().is_some_and(|grant| grant.end == End::Expiry) => plain("blocked"),
+        [] => plain("free"),
+    }
+}
+
+/// A lane's name and state for screen readers.
+pub(super) fn sentence(chart: &Chart, layout: &Layout, subject: Subject) -> String {
+    let ((name, _, about), (heading, _, remark)) = (name(chart, layout, subject, false), state(chart, layout, subject));
+    let joined = |first: String, second: String| if second.is_empty() { first } else { format!("{first}, {second}") };
+    format!("{}: {}.", joined(name, about), joined(heading, remark))
+}
+
+/// The clients' beliefs at the cursor, as sentences.
+pub(super) fn beliefs(chart: &Chart) -> String {
+    let belief = |hold: &Hold| {
+        let (key, until) = (words::key_name(hold.key.into()), words::time(chart.lang, hold.until_us));
+        // A belief that ends with this moment rests on no clock: the client writes as the holder.
+        let text = if hold.until_us <= chart.now_us.saturating_add(1) { "believes-now" } else { "believes" };
+        chart.title(text, &[("client", &chart.name(hold.token.client)), ("key", &key), ("until", &until)])
+    };
+    let sentences: Vec<String> = chart.holds_now().map(belief).collect();
+    if sentences.is_empty() { chart.title("nobody", &[]) } else { sentences.join(" ") }
+}
