@@ -103,6 +103,9 @@ impl<'a> Canvas<'a> {
             let rest = Shape::rect(Point::new(self.x(OPEN), area.top), self.layout.overhang, area.height, 0.0);
             self.sheet.push(rest.filled(role).faded(opacity));
         }
+        if matches!(bar.style, SpanStyle::Dashed(_)) {
+            self.sheet.panel(area, SpanStyle::Solid(Role::Paper));
+        }
         self.sheet.panel(area, bar.style);
         bar.texts.iter().take(1).for_each(|text| self.note(lane, bar.from_us, text));
         self.bars.push((area, bar));
@@ -114,8 +117,8 @@ impl<'a> Canvas<'a> {
         for outage in chart.outages.iter().filter(|outage| outage.node == node) {
             let (from_us, until_us) = (outage.from_us, outage.to_us.unwrap_or(OPEN));
             let length = chart.duration(until_us.min(chart.now_us).saturating_sub(from_us));
-            let [long, short, end] = if outage.is_pause { ["paused-for", "paused", "resumes"] } else { ["crashed-for", "crashed", "restarts"] };
-            let texts = vec![chart.title(long, &[("length", &length)]), chart.title(short, &[])];
+            let (keys, end): (&[&str], _) = if outage.is_pause { (&["paused-for", "paused"], "resumes") } else { (&["crashed"], "restarts") };
+            let texts = keys.iter().map(|key| chart.title(key, &[("length", &length)])).collect();
             self.bar(lane, strip, Bar { from_us, until_us, style: SpanStyle::Hatched, texts });
             if self.shows(until_us) {
                 let at = Point::new(self.x(until_us) + 7.0, strip.middle().y);
@@ -124,7 +127,8 @@ impl<'a> Canvas<'a> {
         }
         for &(_, at_us, by_us) in chart.jumps.iter().filter(|(jumped, ..)| *jumped == node) {
             let by = render::signed_duration(chart.lang, by_us);
-            self.mark(lane, at_us, &[chart.title("jump", &[("by", &by)]), chart.title("jump-short", &[("by", &by)]), by]);
+            let [long, short] = ["jump", "jump-short"].map(|key| chart.title(key, &[("node", &chart.name(node)), ("by", &by)]));
+            self.mark(lane, at_us, &[long, short, by]);
         }
     }
 
@@ -137,7 +141,7 @@ impl<'a> Canvas<'a> {
         let radius = (lane.bar.height / 2.0).min(11.0);
         self.sheet.push(Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5));
         self.sheet.cross(at, radius * 0.42);
-        self.lines.push(at.x + radius);
+        self.lines.push(at.x + radius / 2.0);
         let (beside, apart) = (radius + 5.0, lane.bar.height / 2.0 + 10.0);
         let places = vec![
             (at.by(beside, 0.0), Anchor::Start),
@@ -177,6 +181,8 @@ impl<'a> Canvas<'a> {
         bars.iter().for_each(|(area, bar)| self.write_in(*area, bar));
         // A label may stand on the hatching of a fault.
         bars.iter().filter(|(_, bar)| bar.style != SpanStyle::Hatched).for_each(|(area, _)| self.sheet.reserve(*area));
+        let plot = self.layout.columns.plot;
+        self.sheet.reserve(Area { left: plot.right() + 4.0, width: self.options.width, ..plot });
         for (alternatives, places) in &self.labels {
             alternatives.iter().find_map(|label| self.sheet.label(label, places));
         }
@@ -200,13 +206,14 @@ impl<'a> Canvas<'a> {
         let starts: Vec<Point> = [area.left].into_iter().chain(crossings).map(|x| Point::new(x + margin, area.middle().y)).collect();
         for text in &bar.texts {
             // Only a bare value is written large.
-            let largest = if text.contains(' ') && role == Role::OnEpoch { 16.0 } else { largest };
+            let largest = if text.contains(' ') && role == Role::OnEpoch { 17.0 } else { largest };
             let size = (area.height * 0.56).floor().min(largest);
-            for label in [size, (size * 0.8).floor(), (size * 0.5).floor()].map(|size| Label::new(text, size, role).bold()) {
-                let fits = |at: &&Point| at.x + label.width() <= area.right() - 2.0 && self.sheet.is_free(label.area(**at, Anchor::Start));
-                if let Some(at) = starts.iter().find(fits) {
-                    return self.sheet.write(&label, *at, Anchor::Start);
-                }
+            let labels = [size, size * 0.8, size * 0.5].map(|size| Label::new(text, size.floor(), role).bold());
+            let fits = |(at, label): &(Point, &Label)| {
+                at.x + label.width() <= area.right() - 4.0 && self.sheet.is_free(label.area(*at, Anchor::Start))
+            };
+            if let Some((at, label)) = starts.iter().flat_map(|at| labels.iter().map(|label| (*at, label))).find(fits) {
+                return self.sheet.write(label, at, Anchor::Start);
             }
         }
     }

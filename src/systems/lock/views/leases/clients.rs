@@ -14,6 +14,9 @@ pub(super) fn draw_client(canvas: &mut Canvas<'_>, lane: &Lane, client: NodeId) 
     let chart = canvas.chart;
     let waits = || chart.waits.iter().filter(move |wait| wait.client == client);
     for wait in waits() {
+        if canvas.x(wait.until_us) - canvas.x(wait.from_us) < 4.0 {
+            continue;
+        }
         let length = chart.duration(wait.until_us.min(chart.now_us).saturating_sub(wait.from_us));
         let texts = vec![chart.text("waits-for", &[("length", &length)]), chart.text("waits", &[])];
         let style = SpanStyle::Dashed(chart.hue(client));
@@ -53,10 +56,11 @@ fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
         _ => (hue, &["holds", "holds-key"]),
     };
     let split_us = hold.backed_until_us.clamp(hold.from_us, hold.until_us.max(hold.from_us));
-    let mistaken = ["still-believes", "wrongly-believes", "mistaken"];
+    let mistaken: &[&str] =
+        if split_us == hold.from_us { &["wrongly-believes", "mistaken"] } else { &["still-believes", "still-believes-short", "mistaken"] };
     let mut bars = vec![
         bar(hold.from_us, split_us, style, keys),
-        bar(split_us, hold.until_us, wrong, &mistaken[usize::from(split_us == hold.from_us)..]),
+        bar(split_us, hold.until_us, wrong, mistaken),
     ];
     if let Some(pause) = chart.outage_at(hold.token.client, hold.until_us).filter(|outage| outage.is_pause && outage.from_us < hold.until_us) {
         bars.push(bar(hold.until_us, pause.to_us.unwrap_or(OPEN), SpanStyle::Dashed(Role::Muted), &["unaware", "unaware-short"]));

@@ -140,7 +140,7 @@ fn weights(chart: &Chart, shown: &[NodeId], is_split: bool, is_narrow: bool) -> 
     lanes.push(match (chart.expects_writes, is_narrow) {
         (true, _) => (Subject::Storage, 1.45, if is_narrow { 0.7 } else { 0.85 }),
         (false, true) => (Subject::Storage, 0.3, 0.28),
-        (false, false) => (Subject::Storage, 1.2, 0.45),
+        (false, false) => (Subject::Storage, 0.9, 0.4),
     });
     lanes
 }
@@ -150,7 +150,7 @@ fn stack(weights: &[Weights], plot: Area) -> Vec<Lane> {
     let height = (plot.height - 8.0).max(1.0);
     let unit = height / weights.iter().map(|(_, headroom, bar)| headroom + bar).sum::<f64>();
     let least = BAR_MIN.min(height * 0.8 / weights.len() as f64);
-    let bar_height = |weight: f64| (weight * unit.min(104.0)).max(least);
+    let bar_height = |weight: f64| (weight * unit.min(130.0)).max(least);
     let spare = (height - weights.iter().map(|(.., bar)| bar_height(*bar)).sum::<f64>()).max(0.0);
     let headroom_unit = spare / weights.iter().map(|(_, headroom, _)| headroom).sum::<f64>();
     let mut rest = plot;

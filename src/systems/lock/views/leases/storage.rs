@@ -121,7 +121,8 @@ fn draw_tag(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write) {
         canvas.sheet.push(Shape::rect(pill_area.corner(), pill_area.width, pill_area.height, 10.0).filled(hue));
         return canvas.sheet.write(&pill, pill_area.middle(), Anchor::Middle);
     }
-    for text in [joined(&title), joined(&value), value.clone()] {
+    let texts = [joined(&title), joined(&value), value];
+    for text in texts.into_iter().skip(usize::from(canvas.layout.columns.is_narrow && !token.is_empty())) {
         let label = Label::new(text, canvas.font(), hue).bold();
         if let Some(area) = place_tag(canvas, center, (label.width() + 6.0, label.height() + 3.0), hue) {
             return canvas.sheet.write(&label, area.middle(), Anchor::Middle);
