@@ -5,6 +5,7 @@
 mod clocks;
 mod history;
 mod intervals;
+mod leases;
 mod pictures;
 mod replicas;
 mod requests;

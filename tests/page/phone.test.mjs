@@ -149,7 +149,7 @@ test("once there are branches, Undo and the original are in view, and the row ha
 });
 
 test("a verdict is read whole, whatever the stage shows; nothing of the stage or the actions is hidden by it", async (t) => {
-  const { page } = await lab.visit(t, { size: sizes.phone, touch: true, calm: true, path: "#lock/pause-unfenced" });
+  const { page } = await lab.visit(t, { size: sizes.phone, touch: true, calm: true, path: "#lock/raft-keep-alive-alone" });
   await page.locator("netsplit-time select").selectOption({ index: (await page.locator("netsplit-time option").count()) - 1 });
   await page.keyboard.press("k");
   await page.locator("netsplit-caption.violated [data-key=witness]").waitFor();

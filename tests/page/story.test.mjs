@@ -87,7 +87,7 @@ test("while it plays, the caption says who takes over, and stays with it for a w
 test("who takes over is said also where the next commit comes within the same frame", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/raft-leader-crash" });
   await page.getByLabel("Speed").selectOption("2000");
-  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.locator(".caption-text", { hasText: /becomes leader of term 2/ }).waitFor();
 });
 

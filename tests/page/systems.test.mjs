@@ -11,9 +11,9 @@ const SHOWN = [
   ["clock/vectors-tell", "clocks", [/S3 at .*: receives \(1, 2, 1\)/]],
   ["clock/siblings", "clocks", [/running/, /x = 2, x = 3/]],
   [
-    "lock/clock-jump",
+    "lock/clock-jump-unfenced",
     "leases",
-    [/Client 1 believes it holds x until/, /Client 2 believes it holds x until/, /S3 keeps x for client 2/],
+    [/Client 1 believes it holds x until/, /Client 2 believes it holds x until/, /S3: Held by client 2/],
   ],
   ["rpc/id-per-attempt", "requests", [/1 took effect more than once/]],
   ["rpc/metastable", "plot", [/In second (9|1\d),/]],

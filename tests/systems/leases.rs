@@ -7,16 +7,18 @@ use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
 use netsplit::drawing::scene::{Form, Role, Shape};
 use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{compile, library};
+use netsplit::scenario::library;
+use netsplit::scenario::verify::{ends_us, with_steps};
 use netsplit::sim::plan::{Action, Cluster, Plan};
 use netsplit::systems::lock::leases::leases_of;
-use netsplit::systems::{info, open};
+use netsplit::systems::lock::views::leases::{LeasesInput, leases_scene};
+use netsplit::systems::open;
 use netsplit::timeline::{self, Session};
-use netsplit::words::Lang;
+use netsplit::words::{Lang, Names};
 
+/// A scenario with the actions of its steps.
 fn watched(id: &str, lang: Lang) -> Playback {
-    let scenario = library::all().iter().find(|scenario| scenario.id == id).expect("a scenario");
-    playing(compile(scenario, info("lock").expect("the system")).expect("it compiles").plan, lang)
+    playing(with_steps(&library::compiled(id).expect("a scenario").expect("it compiles")).expect("it runs"), lang)
 }
 
 fn playing(plan: Plan, lang: Lang) -> Playback {
@@ -33,30 +35,110 @@ fn label(scene: &Scene, id: &str) -> String {
     scene.targets().into_iter().find(|target| target.id == id).expect("it can be pointed at").label
 }
 
+fn scene_at(lab: &mut Playback, at_ms: u64) -> Scene {
+    at(lab, at_ms * MS);
+    lab.scene("leases", &ViewOptions::sized(1_100.0, 600.0)).expect("there is such a view")
+}
+
+fn texts(scene: &Scene) -> Vec<&str> {
+    scene.shapes.iter().filter_map(|shape| if let Form::Text(text) = &shape.form { Some(&*text.content) } else { None }).collect()
+}
+
+#[track_caller]
+fn assert_shows(scene: &Scene, wanted: &[&str]) {
+    for text in wanted {
+        assert!(texts(scene).contains(text), "{text}: {:?}", texts(scene));
+    }
+}
+
+fn has_red_bar(scene: &Scene) -> bool {
+    let is_red = |shape: &&Shape| shape.stroke.is_some_and(|stroke| stroke.role == Role::Violated);
+    // The chips stand above the lanes, and the figure right of them.
+    scene.shapes.iter().filter(is_red).map(Shape::bounds).any(|(left, top, ..)| top > 30.0 && left < scene.width * 0.75)
+}
+
 #[test]
 fn it_says_who_believes_what_and_until_when_on_whose_clock() {
-    let mut lab = watched("lock/clock-jump", Lang::En);
-    let options = ViewOptions::sized(800.0, 500.0);
-    at(&mut lab, 3_500 * MS);
-    let scene = lab.scene("leases", &options).expect("there is such a view");
+    let mut lab = watched("lock/clock-jump-unfenced", Lang::En);
+    let scene = scene_at(&mut lab, 3_500);
     assert!(scene.label.contains("Client 1 believes it holds x until 9."), "{}", scene.label);
     assert!(scene.label.contains("Client 2 believes it holds x until 11."), "{}", scene.label);
-    assert!(
-        label(&scene, "node:0").contains("S1 keeps x for client 1, lock value #1.1, until 10."),
-        "{}",
-        label(&scene, "node:0")
+    assert_eq!(label(&scene, "node:0"), "Lock node S1: Held by client 1, 6.6 s left. 0.102 s: Client 1's key.");
+    assert_eq!(
+        label(&scene, "node:2"),
+        "Lock node S3: Held by client 2, 8.5 s left. 0.102 s: Client 1's key. 1.000 s: S3's clock jumps +12 s. 2.002 s: Client 2's key."
     );
-    assert!(
-        label(&scene, "node:2").contains("S3 keeps x for client 2, lock value #1.1, until 12."),
-        "{}",
-        label(&scene, "node:2")
-    );
-    assert_eq!(label(&scene, "node:5"), "S6 has seen fencing token 2: 1 write accepted, 0 rejected.");
+    assert!(label(&scene, "node:5").starts_with("Storage, S6, value of x: 1 write accepted, 0 rejected."));
+    assert!(label(&scene, "node:6").contains("1.000 s: still believes it holds the lock."), "{}", label(&scene, "node:6"));
+    assert!(scene_at(&mut lab, 50).label.starts_with("No client believes it holds the lock."));
+}
+
+#[test]
+fn a_pause_an_expired_lease_and_a_lost_write_stay_in_the_picture() {
+    let mut lab = watched("lock/pause-unfenced", Lang::En);
+    let before = scene_at(&mut lab, 12_000);
+    assert_shows(&before, &["cannot notice the expiry", "Written by client 2"]);
+    assert!(!has_red_bar(&before), "a paused client has done nothing wrong yet");
+    let scene = scene_at(&mut lab, 13_000);
+    assert_shows(&scene, &["Paused for 12 s", "Lease expires at 10.1 s", "Client 1's lease, 10 s", "5 nodes agree", "Storage"]);
+    assert_shows(&scene, &["still believes it holds the lock", "write 33", "write 34", "Its write is lost"]);
+    assert_eq!(label(&scene, "figure"), "Stored value: 33. Token 1 overwrote token 2.");
+    let fenced = scene_at(&mut watched("lock/pause-after-check", Lang::En), 13_000);
+    assert_shows(&fenced, &["rejected"]);
+    assert_eq!(label(&fenced, "figure"), "Stored value: 34. Token 1 was rejected.");
+}
+
+#[test]
+fn the_large_figure_answers_each_lesson() {
+    for (id, figure) in [
+        ("lock/first-lock", "Time with the lock: 6.6 s. Client 1, from a lease of 10 s."),
+        ("lock/holder-crash", "Lock blocked for: 9.6 s. After client 1 crashed."),
+        ("lock/clock-jump", "Lock holders: 2. Client 1 and client 2. Only 1 is allowed."),
+        ("lock/raft-leader-crash", "Time without a leader: 193 ms. Client 1 still holds the lock."),
+    ] {
+        let lesson = library::compiled(id).expect("a scenario").expect("it compiles");
+        let mut lab = watched(id, Lang::En);
+        let opening = scene_at(&mut lab, lesson.lesson.start_us / MS);
+        assert!(texts(&opening).iter().any(|text| text.starts_with("Client 1's")), "{id} opens with a lease in view");
+        assert_eq!(label(&scene_at(&mut lab, ends_us(&lesson).expect("it runs") / MS), "figure"), figure);
+    }
+}
+
+#[test]
+fn renewals_delays_and_restarts_are_drawn() {
+    let shows = |id, at_ms, wanted: &[&str]| assert_shows(&scene_at(&mut watched(id, Lang::En), at_ms), wanted);
+    shows("lock/late-answers", 15_700, &["renewed at 5 s", "Lease expires at 15 s"]);
+    shows("lock/raft-lock-delay", 12_000, &["Lock delay", "delayed by 6 s", "Crashed"]);
+    shows("lock/timer-not-moved", 11_900, &["deleted"]);
+    shows("lock/restart-empty", 2_800, &["Held by client 2"]);
+    let restarted = scene_at(&mut watched("lock/restart-empty", Lang::En), 1_500);
+    assert!(label(&restarted, "node:2").starts_with("Lock node S3: Free."), "{}", label(&restarted, "node:2"));
+}
+
+#[test]
+fn a_pause_right_after_a_grant_starts_no_second_belief() {
+    let mut lab = watched("lock/raft-pause-unfenced", Lang::En);
+    at(&mut lab, 2 * SECOND);
+    let leases = leases_of(lab.session().run()).expect("locks have leases");
+    assert_eq!(leases.rows.iter().find(|row| row.node == NodeId(6)).expect("client 1").leases.len(), 1);
+}
+
+#[test]
+fn fifty_clients_fold_into_a_few_lanes() {
+    let scene = scene_at(&mut watched("lock/raft-herd", Lang::En), 3_000);
+    assert_eq!(label(&scene, "clients"), "44 more clients: 44 waiting.");
+    assert!(scene.shapes.len() < 200, "{}", scene.shapes.len());
+}
+
+#[test]
+fn the_released_entry_draws_the_same_view() {
+    let mut lab = watched("lock/clock-jump-unfenced", Lang::En);
     at(&mut lab, 4_500 * MS);
-    let scene = lab.scene("leases", &options).expect("there is such a view");
-    assert_eq!(label(&scene, "node:5"), "S6 has seen fencing token 2: 1 write accepted, 1 rejected.");
-    at(&mut lab, 50 * MS);
-    assert_eq!(lab.scene("leases", &options).expect("a view").label, "No client believes it holds the lock.");
+    let (run, options) = (lab.session().run(), &ViewOptions::sized(1_100.0, 600.0));
+    let leases = &leases_of(run).expect("locks have leases");
+    let scene = leases_scene(&LeasesInput { leases, nodes: &run.nodes(), names: Names::of(run), now_us: 4.5e6, options });
+    assert_shows(&scene, &["Lock node S3", "Client 2's key", "write 33"]);
+    assert_eq!(label(&scene, "figure"), "Stored value: 33. Token 1 overwrote token 2.");
 }
 
 #[test]
@@ -78,9 +160,7 @@ fn a_belief_ends_by_the_holders_own_clock_unless_it_writes_later() {
     at(&mut lab, fell_us);
     let scene = lab.scene("leases", &ViewOptions::sized(800.0, 500.0)).expect("there is such a view");
     assert!(scene.label.contains("Client 1 acts as the holder of x."), "{}", scene.label);
-    assert!(
-        scene.shapes.iter().any(|shape| shape.stroke.is_some_and(|stroke| stroke.role == Role::Violated && stroke.width == 2.0))
-    );
+    assert!(has_red_bar(&scene));
     at(&mut lab, 13 * SECOND);
     let leases = leases_of(lab.session().run()).expect("locks have leases");
     let values: Vec<(u64, bool)> = leases.writes.iter().map(|write| (write.value, write.accepted)).collect();
@@ -93,9 +173,10 @@ fn a_write_that_is_asked_about_is_told_and_drawn_as_that() {
     let options = ViewOptions::sized(800.0, 500.0);
     let told = |lab: &mut Playback, at_ms: u64| {
         at(lab, at_ms * MS);
-        label(&lab.scene("leases", &options).expect("there is such a view"), "node:5")
+        let told = label(&lab.scene("leases", &options).expect("there is such a view"), "node:5");
+        told.split(['.', ':']).nth(1).expect("a state").trim().to_owned()
     };
-    assert_eq!(told(&mut lab, 12_000), "S6 verifies each write: 0 pending, 2 writes accepted, 0 rejected.");
+    assert_eq!(told(&mut lab, 12_000), "2 writes accepted, 0 rejected, 0 being verified");
     let mut lab = watched("lock/raft-sequencer-cached", Lang::En);
     let asked =
         |lab: &Playback| leases_of(lab.session().run()).expect("locks have leases").writes.iter().any(|w| w.ruled_us.is_none());
@@ -104,8 +185,8 @@ fn a_write_that_is_asked_about_is_told_and_drawn_as_that() {
         asked(&lab)
     });
     let open = open.expect("the resource asks");
-    assert_eq!(told(&mut lab, open), "S6 verifies each write: 1 pending, 0 writes accepted, 0 rejected.");
-    assert_eq!(told(&mut lab, 1_600), "S6 verifies each write: 0 pending, 1 write accepted, 0 rejected.");
+    assert_eq!(told(&mut lab, open), "0 writes accepted, 0 rejected, 1 being verified");
+    assert_eq!(told(&mut lab, 1_600), "1 write accepted, 0 rejected, 0 being verified");
 }
 
 /// A crashed node keeps nothing in memory, and the highest fencing token is that of any key, also of one that is free.
@@ -131,12 +212,9 @@ fn a_node_is_told_as_it_is() {
     at(&mut lab, 3_500 * MS);
     assert_eq!((row(&lab, 0), row(&lab, 1)), ((None, 1), (Some(2), 1)), "what it has lost is seen");
     let scene = lab.scene("leases", &ViewOptions::sized(800.0, 500.0)).expect("there is such a view");
-    assert_eq!(label(&scene, "node:0"), "S1 keeps no key. (crashed)");
-    assert!(
-        label(&scene, "node:1").contains("S2 keeps x for client 1, lock value #3.1, until 12."),
-        "{}",
-        label(&scene, "node:1")
-    );
+    assert!(label(&scene, "node:0").starts_with("Lock node S1: Crashed."), "{}", label(&scene, "node:0"));
+    assert!(label(&scene, "node:1").starts_with("Lock node S2: Held by client 1, 8.5 s left."), "{}", label(&scene, "node:1"));
+    assert!(!has_red_bar(&scene), "the holder still has a majority");
 }
 
 #[test]
@@ -156,7 +234,7 @@ fn a_key_that_a_crash_took_leaves_a_mark_unless_it_was_on_disk() {
             let ends: Vec<u64> = row.leases.iter().filter(|lease| lease.lost).map(|lease| lease.until_us).collect();
             let scene = lab.scene("leases", &ViewOptions::sized(1_200.0, 500.0)).expect("there is such a view");
             let says = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.content == "lost in the crash");
-            assert_eq!(scene.shapes.iter().any(says), !ends.is_empty(), "{at_ms}");
+            assert_eq!(scene.shapes.iter().any(says), at_ms > 1_000 && persist == 0, "{at_ms}");
             ends
         };
         assert_eq!(marks(900), Vec::<u64>::new());
@@ -176,20 +254,6 @@ fn a_belief_that_was_over_and_comes_back_is_drawn_as_two() {
     assert!(matches!(times[..], [(1, 99..=100), (102, 195..)]), "{times:?}");
 }
 
-/// A narrow legend wraps and still explains every mark.
-#[test]
-fn the_legend_tells_every_mark_at_every_width() {
-    let mut lab = watched("lock/raft-beyond-the-delay", Lang::De);
-    at(&mut lab, 10 * SECOND);
-    for width in [320.0, 360.0, 1200.0] {
-        let options = ViewOptions { lang: Lang::De, ..ViewOptions::sized(width, 500.0) };
-        let scene = lab.scene("leases", &options).expect("there is such a view");
-        let told =
-            |shape: &netsplit::drawing::scene::Shape| matches!(&shape.form, Form::Text(text) if text.content == "abgewiesen");
-        assert!(scene.shapes.iter().any(told), "{width}");
-    }
-}
-
 /// The view shows 3 s to 5 s, with the cursor only in the middle.
 #[test]
 fn a_window_of_time_is_what_is_shown() {
@@ -198,46 +262,49 @@ fn a_window_of_time_is_what_is_shown() {
     let cursor = |span| {
         let options = ViewOptions { span, ..ViewOptions::sized(800.0, 500.0) };
         let scene = lab.scene("leases", &options).expect("there is such a view");
-        let inked = |shape: &&Shape| shape.stroke.is_some_and(|stroke| (stroke.role, stroke.width) == (Role::Ink, 2.0));
-        let x = |shape: &Shape| if let Form::Line { points } = &shape.form { Some(points[0].x) } else { None };
+        let inked = |shape: &&Shape| shape.stroke.is_some_and(|stroke| stroke.role == Role::Ink);
+        let x = |shape: &Shape| {
+            matches!((&shape.form, shape.bounds()), (Form::Line { .. }, (_, top, _, bottom)) if bottom - top > 400.0)
+                .then(|| shape.bounds().0)
+        };
         scene.shapes.iter().filter(inked).filter_map(x).collect::<Vec<_>>()
     };
-    assert_eq!(cursor(Some((3e6, 5e6))), [(116.0 + 790.0) / 2.0]);
+    let [left, middle, right] = [(4e6, 6e6), (3e6, 5e6), (2e6, 4e6)].map(|span| cursor(Some(span))[0]);
+    assert!(left + 400.0 < right && middle == (left + right) / 2.0, "{left} {middle} {right}");
     assert!(cursor(Some((1e6, 3e6))).is_empty());
     assert_eq!(cursor(None).len(), 1);
 }
 
-/// Three clients hold two permits. Each is hatched, even if only one has a visible row.
+/// Three clients hold two permits. All are counted, even if one has no lane.
 #[test]
-fn what_is_too_much_is_hatched_although_the_others_have_no_room() {
+fn a_holder_too_many_is_counted_although_it_has_no_lane() {
     let mut lab = watched("lock/raft-one-permit-more", Lang::En);
-    at(&mut lab, 2 * SECOND);
-    let hatched = |height: f64| {
-        let scene = lab.scene("leases", &ViewOptions::sized(800.0, height)).expect("there is such a view");
-        scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Hatch { .. })).count()
-    };
-    // One is in the legend.
-    assert_eq!([hatched(500.0), hatched(150.0)], [3 + 1, 1 + 1]);
-    at(&mut lab, 1_150 * MS);
-    let scene = lab.scene("leases", &ViewOptions::sized(800.0, 500.0)).expect("there is such a view");
-    let hatched = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Hatch { .. })).count();
-    assert_eq!(hatched, 1, "two may hold it: only the legend's");
+    assert!(has_red_bar(&scene_at(&mut lab, 2_000)));
+    let low = lab.scene("leases", &ViewOptions::sized(800.0, 200.0)).expect("there is such a view");
+    assert!(low.find("clients").is_some() && label(&low, "figure").starts_with("Lock holders: 3."), "{}", low.label);
+    assert!(!has_red_bar(&scene_at(&mut lab, 1_150)), "two may hold it");
 }
 
 #[test]
-fn everything_stays_within_every_size_in_every_language() {
-    for id in ["lock/pause-unfenced", "lock/split-vote", "lock/extension-race", "lock/raft-beyond-the-delay"] {
+fn everything_stays_within_every_size_and_no_texts_overlap() {
+    for scenario in library::all().iter().filter(|scenario| scenario.system == "lock") {
+        let end_us = ends_us(&library::compiled(&scenario.id).expect("a scenario").expect("it compiles")).expect("it runs");
         for lang in Lang::ALL {
-            let mut lab = watched(id, lang);
-            at(&mut lab, 11 * SECOND);
-            for (width, height) in [(360.0, 300.0), (360.0, 640.0), (1200.0, 700.0)] {
+            let mut lab = watched(&scenario.id, lang);
+            at(&mut lab, end_us);
+            for (width, height) in [(360.0, 300.0), (360.0, 640.0), (740.0, 430.0), (1200.0, 700.0)] {
                 let options = ViewOptions { lang, ..ViewOptions::sized(width, height) };
                 let scene = lab.scene("leases", &options).expect("there is such a view");
+                let mut written: Vec<(f64, f64, f64, f64)> = Vec::new();
                 for shape in &scene.shapes {
                     let (left, top, right, bottom) = shape.bounds();
-                    let what = format!("{id} {width} x {height}: {:?}", shape.form);
+                    let what = format!("{} {width} x {height}: {:?}", scenario.id, shape.form);
                     assert!(left >= -0.5 && right <= width + 0.5 && top >= -0.5 && bottom <= height + 0.5, "{what}");
-                    assert!(!matches!(&shape.form, Form::Text(text) if text.size < 12.0), "{what}");
+                    if let Form::Text(text) = &shape.form {
+                        assert!(text.size >= 12.0 && !text.content.contains('{'), "{what}");
+                        assert!(written.iter().all(|b| left >= b.2 || b.0 >= right || top >= b.3 || b.1 >= bottom), "{what}");
+                        written.push((left, top, right, bottom));
+                    }
                 }
             }
         }

@@ -58,7 +58,7 @@ impl Figure {
     fn draw_stacked(&self, sheet: &mut Sheet, inner: Area) {
         let title = Label::new(&self.title, 15.0, Role::Ink).bold().within(self.title_room(inner.width));
         sheet.write(&title, inner.corner().by(0.0, 7.0), Anchor::Start);
-        let lines = wrap(&self.finding, 14.0 * Text::BOLD, inner.width, 2);
+        let lines = wrap(&self.finding, 14.0 * Text::BOLD, inner.width, 3);
         let add = |label: Label, line| label.line(line, 14.0, self.role()).bold().within(inner.width);
         let finding = lines.into_iter().fold(Label::new("", 14.0, Role::Ink), add);
         let whole = finding.clone().wrapped(&self.remark, 13.0, Role::Ink, inner.width, 2);

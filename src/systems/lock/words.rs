@@ -181,14 +181,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "lock.covered-belief.violated",
         "Lock without a majority at {at}: {node} holds {key}, but it is free on {free} of {nodes} {nodes|node|nodes}.",
     ),
-    (
-        "lock.valid-grant.holds",
-        "Every lock in this run was granted by a majority, for no longer than its time to live.",
-    ),
-    (
-        "lock.valid-grant.holds-lease",
-        "No client in this run relies on a lease for longer than its time to live.",
-    ),
+    ("lock.valid-grant.holds", "Every lock in this run was granted by a majority, for no longer than its time to live."),
+    ("lock.valid-grant.holds-lease", "No client in this run relies on a lease for longer than its time to live."),
     ("lock.valid-grant.violated-votes", "Invalid grant at {at}: {node} has only {votes} of {nodes} {nodes|vote|votes}."),
     ("lock.valid-grant.violated-long", "Invalid grant at {at}: {node} overestimates the time left on its lock by {by}."),
     ("lock.valid-grant.violated-over", "Invalid grant at {at}: {node} renews a lock that has already expired."),
@@ -226,10 +220,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "lock.bounded-extension.violated",
         "Too many renewals at {at}: {node} renews its lock {nth} {nth|time|times}, but the limit is {most}.",
     ),
-    (
-        "lock.bounded-attempt.holds",
-        "Attempts in this run ask all nodes in parallel and end in time unless paused.",
-    ),
+    ("lock.bounded-attempt.holds", "Attempts in this run ask all nodes in parallel and end in time unless paused."),
     ("lock.bounded-attempt.violated", "Attempt too slow at {at}: {node} has waited {open}, but the limit is {most}."),
     (
         "lock.bounded-attempt.violated-asked",
@@ -327,6 +318,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("leases.renewed", "renewed at {at}"),
     ("leases.expires", "lease expires"),
     ("leases.expires-at", "lease expires at {at}"),
+    ("leases.deleted", "deleted"),
     ("leases.lost", "lost in the crash"),
     ("leases.lost-short", "lost"),
     ("leases.blocks", "the expired key still blocks the lock"),
@@ -347,7 +339,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("leases.waiting", "waiting for the lock"),
     ("leases.since", "for {length}"),
     ("leases.relies", "for another {length}"),
-    ("leases.mistaken-now", "believes it is the holder"),
+    ("leases.mistaken-now", "relies on the lock"),
     ("leases.no-lease", "but has no lease"),
     ("leases.no-majority", "but has no majority"),
     ("leases.lost-write", "its write is lost"),
@@ -377,8 +369,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("leases.gave-up", "{client} gave up the lock"),
     ("leases.time-blocked", "lock blocked for"),
     ("leases.after-crash", "after {client} crashed"),
-    ("leases.time-held", "{client} holds it for"),
-    ("leases.lease-length", "with a lease of {ttl}"),
+    ("leases.time-held", "time with the lock"),
+    ("leases.lease-length", "{client}, from a lease of {ttl}"),
     // Broken rules
     ("lock.mutant.release_by_resource.name", "Cleanup releases by name"),
     ("lock.mutant.release_by_resource", "A failed attempt releases any lock of that name on the client, even another owner's."),
@@ -512,10 +504,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "lock.same-table.violated.same",
         "Lock tables differ at {at}: {node} applies {applied} {applied|entry|entries} again and gets different locks than before.",
     ),
-    (
-        "lock.valid-sequencer.holds",
-        "No write in this run was accepted after its lock had ended.",
-    ),
+    ("lock.valid-sequencer.holds", "No write in this run was accepted after its lock had ended."),
     (
         "lock.valid-sequencer.violated",
         "Stale sequencer at {at}: {client}'s write to {key} is accepted, but its lock ended {since} earlier.",

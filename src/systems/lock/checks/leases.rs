@@ -124,13 +124,13 @@ impl Leases {
             let delay = world.kernel().node(node).map_or(left_us, |state| state.clock.true_delay(left_us));
             event.at_us.saturating_add(delay)
         };
+        // A pause or a crash is no step, so the client's observations are still those of an earlier event.
+        let deeds = if event.kind.is_step() { client.deeds } else { &[] };
         let mut again = Vec::new();
         for belief in self.beliefs.iter_mut().filter(|belief| belief.open && belief.client == node) {
             let session = client.sessions.iter().find(|s| s.token == belief.token && s.phase == Phase::Held);
-            let writes = client
-                .deeds
-                .iter()
-                .any(|observation| matches!(observation, SessionEvent::Wrote(_, token) if *token == belief.token));
+            let writes =
+                deeds.iter().any(|observation| matches!(observation, SessionEvent::Wrote(_, token) if *token == belief.token));
             if up && writes {
                 // A client that writes believed it held the lock until now, whatever its clock says.
                 belief.wrote_us = event.at_us.saturating_add(1);
@@ -153,7 +153,7 @@ impl Leases {
             }
         }
         self.beliefs.extend(again);
-        let granted = client.deeds.iter().filter_map(|observation| match observation {
+        let granted = deeds.iter().filter_map(|observation| match observation {
             SessionEvent::Granted { key, token, fence, valid_until_us, .. } => Some(Belief {
                 client: node,
                 key: *key,

@@ -121,7 +121,9 @@ impl History {
                     self.note_writes(event, client, core);
                 }
             }
-            (Role::Node(lock), _) if lock.observation().is_some() || matches!(event.kind, EventKind::Crashed | EventKind::Started) => {
+            (Role::Node(lock), _)
+                if lock.observation().is_some() || matches!(event.kind, EventKind::Crashed | EventKind::Started) =>
+            {
                 self.service.follow_node(event, node, world);
             }
             (Role::Replica(replica), _) => self.service.follow_replica(event, replica, is_up, world),

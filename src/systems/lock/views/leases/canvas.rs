@@ -117,7 +117,8 @@ impl<'a> Canvas<'a> {
         for outage in chart.outages.iter().filter(|outage| outage.node == node) {
             let (from_us, until_us) = (outage.from_us, outage.to_us.unwrap_or(OPEN));
             let length = chart.duration(until_us.min(chart.now_us).saturating_sub(from_us));
-            let (keys, end): (&[&str], _) = if outage.is_pause { (&["paused-for", "paused"], "resumes") } else { (&["crashed"], "restarts") };
+            let (keys, end): (&[&str], _) =
+                if outage.is_pause { (&["paused-for", "paused"], "resumes") } else { (&["crashed"], "restarts") };
             let texts = keys.iter().map(|key| chart.title(key, &[("length", &length)])).collect();
             self.bar(lane, strip, Bar { from_us, until_us, style: SpanStyle::Hatched, texts });
             if self.shows(until_us) {
@@ -141,7 +142,8 @@ impl<'a> Canvas<'a> {
         let radius = (lane.bar.height / 2.0).min(11.0);
         self.sheet.push(Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5));
         self.sheet.cross(at, radius * 0.42);
-        self.lines.push(at.x + radius / 2.0);
+        self.sheet.reserve(Area::around(at, radius, radius));
+        self.lines.push(at.x + radius);
         let (beside, apart) = (radius + 5.0, lane.bar.height / 2.0 + 10.0);
         let places = vec![
             (at.by(beside, 0.0), Anchor::Start),
@@ -179,9 +181,16 @@ impl<'a> Canvas<'a> {
         let bars = std::mem::take(&mut self.bars);
         sorted::sort_by(&mut self.lines, f64::total_cmp);
         bars.iter().for_each(|(area, bar)| self.write_in(*area, bar));
-        // A label may stand on the hatching of a fault.
-        bars.iter().filter(|(_, bar)| bar.style != SpanStyle::Hatched).for_each(|(area, _)| self.sheet.reserve(*area));
+        for (area, bar) in &bars {
+            // A label may stand on the hatching above a lane, but not across its ends.
+            if bar.style == SpanStyle::Hatched && self.layout.lanes.iter().all(|lane| !lane.bar.overlaps(*area)) {
+                [area.left, area.right()].into_iter().for_each(|left| self.sheet.reserve(Area { left, width: 1.0, ..*area }));
+            } else {
+                self.sheet.reserve(*area);
+            }
+        }
         let plot = self.layout.columns.plot;
+        self.sheet.reserve(Area { left: 0.0, width: plot.left - 2.0, ..plot });
         self.sheet.reserve(Area { left: plot.right() + 4.0, width: self.options.width, ..plot });
         for (alternatives, places) in &self.labels {
             alternatives.iter().find_map(|label| self.sheet.label(label, places));
@@ -203,7 +212,8 @@ impl<'a> Canvas<'a> {
         };
         let margin = if area.width > 110.0 && area.height > 20.0 { 11.0 } else { 4.0 };
         let crossings = self.lines.iter().copied().filter(|x| (area.left..area.right()).contains(x));
-        let starts: Vec<Point> = [area.left].into_iter().chain(crossings).map(|x| Point::new(x + margin, area.middle().y)).collect();
+        let starts: Vec<Point> =
+            [area.left].into_iter().chain(crossings).map(|x| Point::new(x + margin, area.middle().y)).collect();
         for text in &bar.texts {
             // Only a bare value is written large.
             let largest = if text.contains(' ') && role == Role::OnEpoch { 17.0 } else { largest };
@@ -235,6 +245,10 @@ impl<'a> Canvas<'a> {
         }
         let notes = self.notes.iter().filter(|(subject, ..)| *subject == lane.subject);
         let note = |(_, at_us, text): &(Subject, u64, String)| format!(" {}: {text}.", words::time(chart.lang, *at_us));
-        self.sheet.describe(area, || id, || state::sentence(chart, self.layout, lane.subject) + &notes.map(note).collect::<String>());
+        self.sheet.describe(
+            area,
+            || id,
+            || state::sentence(chart, self.layout, lane.subject) + &notes.map(note).collect::<String>(),
+        );
     }
 }

@@ -124,7 +124,10 @@ impl Chart {
 
     /// The time of a node's first crash from a time onward.
     pub(super) fn crash_after(&self, node: NodeId, at_us: u64) -> Option<u64> {
-        self.outages.iter().find(|outage| outage.node == node && !outage.is_pause && outage.from_us >= at_us).map(|crash| crash.from_us)
+        self.outages
+            .iter()
+            .find(|outage| outage.node == node && !outage.is_pause && outage.from_us >= at_us)
+            .map(|crash| crash.from_us)
     }
 
     /// Whether more clients believe that they hold this hold's lock at the cursor than the lock allows.
@@ -199,7 +202,8 @@ impl Chart {
         if grant.end != End::Crash {
             return grant;
         }
-        let later = self.keys.iter().filter(|next| (next.node, next.key) == (grant.node, grant.key) && next.from_us >= grant.until_us);
+        let later =
+            self.keys.iter().filter(|next| (next.node, next.key) == (grant.node, grant.key) && next.from_us >= grant.until_us);
         match later.map(|next| next.from_us).min().filter(|next_us| *next_us < grant.expires_us) {
             Some(until_us) => Grant { until_us, ..grant },
             None => Grant { until_us: grant.expires_us, end: End::Expiry, ..grant },

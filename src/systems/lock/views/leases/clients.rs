@@ -44,8 +44,11 @@ pub(super) fn draw_others(canvas: &mut Canvas<'_>, lane: &Lane) {
 /// A hold as bars: the part that the lock service backs, then the part in which the client is wrong or cannot know.
 fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
     let key = words::key_name(hold.key.into());
-    let bar = |from_us, until_us, style, keys: &[&str]| {
-        Bar { from_us, until_us, style, texts: keys.iter().map(|text| chart.text(text, &[("key", &key)])).collect() }
+    let bar = |from_us, until_us, style, keys: &[&str]| Bar {
+        from_us,
+        until_us,
+        style,
+        texts: keys.iter().map(|text| chart.text(text, &[("key", &key)])).collect(),
     };
     let (hue, wrong) = (SpanStyle::Tinted(chart.hue(hold.token.client)), SpanStyle::Tinted(Role::Violated));
     let (style, keys): (_, &[&str]) = match hold {
@@ -56,13 +59,15 @@ fn bars(chart: &Chart, hold: &Hold) -> Vec<Bar> {
         _ => (hue, &["holds", "holds-key"]),
     };
     let split_us = hold.backed_until_us.clamp(hold.from_us, hold.until_us.max(hold.from_us));
-    let mistaken: &[&str] =
-        if split_us == hold.from_us { &["wrongly-believes", "mistaken"] } else { &["still-believes", "still-believes-short", "mistaken"] };
-    let mut bars = vec![
-        bar(hold.from_us, split_us, style, keys),
-        bar(split_us, hold.until_us, wrong, mistaken),
-    ];
-    if let Some(pause) = chart.outage_at(hold.token.client, hold.until_us).filter(|outage| outage.is_pause && outage.from_us < hold.until_us) {
+    let mistaken: &[&str] = if split_us == hold.from_us {
+        &["wrongly-believes", "mistaken"]
+    } else {
+        &["still-believes", "still-believes-short", "mistaken"]
+    };
+    let mut bars = vec![bar(hold.from_us, split_us, style, keys), bar(split_us, hold.until_us, wrong, mistaken)];
+    if let Some(pause) =
+        chart.outage_at(hold.token.client, hold.until_us).filter(|outage| outage.is_pause && outage.from_us < hold.until_us)
+    {
         bars.push(bar(hold.until_us, pause.to_us.unwrap_or(OPEN), SpanStyle::Dashed(Role::Muted), &["unaware", "unaware-short"]));
     }
     bars
@@ -73,13 +78,16 @@ pub(super) fn draw_grants(canvas: &mut Canvas<'_>) {
     let (chart, layout) = (canvas.chart, canvas.layout);
     for (n, hold) in chart.holds.iter().enumerate().rev() {
         let is_first = || !chart.holds[..n].iter().any(|earlier| earlier.token == hold.token);
-        let Some(lane) = layout.lane(Subject::Client(hold.token.client)).filter(|_| canvas.shows(hold.from_us) && is_first()) else {
+        let Some(lane) = layout.lane(Subject::Client(hold.token.client)).filter(|_| canvas.shows(hold.from_us) && is_first())
+        else {
             continue;
         };
         let own = || chart.keys.iter().chain(&chart.leases).filter(|grant| grant.token == hold.token);
         let source = |grant: &Grant| Some((layout.lane(grant.node.map_or(Subject::Service, Subject::Node))?.bar, grant.from_us));
         let distance = |(bar, _): &(Area, u64)| (bar.top - lane.bar.top).abs();
-        let Some((bar, granted_us)) = own().filter_map(source).min_by(|a, b| distance(a).total_cmp(&distance(b))) else { continue };
+        let Some((bar, granted_us)) = own().filter_map(source).min_by(|a, b| distance(a).total_cmp(&distance(b))) else {
+            continue;
+        };
         let (from_y, to_y) = if bar.top > lane.bar.top { (bar.top, lane.bar.bottom()) } else { (bar.bottom(), lane.bar.top) };
         let x = |at_us: u64| (canvas.x(at_us) + 6.0).min(lane.bar.right());
         let (from, to) = (Point::new(x(granted_us.min(hold.from_us)), from_y), Point::new(x(hold.from_us), to_y));

@@ -79,7 +79,8 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
 fn complete_from_us(checks: &LockChecks) -> u64 {
     let history = &checks.history;
     let sent_us = history.sent.front().filter(|_| history.sent.len() == MOST).map_or(0, |sent| sent.at_us);
-    let held_us = checks.leases().beliefs().next().filter(|_| checks.leases().beliefs().count() == MOST).map_or(0, |belief| belief.from_us);
+    let held_us =
+        checks.leases().beliefs().next().filter(|_| checks.leases().beliefs().count() == MOST).map_or(0, |belief| belief.from_us);
     sent_us.max(held_us).max(history.waits.forgotten_us).max(history.service.grants.forgotten_us)
 }
 
@@ -103,7 +104,8 @@ fn writes(chart: &Chart, checks: &LockChecks, run: &dyn Run) -> Vec<Write> {
     let mut is_under_way = |sent: &Sent| {
         let messages = messages.get_or_insert_with(|| run.message_sketches());
         let is_write = |kind: u8| Message::KINDS.get(usize::from(kind)).is_some_and(|kind| kind.name == "Write");
-        let is_queued = chart.outage_at(chart.storage(), chart.now_us).is_some_and(|pause| pause.is_pause && pause.from_us <= sent.at_us);
+        let is_queued =
+            chart.outage_at(chart.storage(), chart.now_us).is_some_and(|pause| pause.is_pause && pause.from_us <= sent.at_us);
         let own = (sent.write.token.client, sent.at_us);
         is_queued || messages.iter().any(|message| (message.from, message.sent_us) == own && is_write(message.kind))
     };
@@ -156,14 +158,24 @@ pub(super) fn of_leases(input: &LeasesInput<'_>) -> Chart {
         let key = chart.holds.first().map_or(0, |hold| hold.key);
         let write = Accepted { key, token: token(arrival.client, arrival.fence), fence: arrival.fence, value: arrival.value };
         let until_us = arrival.ruled_us.unwrap_or(chart.now_us);
-        chart.writes.push(Write { write, sent_us: arrival.came_us, until_us, outcome: outcome(arrival.ruled_us, arrival.accepted) });
+        chart.writes.push(Write {
+            write,
+            sent_us: arrival.came_us,
+            until_us,
+            outcome: outcome(arrival.ruled_us, arrival.accepted),
+        });
         if arrival.accepted {
             chart.values.iter_mut().rev().take(1).for_each(|value| value.until_us = until_us);
             chart.values.push(Value { write, from_us: until_us, until_us: OPEN });
         }
     }
     for node in input.nodes.iter().filter(|node| matches!(node.status, NodeStatus::Paused | NodeStatus::Crashed)) {
-        chart.outages.push(Outage { node: node.id, is_pause: node.status == NodeStatus::Paused, from_us: chart.now_us, to_us: None });
+        chart.outages.push(Outage {
+            node: node.id,
+            is_pause: node.status == NodeStatus::Paused,
+            from_us: chart.now_us,
+            to_us: None,
+        });
     }
     chart
 }

@@ -9,7 +9,7 @@ use crate::words::{self, render};
 /// The figure for the cursor's moment. Violations come first.
 pub(super) fn of(chart: &Chart) -> Figure {
     let in_order = [lost_write, too_many_holders, stored_value, time_without_leader, time_blocked, refusal, time_held];
-    in_order.iter().find_map(|figure| figure(chart)).unwrap_or_else(|| holders(chart, &[]))
+    in_order.iter().find_map(|figure| figure(chart)).unwrap_or_else(|| holders(chart, &chart.holds_now().collect::<Vec<_>>()))
 }
 
 fn lost_write(chart: &Chart) -> Option<Figure> {
@@ -26,7 +26,8 @@ fn stored_value(chart: &Chart) -> Option<Figure> {
         let figure = Figure { title: chart.title("stored", &[]), value: "–".to_owned(), ..Figure::default() };
         return chart.expects_writes.then(|| Figure { finding: chart.title("no-value", &[]), ..figure });
     };
-    let title = chart.title(if chart.has_many_keys() { "value-for" } else { "stored" }, &[("key", &words::key_name(stored.write.key.into()))]);
+    let title = chart
+        .title(if chart.has_many_keys() { "value-for" } else { "stored" }, &[("key", &words::key_name(stored.write.key.into()))]);
     let rejected = chart.writes.iter().rfind(|write| write.outcome == Outcome::Rejected && write.until_us >= stored.from_us);
     let finding = match rejected.map(|write| write.write) {
         Some(write) if write.fence > 0 => chart.title("token-rejected", &[("token", &chart.token(write.fence))]),
@@ -39,7 +40,12 @@ fn stored_value(chart: &Chart) -> Option<Figure> {
 fn holders(chart: &Chart, holds: &[&Hold]) -> Figure {
     let clients: Vec<NodeId> = holds.iter().map(|hold| hold.token.client).collect();
     let names = if clients.is_empty() { String::new() } else { render::nodes(chart.lang, &clients, chart.names.nodes) };
-    Figure { title: chart.title("holders", &[]), value: holds.len().to_string(), finding: render::capital(names), ..Figure::default() }
+    Figure {
+        title: chart.title("holders", &[]),
+        value: holds.len().to_string(),
+        finding: render::capital(names),
+        ..Figure::default()
+    }
 }
 
 fn holders_of(chart: &Chart, key: u32) -> Figure {
@@ -56,13 +62,17 @@ fn too_many_holders(chart: &Chart) -> Option<Figure> {
 fn refusal(chart: &Chart) -> Option<Figure> {
     let hold = chart.holds_now().last()?;
     let failed = chart.waits.iter().rfind(|wait| wait.has_failed && wait.from_us >= hold.from_us)?;
-    Some(Figure { finding: chart.title("client-fails", &[("client", &chart.name(failed.client))]), ..holders_of(chart, hold.key) })
+    Some(Figure {
+        finding: chart.title("client-fails", &[("client", &chart.name(failed.client))]),
+        ..holders_of(chart, hold.key)
+    })
 }
 
 /// The latest gap between two Raft leaders.
 fn time_without_leader(chart: &Chart) -> Option<Figure> {
     let last = chart.leaders.iter().rposition(|leader| leader.until_us != OPEN)?;
-    let (from_us, until_us) = (chart.leaders[last].until_us, chart.leaders.get(last + 1).map_or(chart.now_us, |next| next.from_us));
+    let (from_us, until_us) =
+        (chart.leaders[last].until_us, chart.leaders.get(last + 1).map_or(chart.now_us, |next| next.from_us));
     let hold = chart.holds.iter().rfind(|hold| hold.covers(from_us)).filter(|_| from_us < until_us)?;
     let key = if hold.covers(chart.now_us) { "still-holds" } else { (hold.until_us <= until_us).then_some("gave-up")? };
     Some(Figure {
@@ -87,14 +97,15 @@ fn time_blocked(chart: &Chart) -> Option<Figure> {
     })
 }
 
-/// The length of the latest hold: as its client computed it or, where leases renew automatically, so far.
+/// The length of the latest Redlock hold as its client computed it, unless it was renewed.
 fn time_held(chart: &Chart) -> Option<Figure> {
-    let hold = chart.holds.last()?;
-    let until_us = if chart.is_on_raft { hold.until_us.min(chart.now_us) } else { hold.until_us };
+    let hold =
+        chart.holds.last().filter(|hold| !chart.is_on_raft && hold.until_us.saturating_sub(hold.from_us) <= chart.ttl_us)?;
     Some(Figure {
-        title: chart.title("time-held", &[("client", &chart.name(hold.token.client))]),
-        value: chart.duration(until_us.saturating_sub(hold.from_us)),
-        finding: chart.title("lease-length", &[("ttl", &chart.duration(chart.ttl_us))]),
+        title: chart.title("time-held", &[]),
+        value: chart.duration(hold.until_us.saturating_sub(hold.from_us)),
+        finding: chart
+            .title("lease-length", &[("client", &chart.name(hold.token.client)), ("ttl", &chart.duration(chart.ttl_us))]),
         ..Figure::default()
     })
 }

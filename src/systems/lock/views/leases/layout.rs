@@ -1,6 +1,6 @@
 //! Chooses the visible times and the lanes, and divides the stage among them.
 
-use super::chart::Chart;
+use super::chart::{Chart, Hold};
 use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::Area;
 use crate::drawing::lanes::{Columns, TimeAxis};
@@ -13,6 +13,7 @@ const BAR_MIN: f64 = 16.0;
 const HEADROOM_MIN: f64 = 16.0;
 /// The greatest number of clients with lanes of their own.
 const CLIENTS_MAX: usize = 6;
+const CLIENTS_MAX_NARROW: usize = 4;
 /// The width that one hold gets on average before older ones leave the picture, pixels.
 const HOLD_WIDTH: f64 = 72.0;
 /// The width of the lanes' names on a narrow stage, pixels.
@@ -66,7 +67,7 @@ impl Layout {
         let nodes_agree = chart.is_on_raft || chart.nodes_agree(from_us);
         let lanes = stack(&choose(chart, nodes_agree, &columns), columns.plot);
         let storage = lanes.last().map_or(0.0, |lane| lane.headroom.height + lane.bar.height);
-        let height = (storage - 30.0).clamp(132.0, 184.0).min(columns.side.height);
+        let height = (storage - 30.0).clamp(124.0, 184.0).min(columns.side.height);
         let figure = columns.side.split_top(if columns.is_narrow { 0.0 } else { columns.side.height - height }).1;
         Layout { columns, axis, overhang, lanes, figure, nodes_agree }
     }
@@ -92,6 +93,15 @@ fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
     }
     let hidden = chart.holds.iter().rev().nth(((plot.width / HOLD_WIDTH) as usize).max(4));
     let from_us = hidden.map_or(0, |hold| hold.from_us).max(chart.complete_from_us);
+    let axis = TimeAxis::new(plot, (from_us as f64, (chart.now_us as f64).max(1_000.0)));
+    // Lengths stay comparable unless the tags of writes, or a client's brief mistake, need the room.
+    let brief_us = chart.now_us.saturating_sub(from_us) / 50;
+    let errs_briefly = |hold: &Hold| {
+        (1..brief_us).contains(&hold.until_us.saturating_sub(hold.backed_until_us)) && hold.backed_until_us <= chart.now_us
+    };
+    if !chart.expects_writes && !chart.holds.iter().any(errs_briefly) {
+        return axis;
+    }
     let mut busy_us = vec![from_us, chart.now_us];
     busy_us.extend(chart.holds.iter().flat_map(|hold| [hold.from_us, hold.until_us]));
     busy_us.extend(chart.waits.iter().flat_map(|wait| [wait.from_us, wait.until_us]));
@@ -100,26 +110,27 @@ fn axis(chart: &Chart, options: &ViewOptions, plot: Area) -> TimeAxis {
     busy_us.extend(chart.writes.iter().flat_map(|write| [write.sent_us, write.until_us]));
     busy_us.extend(chart.outages.iter().flat_map(|outage| [outage.from_us, outage.to_us.unwrap_or(OPEN)]));
     busy_us.extend(chart.jumps.iter().map(|(_, at_us, _)| *at_us));
-    // Writes need room for their labels. Without them, lengths should stay comparable.
-    let share = if chart.expects_writes { 0.7 } else { 3.0 };
-    TimeAxis::new(plot, (from_us as f64, (chart.now_us as f64).max(1_000.0))).compressed_to(share, busy_us)
+    axis.compressed(busy_us)
 }
 
 /// The most detailed lanes that fit. Clients are folded before the nodes are.
 fn choose(chart: &Chart, nodes_agree: bool, columns: &Columns) -> Vec<Weights> {
     let ranked = by_importance(chart);
     let with = |is_split: bool, count: usize| weights(chart, &ranked[..count.min(ranked.len())], is_split, columns.is_narrow);
+    let most = if columns.is_narrow { CLIENTS_MAX_NARROW } else { CLIENTS_MAX };
     let fits = |lanes: &Vec<Weights>| {
         lanes.iter().map(|(_, headroom, _)| headroom * HEADROOM_MIN + BAR_MIN).sum::<f64>() <= columns.plot.height
     };
-    let options = [!nodes_agree, false].into_iter().flat_map(|is_split| (2..=CLIENTS_MAX).rev().map(move |count| (is_split, count)));
+    let options = [!nodes_agree, false].into_iter().flat_map(|is_split| (2..=most).rev().map(move |count| (is_split, count)));
     options.map(|(is_split, count)| with(is_split, count)).find(fits).unwrap_or_else(|| with(false, 2))
 }
 
 /// The clients: present holders first, then those that held a lock most recently.
 fn by_importance(chart: &Chart) -> Vec<NodeId> {
-    let mut ranked: Vec<(u64, NodeId)> =
-        chart.clients().map(|client| (OPEN - chart.holds_of(client).map(|hold| hold.until_us).max().unwrap_or(0), client)).collect();
+    let mut ranked: Vec<(u64, NodeId)> = chart
+        .clients()
+        .map(|client| (OPEN - chart.holds_of(client).map(|hold| hold.until_us).max().unwrap_or(0), client))
+        .collect();
     sorted::sort_by_key(&mut ranked, |rank| *rank);
     ranked.into_iter().map(|(_, client)| client).collect()
 }
@@ -127,12 +138,14 @@ fn by_importance(chart: &Chart) -> Vec<NodeId> {
 /// The lanes from top to bottom. The lock service stands between the first client and the others.
 fn weights(chart: &Chart, shown: &[NodeId], is_split: bool, is_narrow: bool) -> Vec<Weights> {
     let headroom = if shown.len() > 3 { 0.36 } else { 0.6 };
-    let mut clients = chart.clients().filter(|client| shown.contains(client)).map(|client| (Subject::Client(client), headroom, 0.28));
+    let mut clients =
+        chart.clients().filter(|client| shown.contains(client)).map(|client| (Subject::Client(client), headroom, 0.28));
     let mut lanes: Vec<Weights> = clients.next().into_iter().collect();
     if is_split {
         lanes.extend(chart.lock_nodes().map(|node| (Subject::Node(node), if node.0 == 0 { 0.45 } else { 0.08 }, 0.28)));
     } else {
-        lanes.push((Subject::Service, 0.55, 0.45));
+        let has_rows = chart.permits > 1 || chart.has_many_keys() || chart.holds.iter().any(|hold| hold.is_shared);
+        lanes.push((Subject::Service, 0.55, if has_rows { 0.8 } else { 0.45 }));
     }
     lanes.extend(chart.is_on_raft.then_some((Subject::Leader, 0.1, 0.28)));
     lanes.extend(clients);
@@ -140,7 +153,7 @@ fn weights(chart: &Chart, shown: &[NodeId], is_split: bool, is_narrow: bool) -> 
     lanes.push(match (chart.expects_writes, is_narrow) {
         (true, _) => (Subject::Storage, 1.45, if is_narrow { 0.7 } else { 0.85 }),
         (false, true) => (Subject::Storage, 0.3, 0.28),
-        (false, false) => (Subject::Storage, 0.9, 0.4),
+        (false, false) => (Subject::Storage, if is_split || shown.len() > 2 { 1.5 } else { 1.0 }, 0.4),
     });
     lanes
 }

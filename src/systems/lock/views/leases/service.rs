@@ -17,6 +17,11 @@ pub(super) fn draw_service(canvas: &mut Canvas<'_>, lane: &Lane) {
         vec![Bar { from_us: delay.from_us, until_us: delay.until_us, style: SpanStyle::Hatched, texts }]
     });
     draw_grants(canvas, lane, chart.leases.iter().collect(), delays.collect());
+    for lease in chart.leases.iter().filter(|lease| lease.end == End::Release) {
+        if chart.holds.iter().any(|hold| hold.token == lease.token && hold.until_us > lease.until_us) {
+            canvas.mark(lane, lease.until_us, &[chart.text("deleted", &[])]);
+        }
+    }
 }
 
 pub(super) fn draw_node(canvas: &mut Canvas<'_>, lane: &Lane, node: NodeId) {
@@ -50,15 +55,21 @@ fn draw_grants(canvas: &mut Canvas<'_>, lane: &Lane, mut grants: Vec<&Grant>, mu
 
 fn bars(chart: &Chart, grant: &Grant) -> Vec<Bar> {
     let (client, key) = (chart.name(grant.token.client), words::key_name(grant.key.into()));
-    let ttl = chart.duration(if chart.is_on_raft { chart.ttl_us } else { grant.expires_us.saturating_sub(grant.from_us) });
+    let is_nominal = chart.is_on_raft || grant.renewed_us.is_some();
+    let ttl = chart.duration(if is_nominal { chart.ttl_us } else { grant.expires_us.saturating_sub(grant.from_us) });
     let keys: &[&str] = match grant.node {
         _ if chart.has_many_keys() => &["lease-on"],
         Some(_) => &["key", "holder"],
-        None if chart.is_on_raft && grant.renewed_us.is_some() => &["lease-renewed", "lease", "holder"],
+        None if grant.renewed_us.is_some() => &["lease-renewed", "lease", "holder"],
         None => &["lease-for", "lease", "holder"],
     };
     let texts = keys.iter().map(|text| chart.title(text, &[("client", &client), ("key", &key), ("ttl", &ttl)])).collect();
-    let mut bars = vec![Bar { from_us: grant.from_us, until_us: grant.until_us, style: SpanStyle::Solid(chart.hue(grant.token.client)), texts }];
+    let mut bars = vec![Bar {
+        from_us: grant.from_us,
+        until_us: grant.until_us,
+        style: SpanStyle::Solid(chart.hue(grant.token.client)),
+        texts,
+    }];
     if chart.expired_keys_block && !chart.is_on_raft && grant.end == End::Expiry {
         let until_us = grant.node.and_then(|node| chart.crash_after(node, grant.until_us)).unwrap_or(OPEN);
         let texts = vec![chart.title("blocks", &[]), chart.title("blocked", &[])];
@@ -74,7 +85,11 @@ pub(super) fn draw_leaders(canvas: &mut Canvas<'_>, lane: &Lane) {
         let takes_over = n > 0 && chart.leases.iter().any(|lease| (lease.from_us..lease.until_us).contains(&leader.from_us));
         let keys = &["restarts-leases", "leads"][usize::from(!takes_over)..];
         let texts = keys.iter().map(|key| chart.text(key, &[("node", &name)])).chain([name.clone()]).collect();
-        canvas.bar(lane, lane.bar, Bar { from_us: leader.from_us, until_us: leader.until_us, style: SpanStyle::Tinted(Role::Ink), texts });
+        canvas.bar(
+            lane,
+            lane.bar,
+            Bar { from_us: leader.from_us, until_us: leader.until_us, style: SpanStyle::Tinted(Role::Ink), texts },
+        );
     }
     for leader in &chart.leaders {
         let own = chart.outages.iter().filter(|outage| outage.node == leader.node);
@@ -90,7 +105,9 @@ pub(super) fn draw_expiries(canvas: &mut Canvas<'_>) {
     let (chart, layout) = (canvas.chart, canvas.layout);
     let Some(service) = layout.lane(Subject::Service) else { return };
     for lease in chart.leases.iter().rev().filter(|lease| lease.end == End::Expiry) {
-        let Some(lane) = layout.lane(Subject::Client(lease.token.client)).filter(|_| canvas.shows(lease.until_us)) else { continue };
+        let Some(lane) = layout.lane(Subject::Client(lease.token.client)).filter(|_| canvas.shows(lease.until_us)) else {
+            continue;
+        };
         let dot = Point::new(canvas.x(lease.until_us), lane.bar.top - (lane.headroom.height / 2.0 + 1.0).min(29.0));
         let foot = if dot.y < service.bar.top { service.bar.bottom() } else { service.bar.top };
         canvas.sheet.push(Shape::line(dot, Point::new(dot.x, foot)).outlined(Role::Ink, 2.5));

@@ -6,7 +6,7 @@ use super::layout::{Lane, Layout, Subject};
 use crate::base::NodeId;
 use crate::drawing::geometry::Point;
 use crate::drawing::lanes::Label;
-use crate::drawing::scene::{Anchor, Role};
+use crate::drawing::scene::{Anchor, Role, Text};
 use crate::systems::lock::checks::history::{End, Grant, OPEN};
 use crate::words::{self, render};
 
@@ -27,7 +27,13 @@ pub(super) fn draw_name(canvas: &mut Canvas<'_>, lane: &Lane) {
 pub(super) fn draw_state(canvas: &mut Canvas<'_>, lane: &Lane) {
     let columns = canvas.layout.columns;
     if !columns.is_narrow && lane.subject != Subject::Storage {
-        write_beside(canvas, lane, (columns.side.left, columns.side.width + 10.0), 15.0, state(canvas.chart, canvas.layout, lane.subject));
+        write_beside(
+            canvas,
+            lane,
+            (columns.side.left, columns.side.width + 6.0),
+            15.0,
+            state(canvas.chart, canvas.layout, lane.subject),
+        );
     }
 }
 
@@ -35,7 +41,8 @@ pub(super) fn draw_state(canvas: &mut Canvas<'_>, lane: &Lane) {
 fn write_beside(canvas: &mut Canvas<'_>, lane: &Lane, (left, width): (f64, f64), size: f64, (heading, role, remark): Caption) {
     let is_thin = matches!(lane.subject, Subject::Node(_) | Subject::Leader) || lane.headroom.height + lane.bar.height < 42.0;
     let short = Label::new(heading, if is_thin { 14.0 } else { size }, role).bold().within(width);
-    let long = short.clone().line(if is_thin { "" } else { &remark }, 13.0, Role::Muted).within(width);
+    let has_room = !is_thin && Text::width_of(&remark, Text::LEAST) <= width;
+    let long = short.clone().line(if has_room { &remark } else { "" }, 13.0, Role::Muted).within(width);
     let at = Point::new(left, lane.bar.middle().y);
     [long, short].iter().find_map(|label| canvas.sheet.label(label, &[(at, Anchor::Start), (at.by(0.0, -8.0), Anchor::Start)]));
 }
@@ -45,7 +52,8 @@ fn folded(chart: &Chart, layout: &Layout) -> Vec<NodeId> {
 }
 
 fn name(chart: &Chart, layout: &Layout, subject: Subject, is_short: bool) -> Caption {
-    let title = |key: &str, n: usize| chart.title(&format!("{key}{}", if is_short { "-short" } else { "" }), &[("n", &n.to_string())]);
+    let title =
+        |key: &str, n: usize| chart.title(&format!("{key}{}", if is_short { "-short" } else { "" }), &[("n", &n.to_string())]);
     match subject {
         Subject::Client(client) => {
             let token = chart.holds_of(client).next_back().map_or(String::new(), |hold| chart.token(hold.fence));
@@ -107,7 +115,8 @@ fn client_state(chart: &Chart, client: NodeId) -> Caption {
     let since = |key: &str, at_us: u64| chart.text(key, &[("length", &chart.duration(chart.now_us.abs_diff(at_us)))]);
     let hold = chart.holds_of(client).rfind(|hold| hold.covers(chart.now_us));
     let wait = chart.waits.iter().rfind(|wait| wait.client == client);
-    let has_lost_write = chart.stored().and_then(|value| chart.overwritten_by(value)).is_some_and(|lost| lost.write.token.client == client);
+    let has_lost_write =
+        chart.stored().and_then(|value| chart.overwritten_by(value)).is_some_and(|lost| lost.write.token.client == client);
     let (key, role, remark) = match (hold, wait) {
         (Some(hold), _) if hold.backed_until_us <= chart.now_us => {
             ("mistaken-now", Role::Violated, chart.text(if chart.is_on_raft { "no-lease" } else { "no-majority" }, &[]))
@@ -115,7 +124,9 @@ fn client_state(chart: &Chart, client: NodeId) -> Caption {
         (Some(_), _) if has_lost_write => ("lost-write", Role::Ink, chart.text("although", &[])),
         (None, _) if has_lost_write => ("lost-write", Role::Ink, String::new()),
         (Some(hold), _) if chart.is_excess(hold) => ("excess", Role::Violated, String::new()),
-        (Some(hold), _) => (if chart.permits > 1 { "holds-permit" } else { "holds" }, chart.hue(client), since("relies", hold.until_us)),
+        (Some(hold), _) => {
+            (if chart.permits > 1 { "holds-permit" } else { "holds" }, chart.hue(client), since("relies", hold.until_us))
+        }
         (None, Some(wait)) if wait.until_us == OPEN => ("waiting", Role::Ink, since("since", wait.from_us)),
         (None, Some(wait)) if wait.has_failed => ("no-lock", Role::Ink, since("gave-up-ago", wait.until_us)),
         (None, _) => {
@@ -144,7 +155,12 @@ fn grant_state(chart: &Chart, grants: &[Grant], node: Option<NodeId>) -> Caption
         }
         [_, ..] => plain("grants"),
         [] if chart.delays.last().is_some_and(|delay| delay.until_us == OPEN) => plain("delay"),
-        [] if chart.expired_keys_block && !chart.is_on_raft && own().next_back().is_some_and(|grant| grant.end == End::Expiry) => plain("blocked"),
+        [] if chart.expired_keys_block
+            && !chart.is_on_raft
+            && own().next_back().is_some_and(|grant| grant.end == End::Expiry) =>
+        {
+            plain("blocked")
+        }
         [] => plain("free"),
     }
 }

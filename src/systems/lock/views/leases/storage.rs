@@ -27,7 +27,12 @@ pub(super) fn draw_values(canvas: &mut Canvas<'_>, lane: &Lane) {
         if has_many_keys {
             texts[0] = format!("{} = {}", words::key_name(value.write.key.into()), texts[0]);
         }
-        vec![Bar { from_us: value.from_us, until_us: value.until_us, style: SpanStyle::Solid(chart.hue(value.write.token.client)), texts }]
+        vec![Bar {
+            from_us: value.from_us,
+            until_us: value.until_us,
+            style: SpanStyle::Solid(chart.hue(value.write.token.client)),
+            texts,
+        }]
     });
     canvas.stack(lane, groups.collect());
     canvas.faults(lane, Area { top: lane.bar.top - 18.0, height: 16.0, ..lane.bar }, chart.storage());
@@ -77,7 +82,9 @@ fn draw_path(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write, width: f64) {
     }
     let tip = Point::new(turn.x, lane.bar.top - 1.0);
     match write.outcome {
-        Outcome::InFlight | Outcome::Verifying => canvas.sheet.push(Shape::line(turn, tag_center(canvas, lane, write)).outlined(hue, width)),
+        Outcome::InFlight | Outcome::Verifying => {
+            canvas.sheet.push(Shape::line(turn, tag_center(canvas, lane, write)).outlined(hue, width))
+        }
         Outcome::Accepted => canvas.sheet.arrow(turn, tip, hue, width, Head::Filled),
         Outcome::Rejected | Outcome::Lost => {
             let arm = (2.0 * width).max(4.0);
@@ -98,7 +105,8 @@ fn tag_center(canvas: &Canvas<'_>, lane: &Lane, write: &Write) -> Point {
 /// Draws a write's value and fencing token on its arrow, if there is room.
 fn draw_tag(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write) {
     let chart = canvas.chart;
-    let (hue, value, token) = (chart.hue(write.write.token.client), write.write.value.to_string(), chart.token(write.write.fence));
+    let (hue, value, token) =
+        (chart.hue(write.write.token.client), write.write.value.to_string(), chart.token(write.write.fence));
     let title = chart.text("write", &[("value", &value)]);
     let joined = |first: &str| if token.is_empty() { first.to_owned() } else { format!("{first}, {token}") };
     let outcome = match write.outcome {
@@ -108,7 +116,11 @@ fn draw_tag(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write) {
         Outcome::Accepted => "accepted",
         Outcome::Rejected => "rejected",
     };
-    canvas.note(lane, write.until_us, &format!("{}, {}, {}", chart.name(write.write.token.client), joined(&title), chart.text(outcome, &[])));
+    canvas.note(
+        lane,
+        write.until_us,
+        &format!("{}, {}, {}", chart.name(write.write.token.client), joined(&title), chart.text(outcome, &[])),
+    );
     let center = tag_center(canvas, lane, write);
     let pill = Label::new(&token, 13.0, Role::OnEpoch).bold();
     let heading = Label::new(&title, 17.0, Role::Ink).bold();
