@@ -93,7 +93,7 @@ fn the_large_figure_answers_each_lesson() {
     for (id, figure) in [
         ("lock/first-lock", "Time with the lock: 6.6 s. Client 1, from a lease of 10 s."),
         ("lock/holder-crash", "Lock blocked for: 9.6 s. After client 1 crashed."),
-        ("lock/clock-jump", "Lock holders: 2. Client 1 and client 2. Only 1 is allowed."),
+        ("lock/clock-jump", "Lock holders: 2. Client 1 and client 2."),
         ("lock/raft-leader-crash", "Time without a leader: 193 ms. Client 1 still holds the lock."),
     ] {
         let lesson = library::compiled(id).expect("a scenario").expect("it compiles");

@@ -362,7 +362,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("leases.token-rejected", "{token} was rejected"),
     ("leases.write-rejected", "{value} was rejected"),
     ("leases.holders", "lock holders"),
-    ("leases.allowed", "only {n} {n|is|are} allowed"),
+    ("leases.allowed", "only {n} are allowed"),
     ("leases.client-fails", "{client} got no lock"),
     ("leases.time-without-leader", "time without a leader"),
     ("leases.still-holds", "{client} still holds the lock"),

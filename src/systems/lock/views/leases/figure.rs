@@ -54,7 +54,7 @@ fn holders_of(chart: &Chart, key: u32) -> Figure {
 
 fn too_many_holders(chart: &Chart) -> Option<Figure> {
     let contested = chart.holds_now().find(|hold| chart.is_contested(hold))?;
-    let remark = chart.title("allowed", &[("n", &chart.permits.to_string())]);
+    let remark = if chart.permits > 1 { chart.title("allowed", &[("n", &chart.permits.to_string())]) } else { String::new() };
     Some(Figure { remark, is_violated: true, ..holders_of(chart, contested.key) })
 }
 

@@ -67,7 +67,7 @@ impl Layout {
         let nodes_agree = chart.is_on_raft || chart.nodes_agree(from_us);
         let lanes = stack(&choose(chart, nodes_agree, &columns), columns.plot);
         let storage = lanes.last().map_or(0.0, |lane| lane.headroom.height + lane.bar.height);
-        let height = (storage - 30.0).clamp(124.0, 184.0).min(columns.side.height);
+        let height = (storage - 4.0).clamp(124.0, 184.0).min(columns.side.height);
         let figure = columns.side.split_top(if columns.is_narrow { 0.0 } else { columns.side.height - height }).1;
         Layout { columns, axis, overhang, lanes, figure, nodes_agree }
     }
