@@ -222,6 +222,9 @@ impl Run for Pair {
         cuts() -> Vec<Cut>;
         latest_operations(client: NodeId) -> Vec<OperationView>;
         is_stale(operation: &OperationView) -> bool;
+        is_lost(operation: &OperationView) -> bool;
+        places() -> Vec<(&'static str, Vec<NodeId>)>;
+        round_trip_us(from: NodeId, to: NodeId) -> Option<u64>;
         is_unsupported(operation: &OperationView) -> bool;
         detour(operation: &OperationView) -> Option<[NodeId; 2]>;
         operations(most: usize) -> Vec<OperationView>;

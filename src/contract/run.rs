@@ -95,6 +95,18 @@ pub trait Run {
     fn is_stale(&self, _operation: &OperationView) -> bool {
         false
     }
+    /// See [`System::is_lost`](super::system::System::is_lost).
+    fn is_lost(&self, _operation: &OperationView) -> bool {
+        false
+    }
+    /// See [`System::places`](super::system::System::places).
+    fn places(&self) -> Vec<(&'static str, Vec<NodeId>)> {
+        Vec::new()
+    }
+    /// The shortest round trip that the distance between two nodes allows; `None` if the nodes have no locations.
+    fn round_trip_us(&self, _from: NodeId, _to: NodeId) -> Option<u64> {
+        None
+    }
     /// Whether an operation failed only because the system does not have its data type.
     fn is_unsupported(&self, _operation: &OperationView) -> bool {
         false

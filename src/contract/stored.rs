@@ -13,6 +13,8 @@ pub struct Stored {
     pub copies: Option<(usize, usize)>,
     /// The cluster's last acknowledged write, if this node is its client or a leader.
     pub(crate) acknowledged: Option<AcknowledgedWrite>,
+    /// The key of a text that says what the pending items are.
+    pub(crate) pending_kind: Option<&'static str>,
 }
 
 /// A write that its client was told is done.

@@ -18,6 +18,8 @@ pub struct Tally {
     pub unknown: u64,
     /// `None` if the system does not count them.
     pub anomalies: Option<Anomalies>,
+    /// See [`System::lost_writes`](super::system::System::lost_writes).
+    pub(crate) lost_writes: Option<u64>,
     /// Median latency of the served requests among the latest 1,000 that returned; `None` if there are none.
     pub median_us: Option<u64>,
 }
@@ -43,6 +45,6 @@ impl Tally {
         latencies.sort_unstable();
         let middle = |last: usize| latencies[last / 2].midpoint(latencies[last.div_ceil(2)]);
         let [served, refused, unknown] = ["ok", "fail", "unknown"].map(|outcome| history.count(outcome) as u64);
-        Tally { served, refused, unknown, anomalies, median_us: latencies.len().checked_sub(1).map(middle) }
+        Tally { served, refused, unknown, anomalies, lost_writes: None, median_us: latencies.len().checked_sub(1).map(middle) }
     }
 }

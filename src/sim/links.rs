@@ -49,7 +49,8 @@ impl Distances {
         Distances { places, delays_us: (0..count).map(|from| (0..count).map(|to| delay_us(from, to)).collect()).collect() }
     }
 
-    fn delay_us(&self, (from, to): Link) -> Option<(u64, u64)> {
+    /// The least and the greatest delay of a link.
+    pub(crate) fn delay_us(&self, (from, to): Link) -> Option<(u64, u64)> {
         let place = |node: NodeId| self.places.get(node.index()).map(|place| usize::from(*place));
         self.delays_us.get(place(from)?)?.get(place(to)?).copied()
     }

@@ -949,6 +949,8 @@ export interface RulesText {
 export interface RunSummary {
   /** Whether this is the first or the second run. */
   run: Which;
+  /** The heading above its stage, such as `CP store`. */
+  title: string;
   /** The broken rules that are on. */
   broken: Array<MutantRow>;
   /** Whether its history is linearizable; null if the system has no History view. */
@@ -963,11 +965,11 @@ export interface RunSummary {
   violated: number;
   /** The results of its requests. */
   tally: Array<{
-    /** `served`, `refused`, `unknown`, `stale-reads`, `conflicts` or `median`. */
+    /** `served`, `refused`, `unknown`, `stale-reads`, `conflicts`, `lost` or `median`. */
     id: string;
     /** The heading of its column. */
     label: string;
-    /** A count, or microseconds. There is no median without a served request. */
+    /** A count, or microseconds. null if it is not known, such as the median without a served request. */
     value: number | null;
     /** The value with its unit, or a dash. */
     text: string;

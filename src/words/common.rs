@@ -90,6 +90,9 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("result.other-type", "other data type"),
     ("result.not-swapped", "not swapped"),
     ("result.stale", "{result}, stale"),
+    ("result.lost", "{result}, then lost"),
+    ("place.round-trip", "{time} round trip"),
+    ("place.between", "From {from} to {to} and back: {time}."),
     ("result.detour", "{result} at {server}, not {first}"),
     ("result.after", "{result} ({time})"),
     ("result.for", "{result} for {time}"),
@@ -394,6 +397,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("tally.unknown", "Unknown"),
     ("tally.stale-reads", "Stale reads"),
     ("tally.conflicts", "Conflicts"),
+    ("tally.lost", "Lost"),
     ("tally.median", "Median"),
     // Actions that would have no effect
     ("error.nothing-to-do", "There is nothing to do: {why}."),

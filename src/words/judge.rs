@@ -59,6 +59,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("judge.is-stuck", "the check stopped here"),
     ("judge.range", "Operations {first} to {last} of {all}"),
     ("judge.selection", "Evidence: {n} of {all} {all|operation|operations}"),
+    ("judge.omitted", "{n} more"),
+    ("judge.selection.beside", "{n} of {all} {all|operation|operations}, called at the same times as the evidence"),
     ("judge.selection.part", "{n} of the evidence's {all} operations"),
     // No contradiction
     ("judge.empty", "There are no operations to check."),

@@ -54,8 +54,8 @@ pub(crate) fn copies(lang: Lang, stored: &Stored) -> Option<String> {
     Some(format(lang, "stored.copies", &[("has", &has.to_string()), ("needs", &needs.to_string())]))
 }
 
-/// A request and its result, with and without its duration: `put x 7: done after 21 ms`, `put x 7: done`.
-pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_us: u64) -> [String; 2] {
+/// What the client was told, and what was wrong with it: `returned 1, stale`.
+pub(crate) fn outcome(lang: Lang, run: &dyn Run, operation: &OperationView) -> String {
     let response = operation.response.as_deref().unwrap_or_default();
     let outcome = if response.starts_with(|first: char| first.is_ascii_digit() || first == '-') {
         format(lang, "result.value", &[("value", &response.replace(" | ", ", "))])
@@ -67,11 +67,16 @@ pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_u
         known(response).or(systems_own).or_else(|| known(operation.outcome)).unwrap_or_default().to_owned()
     };
     let outcome = if run.is_stale(operation) { format(lang, "result.stale", &[("result", &outcome)]) } else { outcome };
-    let outcome = match run.detour(operation).map(|servers| servers.map(|server| render::node(lang, run.naming(), server))) {
+    let outcome = if run.is_lost(operation) { format(lang, "result.lost", &[("result", &outcome)]) } else { outcome };
+    match run.detour(operation).map(|servers| servers.map(|server| render::node(lang, run.naming(), server))) {
         Some([first, server]) => format(lang, "result.detour", &[("result", &outcome), ("server", &server), ("first", &first)]),
         None => outcome,
-    };
-    let short = format!("{}: {outcome}", operation.request);
+    }
+}
+
+/// A request and its result, with and without its duration: `put x 7: done after 21 ms`, `put x 7: done`.
+pub(crate) fn result(lang: Lang, run: &dyn Run, operation: &OperationView, now_us: u64) -> [String; 2] {
+    let short = format!("{}: {}", operation.request, outcome(lang, run, operation));
     let took_us = operation.returned_us.unwrap_or(now_us).saturating_sub(operation.invoked_us);
     if took_us < 1_000 {
         return [short.clone(), short];

@@ -144,7 +144,7 @@ fn evidence_is_shown_whole_however_far_apart() {
     let judged = judged(history(&format!("1 write 1001, {filler}1 write 1002, {filler}2 read 1001")), Linearizable);
     for (width, height) in [(320.0, 90.0), (500.0, 90.0), (1200.0, 600.0)] {
         let scene = judged.view(Lang::En).lanes(Position::Evidence, &ViewOptions::sized(width, height));
-        for label in ["write x = 1001", "write x = 1002", "read x = 1001", "+5000"] {
+        for label in ["write x = 1001", "write x = 1002", "read x = 1001", "5000 more"] {
             assert!(texts(&scene).contains(&label), "{label} at {width}: {:?}", texts(&scene));
         }
         assert!(scene.shapes.iter().map(|shape| shape.bounds()).all(|(_, _, right, bottom)| right <= width && bottom <= height));

@@ -11,3 +11,4 @@ mod replicas;
 mod requests;
 mod space_time;
 mod stage;
+mod stores;

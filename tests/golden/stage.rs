@@ -48,13 +48,13 @@ pub(super) fn texts(scene: &Scene) -> Vec<(&str, Edges)> {
 }
 
 #[track_caller]
-fn assert_shows(scene: &Scene, wanted: &str) {
+pub(super) fn assert_shows(scene: &Scene, wanted: &str) {
     let all: Vec<&str> = texts(scene).into_iter().map(|(text, _)| text).collect();
     assert!(all.contains(&wanted), "{wanted} is not in {all:?}");
 }
 
 #[track_caller]
-fn assert_says(scene: &Scene, id: &str, wanted: &str) {
+pub(super) fn assert_says(scene: &Scene, id: &str, wanted: &str) {
     let label = scene.find(id).and_then(|shape| shape.label.clone()).unwrap_or_default();
     assert!(label.contains(wanted), "{wanted} is not in: {label}");
 }

@@ -121,13 +121,13 @@ test("a finished lesson stays finished when a setting of the second run prevents
   const { page } = await lab.visit(t, { path: "?tab=settings#store/one-partition", calm: true });
   await press(page);
   await call(page, "look", "focusOn", "second");
-  const quorum = page.locator("#setting-w");
+  const quorum = page.locator("#setting-r");
   await quorum.fill("3");
   await quorum.press("Enter");
   await page.locator(".steps li.missed").first().waitFor();
   await page.getByRole("heading", { name: "What happened" }).waitFor();
   assert.match(await story(page), /Settings changed\..*: 3 \(AP\)\./);
-  assert.doesNotMatch(await story(page), /AP always answered/);
+  assert.doesNotMatch(await story(page), /AP stayed available/);
 });
 
 test("earlier runs are in one menu, which names their settings", async (t) => {

@@ -6,6 +6,8 @@ import { misplaced } from "./layout.mjs";
 
 const lab = laboratory();
 const pair = { calm: true, path: "#store/one-partition" };
+/** A pair without switches, which therefore offers the conflict rule. */
+const counter = { calm: true, path: "#store/counter" };
 
 const button = (within, name) => within.getByRole("button", { name, exact: true });
 const results = (page, run) => page.getByRole("group", { name: `Results of ${run}` });
@@ -40,10 +42,10 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
   await results(page, "AP").waitFor();
   await steps(page, 2);
   await page.locator(".caption-text", { hasText: /CP refuse.*AP/ }).waitFor();
-  await steps(page, 5);
+  await steps(page, 3);
   for (const [run, refused, stale] of [
-    ["CP", 2, 0],
-    ["AP", 0, 2],
+    ["CP", 1, 0],
+    ["AP", 0, 1],
   ]) {
     await counts(page, run, "refused", refused);
     await counts(page, run, "stale-reads", stale);
@@ -55,22 +57,9 @@ test("a newcomer answers 'CP or AP?' from the opening page", async (t) => {
     .getByText(/^Not linearizable.*not promise/)
     .waitFor();
   await shows(page, "AP", /^R1.*x = 2/);
+  await page.locator("netsplit-views .chip", { hasText: "Each keeps its own promise" }).waitFor();
+  await page.locator("netsplit-story").getByText("This is the CAP theorem").waitFor();
   await visit.assertAccessible();
-
-  await steps(page, 7);
-  for (const run of ["CP", "AP"]) for (const n of [1, 2, 3]) await shows(page, run, new RegExp(`^R${n}.*x = 3`));
-  await page.getByRole("combobox", { name: "AP: Conflict rule" }).selectOption({ label: "siblings" });
-  await shows(page, "AP", /^R1.*x = (2\D+3|3\D+2)/);
-  await page.locator(".steps li.done").nth(6).waitFor();
-  assert.equal((await plan(page)).interventions.length, 7);
-  await page.getByText("The explanation describes the scenario's original settings.").waitFor();
-  await page
-    .locator("netsplit-story")
-    .getByText(/siblings keep both/i)
-    .waitFor();
-
-  await button(page, "CRDT").press("Enter");
-  await page.locator(".story-choices [aria-pressed=true]:focus", { hasText: "CRDT" }).waitFor();
 
   await page.getByRole("link", { name: /^Next:/ }).click();
   await page.getByRole("heading", { name: /^Nothing fails/ }).waitFor();
@@ -97,7 +86,7 @@ test("an action on the second stage reaches both runs, and Details follow that s
 test("a setting changes one run, and an impossible one is refused with the reason", async (t) => {
   const { page } = await lab.visit(t, pair);
   const before = await plan(page);
-  await button(page, "AP").click();
+  await button(page, "AP store").click();
   await button(page, "Details").click();
   await page.getByRole("tab", { name: "Settings" }).click();
   const setR = async (value) => {
@@ -125,12 +114,15 @@ test("a request chooses its own quorum, and an unknown outcome is not counted as
   await counts(page, "AP", "refused", 0);
 });
 
-test("a phone switches between the runs", async (t) => {
+test("a phone shows the results of both runs, and switches between their stages", async (t) => {
   const { page } = await lab.visit(t, { ...pair, size: sizes.phone, touch: true });
   await steps(page, 2);
   await counts(page, "CP", "refused", 1);
-  await button(page, "AP").tap();
-  await counts(page, "AP", "refused", 0);
+  await steps(page, 3);
+  await counts(page, "AP", "stale-reads", 1);
+  const [both, time] = await Promise.all(["netsplit-results", "netsplit-time"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(both.y + both.height <= time.y, "the results of both runs are in view");
+  await button(page, "AP store").tap();
   await shows(page, "AP", /^R1.*x = 2/);
   assert.equal(await page.locator("netsplit-stage").count(), 1);
   assert.deepEqual(await misplaced(page, { touch: true }), []);
@@ -151,7 +143,7 @@ test("a saved picture has both runs, a single store keeps its table, and other s
   const svg = await page.evaluate(() =>
     document.querySelector("netsplit-lab").app.lab.svg("cluster", { width: 960, height: 600, both: true }),
   );
-  assert.match(svg.value, />CP<.*>Served<.*>AP<.*>Served</s);
+  assert.match(svg.value, />CP store<.*>Served<.*>AP store<.*>Served</s);
   await page.evaluate(() => void (location.hash = "#store/minority-refuses"));
   await stage(page, "AP").waitFor({ state: "detached" });
   await figure(page, "CP", "served").waitFor();
@@ -161,10 +153,10 @@ test("a saved picture has both runs, a single store keeps its table, and other s
 
 test("the caption gives both results of each request", async (t) => {
   const { page } = await lab.visit(t, pair);
+  await steps(page, 2);
+  await says(page, 'Client 1 sent "put x 2": CP refuses it, but AP acknowledges it.');
   await steps(page, 3);
   await says(page, 'Client 2 sent "get x": CP answers "1", and AP answers "1" (stale).');
-  await steps(page, 5);
-  await says(page, 'Client 1 sent "get x": CP refuses it, but AP answers "2" (stale).');
 });
 
 test("a request from the form leaves out the quorum that was not chosen", async (t) => {
@@ -200,20 +192,21 @@ test("an extra write does not tick the step that reads", async (t) => {
 });
 
 test("the explanation offers the conflict rules, and a phone shows the run that changes", async (t) => {
-  const visit = await lab.visit(t, { ...pair, size: sizes.phone, touch: true });
+  const visit = await lab.visit(t, { ...counter, size: sizes.phone, touch: true });
   const { page } = visit;
-  await steps(page, 7);
+  await steps(page, 4);
+  await counts(page, "Run 1", "lost", 1);
   await button(page, "What happened").tap();
   await visit.assertAccessible();
-  await button(page.getByRole("group", { name: "AP: Conflict rule" }), "siblings").tap();
-  await shows(page, "AP", /^R1.*x = (2\D+3|3\D+2)/);
-  await page.locator("netsplit-titles").getByText("Conflict rule").waitFor();
+  await button(page.getByRole("group", { name: "Run 1: Conflict rule" }), "siblings").tap();
+  await page.locator("netsplit-titles [data-focus]", { hasText: /^Run 1Conflict rule: siblings/ }).waitFor();
+  await figure(page, "Run 1", "lost").filter({ hasText: "0" }).waitFor({ state: "attached" });
 });
 
 test("trying a conflict rule leaves no copy of the run behind", async (t) => {
-  const { page } = await lab.visit(t, pair);
+  const { page } = await lab.visit(t, counter);
   await steps(page, 1);
-  await page.getByRole("combobox", { name: "AP: Conflict rule" }).selectOption({ label: "siblings" });
+  await page.getByRole("combobox", { name: "Run 1: Conflict rule" }).selectOption({ label: "siblings" });
   await says(page, "Conflict rule: siblings.");
   assert.equal(await page.getByText(/^Back to/).count(), 0);
 });
@@ -221,10 +214,8 @@ test("trying a conflict rule leaves no copy of the run behind", async (t) => {
 test("a laptop keeps the history strip and the next step in view", async (t) => {
   const { page } = await lab.visit(t, { ...pair, size: { width: 1280, height: 700 } });
   await results(page, "AP").locator("canvas").waitFor();
-  await steps(page, 5);
-  await button(page.locator("netsplit-actions"), "Heal the network").click();
-  await seek(page, 7_000_000);
-  const step = await button(page, "Read again: all copies agree").boundingBox();
+  await steps(page, 2);
+  const step = await button(page, "Read x on side B").boundingBox();
   const story = await page.locator("netsplit-story").boundingBox();
   assert.ok(step.y + step.height <= story.y + story.height);
 });

@@ -265,8 +265,8 @@ export const states = [
     name: "two runs",
     enter: async (page) => {
       await page.evaluate(() => void (location.hash = "#store/one-partition"));
-      await page.getByRole("button", { name: "AP", exact: true }).click();
-      await page.locator("netsplit-titles [data-focus] select").waitFor();
+      await page.getByRole("button", { name: "AP store", exact: true }).click();
+      await page.locator("netsplit-titles [data-focus]", { hasText: "AP store" }).waitFor();
     },
   },
 ];

@@ -83,7 +83,7 @@ fn scenarios_and_broken_rules_are_listed_as_they_were() {
 
 #[test]
 fn two_runs_and_a_judgment_are_reported_as_they_were() {
-    let two_runs = printed("run store/one-partition --steps --json", 0);
+    let two_runs = printed("run tests/released/c7c1986/two-stores.toml --steps --json", 0);
     assert_kept(include_str!("c7c1986/run-two-stores.jsonl"), &two_runs, &["type", "run", "key", "property", "status"]);
     let judgment = printed("check examples/histories/stale-read.edn --json", 1);
     assert_kept(

@@ -234,7 +234,7 @@ fn the_time_limit_does_not_take_a_step_from_a_slow_reader() {
 fn a_step_whose_action_was_replayed_before_its_turn_is_given_up_in_time() {
     let scenario = built_in("store/one-partition");
     let mut plan = with_steps(&scenario).expect("it opens");
-    plan.second.as_mut().expect("a pair").settings.push(setting("w", 3));
+    plan.second.as_mut().expect("a pair").settings.push(setting("r", 3));
     let mut lab = opened(&scenario, &plan);
     seek(&mut lab, 20_000_000);
     assert!(lab.goal_reached() && met(&lab).contains(&None), "{:?}", lab.step_ends());

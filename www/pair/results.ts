@@ -17,20 +17,24 @@ class Results extends Part {
     const { lab, look, run } = this.app;
     // These need the height.
     const rows = (look.view !== "space-time" && !run.comparing && lab?.summaries()) || [];
-    const shown = rows.filter((row) => look.showsBoth || row.run === run.focus);
-    this.hidden = shown.length === 0;
+    this.hidden = rows.length === 0;
     render(
-      shown.map((row) => this.#result(row)),
+      rows.map((row) => this.#result(row)),
       this,
     );
     for (const canvas of this.querySelectorAll("canvas")) this.#paint(canvas);
   }
 
   #result({ run, name, tally, standing }: RunSummary) {
+    const { look, run: open } = this.app;
+    const figures = tally.map(
+      ({ id, label, value, text }) => html`<div data-figure=${id} ?data-none=${!value}><dt>${label}</dt><dd>${text}</dd></div>`,
+    );
     return html`
-      <div role="group" aria-label=${t("Results of {run}", { run: name })}>
-        <dl class="tally">${tally.map(({ id, label, text }) => html`<div data-figure=${id}><dt>${label}</dt><dd>${text}</dd></div>`)}</dl>
-        ${standing && this.app.look.view === "cluster" ? this.#history(run, standing) : nothing}
+      <div role="group" aria-label=${t("Results of {run}", { run: name })} ?data-offstage=${!look.showsBoth && run !== open.focus}>
+        ${open.isPair ? html`<b class="result-name" aria-hidden="true">${name}</b>` : nothing}
+        <dl class="tally">${figures}</dl>
+        ${standing && look.view === "cluster" ? this.#history(run, standing) : nothing}
       </div>`;
   }
 
@@ -38,7 +42,7 @@ class Results extends Part {
   #history(run: Which, { status, promised, verdict, sentence }: StandingRow) {
     return html`
       <p class="run-verdict" title=${sentence}>
-        <strong ?data-broken=${promised && status === "violated"}>${capital(verdict)}.</strong> ${unbroken(sentence)}
+        <strong ?data-broken=${promised && status === "violated"}>${capital(verdict)}.</strong> <span>${unbroken(sentence)}</span>
       </p>
       <canvas aria-hidden="true" data-run=${run} @click=${() => this.#openHistory(run)}></canvas>`;
   }

@@ -7,11 +7,11 @@ import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 
-export const runButton = (app: App, { run, name, violated }: RunSummary) =>
+export const runButton = (app: App, { run, name, violated }: RunSummary, label = name) =>
   h(
     "button",
     { type: "button", key: run, "aria-pressed": String(run === app.run.focus), onclick: () => app.look.focusOn(run) },
-    h("span", { class: "run-name" }, name),
+    h("span", { class: "run-name" }, label),
     violated > 0 && verdictIcon("violated"),
   );
 

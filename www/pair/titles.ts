@@ -48,9 +48,10 @@ class Titles extends Part {
         h(
           "div",
           { "data-focus": row.run === focus },
-          isPair ? runButton(this.app, row) : h("strong", null, row.name),
+          isPair ? runButton(this.app, row, row.title) : h("strong", null, row.title),
           h("p", { class: "muted" }, row.about),
-          row.featured.map((setting) => this.#choice(row, setting)),
+          // A lesson's own switches take the place of these.
+          !this.app.lab?.lessonParts()?.switches.length && row.featured.map((setting) => this.#choice(row, setting)),
         ),
       ),
     );

@@ -1,6 +1,7 @@
 /** `<netsplit-views>`: the view tabs, the properties chip and the Details button. */
 
 import { singleKey } from "../app/preferences.ts";
+import type { RunSummary } from "../netsplit.js";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { verdictIcon } from "../ui/icons.ts";
 import { t } from "../ui/language.ts";
@@ -13,6 +14,13 @@ function summary(failed: number, passed: number, unknown: number) {
   return [passed > 0 && t("{n} {n|check passes|checks pass}", { n: passed }), unknown > 0 && t("{n} unknown", { n: unknown })]
     .filter(Boolean)
     .join(", ");
+}
+
+/** Replaces "All checks pass" above stale reads or lost writes, which a run may have without breaking its promise. */
+function promise(runs: RunSummary[]) {
+  const harmed = runs.find(({ tally }) => tally.some(({ id, value }) => value && (id === "stale-reads" || id === "lost")));
+  if (!harmed) return null;
+  return runs.length > 1 ? t("Each keeps its own promise") : t("{run} keeps its promise", { run: harmed.name });
 }
 
 class Views extends Part {
@@ -83,7 +91,7 @@ class Views extends Part {
     const verdicts = this.app.run.verdicts();
     const many = (status: string) => verdicts.filter((verdict) => verdict.status === status).length;
     const [violated, unknown, holds] = [many("violated"), many("unknown"), many("holds")];
-    const text = summary(violated, holds, unknown);
+    const text = (violated === 0 && holds > 0 && promise(lab.summaries())) || summary(violated, holds, unknown);
     const worst = violated > 0 ? "violated" : holds > 0 ? "holds" : "unknown";
     const most = { violated, holds, unknown }[worst];
     redraw(this.#chip, [worst, text], () => [

@@ -403,6 +403,19 @@ impl<S: System> Run for CheckedWorld<S> {
         S::is_stale(&self.checks, OpId { client: operation.client, n: operation.n })
     }
 
+    fn is_lost(&self, operation: &OperationView) -> bool {
+        operation.outcome == "ok" && S::is_lost(&self.checks, OpId { client: operation.client, n: operation.n })
+    }
+
+    fn places(&self) -> Vec<(&'static str, Vec<NodeId>)> {
+        self.world.deployment().places()
+    }
+
+    fn round_trip_us(&self, from: NodeId, to: NodeId) -> Option<u64> {
+        let distances = self.world.deployment().distances()?;
+        Some(distances.delay_us((from, to))?.0 + distances.delay_us((to, from))?.0)
+    }
+
     fn is_unsupported(&self, operation: &OperationView) -> bool {
         let op = OpId { client: operation.client, n: operation.n };
         self.world.history().invoked_at(operation.invoked_us).any(|own| own.op == op && is_unsupported::<S>(own))
@@ -445,7 +458,7 @@ impl<S: System> Run for CheckedWorld<S> {
 
     fn tally(&self) -> Tally {
         let tally = Tally::of(self.world.history(), S::anomalies(&self.world, &self.checks));
-        Tally { refused: tally.refused - self.unsupported, ..tally }
+        Tally { refused: tally.refused - self.unsupported, lost_writes: S::lost_writes(&self.checks), ..tally }
     }
 
     fn label(&self) -> Option<(&'static str, Note)> {

@@ -70,6 +70,21 @@ pub trait System: Deployment + 'static {
         None
     }
 
+    /// The number of writes that merges have removed from all copies although no write replaced them, if the system counts them.
+    fn lost_writes(_: &Self::Checks) -> Option<u64> {
+        None
+    }
+
+    /// Whether an operation is the latest such write of its client. The cluster view says so beside the client.
+    fn is_lost(_: &Self::Checks, _: OpId) -> bool {
+        false
+    }
+
+    /// The distant places, each with the key of its name and its nodes. The cluster view gives each place a panel.
+    fn places(&self) -> Vec<(&'static str, Vec<NodeId>)> {
+        Vec::new()
+    }
+
     /// Describes a node for display: its role, its fields and its log.
     fn portray(world: &World<Self>, node: NodeId) -> NodeDisplay;
 

@@ -20,6 +20,16 @@ pub(crate) enum Notes {
     Below(u8),
 }
 
+/// What the picture is about, and so needs room for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Subject {
+    Servers,
+    /// Each client has its latest outcome in large type.
+    Outcomes,
+    /// The same, and the sides are distant places whose servers are all linked.
+    Places,
+}
+
 /// The area of one side, or of the nodes that are on no side.
 pub(crate) struct Panel {
     pub(crate) area: Area,
@@ -60,6 +70,17 @@ impl Panel {
 impl Arrangement {
     /// Keeps `head` pixels at the top free. `sides` is empty if there is no partition.
     pub(crate) fn new(cluster: Cluster, options: &ViewOptions, head: f64, sides: &[Vec<NodeId>]) -> Arrangement {
+        Arrangement::about(Subject::Servers, cluster, options, head, sides)
+    }
+
+    /// Like [`Arrangement::new`], with room for a subject.
+    pub(crate) fn about(
+        subject: Subject,
+        cluster: Cluster,
+        options: &ViewOptions,
+        head: f64,
+        sides: &[Vec<NodeId>],
+    ) -> Arrangement {
         // Small nodes do not show their epoch, so they need the legend at the foot.
         let foot = if cluster.servers > 12 { STRIP } else { 0.0 };
         let stage = Area { left: 0.0, top: head, width: options.width, height: options.height - head - foot };
@@ -75,7 +96,13 @@ impl Arrangement {
         let mut rooms = Vec::new();
         for (n, panel) in panels.iter().enumerate() {
             let inner = panel.area.split_top(panel.header()).1.inset(margin - 2.0);
-            let (places, rest) = clients::place(panel, inner, options);
+            let roomy = (subject != Subject::Servers).then(|| clients::with_outcomes(panel, inner, subject)).flatten();
+            let (places, mut rest) = roomy.unwrap_or_else(|| clients::place(panel, inner, options));
+            if subject == Subject::Places && panel.servers.len() == 1 && panels.len() > 2 {
+                // Every other server stands lower, so that the link between its neighbors passes above it.
+                let drop = (rest.height - 82.0).clamp(0.0, rest.height * 0.34);
+                rest = if n % 2 == 0 { rest.split_top(rest.height - drop).0 } else { rest.split_top(drop).1 };
+            }
             put(n, &panel.clients, places);
             rooms.push((panel.servers.len(), rest));
         }

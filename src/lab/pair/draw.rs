@@ -30,7 +30,7 @@ impl Playback {
             return draw(self, options);
         }
         // A zoomed view would reach into the other half.
-        let half = ViewOptions { width: options.width * 0.49, camera: Default::default(), ..options.clone() };
+        let half = ViewOptions { width: options.width * 0.485, camera: Default::default(), ..options.clone() };
         let [first, second] = RunSide::BOTH.map(|run| self.with_focus(run, |lab| lab.column(view, &half, draw)));
         let (first, second) = first.zip(second)?;
         let mut scene = Scene::new(options.width, options.height, format!("{} {}", first.label, second.label));
@@ -43,9 +43,9 @@ impl Playback {
     }
 
     fn column(&self, view: &str, options: &ViewOptions, draw: Draw<'_>) -> Option<Scene> {
-        let RunSummary { row, standing, .. } = self.summary();
+        let RunSummary { row, title, standing, .. } = self.summary();
         let room = options.width - 2.0 * MARGIN;
-        let mut shapes = vec![text(MARGIN, 14.0, &row.name, 15.0, room / Text::BOLD).bold()];
+        let mut shapes = vec![text(MARGIN, 14.0, &title, 17.0, room / Text::BOLD).bold()];
         if options.height > VIEW_MIN.1 {
             shapes.push(text(MARGIN, 14.0 + LINE, &row.about, Text::LEAST, room).filled(Role::Muted));
         }
@@ -69,14 +69,17 @@ impl Playback {
 }
 
 fn draw_tally(shapes: &mut Vec<Shape>, figures: &[FigureRow], top: f64, room: f64) {
-    const SIZE: f64 = 16.0;
-    let need = |figure: &FigureRow| Text::width_of(&figure.label, Text::LEAST).max(Text::width_of(&figure.text, SIZE)) + 4.0;
-    let scale = room / figures.iter().map(need).sum::<f64>();
+    const SIZE: f64 = 18.0;
+    let need = |figure: &FigureRow| {
+        Text::width_of(&figure.label, Text::LEAST).max(Text::width_of(&figure.text, SIZE) * Text::BOLD) + 4.0
+    };
+    let spare = (room - figures.iter().map(need).sum::<f64>()) / figures.len() as f64;
     let mut left = MARGIN;
     for figure in figures {
-        let width = need(figure) * scale;
+        let width = need(figure) + spare;
         shapes.push(text(left, top + 16.0, &figure.label, Text::LEAST, width).filled(Role::Muted));
-        shapes.push(text(left, top + 16.0 + LINE, &figure.text, SIZE, f64::INFINITY).bold());
+        let number = text(left, top + 16.0 + LINE, &figure.text, SIZE, f64::INFINITY);
+        shapes.push(if figure.value.unwrap_or(0) > 0 { number.bold() } else { number.filled(Role::Muted) });
         left += width;
     }
 }

@@ -8,6 +8,7 @@ use crate::judge::Model;
 use crate::systems::entry;
 use crate::view::history::StandingRow;
 use crate::view::rows::MutantRow;
+use crate::words;
 use serde::Serialize;
 
 /// One run at the cursor.
@@ -20,6 +21,8 @@ pub struct RunSummary {
     /// The run's name and request counts.
     #[serde(flatten)]
     pub row: RunRow,
+    /// The heading above its stage, such as `CP store`.
+    pub title: String,
     /// The broken rules that are on.
     pub broken: Vec<MutantRow>,
     /// Whether its history is linearizable; `None` if the system has no History view.
@@ -55,10 +58,19 @@ impl Playback {
         RunSummary {
             run: self.focus(),
             row: self.run_row(self.focus()),
+            title: self.run_title(),
             broken: self.system().broken,
             standing: judged.then(|| self.history(Model::Linearizable).standing()),
             featured: self.featured(),
         }
+    }
+
+    /// The run's name, in the system's template `SYSTEM.run-title` if the system gave the name.
+    fn run_title(&self) -> String {
+        let (run, name, lang) = (self.session.run(), self.run_name(self.focus()), self.row_context().lang);
+        let key = format!("{}.run-title", run.info().id);
+        let is_titled = run.label().is_some_and(|(own, _)| own == name) && words::text(lang, &key).is_some();
+        if is_titled { words::format(lang, &key, &[("run", &name)]) } else { name }
     }
 
     fn featured(&self) -> Vec<FeaturedSetting> {

@@ -1,7 +1,7 @@
 //! The pictures at the cursor.
 
 use super::Playback;
-use crate::base::{Level, NodeId};
+use crate::base::{Level, NodeId, RunSide};
 use crate::contract::inspect::Status;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
@@ -44,7 +44,9 @@ impl Playback {
 
     /// The history up to the cursor, judged by one model.
     pub fn history(&self, model: Model) -> HistoryView<'_> {
-        HistoryView::of_run(self.session.run(), model, self.playing, self.row_context.lang)
+        let view = |run| HistoryView::of_run(run, model, self.playing, self.row_context.lang);
+        let (own, focus) = (view(self.session.run()), self.focus());
+        if self.is_pair() { own.beside(view(self.session.part(focus.other())), focus == RunSide::First) } else { own }
     }
 
     /// The History view for any model and position.

@@ -43,11 +43,11 @@ pub struct RunRow {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct FigureRow {
-    /// `served`, `refused`, `unknown`, `stale-reads`, `conflicts` or `median`.
+    /// `served`, `refused`, `unknown`, `stale-reads`, `conflicts`, `lost` or `median`.
     pub id: &'static str,
     /// The heading of its column.
     pub label: String,
-    /// A count, or microseconds. There is no median without a served request.
+    /// A count, or microseconds. `None` if it is not known, such as the median without a served request.
     pub value: Option<u64>,
     /// The value with its unit, or a dash.
     pub text: String,
@@ -138,7 +138,10 @@ impl Playback {
             counts.extend([("tally.stale-reads", anomalies.stale_reads), ("tally.conflicts", anomalies.conflicts)]);
         }
         let median = row("tally.median", tally.median_us, tally.median_us.map_or("–".to_owned(), |us| words::duration(lang, us)));
-        counts.into_iter().map(|(key, count)| row(key, Some(count), words::render::count(lang, count))).chain([median]).collect()
+        let counted = |key, count: Option<u64>| row(key, count, count.map_or("–".to_owned(), |n| words::render::count(lang, n)));
+        // Only merges are counted. A run that violates a property can lose writes in other ways, so it claims no zero.
+        let lost = tally.lost_writes.map(|n| counted("tally.lost", (n > 0 || self.session.run().fallen() == 0).then_some(n)));
+        counts.into_iter().map(|(key, count)| counted(key, Some(count))).chain(lost).chain([median]).collect()
     }
 
     /// The broken rules of the focused run.

@@ -178,6 +178,18 @@ impl System for Store {
         checks.reads().is_stale(op)
     }
 
+    fn lost_writes(checks: &StoreChecks) -> Option<u64> {
+        Some(checks.losses().map_or(0, checks::ap::Losses::count))
+    }
+
+    fn is_lost(checks: &StoreChecks, op: OpId) -> bool {
+        checks.losses().is_some_and(|losses| losses.is_latest(op))
+    }
+
+    fn places(&self) -> Vec<(&'static str, Vec<NodeId>)> {
+        if self.continents { continents::places(&self.config) } else { Vec::new() }
+    }
+
     fn portray(world: &World<Store>, node: NodeId) -> NodeDisplay {
         show::describe_node(world, node)
     }

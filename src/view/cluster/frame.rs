@@ -5,7 +5,7 @@ use super::{ClusterInput, FEW};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeView;
 use crate::contract::run::Run;
-use crate::drawing::arrangement::{Arrangement, Notes, Panel};
+use crate::drawing::arrangement::{Arrangement, Notes, Panel, Subject};
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::{Naming, Placement};
 use crate::drawing::scene::Shape;
@@ -20,6 +20,9 @@ pub(super) struct Frame<'a> {
     pub(super) notes: Vec<Notes>,
     pub(super) panels: Vec<Panel>,
     panel_of: Vec<usize>,
+    pub(super) subject: Subject,
+    /// The key of each panel's name, if the panels are places.
+    pub(super) places: Vec<&'static str>,
     /// Asked for the data of only those nodes that show it.
     pub(super) run: Option<&'a dyn Run>,
     pub(super) elections: Vec<Election>,
@@ -58,6 +61,8 @@ impl<'a> Frame<'a> {
             notes,
             panels,
             panel_of,
+            subject: Subject::Servers,
+            places: Vec::new(),
             run,
             elections,
             selected: object(&input.options.selected),

@@ -15,6 +15,8 @@ mod link;
 mod message;
 mod node;
 mod notes;
+mod outcome;
+mod places;
 mod remarks;
 mod sides;
 mod travel;
@@ -24,7 +26,7 @@ use super::sides::sides_of_links;
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
 use crate::contract::run::Run;
-use crate::drawing::arrangement::Arrangement;
+use crate::drawing::arrangement::{Arrangement, Subject};
 use crate::drawing::geometry::{Area, Point, octagon};
 use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
 use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
@@ -114,12 +116,11 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     let draft: Option<Vec<_>> =
         options.draft.as_ref().map(|draft| draft.iter().filter(|side| !side.is_empty()).cloned().collect());
     let head = if input.chips.is_empty() { 0.0 } else { layout::STRIP + 2.0 };
-    let frame =
-        Frame::new(input, run, elections, Arrangement::new(input.cluster(), options, head, draft.as_ref().unwrap_or(&sides)));
+    let frame = arrange(input, run, elections, head, draft.as_ref().unwrap_or(&sides));
     let mut scene = Scene::new(options.width, options.height, "");
     if options.naming == Naming::Full {
         scene.label = words::cluster_label(options.lang, input.nodes, input.messages.len(), input.now_us as u64, &input.names);
-        scene.label += &sides::sentences(&frame);
+        scene.label += &if frame.places.is_empty() { sides::sentences(&frame) } else { places::sentences(&frame) };
         scene.label += &votes::sentences(&frame);
     }
     let in_view = |node: &&NodeView| frame.placements.get(node.id.index()).is_some_and(|placement| frame.sees(placement));
@@ -128,12 +129,17 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     labels.take(Area { left: 0.0, top: 0.0, width: options.width, height: head });
     nodes.iter().for_each(|node| labels.take(frame.area(node)));
 
-    sides::draw(&mut scene, &mut labels, &frame);
+    if frame.places.is_empty() {
+        sides::draw(&mut scene, &mut labels, &frame);
+    } else {
+        places::draw(&mut scene, &mut labels, &frame);
+    }
     notes::draw(&mut labels, &frame, &nodes);
+    places::draw_round_trips(&mut labels, &frame);
     draw_legend(&mut labels, &frame);
     link::draw(&mut scene, &mut labels, &frame, &sides);
     votes::draw(&mut scene, &mut labels, &frame);
-    let has_lost_mark = sides::draw_cut(&mut scene, &mut labels, &frame, past);
+    let has_lost_mark = frame.places.is_empty() && sides::draw_cut(&mut scene, &mut labels, &frame, past);
     let placed = travel::place(&frame);
     message::draw_beneath(&mut scene, &frame, &placed);
     draw_nodes(&mut scene, &mut labels, &frame, &nodes);
@@ -144,6 +150,26 @@ pub(crate) fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: P
     }
     draw_chips(&mut scene.shapes, input.chips, Point::new(12.0, layout::STRIP / 2.0 + 4.0), options.width);
     scene
+}
+
+/// Gives a panel to each side of a partition or, if there is none, to each of the run's places.
+fn arrange<'a>(
+    input: &'a ClusterInput<'a>,
+    run: Option<&'a dyn Run>,
+    elections: Vec<votes::Election>,
+    head: f64,
+    sides: &[Vec<NodeId>],
+) -> Frame<'a> {
+    let (names, places): (Vec<_>, Vec<_>) = run.filter(|_| sides.is_empty()).map(Run::places).into_iter().flatten().unzip();
+    let (subject, groups) = match run.and_then(Run::label) {
+        _ if !places.is_empty() => (Subject::Places, &places[..]),
+        // A run has a label so that its results can be compared with those of another.
+        Some(_) => (Subject::Outcomes, sides),
+        None => (Subject::Servers, sides),
+    };
+    let mut frame = Frame::new(input, run, elections, Arrangement::about(subject, input.cluster(), input.options, head, groups));
+    (frame.subject, frame.places) = (subject, names);
+    frame
 }
 
 fn draw_nodes(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) {

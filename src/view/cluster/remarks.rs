@@ -54,6 +54,7 @@ fn on_items(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldV
     let more = (left_out > 0 && frame.placements[node.id.index()].is_large())
         .then(|| words::format(frame.options.lang, "stored.more", &[("n", &left_out.to_string())]));
     more.into_iter()
+        .chain(stored.pending_kind.map(|key| words::word(frame.options.lang, key).to_owned()))
         .chain(words::stage::copies(frame.options.lang, stored).filter(|_| node.status == NodeStatus::Running))
         .collect()
 }
@@ -97,7 +98,7 @@ fn results(frame: &Frame<'_>, run: &dyn Run, client: &NodeView, stored: &Stored)
 }
 
 /// The node's status, queue and clock, and its role if that is not written on it.
-fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
+pub(super) fn state(frame: &Frame<'_>, node: &NodeView) -> Vec<String> {
     let placement = frame.placements[node.id.index()];
     let mut texts = words::node_remarks(frame.options.lang, node, &frame.names);
     let title = inscription::title(frame, node);

@@ -48,16 +48,18 @@ impl HistoryView<'_> {
             top += LINE;
         }
         top += PADDING;
-        let layout = self.layout(position, options.width, options.height - top - LINE - PADDING);
-        scene.shapes.extend(self.shapes(&layout, options).into_iter().map(|shape| shape.moved(0.0, top)));
-        scene.push(text(MARGIN, top + layout.bottom() + AXIS + LINE / 2.0, layout.caption).filled(Role::Muted));
+        let bands = self.bands(position, options.width, options.height - top - LINE - PADDING);
+        scene.shapes.extend(bands.iter().flat_map(|band| self.shapes(band, options)).map(|shape| shape.moved(0.0, top)));
+        let caption = |last: &Layout| text(MARGIN, top + last.bottom() + AXIS + LINE / 2.0, &last.caption).filled(Role::Muted);
+        scene.shapes.extend(bands.last().map(caption));
         scene
     }
 
     /// Only the lanes, for a rectangle of any size. [`Shape::moved`] puts them into another scene.
     pub fn lanes(&self, position: Position, options: &ViewOptions) -> Scene {
-        let layout = self.layout(position, options.width, options.height);
-        Scene { shapes: self.shapes(&layout, options), ..Scene::new(options.width, options.height, layout.caption) }
+        let bands = self.bands(position, options.width, options.height);
+        let shapes = bands.iter().flat_map(|band| self.shapes(band, options)).collect();
+        Scene { shapes, ..Scene::new(options.width, options.height, bands.last().map_or("", |last| &last.caption)) }
     }
 
     /// The color of evidence and of text on it. Red is reserved for a broken promise.
@@ -69,9 +71,13 @@ impl HistoryView<'_> {
         let mut shapes = Vec::new();
         for (row, client) in layout.rows.iter().enumerate() {
             let y = layout.y(row);
-            let lane = Shape::line(Point::new(layout.gutter, y), Point::new(options.width - MARGIN, y));
+            // A stacked bar has its label where the lane would go on.
+            let end = layout.bars.iter().find(|bar| layout.stacked && bar.row == row).map(|bar| layout.area(bar).left);
+            let lane = Shape::line(Point::new(layout.gutter, y), Point::new(end.unwrap_or(options.width - MARGIN), y));
             shapes.push(lane.outlined(Role::Line, 1.0).faded(0.35));
-            shapes.push(text(MARGIN, y, fitted(&self.client(*client), layout.gutter - MARGIN - PADDING)).bold());
+            if row == 0 || layout.rows[row - 1] != *client {
+                shapes.push(text(MARGIN, y, fitted(&self.client(*client), layout.gutter - MARGIN - PADDING)).bold());
+            }
         }
         self.draw_axis(&mut shapes, layout, options.width);
         for bar in &layout.bars {
@@ -92,7 +98,8 @@ impl HistoryView<'_> {
         };
         for (offset, label) in &layout.gaps {
             let x = layout.x(*offset);
-            shapes.push(Shape::line(Point::new(x, 2.0), Point::new(x, bottom)).stroked(Role::Muted, 1.5, Dash::Dotted));
+            let top = if layout.stacked { bottom - 4.0 } else { 2.0 };
+            shapes.push(Shape::line(Point::new(x, top), Point::new(x, bottom + 2.0)).stroked(Role::Muted, 1.5, Dash::Dotted));
             shapes.extend(Some(text(x, y, label).anchored(Anchor::Middle).filled(Role::Muted)).filter(&mut claim));
         }
         for bar in &layout.bars {

@@ -56,7 +56,16 @@ impl Judged {
             Judgment::Violated(evidence) => Finding::Violated(evidence),
             Judgment::Unknown(reason) => Finding::Unknown(*reason),
         };
-        HistoryView { source: Box::new(self), model: self.model, finding, unpromised_by: None, home: Position::From(0), lang }
+        HistoryView {
+            source: Box::new(self),
+            model: self.model,
+            finding,
+            unpromised_by: None,
+            home: Position::From(0),
+            lang,
+            other: None,
+            is_first: true,
+        }
     }
 
     /// The verdict, its reason and its evidence.

@@ -4,7 +4,7 @@ use super::{Finding, HistoryView};
 use crate::base::sorted;
 use crate::drawing::geometry::Area;
 use crate::drawing::scene::Text;
-use crate::judge::{Operation, Outcome};
+use crate::judge::{Evidence, Operation, Outcome};
 
 pub(super) const SIZE: f64 = Text::LEAST;
 pub(super) const MARGIN: f64 = 12.0;
@@ -16,8 +16,8 @@ pub(super) const TAIL: f64 = 14.0;
 pub(super) const AXIS: f64 = 20.0;
 /// The least distance between two moments.
 const STEP: f64 = 8.0;
-const ROW_MIN: f64 = 22.0;
-const ROW_MAX: f64 = 44.0;
+pub(super) const ROW_MIN: f64 = 22.0;
+pub(super) const ROW_MAX: f64 = 44.0;
 const STRETCH_MAX: f64 = 1.6;
 const BARS_MAX: u32 = 400;
 
@@ -39,7 +39,7 @@ pub(super) struct Bar {
     pub(super) rank: Option<String>,
     left: f64,
     right: f64,
-    row: usize,
+    pub(super) row: usize,
 }
 
 impl Bar {
@@ -66,8 +66,10 @@ pub(super) struct Layout {
     /// Where the names end and the lanes begin.
     pub(super) gutter: f64,
     pub(super) row_height: f64,
-    scale: f64,
-    fits: bool,
+    /// The top of the first row.
+    pub(super) top: f64,
+    pub(super) scale: f64,
+    pub(super) fits: bool,
 }
 
 impl Layout {
@@ -76,11 +78,11 @@ impl Layout {
     }
 
     pub(super) fn y(&self, row: usize) -> f64 {
-        (row as f64 + 0.5) * self.row_height
+        self.top + (row as f64 + 0.5) * self.row_height
     }
 
     pub(super) fn bottom(&self) -> f64 {
-        self.rows.len() as f64 * self.row_height
+        self.top + self.rows.len() as f64 * self.row_height
     }
 
     pub(super) fn area(&self, bar: &Bar) -> Area {
@@ -95,7 +97,7 @@ pub(super) fn text_width(text: &str) -> f64 {
 }
 
 /// The layout of the most operations that fit, and of at least one. The count doubles until it is too large, then bisects.
-fn fullest(available: u32, layout: impl Fn(u32) -> Layout) -> Layout {
+pub(super) fn fullest(available: u32, layout: impl Fn(u32) -> Layout) -> Layout {
     let (mut fitting, mut excessive) = (1, available.min(BARS_MAX) + 1);
     while fitting + 1 < excessive {
         let count = (2 * fitting).min(fitting.midpoint(excessive));
@@ -109,13 +111,19 @@ fn fullest(available: u32, layout: impl Fn(u32) -> Layout) -> Layout {
 }
 
 impl HistoryView<'_> {
-    pub(super) fn layout(&self, position: Position, width: f64, height: f64) -> Layout {
+    /// One band. It takes only as many operations as leave room for those of the `other` run in the same times.
+    pub(super) fn layout(&self, position: Position, other: Option<&HistoryView<'_>>, width: f64, height: f64) -> Layout {
         let Some(end) = self.source.count().checked_sub(1) else { return Layout::default() };
-        let all = self.source.count().to_string();
-        let range = |first: u32, last: u32| Layout {
-            caption: self.say("range", &[("first", &(first + 1).to_string()), ("last", &(last + 1).to_string()), ("all", &all)]),
-            ..self.place((first..=last).collect(), false, width, height)
+        let place = |indexes: Vec<u32>, stacked: bool| {
+            let layout = self.place(indexes, stacked, width, height);
+            let has_room = |other: &HistoryView<'_>| {
+                let theirs = other.called_during(self, &layout);
+                theirs.len() <= BARS_MAX as usize && other.place(theirs, stacked, width, height).fits
+            };
+            Layout { fits: layout.fits && other.is_none_or(has_room), ..layout }
         };
+        let range =
+            |first: u32, last: u32| Layout { caption: self.range_caption(first, last), ..place((first..=last).collect(), false) };
         let from = |first: u32| fullest(end - first + 1, |count| range(first, first + count - 1));
         let up_to = |last: u32| fullest(last + 1, |count| range(last + 1 - count, last));
         let shows = |layout: &Layout, index: u32| layout.bars.iter().any(|bar| bar.index == index);
@@ -133,24 +141,31 @@ impl HistoryView<'_> {
                 if wanted.iter().all(|index| shows(&in_context, *index)) {
                     return in_context;
                 }
-                self.selection(&wanted, evidence.operations.len() + evidence.sources.len(), width, height)
+                self.selection(&wanted, evidence, &place)
             }
-            (Position::Evidence, _) => self.layout(self.stuck_at().map_or(self.home, Position::UpTo), width, height),
+            (Position::Evidence, _) => self.layout(self.stuck_at().map_or(self.home, Position::UpTo), other, width, height),
         }
     }
 
-    /// The evidence without the operations in between. If its `size` is too large, the first ones of `wanted`.
-    fn selection(&self, wanted: &[u32], size: usize, width: f64, height: f64) -> Layout {
-        let [in_lanes, stacked] = [false, true].map(|stacked| {
-            fullest(wanted.len() as u32, |count| self.place(wanted[..count as usize].to_vec(), stacked, width, height))
-        });
-        let layout = if stacked.bars.len() > in_lanes.bars.len() { stacked } else { in_lanes };
+    pub(super) fn range_caption(&self, first: u32, last: u32) -> String {
+        let [first, last, all] = [first + 1, last + 1, self.source.count()].map(|n| n.to_string());
+        self.say("range", &[("first", &first), ("last", &last), ("all", &all)])
+    }
+
+    /// The evidence without the operations in between. If it is too large, the first ones of `wanted`.
+    fn selection(&self, wanted: &[u32], evidence: &Evidence, place: &dyn Fn(Vec<u32>, bool) -> Layout) -> Layout {
+        let size = evidence.operations.len() + evidence.sources.len();
+        let [in_lanes, stacked] =
+            [false, true].map(|stacked| fullest(wanted.len() as u32, |count| place(wanted[..count as usize].to_vec(), stacked)));
+        // A run's lanes keep their form as long as the contradiction fits, even without its sources.
+        let suffices = self.is_live() && in_lanes.bars.len() >= evidence.operations.len().max(2);
+        let layout = if stacked.bars.len() > in_lanes.bars.len() && !suffices { stacked } else { in_lanes };
         let (key, all) =
             if layout.bars.len() < size { ("selection.part", size) } else { ("selection", self.source.count() as usize) };
         Layout { caption: self.say(key, &[("n", &layout.bars.len().to_string()), ("all", &all.to_string())]), ..layout }
     }
 
-    fn place(&self, mut indexes: Vec<u32>, stacked: bool, width: f64, height: f64) -> Layout {
+    pub(super) fn place(&self, mut indexes: Vec<u32>, stacked: bool, width: f64, height: f64) -> Layout {
         sorted::sort_by(&mut indexes, Ord::cmp);
         let bar = |index: u32| {
             let (label, rank) = (self.label(self.source.operation(index)), self.source.rank(index).map(|rank| rank.to_string()));
@@ -191,7 +206,7 @@ impl HistoryView<'_> {
                 continue;
             }
             if n > 0 && bars[n].index > bars[n - 1].index + 1 {
-                let label = format!("+{}", bars[n].index - bars[n - 1].index - 1);
+                let label = self.say("omitted", &[("n", &(bars[n].index - bars[n - 1].index - 1).to_string())]);
                 let width = text_width(&label);
                 gaps.push((x + width / 2.0, label));
                 x += width + STEP;

@@ -58,7 +58,14 @@ impl<'a> HistoryView<'a> {
             unpromised_by: (!promised).then(name),
             home: Position::UpTo(u32::MAX),
             lang,
+            other: None,
+            is_first: true,
         }
+    }
+
+    /// This view as one of a pair.
+    pub(crate) fn beside(self, other: HistoryView<'a>, is_first: bool) -> HistoryView<'a> {
+        HistoryView { other: Some(Box::new(HistoryView { is_first: !is_first, ..other })), is_first, ..self }
     }
 }
 

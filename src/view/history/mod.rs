@@ -9,6 +9,7 @@ mod file;
 mod layout;
 mod live;
 mod report;
+mod window;
 mod wording;
 
 pub use file::Judged;
@@ -77,9 +78,18 @@ pub struct HistoryView<'a> {
     /// Where the view opens if there is no evidence.
     home: Position,
     lang: Lang,
+    /// The other run of a pair. Both show the same times.
+    other: Option<Box<HistoryView<'a>>>,
+    /// False for the second run of a pair.
+    is_first: bool,
 }
 
 impl HistoryView<'_> {
+    /// Whether the history is that of a run, which opens at its end.
+    fn is_live(&self) -> bool {
+        matches!(self.home, Position::UpTo(_))
+    }
+
     /// The operation at which the judge gave up.
     fn stuck_at(&self) -> Option<u32> {
         match self.finding {

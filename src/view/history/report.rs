@@ -144,17 +144,16 @@ impl HistoryView<'_> {
 
     /// What [`HistoryView::lanes`] draws with the same arguments.
     pub fn page(&self, position: Position, options: &ViewOptions) -> Page {
-        let layout = self.layout(position, options.width, options.height);
+        let bands = self.bands(position, options.width, options.height);
         Page {
             operations: self.source.count(),
-            shown: layout.bars.iter().map(|bar| self.row(bar.index)).collect(),
-            boxes: layout
-                .bars
+            shown: bands.iter().flat_map(|band| &band.bars).map(|bar| self.row(bar.index)).collect(),
+            boxes: bands
                 .iter()
-                .map(|bar| layout.area(bar))
+                .flat_map(|band| band.bars.iter().map(|bar| band.area(bar)))
                 .map(|area| [area.left, area.top, area.width, area.height])
                 .collect(),
-            caption: layout.caption,
+            caption: bands.last().map(|last| last.caption.clone()).unwrap_or_default(),
         }
     }
 

@@ -21,8 +21,11 @@ pub(super) fn abridged(text: &str, most: usize) -> String {
 
 impl HistoryView<'_> {
     /// The text `judge.<key>`, filled in.
-    pub(super) fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
-        let args: Vec<(&str, Arg)> = args.iter().map(|&(name, text)| (name, text.into())).collect();
+    pub(super) fn say<'t>(&self, key: &str, args: &[(&str, &'t str)]) -> String {
+        // The count `all` chooses between singular and plural.
+        let arg =
+            |name: &str, text: &'t str| text.parse().ok().filter(|_| name == "all").map_or_else(|| text.into(), Arg::Number);
+        let args: Vec<(&str, Arg)> = args.iter().map(|&(name, text)| (name, arg(name, text))).collect();
         fill(words::word(self.lang, &format!("judge.{key}")), &args)
     }
 

@@ -46,6 +46,11 @@ impl StoreChecks {
     pub fn conflicts(&self) -> u64 {
         self.own.ap().map_or(0, ap::Checks::conflicts)
     }
+
+    /// The writes that merges have dropped; `None` in the CP store, which does not merge.
+    pub(super) fn losses(&self) -> Option<&ap::Losses> {
+        self.own.ap().map(ap::Checks::losses)
+    }
 }
 
 impl<D: AnyStore> Checker<D> for StoreChecks {

@@ -55,7 +55,8 @@ pub(super) fn stored(node: &Node) -> Stored {
         ..Item::new(key, texts(object).into_iter().map(FieldValue::Data))
     };
     let hints = replica.hints().map(|(_, key, object)| item(key, object, true));
-    replica.objects().map(|(key, object)| item(key, object, false)).chain(hints).collect()
+    let stored = replica.objects().map(|(key, object)| item(key, object, false)).chain(hints).collect();
+    Stored { pending_kind: replica.hints().next().map(|_| "store.stored.hint"), ..stored }
 }
 
 pub(super) fn describe(Message(body): &Message) -> Description {

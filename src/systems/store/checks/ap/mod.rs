@@ -2,11 +2,13 @@
 
 mod convergence;
 mod durability;
+mod losses;
 mod lost_records;
 pub mod notes;
 mod sessions;
 mod versions;
 
+pub(crate) use losses::Losses;
 pub(crate) use sessions::reconcile;
 
 use crate::base::{Encoder, NodeId, encode_fields};
@@ -68,6 +70,10 @@ impl Checks {
     /// The writes that met a concurrent write, and became its sibling or were discarded.
     pub fn conflicts(&self) -> u64 {
         self.versions.conflicts
+    }
+
+    pub(super) fn losses(&self) -> &Losses {
+        &self.versions.losses
     }
 
     fn at_replica(&mut self, step: &Step<'_, impl AnyStore>, replica: &Replica) {

@@ -1,5 +1,6 @@
 //! Compares each change of a copy with what the writers intended, as far as they knew what they replaced.
 
+use super::losses::Losses;
 use super::{PropertyId, Step, Violations, notes, replicas};
 use crate::base::encode::list;
 use crate::base::{EventId, NodeId, Note, OpId, encode_fields};
@@ -26,9 +27,10 @@ pub(super) struct Versions {
     pub(super) twice: Option<Note>,
     merges: u64,
     pub(super) conflicts: u64,
+    pub(super) losses: Losses,
 }
 
-encode_fields!(Versions { current, reflected => list(reflected.values()); skip latest, twice, merges, conflicts });
+encode_fields!(Versions { current, reflected => list(reflected.values()); skip latest, twice, merges, conflicts, losses });
 
 #[derive(Clone, Debug)]
 struct Write {
@@ -96,6 +98,7 @@ impl Versions {
             Cause::Cleanup => return,
         };
         self.check_losses(step, change, incoming, violations);
+        self.losses.confirm(step.world, change.key);
         if !self.has_false_conflict(step, change, violations) && change.hint_for.is_none() {
             self.check_returns(step, change, violations);
         }
@@ -121,6 +124,7 @@ impl Versions {
                 && after.versions.iter().all(|kept| kept.op != lost.op)
             {
                 self.conflicts += 1;
+                self.losses.dropped(*key, lost);
                 if world.deployment().config().ap.conflicts.by_clock() {
                     continue;
                 }

@@ -1,0 +1,136 @@
+//! The last pictures of the stores' lessons: outcomes, lost writes, places, and the histories of a pair.
+
+use super::pictures::golden;
+use super::stage::{assert_says, assert_shows, texts};
+use netsplit::base::RunSide;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::{Form, Scene};
+use netsplit::judge::Model;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::verify::with_steps;
+use netsplit::scenario::{file, library};
+use netsplit::sim::plan::{Plan, Setting};
+use netsplit::timeline::Session;
+use netsplit::view::history::Position;
+use netsplit::words::Lang;
+
+const LESSONS: [&str; 5] = ["one-partition", "latency", "sloppy-quorum", "conflict-rule", "shopping-cart"];
+
+/// A scenario's plan with the actions of its steps.
+fn plan(name: &str) -> Plan {
+    with_steps(&library::compiled(&format!("store/{name}")).expect("it exists").expect("it compiles")).expect("it opens")
+}
+
+fn played(plan: Plan) -> Playback {
+    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
+    session.seek_time(6_000_000);
+    Playback::new(session, Lang::En, Goals::default(), 1.0)
+}
+
+fn stage(lab: &Playback, run: RunSide, options: &ViewOptions) -> Scene {
+    lab.with_focus(run, |lab| lab.scene("cluster", options)).expect("every system has this view")
+}
+
+fn bold_texts(scene: &Scene) -> Vec<&str> {
+    let forms = scene.shapes.iter().map(|shape| &shape.form);
+    forms.filter_map(|form| if let Form::Text(text) = form { text.bold.then_some(&*text.content) } else { None }).collect()
+}
+
+fn lost(lab: &Playback) -> Option<u64> {
+    lab.tally().into_iter().find(|figure| figure.id == "lost").expect("stores count lost writes").value
+}
+
+/// Seven requests to both stores, of which the fourth is the first stale read.
+fn seven_requests() -> Playback {
+    let (_, scenario) = file::read("two-stores.toml", include_str!("../released/c7c1986/two-stores.toml")).expect("it compiles");
+    played(with_steps(&scenario).expect("it opens"))
+}
+
+fn shown(lab: &Playback, width: f64, height: f64) -> [Vec<u32>; 2] {
+    let page = |lab: &Playback| lab.history(Model::Linearizable).page(Position::Evidence, &ViewOptions::sized(width, height));
+    RunSide::BOTH.map(|run| lab.with_focus(run, page).shown.iter().map(|operation| operation.index).collect())
+}
+
+#[test]
+fn a_partition_ends_with_a_bold_refusal_and_a_bold_stale_read() {
+    let lab = played(plan("one-partition"));
+    for (width, height) in [(520.0, 340.0), (360.0, 224.0)] {
+        let [cp, ap] = RunSide::BOTH.map(|run| stage(&lab, run, &ViewOptions::sized(width, height)));
+        assert!(bold_texts(&cp).contains(&"refused") && bold_texts(&cp).contains(&"returned 1"), "{:?}", texts(&cp));
+        assert!(bold_texts(&ap).contains(&"done") && bold_texts(&ap).contains(&"returned 1, stale"), "{:?}", texts(&ap));
+        let heavy = |scene: &Scene| scene.shapes.iter().filter(|it| it.stroke.is_some_and(|line| line.width == 2.25)).count();
+        assert_eq!([heavy(&cp), heavy(&ap)], [0, 3], "only copies that differ have a heavy outline");
+    }
+    golden("stores-partition", &lab.whole_scene("cluster", &ViewOptions::sized(1100.0, 640.0)).expect("a view"), Theme::Light);
+}
+
+#[test]
+fn distant_replicas_have_places_and_their_clients_show_the_wait() {
+    let lab = played(plan("latency"));
+    let [cp, ap] = RunSide::BOTH.map(|run| stage(&lab, run, &ViewOptions::sized(520.0, 340.0)));
+    let middle = |wanted: &str| {
+        let (_, (left, _, right, _)) = texts(&cp).into_iter().find(|(text, _)| *text == wanted).expect(wanted);
+        left.midpoint(right)
+    };
+    assert_shows(&stage(&lab, RunSide::First, &ViewOptions::sized(288.0, 224.0)), "293 ms");
+    for [place, below @ ..] in [["Virginia", "R1", "client 1", "136 ms"], ["Tokyo", "R3", "client 3", "293 ms"]] {
+        assert!(below.iter().all(|text| (middle(text) - middle(place)).abs() < 50.0), "{place}: {:?}", texts(&cp));
+    }
+    assert!(cp.label.contains("Ireland: R2, client 2.") && cp.label.contains("From Virginia to Tokyo and back: 146 ms."));
+    assert_shows(&ap, "5.6 ms");
+    golden("stores-places-360", &stage(&lab, RunSide::First, &ViewOptions::sized(360.0, 280.0)), Theme::Dark);
+}
+
+#[test]
+fn a_write_that_a_merge_drops_is_counted_and_marked_at_its_client() {
+    let lab = played(plan("conflict-rule"));
+    let scene = stage(&lab, RunSide::First, &ViewOptions::sized(1100.0, 400.0));
+    assert_eq!(lost(&lab), Some(1));
+    assert_says(&scene, "node:4", "put x 3: done, then lost");
+    assert_eq!(bold_texts(&scene).iter().filter(|text| text.contains("lost")).count(), 1);
+
+    let siblings = vec![Setting { name: "mode".into(), value: 1 }];
+    assert_eq!(lost(&played(Plan { settings: siblings, ..plan("conflict-rule") })), Some(0));
+    assert_eq!(lost(&played(plan("hint-dropped-early"))), None, "the write was lost, but not in a merge");
+    assert_eq!(lost(&played(plan("no-tie-break"))), None, "each side drops the other's write, so both survive");
+}
+
+#[test]
+fn both_histories_show_the_same_requests_with_the_stale_read() {
+    let lab = seven_requests();
+    for width in [320.0, 380.0, 520.0] {
+        let [cp, ap] = shown(&lab, width, 86.0);
+        assert!(cp == ap && cp.ends_with(&[2, 3]), "{width}: {cp:?} and {ap:?}");
+    }
+    let page = |lab: &Playback| lab.history(Model::Linearizable).page(Position::Evidence, &ViewOptions::sized(380.0, 86.0));
+    assert_eq!(lab.with_focus(RunSide::Second, page).caption, "2 of the evidence's 3 operations");
+}
+
+#[test]
+fn a_high_history_wraps_and_shows_every_request() {
+    let lab = seven_requests();
+    assert_eq!(shown(&lab, 520.0, 300.0), [0, 1].map(|_| Vec::from_iter(0..7)));
+    golden("stores-histories", &lab.whole_scene("history", &ViewOptions::sized(1100.0, 520.0)).expect("a view"), Theme::Light);
+}
+
+#[test]
+fn no_text_of_a_last_picture_overlaps_another() {
+    for name in LESSONS {
+        let lab = played(plan(name));
+        for (width, height) in [(1100.0, 640.0), (760.0, 420.0), (360.0, 280.0)] {
+            for lang in Lang::ALL {
+                let options = ViewOptions { lang, ..ViewOptions::sized(width, height) };
+                let scene = if width > 700.0 { lab.whole_scene("cluster", &options) } else { lab.scene("cluster", &options) };
+                let scene = scene.expect("a view");
+                let texts = texts(&scene);
+                for (n, (text, a)) in texts.iter().enumerate() {
+                    assert!(a.0 >= 0.0 && a.2 <= width && a.3 <= height, "{name}, {width}: {text} is cut off");
+                    for (other, b) in &texts[..n] {
+                        assert!(a.0 >= b.2 || b.0 >= a.2 || a.1 >= b.3 || b.1 >= a.3, "{name}, {width}: {text} overlaps {other}");
+                    }
+                }
+            }
+        }
+    }
+}
