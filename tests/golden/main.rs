@@ -7,6 +7,7 @@ mod history;
 mod intervals;
 mod leases;
 mod pictures;
+mod plot;
 mod replicas;
 mod requests;
 mod space_time;

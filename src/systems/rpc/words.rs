@@ -446,7 +446,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("plot.breakers.open.long", "Open: calls fail at once"),
     ("plot.breakers.label", "{n} of {clients} circuit breakers {n|is|are} open or half-open."),
     ("plot.trial.fails", "Trial fails"),
-    ("plot.trial.succeeds", "Trial succeeds"),
+    ("plot.trial.succeeds", "Trial passes"),
     ("plot.trials.label", "Trials so far: {failed} failed, {ok} succeeded."),
     ("plot.latency", "Latency"),
     ("plot.latency.short", "Latency, p99: {p99}"),

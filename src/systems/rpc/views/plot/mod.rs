@@ -30,8 +30,8 @@ const GOODPUT: Role = Role::Epoch(0);
 const OFFERED: Role = Role::Epoch(1);
 const LATENCY: Role = Role::Epoch(2);
 const BREAKERS: Role = Role::Epoch(3);
-/// The height of the rates, where the queue's is 1.
-const RATES_WEIGHT: f64 = 3.2;
+/// The height of the rates on a narrow and on a wide stage, where the queue's is 1.
+const RATES_WEIGHT: (f64, f64) = (2.6, 3.2);
 /// The least height of the queue's panel, pixels. Panels are left out until it is reached.
 const PANEL_MIN: f64 = 38.0;
 
@@ -105,12 +105,13 @@ impl<'a> Plot<'a> {
 
     /// The lane of the rates, then one for each subject that fits.
     fn lanes(&self) -> Vec<Area> {
+        let rates = if self.columns.is_narrow { RATES_WEIGHT.0 } else { RATES_WEIGHT.1 };
         let weight = |subject: &Subject| match subject {
-            Subject::Latency if self.chart.subjects.len() == 1 => RATES_WEIGHT,
+            Subject::Latency if self.chart.subjects.len() == 1 => rates,
             Subject::Latency => 1.4,
             Subject::Breakers | Subject::Queue => 1.0,
         };
-        let mut weights: Vec<f64> = [RATES_WEIGHT].into_iter().chain(self.chart.subjects.iter().map(weight)).collect();
+        let mut weights: Vec<f64> = [rates].into_iter().chain(self.chart.subjects.iter().map(weight)).collect();
         let fits = |weights: &[f64]| self.columns.lanes(weights)[1..].iter().all(|lane| lane.height >= PANEL_MIN);
         while !fits(&weights) {
             weights.pop();

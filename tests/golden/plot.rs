@@ -1,0 +1,26 @@
+//! The last pictures of the lessons on retry storms.
+
+use super::pictures::golden;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::Scene;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::library;
+use netsplit::scenario::verify::{ends_us, with_steps};
+use netsplit::timeline::Session;
+use netsplit::words::Lang;
+
+fn last_picture(id: &str, lang: Lang, (width, height): (f64, f64)) -> Scene {
+    let lesson = library::compiled(id).expect("it exists").expect("it compiles");
+    let plan = with_steps(&lesson).expect("it runs");
+    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).expect("it opens");
+    session.seek_time(ends_us(&lesson).expect("it ends"));
+    let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
+    Playback::new(session, lang, Goals::default(), 1.0).scene("plot", &options).expect("there is such a view")
+}
+
+#[test]
+fn a_storm_and_its_breakers() {
+    golden("plot-storm", &last_picture("rpc/metastable", Lang::En, (1100.0, 560.0)), Theme::Light);
+    golden("plot-breakers-dark-360", &last_picture("rpc/breaker", Lang::De, (360.0, 280.0)), Theme::Dark);
+}
