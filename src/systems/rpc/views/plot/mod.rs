@@ -30,7 +30,7 @@ const GOODPUT: Role = Role::Epoch(0);
 const OFFERED: Role = Role::Epoch(1);
 const LATENCY: Role = Role::Epoch(2);
 const BREAKERS: Role = Role::Epoch(3);
-/// The height of the rates on a narrow and on a wide stage, where the queue's is 1.
+/// The height of the rates, where the queue's is 1: above several panels on a narrow stage, and otherwise.
 const RATES_WEIGHT: (f64, f64) = (2.6, 3.2);
 /// The least height of the queue's panel, pixels. Panels are left out until it is reached.
 const PANEL_MIN: f64 = 38.0;
@@ -105,7 +105,8 @@ impl<'a> Plot<'a> {
 
     /// The lane of the rates, then one for each subject that fits.
     fn lanes(&self) -> Vec<Area> {
-        let rates = if self.columns.is_narrow { RATES_WEIGHT.0 } else { RATES_WEIGHT.1 };
+        let is_tight = self.columns.is_narrow && self.chart.subjects.len() > 1;
+        let rates = if is_tight { RATES_WEIGHT.0 } else { RATES_WEIGHT.1 };
         let weight = |subject: &Subject| match subject {
             Subject::Latency if self.chart.subjects.len() == 1 => rates,
             Subject::Latency => 1.4,
