@@ -7,7 +7,7 @@ import { h, redraw } from "../ui/dom.ts";
 import { flip } from "./switches.ts";
 
 export function openBoard(app: App, { id, title, about }: Board) {
-  openDialog(title, (close) => {
+  const sheet = openDialog(title, (close) => {
     const list = h("div", { class: "board" });
     const draw = () => {
       const groups = app.run.need().switches(id);
@@ -22,6 +22,14 @@ export function openBoard(app: App, { id, title, about }: Board) {
     draw();
     return [h("p", { class: "muted" }, about), list];
   });
+  uncoverStage(sheet);
+}
+
+/** Scrolls the stage out from under a sheet at the bottom of the window, as far as the page allows. */
+function uncoverStage(sheet: HTMLElement) {
+  const stage = document.querySelector("netsplit-stage")?.getBoundingClientRect();
+  const { top } = sheet.getBoundingClientRect();
+  if (stage && top > 0 && stage.bottom > top) scrollBy(0, Math.min(stage.top, stage.bottom - top));
 }
 
 function row({ name, status, switches }: SwitchGroup, press: (pressed: Switch) => void) {

@@ -71,6 +71,7 @@ impl Card {
 /// Draws all cards and names for which there is room.
 pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, mut room: Room, link_names: Vec<(Point, String)>) {
     let traffic = frame.input.traffic;
+    let beneath = scene.shapes.len();
     draw_pointed(scene, frame, &mut room);
     let is_pointed = |node: NodeId| frame.points_at(Selectable::Node(node));
     let mut regions: Vec<&RegionTraffic> =
@@ -116,6 +117,7 @@ pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, mut room: Room, link_na
     if !frame.stage.is_narrow() || traffic.users.len() <= FEW_NAMES {
         draw_names(scene, frame, &mut room);
     }
+    scene.shapes.insert(beneath, Shape::hatch(room.leaders).outlined(Role::Muted, 1.0));
 }
 
 /// The first of these cards that fits into a crowded part of the map.
@@ -130,7 +132,7 @@ fn draw_farther(scene: &mut Scene, room: &mut Room, spot: Placement, mut cards: 
 fn draw_with_line(scene: &mut Scene, room: &mut Room, spot: Placement, (area, card): (Area, Card), rim: Role) {
     let end = Point::new(spot.center.x.clamp(area.0, area.2), spot.center.y.clamp(area.1, area.3));
     let start = spot.center.along(spot.center.direction(end), spot.radius + 1.0);
-    scene.push(Shape::line(start, end).outlined(Role::Muted, 1.0));
+    room.leaders.push((start, end));
     room.take(area);
     card.draw(scene, area, rim);
 }

@@ -30,7 +30,7 @@ impl Head {
         if width < NARROW {
             let card = if height >= REMARK_FROM_HEIGHT { 56.0 } else { 40.0 };
             let figure = Area { left: 6.0, top: 2.0, width: (width - 12.0).max(1.0), height: card };
-            let bar = Area { left: 8.0, top: figure.bottom() + 5.0, width: (width - 16.0).max(1.0), height: 30.0 };
+            let bar = Area { left: 8.0, top: figure.bottom() + 3.0, width: (width - 16.0).max(1.0), height: 28.0 };
             return Head { figure: Some(figure), bar: (height >= BAR_FROM_HEIGHT).then_some(bar), size: 12.0 };
         }
         let (card, size) = if height >= 420.0 && width >= 860.0 { (68.0, 17.0) } else { (54.0, 13.0) };

@@ -14,6 +14,8 @@ pub(super) struct Room {
     avoided: Vec<Point>,
     /// The middles of the regions. A label beside another region than its own would be misread.
     regions: Vec<Point>,
+    /// The lines from cards to their nodes, which are drawn beneath all cards.
+    pub(super) leaders: Vec<(Point, Point)>,
     top: f64,
     right: f64,
     bottom: f64,
@@ -30,6 +32,7 @@ impl Room {
         Room {
             taken: frame.spots.iter().map(around).collect(),
             avoided: Vec::new(),
+            leaders: Vec::new(),
             regions: frame.input.traffic.regions.iter().map(|region| frame.spots[region.node.index()].center).collect(),
             top: stage.top,
             right: stage.width(),
