@@ -55,7 +55,7 @@ fn shown(lab: &Playback, width: f64, height: f64) -> [Vec<u32>; 2] {
 #[test]
 fn a_partition_ends_with_a_bold_refusal_and_a_bold_stale_read() {
     let lab = played(plan("one-partition"));
-    for (width, height) in [(520.0, 340.0), (360.0, 224.0)] {
+    for (width, height) in [(520.0, 340.0), (360.0, 212.0)] {
         let [cp, ap] = RunSide::BOTH.map(|run| stage(&lab, run, &ViewOptions::sized(width, height)));
         assert!(bold_texts(&cp).contains(&"refused") && bold_texts(&cp).contains(&"returned 1"), "{:?}", texts(&cp));
         assert!(bold_texts(&ap).contains(&"done") && bold_texts(&ap).contains(&"returned 1, stale"), "{:?}", texts(&ap));
