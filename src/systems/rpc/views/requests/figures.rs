@@ -98,7 +98,9 @@ pub(super) fn of_episode(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
     if stage.columns.is_narrow && layout.focus.is_some() {
         for (hop, n) in layout.hops.iter().zip(&attempts) {
             let at = Point::new(hop.right() + 3.0, hop.middle().y);
-            stage.sheet.label(&Label::new(n.to_string(), 17.0, Role::Ink).bold(), &[(at, Anchor::End)]);
+            stage
+                .sheet
+                .label(&Label::new(n.to_string(), (hop.height * 0.8).floor().min(17.0), Role::Ink).bold(), &[(at, Anchor::End)]);
         }
     }
     draw(stage, &figure, &counts)
