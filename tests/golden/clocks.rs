@@ -2,7 +2,7 @@
 
 use super::pictures::golden;
 use super::stage::texts;
-use netsplit::base::NodeId;
+use netsplit::base::{Level, NodeId};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::scene::Scene;
@@ -118,6 +118,14 @@ fn correct_clocks_agree_with_the_true_order_of_every_pair() {
 }
 
 #[test]
+fn a_command_is_told_in_the_words_of_the_lesson() {
+    let told: Vec<String> = ended("clock/vectors-tell").recent(Level::Story, 100).into_iter().map(|event| event.text).collect();
+    for wanted in ["You added a local event at S3.", "You told S1 to send a message to S3."] {
+        assert_says(&told.join(" "), wanted);
+    }
+}
+
+#[test]
 fn a_crash_is_drawn_until_its_planned_restart() {
     let mut plan = busy(3, "vector");
     let restart = Action::Restart { node: NodeId(1), empty: false };
@@ -134,8 +142,9 @@ fn texts_stay_in_the_picture_and_apart() {
     let crowds = [(5, "vector"), (24, "vector"), (4, "broadcast"), (4, "hybrid")];
     let crowds = crowds.map(|(servers, clock)| (clock, at(busy(servers, clock), 20_000_000)));
     for (name, run) in ids.map(|id| (id, ended(id))).chain(crowds) {
-        for ((width, height), lang) in
-            [(360.0, 330.0), (740.0, 440.0), (1100.0, 600.0)].into_iter().flat_map(|size| Lang::ALL.map(|lang| (size, lang)))
+        for ((width, height), lang) in [(360.0, 225.0), (360.0, 330.0), (740.0, 440.0), (1100.0, 600.0)]
+            .into_iter()
+            .flat_map(|size| Lang::ALL.map(|lang| (size, lang)))
         {
             let scene = draw(&run, &ViewOptions { lang, ..ViewOptions::sized(width, height) });
             let texts = texts(&scene);

@@ -50,7 +50,11 @@ pub static ENTRY: Entry = Entry {
         views::clocks::VIEW,
         View { id: "intervals", axis: Axis::None, draw: |input| views::intervals::draw(input, Past::default()) },
     ],
-    controls: Controls { draw_past: &[("clocks", views::clocks::draw), ("intervals", views::intervals::draw)], ..Controls::NONE },
+    controls: Controls {
+        draw_past: &[("clocks", views::clocks::draw), ("intervals", views::intervals::draw)],
+        request_words: show::command_words,
+        ..Controls::NONE
+    },
     shelf: Category { id: "order", broken_rules: false },
     template: "clock/vectors-tell",
     usual_verb: "put",

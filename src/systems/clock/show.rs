@@ -6,7 +6,7 @@ use crate::contract::keys;
 use crate::contract::stored::{Item, Stored};
 use crate::contract::system::{Description, NodeDisplay};
 use crate::sim::World;
-use crate::sim::plan::Cluster;
+use crate::sim::plan::{Cluster, Operation};
 use crate::systems::clock::Clocks;
 use crate::systems::clock::core::broadcaster::Broadcaster;
 use crate::systems::clock::core::client::Client;
@@ -18,6 +18,7 @@ use crate::systems::clock::core::stamp::{Actor, Stamp};
 use crate::systems::clock::core::time_node::{TIME_SERVER, TimeNode};
 use crate::systems::clock::core::truetime_server::TrueTimeServer;
 use crate::systems::clock::core::{Order, Vector};
+use crate::words::{self, Lang};
 
 const PROCESS: RoleView = RoleView { key: "clock.role.process", letter: ' ', fill: Fill::Outline };
 const NEWCOMER: RoleView = RoleView { key: "clock.role.newcomer", letter: 'N', fill: Fill::Outline };
@@ -374,6 +375,13 @@ fn act_text(act: &Act) -> String {
         Act::Leave(node) => format!("leave S{}", node.0 + 1),
         Act::Broadcast(value) => format!("broadcast {value}"),
     }
+}
+
+/// The words for a command to a named process. `ending` is that of the action's key: `.title`, `.you` or empty.
+pub(super) fn command_words(operation: &Operation, lang: Lang, ending: &str) -> Option<String> {
+    let key = format!("clock.command.{}{ending}", operation.verb);
+    let node = format!("S{}", operation.target?.0 + 1);
+    words::text(lang, &key).map(|_| words::format(lang, &key, &[("node", &node), ("to", &operation.key)]))
 }
 
 /// A request in short.

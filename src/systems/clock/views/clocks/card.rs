@@ -25,7 +25,13 @@ pub(super) fn draw_letter(sheet: &mut Sheet, at: Point, radius: f64, letter: usi
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, card: Area) {
     sheet.push(Shape::rect(card.corner(), card.width, card.height, 10.0).filled(Role::Raised));
     let scale = (card.height / FULL_HEIGHT).min(card.width / 1000.0).clamp(0.45, 1.0);
-    let inner = card.inset(if frame.is_narrow() { 6.0 } else { 10.0 * scale });
+    let inner = card.inset(if frame.is_low() {
+        4.0
+    } else if frame.is_narrow() {
+        6.0
+    } else {
+        10.0 * scale
+    });
     let mut rest = inner;
     if !comparison.rows.is_empty() {
         let gap = if frame.is_narrow() { 7.0 } else { 30.0 * scale };
@@ -41,7 +47,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison
 /// Draws the rows of A and B, and returns the table's right edge.
 fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, area: Area, scale: f64) -> f64 {
     let has_footer = !frame.is_narrow() && area.height >= 130.0;
-    let line = 14.0 + 8.0 * scale;
+    let line = if frame.is_low() { 2.0 } else { 14.0 + 8.0 * scale };
     let cell_height = ((area.height - line * if has_footer { 3.0 } else { 2.0 }) / 2.0).max(1.0);
     let row_y = |row: usize| area.top + line + cell_height / 2.0 + row as f64 * (cell_height + line);
     let radius = (17.0 * scale).max(9.0);
@@ -49,7 +55,7 @@ fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, are
     let mut names_width: f64 = 0.0;
     for (row, [what, when]) in comparison.rows.iter().enumerate() {
         draw_letter(sheet, Point::new(left + radius, row_y(row)), radius, row, true);
-        if !frame.is_narrow() {
+        if !frame.is_narrow() && !frame.is_low() {
             let label = Label::new(what, 15.0 * scale, Role::Ink).bold().within(170.0).line(when, 13.0 * scale, Role::Muted);
             sheet.write(&label, Point::new(left + 2.0 * radius + 10.0, row_y(row)), Anchor::Start);
             names_width = names_width.max(label.width() + 14.0);
@@ -68,24 +74,16 @@ fn draw_table(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, are
     let heading = usize::from(!columns.iter().all(has_room));
     for column in columns {
         let x = left + width / 2.0;
-        let mut write = |label: Label, y: f64| sheet.write(&label, Point::new(x, y), Anchor::Middle);
-        write(Label::new(&column.headings[heading], 13.0 * scale, Role::Muted).within(width - 2.0), area.top + line / 2.0 - 1.0);
-        let (sign, ahead) = match column.order {
-            Ordering::Greater => (">", Some(0)),
-            Ordering::Equal => ("=", None),
-            Ordering::Less => ("<", Some(1)),
-        };
-        if let [a, b] = &column.values[..] {
-            let full = Label::new(format!("{a} {sign} {b}"), 15.0 * scale, Role::Ink).bold();
-            write(
-                if full.width() < width { full } else { Label::new(sign, 14.0, Role::Ink).bold() },
-                (row_y(0) + row_y(1)) / 2.0,
-            );
+        if !frame.is_low() {
+            let label = Label::new(&column.headings[heading], 13.0 * scale, Role::Muted).within(width - 2.0);
+            sheet.write(&label, Point::new(x, area.top + line / 2.0 - 1.0), Anchor::Middle);
+            draw_sign(sheet, column, Point::new(x, (row_y(0) + row_y(1)) / 2.0), width, 15.0 * scale);
         }
+        let ahead = [Ordering::Greater, Ordering::Less].into_iter().position(|order| order == column.order);
         if let Some(letter) = ahead.filter(|_| has_footer) {
             let label = Label::new(frame.text("clocks.ahead", &[("letter", LETTERS[letter])]), 14.0 * scale, hue(letter)).bold();
             if label.width() < width {
-                write(label, area.bottom() - line / 2.0 + 2.0);
+                sheet.write(&label, Point::new(x, area.bottom() - line / 2.0 + 2.0), Anchor::Middle);
             }
         }
         for (row, value) in column.values.iter().enumerate() {
@@ -113,6 +111,18 @@ fn fitting(all: &[Column], slots: usize) -> (Vec<&Column>, usize) {
     ((0..all.len()).filter(|at| indexes[..shown].contains(at)).map(|at| &all[at]).collect(), all.len() - shown)
 }
 
+/// Writes `2 > 1` between the two cells of a column, or only the sign if that is too wide.
+fn draw_sign(sheet: &mut Sheet, column: &Column, at: Point, width: f64, size: f64) {
+    let [a, b] = &column.values[..] else { return };
+    let sign = match column.order {
+        Ordering::Greater => ">",
+        Ordering::Equal => "=",
+        Ordering::Less => "<",
+    };
+    let full = Label::new(format!("{a} {sign} {b}"), size, Role::Ink).bold();
+    sheet.write(&if full.width() < width { full } else { Label::new(sign, 14.0, Role::Ink).bold() }, at, Anchor::Middle);
+}
+
 fn draw_cell(sheet: &mut Sheet, cell: Area, value: &str, fill: Option<Role>) {
     let rect = || Shape::rect(cell.corner(), cell.width, cell.height, 6.0);
     sheet.push(rect().filled(fill.unwrap_or(Role::Paper)));
@@ -138,9 +148,9 @@ fn draw_verdict(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, a
         None => label.line(headline, large, role).bold().within(area.width),
     };
     let size = (17.0 * scale).round().max(Text::LEAST);
-    let lines = ((area.height - label.height()) / (size * 1.25)) as usize;
     let role = if headline.is_empty() { Role::Muted } else { Role::Ink };
-    let mut label = label.wrapped(if lines > 0 { reason } else { "" }, size, role, area.width, lines);
+    let with_reason = label.clone().wrapped(reason, size, role, area.width, usize::MAX);
+    let mut label = if with_reason.height() <= area.height + 6.0 { with_reason } else { label };
     let hint = Label::new(frame.text("clocks.hint.two", &[]), Text::LEAST, Role::Muted);
     if comparison.rows.len() == 2 && !frame.is_narrow() && label.height() + 24.0 < area.height && hint.width() < area.width {
         sheet.write(&hint, Point::new(area.right() - 4.0, area.bottom() - 6.0), Anchor::End);

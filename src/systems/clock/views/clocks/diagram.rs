@@ -16,7 +16,7 @@ use crate::systems::past::Past;
 use crate::words::{self, render};
 
 /// The least height of a lane in which every event shows its clock, pixels.
-const CLOCKS_FROM: f64 = 40.0;
+const CLOCKS_FROM: f64 = 36.0;
 
 /// An event in the picture.
 pub(super) struct Mark<'a> {
@@ -128,7 +128,8 @@ impl<'a> Diagram<'a> {
     fn around(&self, mark: &Mark<'_>, (width, height): (f64, f64)) -> Vec<Point> {
         let away = if mark.at.y <= self.plot.middle().y + 1.0 { -1.0 } else { 1.0 };
         let dy = away * (mark.radius.max(self.sized(7.0, 12.0)) + self.sized(2.0, 5.0) + height / 2.0);
-        [0.0, -0.3, 0.3, -0.55, 0.55].iter().flat_map(|shift| [dy, -dy].map(|dy| mark.at.by(shift * width, dy))).collect()
+        let shifts = &[0.0, -0.3, 0.3, -0.55, 0.55, -0.8, 0.8][..if self.room > 0.0 { 7 } else { 5 }];
+        shifts.iter().flat_map(|shift| [dy, -dy].map(|dy| mark.at.by(shift * width, dy))).collect()
     }
 
     fn draw_lanes(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {

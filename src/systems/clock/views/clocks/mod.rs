@@ -33,6 +33,8 @@ pub(crate) const VIEW: View = View { id: "clocks", axis: Axis::None, draw: |inpu
 const LETTERS: [&str; 2] = ["A", "B"];
 /// The greatest number of events in the picture.
 const EVENTS_MAX: usize = 80;
+/// The height of a stage below which the card is a strip, pixels.
+const LOW: f64 = 280.0;
 
 /// The clock that is shown, of those that processes carry.
 #[derive(Clone, Copy, PartialEq)]
@@ -68,9 +70,15 @@ pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
         sheet.label(&label, &[(stage.middle(), Anchor::Middle)]);
         return sheet.finish(text.to_owned());
     };
-    let (margin, card_height) = if frame.is_narrow() { (4.0, 104.0) } else { (12.0, (stage.height * 0.32).clamp(104.0, 200.0)) };
+    let (margin, gap) = if frame.is_narrow() || frame.is_low() { (4.0, 0.0) } else { (10.0, 6.0) };
+    let card_height = match (frame.is_low(), frame.is_narrow()) {
+        (true, _) => 50.0,
+        (false, true) => 104.0,
+        (false, false) => (stage.height * 0.32).clamp(104.0, 200.0),
+    };
     let inner = stage.inset(margin);
-    let (lanes, card) = inner.split_top(inner.height - card_height.min(inner.height * 0.55));
+    let (above, card) = inner.split_top(inner.height - f64::min(card_height, inner.height / 2.0));
+    let (lanes, _) = above.split_top(above.height - gap);
     let comparison = Comparison::new(&frame);
     card::draw(&mut sheet, &frame, &comparison, card);
     diagram::draw(&mut sheet, &frame, past, &comparison, lanes);
@@ -114,6 +122,11 @@ impl<'a> Frame<'a> {
 
     fn is_narrow(&self) -> bool {
         self.input.options.width < NARROW
+    }
+
+    /// Whether the card has to do without headings and signs, so that the lanes keep their room.
+    fn is_low(&self) -> bool {
+        self.input.options.height < LOW
     }
 
     fn servers(&self) -> usize {
