@@ -3,7 +3,6 @@
 use super::geometry::Point;
 use super::layout::ViewOptions;
 use super::scene::{Anchor, Role, Scene, Shape, Text};
-use crate::words;
 
 /// Height of the last line, and of each one above it.
 const FOOT: f64 = 30.0;
@@ -21,12 +20,6 @@ pub(crate) type Item = (Vec<Shape>, String);
 pub(crate) struct Legend {
     /// Each with its left end.
     lines: Vec<Vec<(f64, Item)>>,
-}
-
-/// The legend symbol for views in which hue shows the owner rather than the epoch.
-pub(crate) fn hues() -> Vec<Shape> {
-    let part = |n: u64| Shape::rect(Point::new(3.5 * n as f64, -6.0), 3.5, 12.0, 0.0).filled(Role::epoch(n + 1));
-    (0..4).map(part).collect()
 }
 
 fn width_of((mark, text): &Item) -> f64 {
@@ -80,16 +73,4 @@ impl Legend {
             }
         }
     }
-}
-
-/// Draws the number of rows that do not fit, at the bottom right. Returns the label's left edge.
-pub(crate) fn draw_left_out(scene: &mut Scene, options: &ViewOptions, left_out: usize) -> f64 {
-    let right = options.width - 8.0;
-    if left_out == 0 {
-        return right;
-    }
-    let text = words::format(options.lang, "leases.more", &[("rows", &left_out.to_string())]);
-    let width = Text::width_of(&text, SIZE);
-    scene.push(Shape::text(Point::new(right, options.height - 13.0), text, SIZE).filled(Role::Muted).anchored(Anchor::End));
-    right - width - 10.0
 }

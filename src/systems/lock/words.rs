@@ -270,7 +270,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("leases.believes-now", "{client} acts as the holder of {key}."),
     ("leases.fence", "token {fence}"),
     ("leases.sequencer", "sequencer {fence}"),
-    ("leases.more", "and {rows} more"),
     ("leases.forgotten", "older events are not shown"),
     ("leases.others", "{n} more {n|client|clients}"),
     ("leases.others-short", "{n} more"),
