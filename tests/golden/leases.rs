@@ -27,6 +27,6 @@ fn a_paused_client_overwrites_a_newer_value() {
 
 #[test]
 fn a_clock_jump_on_a_phone() {
-    let options = ViewOptions { lang: Lang::De, ..ViewOptions::sized(360.0, 330.0) };
+    let options = ViewOptions { lang: Lang::De, ..ViewOptions::sized(360.0, 280.0) };
     golden("leases-clock-jump-phone", &last_picture("lock/clock-jump", &options), Theme::Dark);
 }

@@ -233,7 +233,11 @@ fn a_key_that_a_crash_took_leaves_a_mark_unless_it_was_on_disk() {
             let row = leases.rows.into_iter().find(|row| row.node == NodeId(2)).expect("S3");
             let ends: Vec<u64> = row.leases.iter().filter(|lease| lease.lost).map(|lease| lease.until_us).collect();
             let scene = lab.scene("leases", &ViewOptions::sized(1_200.0, 500.0)).expect("there is such a view");
-            assert_eq!(scene.targets().iter().any(|lane| lane.label.contains("1.000 s: lost in the crash.")), at_ms > 1_000 && persist == 0, "{at_ms}");
+            assert_eq!(
+                scene.targets().iter().any(|lane| lane.label.contains("1.000 s: lost in the crash.")),
+                at_ms > 1_000 && persist == 0,
+                "{at_ms}"
+            );
             ends
         };
         assert_eq!(marks(900), Vec::<u64>::new());

@@ -214,7 +214,13 @@ impl<'a> Canvas<'a> {
         let crossings = self.lines.iter().copied().filter(|x| (area.left..area.right()).contains(x));
         let starts: Vec<Point> =
             [area.left].into_iter().chain(crossings).map(|x| Point::new(x + margin, area.middle().y)).collect();
-        for text in &bar.texts {
+        // A fault's text belongs at its start, even if only the short one fits there.
+        let first = if bar.style == SpanStyle::Hatched { &starts[..1] } else { &starts[..] };
+        for (starts, text) in [first, &starts[..]]
+            .into_iter()
+            .take(if first.len() < starts.len() { 2 } else { 1 })
+            .flat_map(|starts| bar.texts.iter().map(move |text| (starts, text)))
+        {
             // Only a bare value is written large.
             let largest = if text.contains(' ') && role == Role::OnEpoch { 17.0 } else { largest };
             let size = (area.height * 0.56).floor().min(largest);

@@ -140,21 +140,24 @@ fn weights(chart: &Chart, shown: &[NodeId], is_split: bool, is_narrow: bool) -> 
     let headroom = if shown.len() > 3 { 0.36 } else { 0.6 };
     let mut clients =
         chart.clients().filter(|client| shown.contains(client)).map(|client| (Subject::Client(client), headroom, 0.28));
-    let mut lanes: Vec<Weights> = clients.next().into_iter().collect();
+    // On a phone, the first client needs extra headroom for the text of a pause.
+    let extra = if is_narrow { 0.25 } else { 0.0 };
+    let mut lanes: Vec<Weights> =
+        clients.next().map(|(client, headroom, bar)| (client, headroom + extra, bar)).into_iter().collect();
     if is_split {
         lanes.extend(chart.lock_nodes().map(|node| (Subject::Node(node), if node.0 == 0 { 0.45 } else { 0.08 }, 0.28)));
     } else {
         let has_rows = chart.permits > 1 || chart.has_many_keys() || chart.holds.iter().any(|hold| hold.is_shared);
-        lanes.push((Subject::Service, 0.55, if has_rows { 0.8 } else { 0.45 }));
+        lanes.push((Subject::Service, 0.55 - extra / 2.0, if has_rows { 0.8 } else { 0.45 }));
     }
     lanes.extend(chart.is_on_raft.then_some((Subject::Leader, 0.1, 0.28)));
     lanes.extend(clients);
     lanes.extend((shown.len() < chart.clients().len()).then_some((Subject::Others, 0.3, 0.28)));
-    lanes.push(match (chart.expects_writes, is_narrow) {
-        (true, _) => (Subject::Storage, 1.45, if is_narrow { 0.7 } else { 0.85 }),
-        (false, true) => (Subject::Storage, 0.3, 0.28),
-        (false, false) => (Subject::Storage, if is_split || shown.len() > 2 { 1.5 } else { 1.0 }, 0.4),
-    });
+    if chart.expects_writes {
+        lanes.push((Subject::Storage, 1.45, if is_narrow { 0.7 } else { 0.85 }));
+    } else if !is_narrow {
+        lanes.push((Subject::Storage, if is_split || shown.len() > 2 { 1.5 } else { 1.0 }, 0.4));
+    }
     lanes
 }
 

@@ -69,7 +69,7 @@ fn draw_path(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write, width: f64) {
         canvas.sheet.push(Shape::line(start.by(0.0, 2.0), corner).outlined(Role::Paper, width * 3.0));
         canvas.sheet.push(Shape::line(start, corner).outlined(hue, width));
         canvas.sheet.push(Shape::circle(start, 2.0 + width).filled(hue));
-        canvas.keep_clear(start.x, (start.y, corner.y - 1.0));
+        canvas.keep_clear(start.x, (start.y, lane.headroom.top - 1.0));
     }
     if is_delayed {
         canvas.sheet.push(Shape::line(corner, turn).stroked(hue, width.min(2.5), Dash::Dashed));
@@ -99,7 +99,9 @@ fn draw_path(canvas: &mut Canvas<'_>, lane: &Lane, write: &Write, width: f64) {
 }
 
 fn tag_center(canvas: &Canvas<'_>, lane: &Lane, write: &Write) -> Point {
-    Point::new(canvas.x(write.until_us), lane.headroom.top + lane.headroom.height * 0.5)
+    // The arrow's head or the cross needs room below the tag.
+    let height = lane.headroom.height;
+    Point::new(canvas.x(write.until_us), lane.headroom.top + (height / 2.0).min(height - 22.0).max(9.0))
 }
 
 /// Draws a write's value and fencing token on its arrow, if there is room.
