@@ -1,6 +1,7 @@
 //! The same plan gives the same run in the browser as natively, bit for bit.
 #![cfg(target_arch = "wasm32")]
 
+use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{compile, library};
 use netsplit::systems;
 use netsplit::timeline::{self, Session, Stop};
@@ -18,7 +19,10 @@ fn pinned_runs_have_their_native_fingerprints() {
         let scenario = library::find(id).unwrap_or_else(|| panic!("{id} is built in"));
         let info = systems::info(&scenario.system).unwrap_or_else(|| panic!("{} is built in", scenario.system));
         let mut compiled = compile(scenario, info).unwrap_or_else(|wrong| panic!("{id}: {wrong:?}"));
-        compiled.plan.seed = seed.parse().unwrap_or_else(|_| panic!("a seed: {line}"));
+        match seed {
+            "steps" => compiled.plan = with_steps(&compiled).unwrap_or_else(|error| panic!("{id}: {error}")),
+            seed => compiled.plan.seed = seed.parse().unwrap_or_else(|_| panic!("a seed: {line}")),
+        }
         let session = Session::open(compiled.plan, timeline::Config::default(), systems::open);
         let mut session = session.unwrap_or_else(|error| panic!("{id}: {error}"));
         assert_ne!(session.seek_time(compiled.lesson.end_us), Stop::Dropped, "{id}");

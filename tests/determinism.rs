@@ -2,7 +2,9 @@
 //!
 //! `NETSPLIT_REWRITE=1 cargo test --test determinism` writes the table anew.
 
+use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{compile, library};
+use netsplit::sim::plan::Plan;
 use netsplit::systems;
 use netsplit::timeline::{self, Session};
 use std::fmt::Write as _;
@@ -11,15 +13,18 @@ const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/pinned.txt");
 /// Seeds besides each scenario's own.
 const SEEDS: [u64; 2] = [1, u64::MAX];
 
-/// The table as this build would write it: scenario, seed, run fingerprint at the scenario's end.
+/// The table as this build would write it: scenario, seed or `steps`, run fingerprint at the scenario's end.
 fn rows() -> String {
     let mut rows = String::new();
     for scenario in library::all() {
         let info = systems::info(&scenario.system).expect("built-in scenarios name systems that exist");
         let compiled = compile(scenario, info).expect("built-in scenarios compile");
         let own = compiled.plan.seed;
-        for seed in [own].into_iter().chain(SEEDS.into_iter().filter(|seed| *seed != own)) {
-            let plan = netsplit::sim::plan::Plan { seed, ..compiled.plan.clone() };
+        let seeds = [own].into_iter().chain(SEEDS.into_iter().filter(|seed| *seed != own));
+        let seeded = seeds.map(|seed| (seed.to_string(), Plan { seed, ..compiled.plan.clone() }));
+        // Little happens in a lesson until the reader acts.
+        let acted = scenario.lesson.map(|_| ("steps".to_owned(), with_steps(&compiled).expect("the plan is fine")));
+        for (seed, plan) in seeded.chain(acted) {
             let mut session = Session::open(plan, timeline::Config::default(), systems::open).expect("the plan is fine");
             session.seek_time(compiled.lesson.end_us);
             writeln!(rows, "{} {seed} {}", scenario.id, session.fingerprint()).expect("texts take everything");

@@ -10,7 +10,6 @@
 pub(crate) mod arrangement;
 mod crowd;
 pub mod geometry;
-#[allow(dead_code, unused_imports)]
 pub(crate) mod lanes;
 pub mod layout;
 pub mod legend;

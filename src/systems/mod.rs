@@ -5,7 +5,6 @@ pub mod controls;
 pub mod corrections;
 pub mod lock;
 pub(crate) mod no_effect;
-#[allow(dead_code)]
 pub mod past;
 pub mod raft;
 pub mod replicated;
