@@ -6,7 +6,6 @@
 
 pub mod checks;
 pub mod core;
-mod readings;
 mod requirements;
 mod show;
 mod views;

@@ -7,8 +7,8 @@ use crate::base::NodeId;
 use crate::drawing::geometry::Area;
 use crate::drawing::lanes::{Figure, Head, Label, SpanStyle};
 use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::systems::clock::checks::readings::{Commit, Commits, Timestamp};
 use crate::systems::clock::core::truetime::Interval;
-use crate::systems::clock::readings::{Commit, Commits, Timestamp};
 use crate::words::render::capital;
 
 /// A server's lane, and the commit that it shows.

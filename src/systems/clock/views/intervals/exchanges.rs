@@ -7,8 +7,8 @@ use crate::base::{NodeId, NodeMap, sorted};
 use crate::drawing::geometry::Area;
 use crate::drawing::lanes::{Figure, Head, Label, SpanStyle};
 use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::systems::clock::checks::readings::Estimate;
 use crate::systems::clock::core::time_node::TIME_SERVER;
-use crate::systems::clock::readings::Estimate;
 use crate::systems::past::{Fate, Flight};
 use std::cmp::Reverse;
 

@@ -9,8 +9,8 @@ use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Figure, Head, Label, SpanStyle};
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use crate::systems::clock::checks::readings::{HybridEvent, HybridEvents};
 use crate::systems::clock::core::notes::REFUSES_TIME;
-use crate::systems::clock::readings::{HybridEvent, HybridEvents};
 use crate::systems::past::Fate;
 use std::cmp::Reverse;
 

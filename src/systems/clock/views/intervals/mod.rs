@@ -18,8 +18,8 @@ use crate::sim::World;
 use crate::sim::kernel::Process;
 use crate::systems::ViewInput;
 use crate::systems::clock::Clocks;
+use crate::systems::clock::checks::readings::Readings;
 use crate::systems::clock::core::config::Config;
-use crate::systems::clock::readings::Readings;
 use crate::systems::past::{Flight, Past};
 use crate::words::{self, Lang};
 

@@ -5,18 +5,18 @@
 
 mod commits;
 
-pub(super) use commits::{Commit, Commits, Timestamp};
+pub(crate) use commits::{Commit, Commits, Timestamp};
 
-use super::core::config::Mode;
-use super::core::hlc::Hlc;
-use super::core::message::Message;
-use super::core::node::Node;
-use super::core::process::Process;
-use super::core::time_node::{TIME_SERVER, TimeNode};
 use crate::base::{EventId, NodeId, NodeMap};
 use crate::node::Message as _;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::{Deployment, World};
+use crate::systems::clock::core::config::Mode;
+use crate::systems::clock::core::hlc::Hlc;
+use crate::systems::clock::core::message::Message;
+use crate::systems::clock::core::node::Node;
+use crate::systems::clock::core::process::Process;
+use crate::systems::clock::core::time_node::{TIME_SERVER, TimeNode};
 use std::collections::VecDeque;
 
 /// The number of recent hybrid timestamps that are kept.
@@ -24,7 +24,7 @@ const HYBRID_KEPT: usize = 12;
 
 /// The records of a run, by its mode.
 #[derive(Clone, Debug)]
-pub(super) enum Readings {
+pub(crate) enum Readings {
     /// The algorithm reads no wall clock.
     Unused,
     Commits(Box<Commits>),
@@ -34,7 +34,7 @@ pub(super) enum Readings {
 }
 
 impl Readings {
-    pub(super) fn new(mode: Mode) -> Readings {
+    pub(crate) fn new(mode: Mode) -> Readings {
         match mode {
             Mode::TrueTime => Readings::Commits(Box::default()),
             Mode::Sync => Readings::Estimates(NodeMap::default()),
@@ -45,7 +45,7 @@ impl Readings {
 
     /// Records the event that the world has just executed.
     #[inline]
-    pub(super) fn record<D: Deployment<Node = Node>>(&mut self, event: &Event, world: &World<D>) {
+    pub(crate) fn record<D: Deployment<Node = Node>>(&mut self, event: &Event, world: &World<D>) {
         let Some(node) = event.node() else { return };
         match (self, world.core(node)) {
             (Readings::Commits(commits), Node::Client(client)) => commits.at_client(event, node, client),
@@ -67,18 +67,18 @@ impl Readings {
 
 /// A time client's estimate of the time server's clock when a reply arrived. All times are in microseconds.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Estimate {
+pub(crate) struct Estimate {
     /// The true time of the arrival.
-    pub(super) at_us: u64,
+    pub(crate) at_us: u64,
     /// The event in which the time server replied.
-    pub(super) replied_in: EventId,
-    pub(super) estimate_us: i64,
+    pub(crate) replied_in: EventId,
+    pub(crate) estimate_us: i64,
     /// The error bound that the client claims.
-    pub(super) bound_us: u64,
+    pub(crate) bound_us: u64,
     /// The actual reading of the time server's clock.
-    pub(super) actual_us: i64,
+    pub(crate) actual_us: i64,
     /// True if the estimate rests on an earlier, faster exchange.
-    pub(super) is_from_earlier: bool,
+    pub(crate) is_from_earlier: bool,
 }
 
 impl Estimate {
@@ -95,30 +95,30 @@ impl Estimate {
         })
     }
 
-    pub(super) fn error_us(&self) -> u64 {
+    pub(crate) fn error_us(&self) -> u64 {
         self.estimate_us.abs_diff(self.actual_us)
     }
 }
 
 /// An event with a hybrid timestamp.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct HybridEvent {
-    pub(super) id: EventId,
-    pub(super) node: NodeId,
+pub(crate) struct HybridEvent {
+    pub(crate) id: EventId,
+    pub(crate) node: NodeId,
     /// The true time, microseconds.
-    pub(super) at_us: u64,
+    pub(crate) at_us: u64,
     /// The node's physical clock, microseconds; hybrid clocks read a negative time as 0.
-    pub(super) reading_us: u64,
-    pub(super) stamp: Hlc,
+    pub(crate) reading_us: u64,
+    pub(crate) stamp: Hlc,
     /// The node whose physical clock supplied the time in the timestamp, if that is known.
-    pub(super) source: Option<NodeId>,
+    pub(crate) source: Option<NodeId>,
 }
 
 /// The latest events with hybrid timestamps.
 #[derive(Clone, Debug, Default)]
-pub(super) struct HybridEvents {
+pub(crate) struct HybridEvents {
     /// The events, oldest first.
-    pub(super) recent: VecDeque<HybridEvent>,
+    pub(crate) recent: VecDeque<HybridEvent>,
     /// Each process's number of events since its start.
     counts: NodeMap<u64>,
 }
