@@ -609,6 +609,29 @@ export interface LegendRow {
   text: string;
 }
 
+/** A lesson's explanation, fix and switches. */
+export interface LessonParts {
+  /** The explanation of what happened. */
+  paragraphs: Array<Array<Phrase>>;
+  /** The conclusion in one line; may be empty. */
+  takeaway: string;
+  /** The text of the button that starts the run with the fix; null if there is no fix, or this is that run. */
+  fix: string | null;
+  /** True if this is the run with the fix. */
+  is_fix: boolean;
+  /** The id of the property whose violation ends the lesson, if any. */
+  violates: string | null;
+  switches: Array<LessonSwitch>;
+}
+
+/** A choice that the page offers beside the stage. */
+export interface LessonSwitch {
+  label: string;
+  options: Array<string>;
+  /** The index of the option that this run has; null if it has other values. */
+  chosen: number | null;
+}
+
 /** The level of detail at which a note is shown. Each level includes those before it. */
 export type Level = "story" | "protocol" | "everything";
 
@@ -854,6 +877,13 @@ export interface OperationRow {
   response: string | null;
 }
 
+/** A part of a paragraph in one color. */
+export interface Phrase {
+  text: string;
+  /** One of the picture's four hues, from 1; null for ink. */
+  hue: number | null;
+}
+
 /** The comparison of a run with the link that it was opened from. */
 export interface Provenance {
   /** Version of the system's behavior with which the link was made. */
@@ -1006,6 +1036,12 @@ export interface ScenarioCard {
   falls_names: Array<string>;
   /** The kinds of faults in its plan and steps: `crash`, `pause`, `cut`, `messages`, `clock`, `disk`. */
   faults: Array<FaultKind>;
+  /** `lesson`, or `variant` for a further case of a lesson. */
+  kind: "lesson" | "variant";
+  /** The id of a variant's lesson. */
+  parent: string | null;
+  /** A lesson's position in its system's teaching order, from 1. */
+  lesson: number | null;
 }
 
 /** The result of reading a scenario file. */
@@ -1058,7 +1094,7 @@ export interface ScenarioText {
     /** The position of the right answer, from 0. */
     right: number;
   } | null;
-  /** The explanation of what happened. */
+  /** The explanation of what happened, as plain text. A blank line separates paragraphs. */
   happened: string;
   /** Ids of scenarios to try next. */
   next: Array<string>;
@@ -1244,8 +1280,10 @@ export interface StepState {
   text: string;
   /** The predicate that completes the step, as `runUntil` takes it. */
   until: string;
-  /** The action that performs the step now; null if no action can, or if the step is only to watch. */
+  /** The action that performs the step now; null if no action can, or if the step is only to watch. Of several actions it is the first. */
   action: Action | null;
+  /** The actions that are due, for `actAll`; empty unless it is this step's turn. */
+  actions: Array<Action>;
   /** It is this step's turn, and its action has yet to be taken. */
   due: boolean;
   /** When the step was given up, if `until` did not come true in time. This happens only with a modified plan. */
@@ -1392,8 +1430,20 @@ export interface TimeBar {
   }>;
   /** The phases and the curve that the system adds, if any. */
   overlay: {
-    phases: Array<{ from_us: Microseconds; to_us: Microseconds | null; hue: number | null; labels: Array<string> }>;
+    /** Periods such as the parts of an outage. They may overlap. */
+    phases: Array<{
+      /** Virtual time of the start. */
+      from_us: Microseconds;
+      /** Virtual time of the end; null if the period has not ended. */
+      to_us: Microseconds | null;
+      /** One of the four hues, from 1; null for gray. */
+      hue: number | null;
+      /** Alternative labels, longest first. */
+      labels: Array<string>;
+    }>;
+    /** A quantity over time: each change with its time in microseconds. The quantity starts at 0. */
     curve: Array<[number, number]>;
+    /** The quantity's name and its greatest value. */
     curve_label: string;
   } | null;
 }
