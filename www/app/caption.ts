@@ -131,10 +131,13 @@ export class Captions {
     this.countViolations();
   }
 
-  /** Shows the violation that a finished lesson is about, if there is one. */
+  /** Closes a finished lesson with the violation that it is about, or else with its takeaway if that applies to this run. */
   tellAnswer() {
-    const property = this.run.need().lessonParts()?.violates;
-    if (property) this.tellViolation(property);
+    const lab = this.run.need();
+    const { violates, takeaway } = lab.lessonParts() ?? {};
+    if (violates) this.tellViolation(violates);
+    else if (takeaway && !lab.missed() && lab.changes().length === 0)
+      this.say(t("The run is complete. {takeaway}", { takeaway }));
   }
 
   /** Shows the latest violation, of one property or of all. */
