@@ -392,7 +392,7 @@ fn the_stage_tells_stale_refused_and_unknown_results_apart() {
         ("store/percent-quorum", "put x 1: refused"),
         ("store/waits-for-all", "put x 1: outcome unknown"),
     ] {
-        let picture = String::from_utf8(netsplit(&["svg", scenario, "--at", "2s"]).stdout).expect("UTF-8");
+        let picture = String::from_utf8(netsplit(&["svg", scenario, "--view", "cluster", "--at", "2s"]).stdout).expect("UTF-8");
         assert!(picture.contains(result) && picture.contains(">R1<"), "{scenario}");
     }
 }

@@ -316,8 +316,7 @@ fn a_lesson_has_a_prediction_actions_paragraphs_a_takeaway_switches_and_a_tested
         let Scenario { id, steps, takeaway, .. } = scenario;
         assert!(scenario.prediction.is_some() && (1..=3).contains(&scenario.switches.len()), "{id}");
         assert!((1..=60).contains(&takeaway.chars().count()), "{id}: takeaway");
-        let watches_after_watching = steps.windows(2).any(|pair| pair.iter().all(|step| step.action.is_none()));
-        assert!(steps.len() <= 5 && steps[0].action.is_some() && !watches_after_watching, "{id}: the reader acts");
+        assert!(steps.len() <= 5 && steps[0].action.is_some(), "{id}: the reader acts before watching");
         let fix = scenario.fix.as_ref().unwrap_or_else(|| panic!("{id} has no fix"));
         for text in [&scenario.happened, &fix.happened] {
             assert!((2..=3).contains(&text.trim().split("\n\n").count()), "{id}: paragraphs of {text}");

@@ -212,9 +212,9 @@ impl Shape {
         Shape::new(Form::Arc { center, radius, from, to })
     }
 
-    /// A rectangle.
+    /// A rectangle. A negative length, as on a tiny stage, counts as 0.
     pub fn rect(at: Point, width: f64, height: f64, radius: f64) -> Shape {
-        Shape::new(Form::Rect { at, width, height, radius })
+        Shape::new(Form::Rect { at, width: width.max(0.0), height: height.max(0.0), radius: radius.max(0.0) })
     }
 
     /// A straight line.

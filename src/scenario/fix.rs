@@ -26,7 +26,7 @@ impl Scenario {
         let fix = self.fix.clone()?;
         let or = |own: String, default: &str| if own.is_empty() { default.to_owned() } else { own };
         Some(Scenario {
-            about: fix.label,
+            about: String::new(),
             happened: fix.happened,
             takeaway: or(fix.takeaway, &self.takeaway),
             goal: or(fix.goal, ALWAYS),
@@ -66,18 +66,25 @@ fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {
     }
 }
 
+/// Whether two plans have the same nodes, network, workload and faults. Settings, rules and the user's actions may differ.
+fn has_same_script(a: &Plan, b: &Plan) -> bool {
+    let script =
+        |plan: &Plan| Plan { settings: Vec::new(), mutants: Vec::new(), interventions: Vec::new(), second: None, ..plan.clone() };
+    a.second.is_some() == b.second.is_some() && script(a) == script(b)
+}
+
 /// Whether two plans differ only in the user's actions, and in the order or spelling of their settings and rules.
 pub(super) fn is_same_plan(a: &Plan, b: &Plan) -> bool {
-    let rest =
-        |plan: &Plan| Plan { settings: Vec::new(), mutants: Vec::new(), interventions: Vec::new(), second: None, ..plan.clone() };
-    a.second.is_some() == b.second.is_some() && rest(a) == rest(b) && changes(a, b).is_empty()
+    has_same_script(a, b) && changes(a, b).is_empty()
 }
 
 impl Compiled {
-    /// The scenario that describes a run of this plan: the fix's, if the plan is the fix's, and otherwise this one.
+    /// The scenario that describes a run of this plan. That is the fix's for the fix's plan, and also for other settings if the
+    /// fix has nodes, operations or faults of its own. Otherwise it is this one.
     pub fn for_plan(self, plan: &Plan) -> Compiled {
+        let is_fixed = |fix: &Plan| is_same_plan(fix, plan) || has_same_script(fix, plan) && !has_same_script(&self.plan, plan);
         match self.lesson.fix {
-            Some(fix) if is_same_plan(&fix.scenario.plan, plan) => {
+            Some(fix) if is_fixed(&fix.scenario.plan) => {
                 let lesson = Lesson { id: self.lesson.id, switches: self.lesson.switches, ..fix.scenario.lesson };
                 Compiled { lesson, ..fix.scenario }
             }

@@ -393,6 +393,9 @@ impl<'a> Reader<'a> {
             at_us: self.reached_us(index),
             failure: self.reached_us(index).is_none().then(|| match &self.refused {
                 Some(why) => why.clone(),
+                None if self.findings.open(&self.steps) == Some(index) && self.findings.wait_ends_us(&self.steps).is_some() => {
+                    "its wait lasts beyond `plan.end`".to_owned()
+                }
                 None => format!("never became true: {}", self.text(until.predicate())),
             }),
         };

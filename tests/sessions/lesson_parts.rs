@@ -109,6 +109,24 @@ fn a_switch_that_gives_the_plan_of_the_fix_gives_its_explanation() {
 }
 
 #[test]
+fn a_fix_with_faults_of_its_own_keeps_its_steps_under_a_switch_and_its_text_in_a_saved_file() {
+    let text = LESSON.replace("settings = { heartbeat_us = 20000 }, mutants = []", "faults = []");
+    let (written, scenario) = file::read("lesson.toml", &text).unwrap();
+    let plan = scenario.lesson.fix.as_ref().expect("a fix").scenario.plan.clone();
+    let saved = write::run(&plan, Some(&written), 0).unwrap();
+    assert!(saved.contains("Nothing changed.") && !saved.contains("One is back."), "{saved}");
+    let switched = |plan: &Plan| scenario.lesson.switches[1].switched(1, plan.clone()).unwrap();
+    assert!(scenario.clone().for_plan(&switched(&plan)).lesson.is_fix);
+    assert!(!scenario.clone().for_plan(&switched(&scenario.plan)).lesson.is_fix);
+}
+
+#[test]
+fn a_wait_beyond_the_end_is_named() {
+    let report = verify(&read(&LESSON.replace("after 250 ms", "after 250 s"))).unwrap();
+    assert_eq!(report.checks[1].failure.as_deref(), Some("its wait lasts beyond `plan.end`"));
+}
+
+#[test]
 fn a_link_carries_every_part_of_the_lesson() {
     let (written, _) = file::read("lesson.toml", LESSON).unwrap();
     let text = write::lesson(&written);
@@ -119,6 +137,7 @@ fn a_link_carries_every_part_of_the_lesson() {
 fn mistakes_name_their_place() {
     for (right, wrong, path, message) in [
         ("after 250 ms", "after 250", "steps[1].until", "not a duration"),
+        ("after 250 ms", "time >= 1 s after 250 ms", "steps[1].until", "must come before"),
         ("100 ms after event world.restarted", "100 ms after event world.restartet", "steps[2].until", "unknown event"),
         (r#"{ crash = "follower" }]"#, r#"{ crash = "S9" }]"#, "steps[0].do[1].crash", "S9"),
         (r#"[{ crash = "follower" }, { crash = "follower" }]"#, "[]", "steps[0].do", "empty"),

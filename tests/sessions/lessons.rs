@@ -41,7 +41,8 @@ fn finish(lab: &mut Playback) {
         if lab.goal_reached() {
             return;
         }
-        if lab.due_action().is_none_or(|action| lab.act(action).is_err()) {
+        let actions = lab.due_actions();
+        if actions.is_empty() || lab.act_all(actions).is_err() {
             lab.set_playing(true);
             lab.tick(16.0, &mut |_| false);
         }
@@ -65,7 +66,7 @@ fn assert_as_verified(scenario: &Compiled) {
     finish(&mut lab);
     let (plan, end_us) = (lab.session().plan(), lab.cursor().at_us);
     assert_eq!(met(&lab), verified, "{id}");
-    assert_eq!(Some(&Some(end_us)), verified.last(), "{id}: it pauses at the goal");
+    assert_eq!(Some(&Some(end_us)), verified.iter().max(), "{id}: it pauses at the goal, or after the last wait");
     assert_eq!(plan, with_steps(scenario).expect("it opens"), "{id}");
 
     let link = lab.link(None);

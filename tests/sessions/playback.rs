@@ -5,7 +5,7 @@ use netsplit::contract::inspect::EntryState;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::{Form, Shape};
 use netsplit::lab::playback::{Goals, JobState, PausedBy, Playback};
-use netsplit::scenario::{compile, library};
+use netsplit::scenario::{When, compile, library};
 use netsplit::sim::plan::{Action, Cluster, Cut, Generator, Operation, Plan};
 use netsplit::systems::{info, open};
 use netsplit::timeline::predicate::{Compare, Count, Operand, Test};
@@ -110,7 +110,8 @@ fn the_answer_about_acknowledged_writes_waits_until_the_new_leader_has_committed
         let acknowledged = committed(&lab, old);
         lab.act(Action::Crash(old)).expect("it runs");
         let mut done = Vec::new();
-        for step in [&scenario.lesson.steps[1].until, &scenario.lesson.goal] {
+        let When::First(elected) = &scenario.lesson.expect[1].when else { panic!("the election of the new leader") };
+        for step in [elected, &scenario.lesson.goal] {
             lab.run_until(step.clone(), crash_us + 10_000_000);
             finish(&mut lab);
             done.push(lab.cursor().at_us);

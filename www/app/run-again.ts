@@ -29,7 +29,8 @@ function restart(app: App, plan: object, said: string): boolean {
  */
 export async function replayWith(app: App, plan: object, change: string) {
   const { at_us, playing } = app.run.need().cursor();
-  const said = t("{change}. Your actions were replayed with this setting.", { change });
+  const hasActed = app.actions.doneUntil(Infinity).length > 0;
+  const said = hasActed ? t("{change}. Your actions were replayed with this setting.", { change }) : `${change}.`;
   const hasBranches = app.run.need().branches().length > 1;
   const wasFinished = app.run.need().goal();
   if (!restart(app, plan, said)) return false;
@@ -41,7 +42,7 @@ export async function replayWith(app: App, plan: object, change: string) {
   const { start_us = 0, end_us = 0 } = app.run.scenario ?? {};
   // The fix's steps are never given up, so that run plays on to its own end.
   const isOpen = app.lab === lab && wasFinished && !lab?.goal();
-  const isFix = lab?.lessonParts()?.is_fix;
+  const isFix = lab?.lessonParts()?.is_fix && lab.changes().length === 0;
   if (isOpen && !isFix) await app.time.seekTime(at_us + end_us - start_us);
   if (app.lab === lab) {
     app.caption.say(said);

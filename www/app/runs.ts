@@ -334,7 +334,7 @@ function lessonOf(lab: Lab): ScenarioText | null {
   const texts = {
     ...lesson,
     question: lesson.question || t("What happens in this run?"),
-    sentences: lesson.sentences || invitation,
+    sentences: lab.lessonParts()?.is_fix ? t("This is the lesson's second run.") : lesson.sentences || invitation,
   };
   const changes = lab.changes();
   if (changes.length === 0) return texts;

@@ -53,7 +53,7 @@ pub(super) struct Arguments {
     #[arg(long, conflicts_with = "link")]
     twin: bool,
     /// Run the lesson's fix, with its steps
-    #[arg(long, conflicts_with_all = ["twin", "link"])]
+    #[arg(long, conflicts_with_all = ["twin", "link", "seed", "set", "clients", "runs"])]
     fix: bool,
     /// Perform the actions of the lesson's steps, as `verify` does
     #[arg(long, conflicts_with_all = ["link", "runs"])]

@@ -26,7 +26,7 @@ pub(super) struct Arguments {
     #[arg(long, conflicts_with = "link")]
     steps: bool,
     /// Like --steps, for the lesson's fix
-    #[arg(long, conflicts_with = "link")]
+    #[arg(long, conflicts_with_all = ["link", "seed"])]
     fix: bool,
     /// View to draw, such as cluster or log (default: the scenario's)
     #[arg(long)]

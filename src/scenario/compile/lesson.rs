@@ -100,6 +100,7 @@ impl Compiler<'_> {
                 Some((self.predicate(path, until)?, 0))
             }
             Err(problem) => {
+                let problem = if time(rest).is_ok() { "the wait must come before the condition".to_owned() } else { problem };
                 self.error(path, problem, "write `after 2 s`, or `2 s after CONDITION`");
                 None
             }

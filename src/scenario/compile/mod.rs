@@ -57,9 +57,13 @@ pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_er
 
 /// Compiles the run with the fix. `plan` is the lesson's own.
 fn fix(scenario: &text::Scenario, plan: &Plan, info: &SystemInfo) -> Result<Option<Box<Fix>>, Vec<Diagnostic>> {
-    let Some(fixed) = scenario.fixed() else { return Ok(None) };
+    let Some((fixed, written)) = scenario.fixed().zip(scenario.fix.as_ref()) else { return Ok(None) };
     let mut compiled = compile(&fixed, info).map_err(|mut errors| {
-        errors.iter_mut().for_each(|error| error.place.path.insert_str(0, "fix."));
+        errors.dedup_by(|a, b| a.message == b.message);
+        for error in &mut errors {
+            error.message = format!("in the run with the fix: {}", error.message);
+            error.place.path.insert_str(0, "fix.");
+        }
         errors
     })?;
     if is_same_plan(plan, &compiled.plan) {
@@ -67,7 +71,7 @@ fn fix(scenario: &text::Scenario, plan: &Plan, info: &SystemInfo) -> Result<Opti
         return Err(vec![Diagnostic::at("fix.plan", "the fix has the same plan as the lesson", hint)]);
     }
     compiled.lesson.is_fix = true;
-    Ok(Some(Box::new(Fix { label: fixed.about, scenario: compiled })))
+    Ok(Some(Box::new(Fix { label: written.label.clone(), scenario: compiled })))
 }
 
 /// Compiles an action. `roles` lists the nodes' current roles, so that `leader` can refer to a node; the first match wins.

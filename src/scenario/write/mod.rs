@@ -32,8 +32,9 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
         let text = layout::document(scenario, &actions);
         file::read("run.toml", &text).map(|(_, compiled)| (text, compiled.plan))
     };
-    let fixed = story.and_then(Scenario::fixed);
-    let with_lesson = story.into_iter().chain(&fixed).find_map(|story| {
+    let is_fix = |story: &&Scenario| compile(story, info).is_ok_and(|compiled| compiled.for_plan(plan).lesson.is_fix);
+    let fixed = story.filter(is_fix).and_then(Scenario::fixed);
+    let with_lesson = fixed.as_ref().or(story).and_then(|story| {
         let original = compile(story, info).ok()?;
         if original.plan == *plan && original.lesson.end_us == end_us {
             return Some(story.clone());

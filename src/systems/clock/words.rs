@@ -378,6 +378,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("intervals.clock-ahead", "clock {time} ahead"),
     ("intervals.clock-behind", "clock {time} behind"),
     ("intervals.clock-of", "{node}'s clock"),
+    ("intervals.time-from", "Time from {node}"),
     ("intervals.largest-skew", "Largest clock skew"),
     ("intervals.unused", "No server reads a clock"),
     ("intervals.some-servers", "{n} of {all} {all|server|servers}"),

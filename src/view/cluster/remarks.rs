@@ -53,9 +53,11 @@ fn on_items(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldV
     let left_out = stored.items.iter().filter(|item| !shown.contains(&item.key)).count();
     let more = (left_out > 0 && frame.placements[node.id.index()].is_large())
         .then(|| words::format(frame.options.lang, "stored.more", &[("n", &left_out.to_string())]));
+    // Below another item, the count would seem to be that item's.
+    let is_counted = stored.items.iter().rfind(|item| item.pending).is_none_or(|item| shown.contains(&item.key));
     more.into_iter()
         .chain(stored.pending_kind.map(|key| words::word(frame.options.lang, key).to_owned()))
-        .chain(words::stage::copies(frame.options.lang, stored).filter(|_| node.status == NodeStatus::Running))
+        .chain(words::stage::copies(frame.options.lang, stored).filter(|_| is_counted && node.status == NodeStatus::Running))
         .collect()
 }
 

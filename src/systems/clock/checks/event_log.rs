@@ -243,7 +243,7 @@ impl EventLog {
             None => Activity::Write(event.peer),
         };
         for (key, object) in now {
-            let old = before.iter().find(|(known, _)| *known == key).map(|(_, old)| old);
+            let old = before.binary_search_by_key(&key, |(known, _)| *known).ok().map(|found| &before[found].1);
             if read != Some(key) && old.is_some_and(|old| Arc::ptr_eq(old, &object)) {
                 continue;
             }

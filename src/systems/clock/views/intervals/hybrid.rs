@@ -164,7 +164,7 @@ fn cards(moment: &Moment<'_>, featured: Option<Mark>, marks: &[Mark], lanes: &[L
         let lane = lanes.iter().find(has_it)?;
         let has_bar = lane.featured.is_some_and(|featured| featured.event.stamp.l == time_us && featured.event.at_us != time_us);
         let title = match mark.event.source {
-            Some(source) => moment.say("clock-of", &[("node", &moment.name(source))]),
+            Some(source) => moment.say("time-from", &[("node", &moment.name(source))]),
             None => moment.say("time-part", &[]),
         };
         let from_y = if has_bar { lane.bar.top } else { lane.events.bottom() };

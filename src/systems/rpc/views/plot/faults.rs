@@ -82,10 +82,10 @@ pub(super) fn name_bands(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, band
     }
 }
 
-/// The cursor's time relative to the latest fault of the last tier: `27 s after the pause`.
-pub(super) fn since_latest(plot: &Plot<'_>) -> Option<String> {
+/// A time relative to the latest fault of the last tier: `27 s after the pause`.
+pub(super) fn since_latest(plot: &Plot<'_>, at_us: f64) -> Option<String> {
     let fault = plot.chart.faults.iter().max_by_key(|fault| fault.to_us)?;
-    let seconds = ((plot.chart.now_us - fault.to_us as f64) / 1e6).floor();
+    let seconds = ((at_us - fault.to_us as f64) / 1e6).floor();
     let when = if seconds < 0.0 { "during" } else { "after" };
     Some(plot.text(&format!("{}.{when}", key(fault.kind)), &[("seconds", &(seconds as u64).to_string())]))
 }

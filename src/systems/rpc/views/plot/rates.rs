@@ -188,13 +188,15 @@ fn name_successes(sheet: &mut Sheet, plot: &Plot<'_>, panel: &Panel, goodput: &C
 fn readings(plot: &Plot<'_>, scale: &Scale) -> Vec<Reading> {
     let chart = plot.chart;
     let Some(last @ Second { calls, load }) = chart.seconds.last() else { return Vec::new() };
-    let has_recovered = last.is_good() && longest_failure(plot).is_some();
-    let finding = if chart.is_stuck { Some("plot.stuck") } else { has_recovered.then_some("plot.recovered") };
+    let last_failed = longest_failure(plot).filter(|_| last.is_good() && !chart.is_stuck).and_then(<[Second]>::last);
+    let recovered_us = last_failed.map(|second| (second.calls.n + 1) as f64 * 1e6);
+    let finding = if chart.is_stuck { Some("plot.stuck") } else { recovered_us.map(|_| "plot.recovered") };
     let figure = Figure {
         title: plot.text("plot.goodput", &[]),
         value: plot.count(calls.goodput),
         finding: finding.map(|key| plot.text(key, &[])).unwrap_or_default(),
-        remark: faults::since_latest(plot).unwrap_or_else(|| plot.text("plot.goodput.unit", &[])),
+        remark: faults::since_latest(plot, recovered_us.unwrap_or(chart.now_us))
+            .unwrap_or_else(|| plot.text("plot.goodput.unit", &[])),
         is_violated: chart.is_stuck,
         ..Figure::default()
     };
