@@ -150,7 +150,7 @@ test("whoever follows a story's next one by keyboard is at its question", async 
   assert.ok(await page.evaluate(() => document.activeElement?.matches("netsplit-story h2")));
   await page.keyboard.press("Tab");
   assert.ok(
-    await page.evaluate(() => document.activeElement?.matches("netsplit-story button, netsplit-story summary")),
+    await page.evaluate(() => document.activeElement?.matches("netsplit-story button, netsplit-story [type=radio]")),
     "its first step, or its question to guess, is next",
   );
 });

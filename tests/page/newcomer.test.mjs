@@ -21,7 +21,7 @@ for (const [name, window] of WINDOWS) {
           [...document.querySelectorAll("button.primary")].some((each) => each.checkVisibility()) ||
           document.querySelector(".story-end h3")?.checkVisibility(),
       );
-      if ((await filled.count()) === 0) break;
+      if (await page.locator(".story-end h3").isVisible()) break;
       assert.equal(await filled.count(), 1, "one thing to press");
       const label = await filled.innerText();
       pressed.push(label);
@@ -40,7 +40,16 @@ for (const [name, window] of WINDOWS) {
     assert.match(await told.innerText(), /the remaining servers elected/);
     assert.ok(await inView(page, ".story-end h3 + p"), "what happened is in view");
     const next = page.locator(".primary").filter({ visible: true });
-    assert.deepEqual(await next.allInnerTexts(), ["Next: Cut off the minority"], "one thing to press, still");
+    assert.match((await next.allInnerTexts()).join("|"), /^Run again [^|]+$/, "one thing to press, still");
+    await next.click();
+    await page.getByLabel("Speed").selectOption({ label: "real time" });
+    await page.waitForFunction(() => {
+      const { lab } = document.querySelector("netsplit-lab").app;
+      return lab.lessonParts().is_fix && lab.goal();
+    });
+    await page.locator(".next.primary").waitFor({ state: "attached" });
+    if (window.touch) await page.getByRole("button", { name: "What happened" }).tap();
+    assert.deepEqual(await next.allInnerTexts(), ["Next: Cut off the minority"]);
     assert.equal(await page.getByText("Make a prediction").count(), 0, "nothing is left to guess");
   });
 }

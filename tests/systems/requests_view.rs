@@ -147,10 +147,13 @@ fn a_state_without_a_trace_still_says_what_is_open() {
     assert_shows(&scene, &["Client 1", "S1", "1 open"]);
 }
 
+/// Left, top, right and bottom.
+type Bounds = (f64, f64, f64, f64);
+
 /// The shapes that leave the stage, and the texts that overlap.
 fn flaws(scene: &Scene) -> Vec<String> {
     let mut flaws = Vec::new();
-    let mut earlier: Vec<(&str, (f64, f64, f64, f64))> = Vec::new();
+    let mut earlier: Vec<(&str, Bounds)> = Vec::new();
     for shape in &scene.shapes {
         let a = shape.bounds();
         if a.0 < -0.5 || a.1 < -0.5 || a.2 > scene.width + 0.5 || a.3 > scene.height + 0.5 {

@@ -135,8 +135,10 @@ export class Captions {
   tellAnswer() {
     const lab = this.run.need();
     const { violates, takeaway } = lab.lessonParts() ?? {};
+    // A new leader or the results of two runs are themselves the answer.
+    const isAnswer = this.current.event?.weighty || this.current.event?.key === "pair.results";
     if (violates) this.tellViolation(violates);
-    else if (takeaway && !lab.missed() && lab.changes().length === 0)
+    else if (takeaway && !isAnswer && !lab.missed() && lab.changes().length === 0)
       this.say(t("The run is complete. {takeaway}", { takeaway }));
   }
 

@@ -116,7 +116,7 @@ function drawCurve(points: [number, number][], { from, to, x }: Scale, { top, he
   const [left, right, base] = [place(rise[0]), place(to), top + height];
   const steps = shown
     .slice(shown.indexOf(rise))
-    .map(([at, value]) => `H${place(at)}V${(base - (height * value) / most).toFixed(1)}`);
+    .map(([at, value]) => `H${place(at)}V${Math.round(base - (height * value) / most)}`);
   return { left, right, path: s("path", { class: "curve", d: `M${left} ${base}${steps.join("")}H${right}V${base}` }) };
 }
 
