@@ -388,7 +388,7 @@ fn two_executions_are_compared_and_the_first_difference_is_named() {
 fn the_stage_tells_stale_refused_and_unknown_results_apart() {
     for (scenario, result) in [
         ("store/no-read-quorum", "get x: returned 1, stale"),
-        ("store/lost-increment", "get x: returned 1 ("),
+        ("store/lost-increment", "get x: returned 1<"),
         ("store/percent-quorum", "put x 1: refused"),
         ("store/waits-for-all", "put x 1: outcome unknown"),
     ] {

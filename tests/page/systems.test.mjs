@@ -13,7 +13,7 @@ const SHOWN = [
   [
     "lock/clock-jump-unfenced",
     "leases",
-    [/Client 1 believes it holds x until/, /Client 2 believes it holds x until/, /S3: Held by client 2/],
+    [/Client 1, token 1: Relies on the lock/, /Client 2, token 2: .*holds the lock/, /Lock service.*: Held by client 2/],
   ],
   ["rpc/id-per-attempt", "requests", [/1 took effect more than once/]],
   ["rpc/metastable", "plot", [/In second (9|1\d),/]],
