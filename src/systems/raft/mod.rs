@@ -2,17 +2,18 @@
 
 pub mod checks;
 pub mod core;
+pub(super) mod requests;
 mod requirements;
 pub(super) mod show;
-mod stored;
+pub(super) mod stored;
 
+use self::requests::VERBS;
 use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
 use crate::base::random::Sequence;
 use crate::base::{NodeId, OpId};
 use crate::contract::consistency::Meaning;
 use crate::contract::corrections::Correction;
 use crate::contract::inspect::{Detail, EntryView, Field, Mutant, SystemInfo};
-use crate::contract::keys;
 use crate::contract::promises::{Promises, Recovery};
 use crate::contract::requirements::Requirement;
 use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
@@ -25,16 +26,12 @@ use crate::sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Pl
 use crate::sim::{Deployment, World};
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{Client, Config, MUTANTS, Message, Node, Request, Rules, Server, Timer, notes};
-use crate::systems::replicated::kv::{Key, Op};
 use crate::systems::replicated::machine::{self, ApplyResult};
 use crate::systems::replicated::quorum::NodeSet;
 use crate::systems::replicated::text::{answer_text, op_text};
 use crate::systems::replicated::{calls, log_grid};
-use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
+use crate::systems::{Category, Entry, live};
 use std::sync::{Arc, OnceLock};
-
-const EXPECTED: Number = Number { key: "raft.ask.expected", usual: DefaultValue::Last };
-const NEW: Number = Number { key: "raft.ask.new", usual: DefaultValue::New };
 
 /// Raft's entry in the list of systems.
 pub static ENTRY: Entry = Entry {
@@ -47,14 +44,7 @@ pub static ENTRY: Entry = Entry {
     shelf: Category { id: "agree", broken_rules: false },
     template: "raft/leader-crash",
     usual_verb: "put",
-    numbers: &[
-        ("put", &[VALUE]),
-        ("append", &[VALUE]),
-        ("cas", &[EXPECTED, NEW]),
-        ("add", &[VALUE]),
-        ("enqueue", &[VALUE]),
-        ("insert", &[VALUE]),
-    ],
+    numbers: requests::NUMBERS,
     ..Entry::new("raft", info, live::<Raft>)
 };
 
@@ -93,68 +83,17 @@ impl Deployment for Raft {
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
-        let verb = generator.verb(draws);
-        let key = Key(draws.range(0, generator.keys.saturating_sub(1) as u64) as u32);
-        // Unique among all generated operations, and small enough to read.
-        let value = n as u64 * self.cluster.clients as u64 + (client.0 - self.cluster.servers) as u64 + 1;
-        let expected = draws.range(0, value.saturating_sub(1));
-        // Each data type has its own keys, because a key of mixed types cannot be judged.
-        let stride = generator.keys.max(keys::LETTERS);
-        let [counter, queue, set] = [1, 2, 3].map(|nth| Key(key.0.wrapping_add(stride.wrapping_mul(nth))));
-        let op = match verb.unwrap_or("put") {
-            "get" => Op::Get(key),
-            "delete" => Op::Delete(key),
-            "cas" => Op::CompareAndSwap { key, expected, new: value },
-            "append" => Op::Append(key, value),
-            "add" => Op::Add(counter, 1),
-            "sum" => Op::Sum(counter),
-            "enqueue" => Op::Enqueue(queue, value),
-            "dequeue" => Op::Dequeue(queue),
-            "insert" => Op::Insert(set, value),
-            "members" => Op::Members(set),
-            _ => Op::Put(key, value),
-        };
-        Request::new(op)
+        requests::generate(self.cluster, generator, client, n, draws)
     }
 
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
-        let key = keys::number(&operation.key, "key").map(Key)?;
-        let numbers = |count: usize, words: &str| match operation.args.len() == count {
-            true => Ok(()),
-            false => Err(format!("{} takes {words}, found {}", operation.verb, operation.args.len())),
-        };
-        let arg = |n: usize| operation.args.get(n).copied().unwrap_or(0);
-        let op = match operation.verb.as_str() {
-            "get" => numbers(0, "no number").map(|()| Op::Get(key))?,
-            "delete" => numbers(0, "no number").map(|()| Op::Delete(key))?,
-            "put" => numbers(1, "one number").map(|()| Op::Put(key, arg(0)))?,
-            "append" => numbers(1, "one number").map(|()| Op::Append(key, arg(0)))?,
-            "cas" => numbers(2, "two numbers").map(|()| Op::CompareAndSwap { key, expected: arg(0), new: arg(1) })?,
-            "add" => {
-                numbers(1, "one number")?;
-                Op::Add(key, u32::try_from(arg(0)).map_err(|_| format!("add takes a number up to {}", u32::MAX))?)
-            }
-            "sum" => numbers(0, "no number").map(|()| Op::Sum(key))?,
-            "enqueue" => numbers(1, "one number").map(|()| Op::Enqueue(key, arg(0)))?,
-            "dequeue" => numbers(0, "no number").map(|()| Op::Dequeue(key))?,
-            "insert" => numbers(1, "one number").map(|()| Op::Insert(key, arg(0)))?,
-            "members" => numbers(0, "no number").map(|()| Op::Members(key))?,
-            other => return Err(format!("\"{other}\" is not an operation; known: {}", VERBS.join(", "))),
-        };
-        match operation.target {
-            Some(target) if self.cluster.is_client(target) || target.index() >= self.cluster.nodes() => {
-                Err("the target must be a server".to_owned())
-            }
-            target => Ok(Request { target, ..Request::new(op) }),
-        }
+        requests::parse(self.cluster, operation)
     }
 
     fn parse_action(&self, operation: &Operation) -> Result<Request, String> {
         Ok(Request { urgent: self.actions_are_urgent, ..self.parse(operation)? })
     }
 }
-
-const VERBS: &[&str] = &["get", "put", "delete", "cas", "append", "add", "sum", "enqueue", "dequeue", "insert", "members"];
 
 impl System for Raft {
     type Checks = RaftChecks;

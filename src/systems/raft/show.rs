@@ -7,14 +7,12 @@ use crate::base::NodeId;
 use crate::contract::inspect::{
     Detail, EntryState, EntryView, Field, FieldKind, FieldValue, Fill, LogSummary, PeerView, RoleView, field,
 };
-use crate::contract::keys;
 use crate::contract::stored::Stored;
 use crate::contract::system::{Description, NodeDisplay};
 use crate::node::TimerName;
 use crate::sim::kernel::Process;
 use crate::sim::{Deployment, World};
-use crate::systems::replicated::kv::Key;
-use crate::systems::replicated::text::{answer_text, label_of, op_text};
+use crate::systems::replicated::text::{answer_text, label_of, op_text, store_text};
 
 fn server(node: &Node) -> Option<&Server> {
     match node {
@@ -27,7 +25,7 @@ const FOLLOWER: RoleView = RoleView { key: "raft.role.follower", letter: 'F', fi
 const PRE_CANDIDATE: RoleView = RoleView { key: "raft.role.pre-candidate", letter: 'P', fill: Fill::Half };
 const CANDIDATE: RoleView = RoleView { key: "raft.role.candidate", letter: 'C', fill: Fill::Half };
 const LEADER: RoleView = RoleView { key: "raft.role.leader", letter: 'L', fill: Fill::Solid };
-pub(super) const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fill: Fill::Outline };
+pub(in crate::systems) const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fill: Fill::Outline };
 
 /// Roles of servers.
 pub(in crate::systems) const SERVER_ROLES: &[RoleView] = &[FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER];
@@ -53,7 +51,7 @@ pub(in crate::systems) const SERVER_FIELDS: &[(&str, FieldKind)] = &[
     ("raft.field.votes", FieldKind::Nodes),
 ];
 /// Fields of clients, and of servers that keep a store.
-pub(super) const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
+pub(in crate::systems) const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
     ("raft.field.store", FieldKind::Data),
     ("raft.field.leader-guess", FieldKind::Node),
     ("raft.field.queue", FieldKind::Int),
@@ -107,11 +105,7 @@ pub(in crate::systems) fn describe_server(server: &Server, conflict: Option<u64>
         fields.push(field("raft.field.votes", FieldValue::Nodes(server.votes().iter().collect())));
     }
     if let Some(store) = server.store() {
-        let pair = |(key, value): (Key, &[u64])| {
-            let items: Vec<String> = value.iter().map(u64::to_string).collect();
-            format!("{}={}", keys::name(key.0), items.join(" "))
-        };
-        fields.push(field("raft.field.store", FieldValue::Data(store.iter().map(pair).collect::<Vec<_>>().join(", "))));
+        fields.push(field("raft.field.store", FieldValue::Data(store_text(store))));
     }
     let peers = server.voters().iter().filter_map(|peer| Some((peer, server.progress(peer)?)));
     let peers = peers.map(|(node, progress)| PeerView {
@@ -124,7 +118,7 @@ pub(in crate::systems) fn describe_server(server: &Server, conflict: Option<u64>
     NodeDisplay { fields, peers, ..sketch_server(server, conflict) }
 }
 
-fn describe_client(client: &Client) -> NodeDisplay {
+pub(in crate::systems) fn describe_client(client: &Client) -> NodeDisplay {
     let outstanding = client.outstanding();
     let mut fields = vec![
         field("raft.field.leader-guess", FieldValue::Node(Some(client.leader_guess()))),
@@ -246,7 +240,7 @@ pub(super) fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: Nod
     server(world.core(node)).and_then(|server| has_committed(world, checks, server)).into_iter().collect()
 }
 
-pub(super) fn describe_sketch(message: &Message) -> Description {
+pub(in crate::systems) fn describe_sketch(message: &Message) -> Description {
     let (answer, faint) = match message {
         Message::RequestVoteResponse { granted, .. } => (Some(*granted), false),
         Message::AppendEntries { entries, .. } => (None, entries.is_empty()),
@@ -284,7 +278,7 @@ pub(super) fn last_write(world: &World<Raft>, node: NodeId) -> Option<Vec<NodeId
     Some(nodes.filter(|node| server(world.core(*node)).is_some_and(keeps)).collect())
 }
 
-pub(super) fn describe(message: &Message) -> Description {
+pub(in crate::systems) fn describe(message: &Message) -> Description {
     let int = |value: u64| FieldValue::Int(value as i64);
     let epoch = message.term();
     let mut described = Description { epoch, ..Description::default() };

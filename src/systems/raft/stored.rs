@@ -79,7 +79,7 @@ fn has_request(server: &Server, request: OpId) -> Option<bool> {
 }
 
 /// What an operation writes; `None` for a read.
-fn write(op: Op, store: &Store) -> Option<Item> {
+pub(in crate::systems) fn write(op: Op, store: &Store) -> Option<Item> {
     let text = match op {
         Op::Get(_) | Op::Sum(_) | Op::Members(_) => return None,
         Op::Delete(key) => return Some(Item { deleted: true, ..Item::new(key.0, store.get(key).map(|list| list_value(&list))) }),
@@ -92,7 +92,7 @@ fn write(op: Op, store: &Store) -> Option<Item> {
 }
 
 /// A list of numbers; only the end of a long one.
-fn list_value(list: &[u64]) -> FieldValue {
+pub(in crate::systems) fn list_value(list: &[u64]) -> FieldValue {
     FieldValue::Data(match list {
         [_, _, _, .., last] => format!("… {last}"),
         _ => list.iter().map(u64::to_string).collect::<Vec<_>>().join(" "),

@@ -36,6 +36,15 @@ pub(crate) fn label_of(op: &Op) -> String {
     }
 }
 
+/// All keys of a store with their values: `x=7, y=1 2`.
+pub(crate) fn store_text(store: &kv::Store) -> String {
+    let pair = |(key, value): (kv::Key, &[u64])| {
+        let items: Vec<String> = value.iter().map(u64::to_string).collect();
+        format!("{}={}", keys::name(key.0), items.join(" "))
+    };
+    store.iter().map(pair).collect::<Vec<_>>().join(", ")
+}
+
 fn value_text(value: &kv::Value) -> String {
     match value {
         None => "nothing".to_owned(),

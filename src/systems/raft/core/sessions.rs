@@ -47,7 +47,7 @@ impl Sessions {
     }
 
     /// A request was applied, with this answer.
-    pub(super) fn record(&mut self, client: NodeId, session: Session) {
+    pub(crate) fn record(&mut self, client: NodeId, session: Session) {
         match self.position(client) {
             Ok(at) => self.by_client[at].1 = session,
             Err(at) => self.by_client.insert(at, (client, session)),
