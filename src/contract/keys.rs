@@ -1,4 +1,5 @@
 //! Names of keys, as operations and descriptions write them: x, y, z, k3, k4, ... The highest numbers are seats such as 14A.
+//! Numbers beyond 32 bits hold short words, such as the values that Paxos agrees on.
 
 const FIRST: [&str; 3] = ["x", "y", "z"];
 
@@ -11,10 +12,23 @@ const FIRST_SEAT: u32 = u32::MAX - 100 * 26;
 /// The name of a key.
 pub fn name(key: impl Into<u64>) -> String {
     let key = key.into();
+    if key >> 56 != 0 {
+        return String::from_utf8_lossy(&key.to_be_bytes()).trim_end_matches('\0').to_owned();
+    }
     if let Some(seat) = u32::try_from(key).ok().filter(|key| is_seat(*key)).map(|key| key - FIRST_SEAT) {
         return format!("{}{}", seat / 26, char::from(b'A' + (seat % 26) as u8));
     }
     FIRST.get(usize::try_from(key).unwrap_or(usize::MAX)).map_or_else(|| format!("k{key}"), |name| (*name).to_owned())
+}
+
+/// Packs a word of letters and digits into a number, whose [`name`] is the word again.
+pub(crate) fn word(word: &str) -> Result<u64, String> {
+    let mut bytes = [0; 8];
+    if word.is_empty() || word.len() > bytes.len() || !word.chars().all(char::is_alphanumeric) {
+        return Err(format!("\"{word}\" is not a valid value; use up to 8 letters or digits (an umlaut counts twice)"));
+    }
+    bytes[..word.len()].copy_from_slice(word.as_bytes());
+    Ok(u64::from_be_bytes(bytes))
 }
 
 /// Whether a key is a seat.
@@ -48,6 +62,14 @@ mod tests {
         let again = |written| seat(written).map(name);
         assert_eq!(["0A", "14a", "99Z"].map(again), ["0A", "14A", "99Z"].map(|name| Some(name.to_owned())));
         assert_eq!(["100A", "A", "14", "14ä", "x", ""].map(seat), [None; 6]);
+    }
+
+    #[test]
+    fn words_keep_their_spelling() {
+        for text in ["x", "Paris", "Zürich", "Helsinki", "42"] {
+            assert_eq!(word(text).map(name).as_deref(), Ok(text));
+        }
+        assert!(["", "Stockholm", "New York", "a\0"].map(word).iter().all(Result::is_err));
     }
 
     #[test]

@@ -91,6 +91,11 @@ impl<R: Clone + Encode> Disk<R> {
         due_us
     }
 
+    /// A bound on the time that a write takes if it starts now, microseconds.
+    pub(crate) fn longest_write_us(&self, now_us: u64) -> u64 {
+        self.pending.back().map_or(0, |last| last.due_us.saturating_sub(now_us)).max(self.settings.fsync_us_max)
+    }
+
     /// The write that completes next.
     pub fn head(&self) -> Option<&Pending<R>> {
         self.pending.front()

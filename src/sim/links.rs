@@ -300,6 +300,14 @@ impl Links {
         troubled
     }
 
+    /// A bound on the time that any link takes for any kind of message, unless it stalls; microseconds. It ignores locations.
+    pub(crate) fn longest_delay_us(&self) -> u64 {
+        let patches = || self.rules.iter().map(|rule| &rule.set);
+        let delay_us = patches().filter_map(|set| Some(set.delay_us?.1)).fold(self.default.delay_us_max, u64::max);
+        let extra_us = patches().filter_map(|set| set.reorder_us_max).fold(self.default.reorder_us_max, u64::max);
+        delay_us.saturating_add(extra_us)
+    }
+
     /// What a link does with messages of a class, whatever their kind.
     pub fn channel_now(&self, link: Link, class: Class) -> Channel {
         self.resolve(link, class, None)

@@ -6,6 +6,7 @@ pub mod corrections;
 pub mod lock;
 pub(crate) mod no_effect;
 pub mod past;
+pub mod paxos;
 pub mod raft;
 pub mod region;
 pub mod replicated;
@@ -31,7 +32,7 @@ use std::fmt;
 
 /// All systems, in catalog order.
 pub static SYSTEMS: &[&Entry] =
-    &[&raft::ENTRY, &clock::ENTRY, &lock::ENTRY, &rpc::ENTRY, &router::ENTRY, &store::ENTRY, &region::ENTRY];
+    &[&raft::ENTRY, &clock::ENTRY, &lock::ENTRY, &rpc::ENTRY, &router::ENTRY, &store::ENTRY, &region::ENTRY, &paxos::ENTRY];
 
 /// A system's entry in the registry.
 #[derive(Debug)]

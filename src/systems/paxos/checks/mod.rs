@@ -1,0 +1,203 @@
+//! The live checks. They see each ballot from outside, so they know that a value is chosen before any node does.
+//!
+//! A promise or a vote counts from the moment at which its reply may leave: when the acceptor's writes up to that step are on disk.
+
+pub(crate) mod ballots;
+#[allow(unreachable_pub)]
+pub(crate) mod notes;
+mod prefixes;
+mod progress;
+mod promises;
+mod requested;
+pub(crate) mod votes;
+
+use self::ballots::Ballots;
+use self::prefixes::Prefixes;
+use self::progress::Progress;
+use self::promises::Promises;
+use self::requested::Requested;
+use self::votes::Votes;
+use super::core::config::Config;
+use super::core::message::Response;
+use super::core::node::Node;
+use super::core::output::Observation;
+use super::core::value::{DECREE, Proposal, Value};
+use crate::base::{Encoder, EventId, NodeId, Note, NoteKind};
+use crate::contract::checker::{Checker, EventsSeen};
+use crate::contract::verdict::Verdict;
+use crate::contract::violation::properties;
+use crate::node::Outcome;
+use crate::sim::trace::{Event, EventKind};
+use crate::sim::{Deployment, World};
+use crate::systems::replicated::quorum::majority;
+use std::sync::Arc;
+
+properties! {
+    "paxos";
+    Agreement, "agreement", AGREEMENT_HOLDS, AGREEMENT_UNKNOWN;
+    Validity, "validity", VALIDITY_HOLDS, VALIDITY_UNKNOWN;
+    OneValue, "one-value-per-ballot", ONE_VALUE_HOLDS, ONE_VALUE_UNKNOWN;
+    SafeVotes, "safe-votes", SAFE_VOTES_HOLDS, SAFE_VOTES_UNKNOWN;
+    PromisesKept, "promises-kept", PROMISES_KEPT_HOLDS, PROMISES_KEPT_UNKNOWN;
+    EqualPrefixes, "equal-prefixes", EQUAL_PREFIXES_HOLDS, EQUAL_PREFIXES_UNKNOWN;
+    Progress, "paxos-progress", PROGRESS_HOLDS, PROGRESS_UNKNOWN;
+}
+
+/// A deployment of this system's nodes.
+pub(crate) trait AnyPaxos: Deployment<Node = Node> {}
+
+impl<D: Deployment<Node = Node>> AnyPaxos for D {}
+
+/// All checks of a run.
+#[derive(Clone, Debug)]
+pub struct Checks {
+    config: Arc<Config>,
+    events_seen: EventsSeen,
+    /// The number of the history's returns that were read.
+    returns: usize,
+    requested: Requested,
+    pub(crate) promises: Promises,
+    pub(crate) votes: Votes,
+    pub(crate) ballots: Ballots,
+    prefixes: Prefixes,
+    progress: Progress,
+    violations: Violations,
+}
+
+/// The event that is being checked, and the place for its violations.
+struct Finder<'a> {
+    event: &'a Event,
+    node: NodeId,
+    is_single: bool,
+    violations: &'a mut Violations,
+}
+
+impl Finder<'_> {
+    /// A note whose first argument is the event's time.
+    fn note<const K: usize>(&self, kind: &'static NoteKind, rest: [u64; K]) -> Note {
+        debug_assert_eq!(K + 1, kind.args.len(), "{}", kind.key);
+        let mut args = [0; Note::MAX_ARGS];
+        args[0] = self.event.at_us;
+        args[1..=K].copy_from_slice(&rest);
+        Note { kind, args }
+    }
+
+    fn report(&mut self, property: PropertyId, note: Note, earlier: &[EventId]) {
+        self.violations.at(property, self.event, note, earlier, &[self.node]);
+    }
+}
+
+/// The size of a quorum as the settings define it, whatever the nodes believe.
+fn quorum(setting: u16, config: &Config) -> usize {
+    if setting == 0 { majority(config.acceptors) } else { setting.into() }
+}
+
+impl Checks {
+    pub(crate) fn new(config: Arc<Config>) -> Checks {
+        Checks {
+            events_seen: EventsSeen::default(),
+            returns: 0,
+            requested: Requested::default(),
+            promises: Promises::new(config.acceptors),
+            votes: Votes::new(quorum(config.settings.accept_quorum, &config)),
+            ballots: Ballots::default(),
+            prefixes: Prefixes::new(config.acceptors),
+            progress: Progress::default(),
+            violations: Violations::default(),
+            config,
+        }
+    }
+
+    /// Checks a step of a node, and returns whether the node started a ballot.
+    fn node_step(&mut self, node: NodeId, event: &Event, world: &World<impl AnyPaxos>) -> bool {
+        let Checks { promises, votes, ballots, prefixes, requested, violations, .. } = self;
+        let (host, is_single) = (&world.hosts()[node.index()], self.config.is_single());
+        let finder = &mut Finder { event, node, is_single, violations };
+        if let Some(acceptor) = host.core.acceptor().filter(|_| event.kind == EventKind::Started) {
+            promises.restart(acceptor, finder);
+            prefixes.restart(node);
+        }
+        let is_saved =
+            |observation: &&Observation| matches!(observation, Observation::Promised { .. } | Observation::Voted { .. });
+        for observation in host.core.observed.iter().filter(is_saved) {
+            promises.push(*observation, host.disk.next_write(), finder);
+        }
+        while let Some(saved) = promises.pop_saved(node, host.disk.first_pending(), event.id) {
+            match saved {
+                Observation::Voted { ballot, proposal } => {
+                    if votes.vote(ballot, proposal, promises, finder) && !requested.contains(proposal.value) {
+                        finder.report(PropertyId::Validity, finder.note(&notes::NOT_REQUESTED, [ballot]), &[]);
+                    }
+                }
+                _ if is_single => ballots.record(node, saved, event.at_us),
+                _ => {}
+            }
+        }
+        let mut began = false;
+        for observation in host.core.observed.iter().filter(|observation| !is_saved(observation)) {
+            match *observation {
+                Observation::Began { .. } => began = true,
+                Observation::Proposed { ballot, proposal, .. } => votes.propose(ballot, proposal, finder),
+                Observation::Learned(proposal) => votes.check_learned(proposal, finder),
+                Observation::Executed(proposal) => prefixes.execute(proposal, finder),
+                _ => {}
+            }
+            if is_single {
+                ballots.record(node, *observation, event.at_us);
+            }
+        }
+        began
+    }
+
+    /// Reads the results that this event returned, and says whether one was a success.
+    fn read_returns(&mut self, event: &Event, world: &World<impl AnyPaxos>) -> bool {
+        let (operations, returns) = (world.history().operations(), world.history().returns());
+        let mut is_served = false;
+        for operation in (self.returns..returns.len()).map(|n| &operations[returns[n] as usize]) {
+            let Some((.., Outcome::Ok(response))) = &operation.returned else { continue };
+            is_served = true;
+            if let Response::Chosen(word) = *response {
+                let finder = &mut Finder { event, node: operation.op.client, is_single: true, violations: &mut self.violations };
+                self.votes.check_learned(Proposal { slot: DECREE, value: Value::Word(word) }, finder);
+            }
+        }
+        self.returns = returns.len();
+        is_served
+    }
+}
+
+impl<D: AnyPaxos> Checker<D> for Checks {
+    fn step(&mut self, event: &Event, world: &World<D>) {
+        if !self.events_seen.advance(world) {
+            return;
+        }
+        if let Some(operation) = world.history().operations().last().filter(|_| event.kind == EventKind::Invoked) {
+            self.requested.add(operation.op, operation.request);
+        }
+        // A node whose write fails exits without a step.
+        let node = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::WriteFailed);
+        let began = node.is_some_and(|node| self.node_step(node, event, world));
+        let is_served = self.read_returns(event, world);
+        if let Some(note) = self.progress.step(event, began, is_served, &self.config, world) {
+            self.violations.at(PropertyId::Progress, event, note, &[], &[]);
+        }
+    }
+
+    fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
+        let verdicts = self.violations.verdicts(&TABLE, self.events_seen.unchecked(world));
+        let verdicts = verdicts.filter(|verdict| verdict.property != "equal-prefixes" || !self.config.is_single());
+        let is_progress = |verdict: &Verdict| verdict.property == "paxos-progress";
+        let why = self.progress.why_unknown(&self.config, world);
+        verdicts.map(|verdict| if is_progress(&verdict) { verdict.open_because(why) } else { verdict }).collect()
+    }
+
+    fn fallen(&self) -> u32 {
+        self.violations.count()
+    }
+
+    /// Progress depends on time, which a search over orders of events does not have, so it is left out.
+    fn encode_state(&self, _: &World<D>, to: &mut Encoder) {
+        self.violations.encode(to);
+        to.put(&(&self.requested, &self.promises, &self.votes, &self.prefixes));
+    }
+}

@@ -1,0 +1,43 @@
+//! The check that all servers execute the same values in the same order.
+
+use super::{Finder, PropertyId, notes};
+use crate::base::encode::items;
+use crate::base::{Chunked, EventId, NodeId, encode_fields};
+use crate::systems::paxos::core::value::{Proposal, SlotNumber, Value};
+
+/// The executed slots.
+#[derive(Clone, Debug)]
+pub(super) struct Prefixes {
+    /// For each slot, the first value that any server executed, with the event.
+    first: Chunked<(Value, EventId)>,
+    /// For each server, the last slot that it has executed since it started.
+    last: Vec<SlotNumber>,
+}
+
+encode_fields!(Prefixes { first => (first.len(), items((0..first.len()).map(|at| first[at].0))), last });
+
+impl Prefixes {
+    pub(super) fn new(servers: u16) -> Prefixes {
+        Prefixes { first: Chunked::new(), last: vec![0; servers.into()] }
+    }
+
+    pub(super) fn restart(&mut self, server: NodeId) {
+        self.last[server.index()] = 0;
+    }
+
+    pub(super) fn execute(&mut self, Proposal { slot, value }: Proposal, finder: &mut Finder<'_>) {
+        let node = finder.node.0.into();
+        let expected = std::mem::replace(&mut self.last[finder.node.index()], slot) + 1;
+        if slot != expected {
+            return finder.report(PropertyId::EqualPrefixes, finder.note(&notes::SKIPS_SLOT, [node, slot, expected]), &[]);
+        }
+        match self.first.get(slot as usize - 1) {
+            Some((first, event)) if *first != value => {
+                let note = finder.note(&notes::PREFIXES_DIFFER, [node, slot, event.place().node().0.into()]);
+                finder.report(PropertyId::EqualPrefixes, note, &[*event]);
+            }
+            Some(_) => {}
+            None => self.first.push((value, finder.event.id)),
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! A server's slots as a log for the grid, and the data beside a node.
+
+use super::Paxos;
+use super::core::node::NodeKind;
+use super::core::server::{Role, Server};
+use super::core::value::{DECREE, SlotNumber, Value, Vote};
+use super::show::label;
+use crate::base::NodeId;
+use crate::contract::inspect::{EntryState, EntryView, FieldValue, LogSummary};
+use crate::contract::stored::{Item, Stored};
+use crate::sim::World;
+use crate::sim::kernel::Process;
+use crate::systems::raft::stored::{list_value, write};
+use crate::systems::replicated::command::Command;
+
+/// Only this many of the newest slots are read for a summary, so a long log costs no more than a short one.
+const RECENT: u64 = 32;
+/// A log is compared with this many other running servers at most, so a frame's cost does not grow with the square of the cluster.
+const COMPARED_MAX: usize = 15;
+
+/// A slot's cell: the chosen value if the server knows it, otherwise the server's vote. `None` for a hole.
+fn cell(server: &Server, slot: SlotNumber) -> Option<Vote> {
+    server.chosen.get(slot).or(server.acceptor.votes.get(slot))
+}
+
+fn last_slot(server: &Server) -> SlotNumber {
+    server.chosen.last().max(server.acceptor.votes.last())
+}
+
+fn other_servers(world: &World<Paxos>, but: NodeId) -> Vec<&Server> {
+    let running = world.deployment().config.acceptor_ids().filter(|id| *id != but && world.process(*id) == Process::Running);
+    running.filter_map(|id| world.core(id).server()).take(COMPARED_MAX).collect()
+}
+
+fn differs(server: &Server, others: &[&Server], slot: SlotNumber) -> bool {
+    cell(server, slot).is_some_and(|own| others.iter().filter_map(|other| cell(other, slot)).any(|its| its.value != own.value))
+}
+
+pub(super) fn summary(world: &World<Paxos>, node: NodeId, server: &Server) -> LogSummary {
+    let (last, others) = (last_slot(server), other_servers(world, node));
+    let conflict = (last.saturating_sub(RECENT) + 1..=last).find(|slot| differs(server, &others, *slot));
+    LogSummary { first: 1, last, committed: server.executed, applied: server.executed, conflict }
+}
+
+/// The cells of slots `first..=last`, without the holes.
+pub(super) fn entries(world: &World<Paxos>, node: NodeId, first: SlotNumber, last: SlotNumber) -> Vec<EntryView> {
+    let Some(server) = world.core(node).server() else { return Vec::new() };
+    let others = other_servers(world, node);
+    let view = |slot: SlotNumber| {
+        let Vote { ballot, value } = cell(server, slot)?;
+        let state = match server.chosen.get(slot) {
+            Some(_) if slot <= server.executed => EntryState::Applied,
+            Some(_) => EntryState::Committed,
+            None => EntryState::Appended,
+        };
+        Some(EntryView { index: slot, epoch: ballot, label: label(value), state, conflict: differs(server, &others, slot) })
+    };
+    (first.max(1)..=last.min(last_slot(server))).filter_map(view).collect()
+}
+
+pub(super) fn stored(world: &World<Paxos>, node: NodeId) -> Stored {
+    let word =
+        |key, value: Value, pending| Item { values: vec![FieldValue::Data(label(value))], pending, ..Item::number(key, 0) };
+    let learned = |value| word("paxos.field.learned", value, false);
+    match &world.core(node).kind {
+        NodeKind::Acceptor(acceptor) => {
+            acceptor.votes.get(DECREE).map(|vote| word("paxos.field.voted-for", vote.value, false)).into_iter().collect()
+        }
+        NodeKind::Learner(value) => value.map(learned).into_iter().collect(),
+        NodeKind::Proposer(proposer) => proposer.learned.map(learned).into_iter().collect(),
+        NodeKind::Server(server) => stored_at_server(server, world.deployment().config.accept_quorum()),
+        NodeKind::Client(_) => Stored::default(),
+    }
+}
+
+/// The store, and the writes in the newest slots that are not executed yet.
+fn stored_at_server(server: &Server, quorum: usize) -> Stored {
+    let mut stored: Stored = server.store.iter().map(|(key, list)| Item::new(key.0, [list_value(list)])).collect();
+    let last = last_slot(server);
+    for slot in server.executed.max(last.saturating_sub(RECENT)) + 1..=last {
+        let Some(Value::Command(Command::Client { op, .. })) = cell(server, slot).map(|vote| vote.value) else { continue };
+        let Some(item) = write(op, &server.store) else { continue };
+        stored.items.push(Item { pending: true, ..item });
+        if let Role::Leader(leader) = &server.role {
+            let open = leader.open.iter().rev().take(RECENT as usize).find(|(proposal, _)| proposal.slot == slot);
+            stored.copies = open.map(|(_, voters)| (voters.len(), quorum));
+        }
+    }
+    stored
+}

@@ -1,0 +1,213 @@
+//! Paxos: agreement on one value, and Multi-Paxos with Raft's clients and key-value store.
+
+#[allow(unreachable_pub)]
+mod checks;
+#[allow(private_interfaces)] // The traits expose its node and message types, which stay opaque.
+mod core;
+mod log;
+mod requests;
+mod requirements;
+mod setup;
+mod show;
+
+use self::checks::Checks;
+use self::core::config::Config;
+use self::core::message::{Message, Record, Request, Response, Timer};
+use self::core::node::{Node, NodeKind};
+use self::core::rules::MUTANTS;
+use crate::base::random::Sequence;
+use crate::base::{NodeId, Note, OpId};
+use crate::contract::consistency::Meaning;
+use crate::contract::inspect::{Detail, EntryView, Field, Mutant, SystemInfo};
+use crate::contract::promises::Promises;
+use crate::contract::requirements::Requirement;
+use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay, System};
+use crate::contract::validate::{OpenError, check_operations};
+use crate::judge::Model;
+use crate::node::{Message as _, TimerName};
+use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::{Deployment, World};
+use crate::systems::raft::{self, Raft};
+use crate::systems::replicated::log_grid;
+use crate::systems::{Category, Entry, live};
+use std::sync::{Arc, OnceLock};
+
+/// This system's registry entry.
+pub static ENTRY: Entry = Entry {
+    records: Record::KINDS,
+    rules: include_str!("core/rules.rs"),
+    says: checks::notes::ALL,
+    words: crate::words::index::paxos::TEXTS,
+    views: &[log_grid::VIEW],
+    shelf: Category { id: "paxos", broken_rules: true },
+    template: "paxos/one-value",
+    usual_verb: "put",
+    numbers: raft::requests::NUMBERS,
+    ..Entry::new("paxos", info, live::<Paxos>)
+};
+
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
+const BEHAVIOUR: u32 = 1;
+
+#[allow(unreachable_pub)]
+mod labels {
+    crate::base::note_kinds! {
+        /// The heading of a run of the single mode in a pair.
+        SINGLE = "paxos.label.single", ["promises": Int, "votes": Int, "acceptors": Int];
+        /// The heading of a run of the multi mode in a pair.
+        MULTI = "paxos.label.multi", ["promises": Int, "votes": Int, "acceptors": Int];
+    }
+}
+
+/// A cluster of either mode.
+#[derive(Clone, Debug)]
+pub struct Paxos {
+    config: Arc<Config>,
+    /// Whether the request of an action goes before generated ones, as in Raft.
+    actions_are_urgent: bool,
+}
+
+impl Deployment for Paxos {
+    type Node = Node;
+
+    fn boot(&self, node: NodeId) -> Node {
+        Node::new(node, &self.config)
+    }
+
+    fn installed(&self, node: NodeId) -> Option<Record> {
+        let is_proposer = self.config.is_single() && node.0 >= self.config.servers();
+        (node.0 < self.config.acceptors || is_proposer).then_some(Record::Installed)
+    }
+
+    fn node_name(&self, NodeId(node): NodeId) -> Option<String> {
+        let (letter, first) = match (self.config.acceptors, self.config.servers()) {
+            (acceptors, _) if node < acceptors => ('A', 0),
+            (acceptors, servers) if node < servers => ('L', acceptors),
+            (_, servers) => ('P', servers),
+        };
+        self.config.is_single().then(|| format!("{letter}{}", node - first + 1))
+    }
+
+    fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+        requests::generate(&self.config, generator, client, n, draws)
+    }
+
+    fn parse(&self, operation: &Operation) -> Result<Request, String> {
+        requests::parse(&self.config, operation)
+    }
+
+    fn parse_action(&self, operation: &Operation) -> Result<Request, String> {
+        let mut request = self.parse(operation)?;
+        if let Request::Operation(request) = &mut request {
+            request.urgent = self.actions_are_urgent;
+        }
+        Ok(request)
+    }
+}
+
+impl System for Paxos {
+    type Checks = Checks;
+
+    const REQUIREMENTS: &[Requirement] = requirements::ALL;
+
+    fn info() -> &'static SystemInfo {
+        info()
+    }
+
+    fn deploy(plan: &Plan) -> Result<Paxos, OpenError> {
+        let paxos = Paxos { config: Arc::new(setup::config(plan)?), actions_are_urgent: plan.workload.generator.is_some() };
+        check_operations(plan, requests::verbs(&paxos.config), |operation| paxos.parse(operation))?;
+        Ok(paxos)
+    }
+
+    fn checks(&self, _: Cluster) -> Checks {
+        Checks::new(self.config.clone())
+    }
+
+    fn promised_models(&self) -> Option<&'static [Model]> {
+        (!self.config.is_single()).then_some(&[Model::Linearizable])
+    }
+
+    fn meaning(request: &Request, response: Option<&Response>) -> Meaning {
+        match (request, response) {
+            (Request::Operation(request), None) => Raft::meaning(request, None),
+            (Request::Operation(request), Some(Response::Applied(result))) => Raft::meaning(request, Some(result)),
+            _ => Meaning::Unsupported,
+        }
+    }
+
+    fn label(&self) -> Option<(&'static str, Note)> {
+        let (name, kind) = if self.config.is_single() { ("Paxos", &labels::SINGLE) } else { ("Multi-Paxos", &labels::MULTI) };
+        let sizes = [self.config.prepare_quorum() as u64, self.config.accept_quorum() as u64, self.config.acceptors.into()];
+        Some((name, Note::new(kind, sizes)))
+    }
+
+    fn portray(world: &World<Paxos>, node: NodeId) -> NodeDisplay {
+        show::describe_node(world, node, Detail::Whole)
+    }
+
+    fn portray_all(world: &World<Paxos>, detail: Detail) -> Vec<NodeDisplay> {
+        (0..world.hosts().len() as u16).map(|node| show::describe_node(world, NodeId(node), detail)).collect()
+    }
+
+    fn checked_fields(world: &World<Paxos>, checks: &Checks, node: NodeId) -> Vec<Field> {
+        show::checked_fields(world, checks, node)
+    }
+
+    fn entries(world: &World<Paxos>, node: NodeId, first: u64, last: u64) -> Vec<EntryView> {
+        log::entries(world, node, first, last)
+    }
+
+    fn stored(world: &World<Paxos>, node: NodeId) -> Stored {
+        log::stored(world, node)
+    }
+
+    fn detour(world: &World<Paxos>, op: OpId) -> Option<[NodeId; 2]> {
+        let NodeKind::Client(client) = &world.hosts().get(op.client.index())?.core.kind else { return None };
+        client.as_client()?.detour(op)
+    }
+
+    /// With other quorum sizes, a majority means nothing.
+    fn is_voter(world: &World<Paxos>, node: NodeId) -> bool {
+        let settings = &world.deployment().config.settings;
+        world.core(node).acceptor().is_some() && (settings.prepare_quorum, settings.accept_quorum) == (0, 0)
+    }
+
+    fn describe(message: &Message) -> Description {
+        show::describe(message)
+    }
+
+    fn describe_sketch(message: &Message) -> Description {
+        show::describe_sketch(message)
+    }
+
+    fn request_text(request: &Request) -> String {
+        requests::request_text(request)
+    }
+
+    fn response_text(response: &Response) -> String {
+        requests::response_text(response)
+    }
+}
+
+fn info() -> &'static SystemInfo {
+    static INFO: OnceLock<SystemInfo> = OnceLock::new();
+    INFO.get_or_init(|| SystemInfo {
+        id: "paxos",
+        behaviour: BEHAVIOUR,
+        messages: Message::KINDS,
+        timers: Timer::NAMES,
+        properties: Vec::leak([checks::PROPERTIES, &[Model::Linearizable.name()]].concat()),
+        mutants: Mutant::catalog(MUTANTS),
+        settings: setup::catalog(),
+        scopes: &[],
+        choices: setup::CHOICES,
+        verbs: Vec::leak(requests::all_verbs()),
+        views: &["cluster", "log", "space-time", "history"],
+        promises: Promises { survives_damaged_disks: true, ..Promises::default() },
+        notes: Vec::leak([core::notes::ALL, core::client::NOTES, labels::ALL].concat()),
+        roles: show::ROLES,
+        fields: Vec::leak([show::FIELDS, raft::show::CLIENT_AND_STORE_FIELDS].concat()),
+    })
+}
