@@ -100,7 +100,7 @@ impl Rules {
     }
 
     /// A vote is also a promise, even if the acceptor never got that ballot's Prepare. Otherwise a late Accept of a lower ballot
-    /// could overwrite the vote (see Lamport 1998, section 2.3).
+    /// could overwrite the vote (see Lamport, Paxos.tla).
     pub fn promise_after_vote(self, promised: Ballot, ballot: Ballot) -> Ballot {
         if self.has(Mutant::VoteKeepsPromise) {
             return promised;
