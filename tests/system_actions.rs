@@ -178,7 +178,7 @@ fn plan(faults: &[Action]) -> Plan {
 /// A pair in which only the runs in `loud` accept actions.
 fn pair(faults: &[Action], loud: [bool; 2]) -> Plan {
     let [settings, second] = loud.map(|is_loud| vec![Setting { name: LOUD.into(), value: is_loud.into() }]);
-    Plan { settings, second: Some(SecondRun { settings: second, mutants: Vec::new() }), ..plan(faults) }
+    Plan { settings, second: Some(SecondRun { settings: second, ..SecondRun::default() }), ..plan(faults) }
 }
 
 fn at(at_us: u64, plan: Plan) -> Session {

@@ -6,7 +6,9 @@
 
 use super::conflict::Conflict;
 use super::consistency::Consistency;
+use super::cost::Cost;
 use super::inspect::{Enabled, EntryView, LinkView, MessageView, NodeView, OperationView, SystemInfo, Verdict};
+use super::mixed::Systems;
 use super::requirements::Requirement;
 use super::run::Run;
 use super::stored::Stored;
@@ -24,6 +26,11 @@ pub fn part(run: &dyn Run, which: RunSide) -> &dyn Run {
     run.pair().map_or(run, |pair| &*pair.runs[which.index()])
 }
 
+/// The systems of both runs. A single run's system is both.
+pub(crate) fn systems_of(run: &dyn Run) -> Systems<'static> {
+    Systems(RunSide::BOTH.map(|which| part(run, which).info()))
+}
+
 /// Two runs that are always at the same time.
 #[derive(Clone)]
 pub struct Pair {
@@ -35,6 +42,10 @@ pub struct Pair {
     /// For each run, the number of its returns that were compared.
     compared: [usize; 2],
     difference: Option<Difference>,
+    /// True once two different systems are known to have got different requests.
+    requests_differ: bool,
+    /// Measured only if the systems differ.
+    costs: Option<[Cost; 2]>,
 }
 
 /// The first request that has returned in both runs, with different outcomes or answers.
@@ -52,7 +63,13 @@ pub struct Difference {
 impl Pair {
     /// Joins two runs of the same cluster before their first events.
     pub(crate) fn new(runs: [Box<dyn Run>; 2]) -> Pair {
-        Pair { runs, echoes: VecDeque::new(), earlier: [0; 2], compared: [0; 2], difference: None }
+        let costs = (runs[0].info().id != runs[1].info().id).then(|| runs.each_ref().map(|run| Cost::new(run.cluster())));
+        Pair { runs, echoes: VecDeque::new(), earlier: [0; 2], compared: [0; 2], difference: None, requests_differ: false, costs }
+    }
+
+    /// What a run has spent on its decisions; `None` if both runs are of one system.
+    pub(crate) fn cost(&self, which: RunSide) -> Option<&Cost> {
+        Some(&self.costs.as_ref()?[which.index()])
     }
 
     /// The first difference that a client has noticed so far.
@@ -88,19 +105,33 @@ impl Pair {
     /// Follows every reported event.
     fn finish(&mut self, which: RunSide, event: Event) -> Event {
         let (here, there) = (which.index(), which.other().index());
+        if let Some(costs) = &mut self.costs {
+            costs[here].record(&event, &*self.runs[here]);
+        }
         while self.difference.is_none()
             && let Some(ours) = self.runs[here].returned(self.compared[here])
         {
             self.compared[here] += 1;
             if let Some(theirs) = self.runs[there].counterpart(&ours)
                 && theirs.returned_us.is_some()
-                && (ours.outcome, &ours.response) != (theirs.outcome, &theirs.response)
+                && (ours.outcome != theirs.outcome || ours.response != theirs.response && self.has_same_requests())
             {
                 let operations = if which == RunSide::First { [ours, theirs] } else { [theirs, ours] };
                 self.difference = Some(Difference { position: self.executed() - 1, at_us: event.at_us, operations });
             }
         }
         tagged(&event, which)
+    }
+
+    /// Whether the clients of both runs have sent the same requests before now. The generators of two systems may write different
+    /// values, and then different answers mean nothing.
+    fn has_same_requests(&mut self) -> bool {
+        if systems_of(self).differ() && !self.requests_differ {
+            let is_past = |operation: &OperationView| operation.invoked_us < self.now_us();
+            let [first, second] = self.runs.each_ref().map(|run| run.operations(usize::MAX).into_iter().filter(is_past));
+            self.requests_differ = !first.map(|operation| operation.request).eq(second.map(|operation| operation.request));
+        }
+        !self.requests_differ
     }
 
     fn joint(&self, fingerprint: impl Fn(&dyn Run) -> Fingerprint) -> Fingerprint {
@@ -152,18 +183,19 @@ impl Run for Pair {
     /// An action is refused only if every run that it reaches refuses it.
     fn act(&mut self, n: u32, action: &Action, sink: &mut dyn Sink) -> Result<Event, Refusal> {
         let simultaneous = self.executed().saturating_sub(self.earlier.iter().sum());
+        let renumbered = systems_of(self).action_in_second(action);
         let [first, second] = &mut self.runs;
         let in_second = action.reaches(RunSide::Second);
         match action.reaches(RunSide::First).then(|| first.act(n, action, sink)) {
             Some(Ok(event)) => {
                 if in_second {
-                    self.repeat(n, action, simultaneous);
+                    self.repeat(n, &renumbered, simultaneous);
                 }
                 Ok(self.finish(RunSide::First, event))
             }
             Some(Err(refusal)) if !in_second => Err(refusal),
             _ => {
-                let event = second.act(n, &action.in_run(RunSide::First), &mut Tagging { sink, which: RunSide::Second })?;
+                let event = second.act(n, &renumbered, &mut Tagging { sink, which: RunSide::Second })?;
                 Ok(self.finish(RunSide::Second, event))
             }
         }

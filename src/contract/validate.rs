@@ -1,8 +1,9 @@
 //! Validates the parts of a plan that all systems share.
 
 use super::inspect::{Scope, SystemInfo};
+use super::pair::part;
 use super::run::Run;
-use crate::base::NodeId;
+use crate::base::{NodeId, RunSide};
 use crate::sim::action::{check_verb, known_verbs};
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, KEPT_BEHAVIOUR, Operation, Plan, Setting};
@@ -127,7 +128,9 @@ pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
 /// Validates the system's own actions in a plan. A user's action needs only a known verb: the user may have changed a setting
 /// since, and the replay reports what is refused.
 pub(crate) fn check_system_actions(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
-    let verbs = run.action_verbs();
+    let mut verbs = run.action_verbs().to_vec();
+    verbs.extend(part(run, RunSide::Second).action_verbs().iter().filter(|verb| !run.action_verbs().contains(verb)));
+    let verbs = &verbs[..];
     let error = |place: String, why: String| OpenError::new(place, "bad-operation", why, known_verbs(verbs));
     let is_known = |action: &Action| match action {
         Action::System { verb, args, .. } => check_verb(verb, args, verbs),

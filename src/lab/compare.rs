@@ -220,7 +220,7 @@ impl Playback {
         both: [(BranchId, &Option<EventRow>); 2],
         shorten: fn(&str) -> String,
     ) -> String {
-        let lang = self.row_context.lang;
+        let lang = self.row_context().lang;
         let at = words::time(lang, at_us);
         let is_user_action = |branch| self.session.event_on(branch, position).is_some_and(|event| event.by_hand());
         let acted = both.iter().filter(|(branch, _)| is_user_action(*branch)).collect::<Vec<_>>();
@@ -237,10 +237,10 @@ impl Playback {
 
     /// The short form of a divergence: its time and the nodes involved.
     fn difference_place(&self, at_us: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
-        let lang = self.row_context.lang;
+        let lang = self.row_context().lang;
         let [in_a, in_b] = both.map(|(branch, _)| letter(branch));
         let [a, b] = both.map(|(_, event)| match event.as_ref().map(|event| event.node) {
-            Some(Some(node)) => words::node_name(lang, node, self.row_context.names.nodes),
+            Some(Some(node)) => words::node_name(lang, node, self.row_context().names.nodes),
             Some(None) => words::word(lang, "compare.network").to_owned(),
             None => words::word(lang, "compare.nobody").to_owned(),
         });
@@ -254,8 +254,8 @@ impl Playback {
         let notes = self.session.notes_on(branch, n);
         let branches = self.session.branches();
         let script = branches.iter().find(|info| info.id == branch).map(|info| &info.interventions[..]);
-        let action = self.action_among(script.unwrap_or_default(), &event);
-        let row = self.row_context.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() });
+        let (context, action) = self.wording(&event, self.action_among(script.unwrap_or_default(), &event));
+        let row = context.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() });
         Some(EventRow { text: self.attributed(&event, row.key, row.text), ..row })
     }
 

@@ -4,6 +4,7 @@ use crate::base::{EventId, NodeId};
 use crate::drawing::layout::ViewOptions;
 use crate::drawing::scene::Scene;
 use crate::lab::playback::Playback;
+use crate::sim::naming::NodeNames;
 use crate::sim::plan::Cluster;
 use crate::sim::trace::Event;
 use crate::timeline::causal_graph::diff::{Content, Differences, Side};
@@ -18,6 +19,7 @@ use crate::words;
 #[derive(Clone, Debug)]
 pub struct LiveDiagram {
     run: RunGraph,
+    names: NodeNames,
     /// The diagram's state: cached pictures, causal cones and searches.
     pub diagram: Diagram,
     /// Replays of the current and the compared branch. Their differences go to [`Diagram::compared`].
@@ -53,7 +55,7 @@ impl LiveDiagram {
             (words::node_name(context.lang, NodeId(node), context.names.nodes), kind)
         };
         let lanes = (0..context.names.cluster.nodes() as u16).map(lane);
-        LiveDiagram { run: RunGraph::new(lanes, role_of), diagram: Diagram::default(), replays: None }
+        LiveDiagram { run: RunGraph::new(lanes, role_of), names: context.names.nodes, diagram: Diagram::default(), replays: None }
     }
 
     /// The graph of the events read so far.
@@ -76,15 +78,20 @@ impl LiveDiagram {
             self.replays = None;
         }
         if session.focus() != self.run.which() {
-            self.diagram.sought.truncate(0);
-            self.diagram.forget();
-            let other = self.replays.as_ref().zip(self.diagram.compared.as_ref());
-            let other = other.map(|(replays, compared)| (replays[1].branch(), compared.name.clone()));
-            self.compare(session, other);
+            self.restart(session);
         }
         self.run.follow(session, branch, budget);
         let compared = self.follow_other(session, budget);
         Read { read: u64::from(self.run.graph().len()), all: session.event_count(), compared }
+    }
+
+    /// Drops the pictures and search results, and begins any comparison again.
+    fn restart(&mut self, session: &Session) {
+        self.diagram.sought.truncate(0);
+        self.diagram.forget();
+        let other = self.replays.as_ref().zip(self.diagram.compared.as_ref());
+        let other = other.map(|(replays, compared)| (replays[1].branch(), compared.name.clone()));
+        self.compare(session, other);
     }
 
     /// Starts a comparison with a branch, given by id and name, or ends it. `follow` does the work.
@@ -149,7 +156,15 @@ impl Playback {
     }
 
     fn take_space_time(&mut self) -> Box<LiveDiagram> {
-        self.space_time.take().unwrap_or_else(|| Box::new(LiveDiagram::new(self.row_context())))
+        let context = *self.row_context();
+        let mut live = self.space_time.take().unwrap_or_else(|| Box::new(LiveDiagram::new(&context)));
+        // Two systems may give their nodes different names.
+        if live.names != context.names.nodes {
+            let fresh = LiveDiagram::new(&context);
+            (live.run, live.names) = (fresh.run, fresh.names);
+            live.restart(&self.session);
+        }
+        live
     }
 
     /// Calls `work` with the graph, the diagram, the cursor and the run's texts.

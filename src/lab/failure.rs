@@ -5,7 +5,6 @@ use crate::search::random::Tried;
 use crate::search::{Failure, RandomSearch, Shrinker};
 use crate::sim::plan::Intervention;
 use crate::timeline::{BranchName, Error, Graft};
-use crate::view::sentences;
 use crate::words;
 use serde::Serialize;
 
@@ -106,13 +105,13 @@ impl Playback {
             Some(graft) => self.graft_work(graft, spent)?,
         };
         let Failure { property, position, at_us, .. } = arriving.failure;
-        let name = words::property_name(self.row_context.lang, property).to_owned();
+        let name = words::property_name(self.row_context().lang, property).to_owned();
         Ok(branch.map(|branch| FailureRow { branch, event: position, at_us, property, name }))
     }
 
     /// The row of a shrunk failure.
     pub fn shortest_row(&self, shrinker: &Shrinker, failure: FailureRow) -> ShortestRow {
-        let title = |done: &Intervention| sentences::action_title(self.row_context.lang, &done.action, &self.row_context.names);
+        let title = |done: &Intervention| self.action_title(&done.action);
         ShortestRow {
             failure,
             kept: shrinker.best().script.iter().map(title).collect(),

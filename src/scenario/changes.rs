@@ -19,6 +19,8 @@ pub(crate) enum Change {
     Clients(u16),
     /// Thousandths of a request per client and second.
     Load(u64),
+    /// The run is of another system.
+    System(RunSide),
     Setting {
         of: Owner,
         setting: &'static SettingInfo,
@@ -53,7 +55,12 @@ pub(crate) fn changes(original: &Plan, plan: &Plan) -> Vec<Change> {
     changes.extend((plan.cluster.clients != original.cluster.clients).then_some(Change::Clients(plan.cluster.clients)));
     changes.extend((load(plan) != load(original)).then_some(Change::Load(load(plan))));
     for &run in plan.runs() {
-        changes.extend(changes_of_run(run, &original.alone(run), &plan.alone(run), settings));
+        let (mut before, now) = (original.alone(run), plan.alone(run));
+        if before.system != now.system {
+            changes.push(Change::System(run));
+            before = Plan::new(&now.system, now.cluster.servers, now.seed);
+        }
+        changes.extend(changes_of_run(run, &before, &now));
     }
     // Clients have other numbers in a cluster of another size.
     let original = &resized(original, plan.cluster);
@@ -75,7 +82,8 @@ pub(crate) fn changes(original: &Plan, plan: &Plan) -> Vec<Change> {
     changes
 }
 
-fn changes_of_run(run: RunSide, original: &Plan, plan: &Plan, settings: &'static [SettingInfo]) -> Vec<Change> {
+fn changes_of_run(run: RunSide, original: &Plan, plan: &Plan) -> Vec<Change> {
+    let settings = systems::info(&plan.system).map_or(&[][..], |info| info.settings);
     // An old run keeps all corrections since its version. A reader who sets one old value has changed it.
     let is_kept = |correction: &&Correction| as_of(plan.clone(), correction.since - 1) == *plan;
     let kept: Vec<&Correction> = since(plan, 0).filter(is_kept).collect();

@@ -70,7 +70,7 @@ fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {
 fn has_same_script(a: &Plan, b: &Plan) -> bool {
     let script =
         |plan: &Plan| Plan { settings: Vec::new(), mutants: Vec::new(), interventions: Vec::new(), second: None, ..plan.clone() };
-    a.second.is_some() == b.second.is_some() && script(a) == script(b)
+    a.second.is_some() == b.second.is_some() && a.other_system() == b.other_system() && script(a) == script(b)
 }
 
 /// Whether two plans differ only in the user's actions, and in the order or spelling of their settings and rules.

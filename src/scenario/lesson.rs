@@ -9,6 +9,7 @@ use super::switch::Switch;
 use crate::base::sorted::sort_few;
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::{NodeStatus, NodeView};
+use crate::contract::pair::systems_of;
 use crate::contract::run::Run;
 use crate::sim::plan::Action;
 use crate::sim::trace::NoTrace;
@@ -153,7 +154,7 @@ impl Lesson {
     pub(crate) fn nth_action(&self, step: usize, n: usize, run: &dyn Run) -> Option<Result<Action, Diagnostic>> {
         let action = self.steps.get(step)?.action.as_ref()?.parts().get(n)?;
         let nodes = run.nodes();
-        Some(compile::action(action, run.naming(), run.info(), &roles(&nodes)))
+        Some(compile::action_of_either(action, run.naming(), systems_of(run), &roles(&nodes)))
     }
 
     /// A step's actions from index `from` on. Each is resolved in the state that the earlier ones leave, so `follower` can name

@@ -3,6 +3,9 @@
 use super::diagnostic::{Diagnostic, did_you_mean, nearest};
 use super::predicate::{OUTCOMES, STATUSES, names_of};
 use crate::contract::inspect::{FieldKind, NodeStatus, SystemInfo};
+use crate::contract::mixed::Systems;
+use crate::contract::pair::systems_of;
+use crate::contract::run::Run;
 use crate::judge::Model;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Action;
@@ -13,20 +16,26 @@ type Known = Result<(), Diagnostic>;
 
 /// Checks a predicate that came as data. In a text, the parser checks each name where it stands.
 pub fn check(predicate: &Predicate, nodes: impl Into<NodeNames>, info: &SystemInfo) -> Known {
-    check_in(predicate, &nodes.into(), info)
+    check_with(predicate, &nodes.into(), Systems([info; 2]))
 }
 
-fn check_in(predicate: &Predicate, cluster: &NodeNames, info: &SystemInfo) -> Known {
+/// Like [`check`], for an open run. In a pair, each condition is checked against the system of the run that it is about.
+pub fn check_in(predicate: &Predicate, run: &dyn Run) -> Known {
+    check_with(predicate, &run.naming(), systems_of(run))
+}
+
+fn check_with(predicate: &Predicate, cluster: &NodeNames, systems: Systems<'_>) -> Known {
+    let [info, second] = systems.0;
     if let Some(plain) = predicate.of_second() {
-        return check_in(&plain, cluster, info);
+        return check_with(&plain, cluster, Systems([second; 2]));
     }
     let exists = |node: &crate::base::NodeId| {
         let message = format!("no node has the number {}", node.0);
         if node.index() < cluster.nodes() { Ok(()) } else { Err(Diagnostic::at("", message, names_of(cluster))) }
     };
     match predicate {
-        Predicate::And(parts) | Predicate::Or(parts) => parts.iter().try_for_each(|part| check_in(part, cluster, info)),
-        Predicate::Not(part) => check_in(part, cluster, info),
+        Predicate::And(parts) | Predicate::Or(parts) => parts.iter().try_for_each(|part| check_with(part, cluster, systems)),
+        Predicate::Not(part) => check_with(part, cluster, systems),
         Predicate::Nodes { of, tests, .. } => {
             of.iter().try_for_each(exists)?;
             tests.iter().try_for_each(|test| field(&test.field, info).and_then(|()| value(test, cluster, info)))

@@ -22,10 +22,13 @@
 
 use super::diagnostic::{Diagnostic, did_you_mean};
 use super::names;
-pub use super::names::check;
+pub use super::names::{check, check_in};
 use super::schema::Time;
 use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::SystemInfo;
+use crate::contract::mixed::Systems;
+use crate::contract::pair::systems_of;
+use crate::contract::run::Run;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Cluster;
 use crate::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
@@ -38,14 +41,20 @@ pub fn parse(text: &str, nodes: impl Into<NodeNames>) -> Result<Predicate, Diagn
 
 /// Parses a predicate about a run of this system: events, properties, fields and their values must be some that it can have.
 pub fn parse_for(text: &str, nodes: impl Into<NodeNames>, info: &SystemInfo) -> Result<Predicate, Diagnostic> {
-    parse_with(text, nodes.into(), Some(info)).map_err(|mut wrong| wrong.swap_remove(0))
+    parse_with(text, nodes.into(), Some(Systems([info; 2]))).map_err(|mut wrong| wrong.swap_remove(0))
+}
+
+/// Like [`parse_for`], for an open run. In a pair, each condition is checked against the system of the run that it is about.
+pub fn parse_in(text: &str, run: &dyn Run) -> Result<Predicate, Diagnostic> {
+    parse_with(text, run.naming(), Some(systems_of(run))).map_err(|mut wrong| wrong.swap_remove(0))
 }
 
 /// Reports every unknown name, up to the first syntax error.
-pub(super) fn parse_with(text: &str, cluster: NodeNames, info: Option<&SystemInfo>) -> Result<Predicate, Vec<Diagnostic>> {
+pub(super) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems<'_>>) -> Result<Predicate, Vec<Diagnostic>> {
     let tokens = tokens(text).map_err(|wrong| vec![wrong])?;
     let end = text.chars().count() as u32 + 1;
-    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, end, depth: 0, unknown: Vec::new() };
+    let [info, second] = RunSide::BOTH.map(|which| systems.map(|systems| systems.of(which)));
+    let mut parser = Parser { tokens: &tokens, at: 0, cluster, info, second, end, depth: 0, unknown: Vec::new() };
     match parser.complete() {
         Ok(predicate) if parser.unknown.is_empty() => Ok(predicate),
         parsed => Err(parser.unknown.into_iter().chain(parsed.err()).collect()),
@@ -134,6 +143,8 @@ struct Parser<'a> {
     cluster: NodeNames,
     /// The system whose names are checked.
     info: Option<&'a SystemInfo>,
+    /// The system that takes its place after the word `second`.
+    second: Option<&'a SystemInfo>,
     /// Column after the last character.
     end: u32,
     depth: u32,
@@ -180,7 +191,10 @@ impl Parser<'_> {
         let one = if self.take("not") {
             self.one().map(|inner| Predicate::Not(Box::new(inner)))
         } else if self.take("second") {
-            self.one().map(|inner| inner.in_run(RunSide::Second))
+            let outer = std::mem::replace(&mut self.info, self.second);
+            let inner = self.one();
+            self.info = outer;
+            inner.map(|inner| inner.in_run(RunSide::Second))
         } else if self.take("(") {
             let inner = self.any_of();
             inner.and_then(|inner| self.expect(")", "a closing parenthesis").map(|()| inner))

@@ -51,7 +51,7 @@ pub(super) fn interventions(all: &[Recorded], plan: &Plan, info: &SystemInfo) ->
             );
         }
         let action = match (&recorded.action, recorded.redraw) {
-            (Some(action), None) => compile::action(action, names, info, &[]),
+            (Some(action), None) => compile::action_of_either(action, names, systems::beside(info, plan), &[]),
             (None, Some(number)) => Ok(Action::Redraw(number)),
             _ => Err(Diagnostic::at("do", "an action needs either `do` or `redraw`", "for example `do = { crash = \"S1\" }`")),
         };

@@ -315,7 +315,9 @@ impl Default for Plan {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Second {
-    /// Settings that replace those of the first run.
+    /// Its system. Default: that of the first run.
+    pub system: Option<String>,
+    /// Settings that replace those of the first run. Another system inherits none.
     pub settings: BTreeMap<String, i64>,
     /// Like `settings`, for settings whose values have names.
     pub choices: BTreeMap<String, String>,

@@ -32,12 +32,14 @@ impl Switch {
 impl SwitchOption {
     /// Whether a plan has this option's settings and rules.
     pub(crate) fn is_chosen(&self, plan: &Plan) -> bool {
-        let known = systems::info(&plan.system).map_or(&[][..], |info| info.settings);
-        let default = |name: &str| known.iter().find(|setting| setting.name == name).map(|setting| setting.default);
+        let default = |plan: &Plan, name: &str| {
+            systems::info(&plan.system)?.settings.iter().find(|setting| setting.name == name).map(|setting| setting.default)
+        };
+        let has = |plan: &Plan, name: &str, value: Option<i64>| {
+            plan.setting(name).or(default(plan, name)) == value.or(default(plan, name))
+        };
         let runs = RunSide::BOTH.map(|run| plan.alone(run));
-        self.settings
-            .iter()
-            .all(|(run, name, value)| runs[run.index()].setting(name).or(default(name)) == value.or(default(name)))
+        self.settings.iter().all(|(run, name, value)| has(&runs[run.index()], name, *value))
             && self.rules.iter().all(|(run, id, is_broken)| runs[run.index()].mutants.contains(id) == *is_broken)
     }
 

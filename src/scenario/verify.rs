@@ -15,7 +15,7 @@ use super::predicate::Shown;
 use crate::base::{Fingerprint, Note, RunSide};
 use crate::contract::consistency;
 use crate::contract::inspect::{Status, Verdict};
-use crate::contract::pair::part;
+use crate::contract::pair::{part, systems_of};
 use crate::contract::run::Run;
 use crate::contract::validate::OpenError;
 use crate::sim::plan::{Action, Intervention, Moment, Plan};
@@ -100,7 +100,7 @@ pub fn verify_fix(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
 /// Checks that a fix violates only properties of the rules that are still broken, and those that its conditions ask for.
 fn unexplained_violations(run: &dyn Run, Compiled { plan, lesson }: &Compiled) -> Vec<Check> {
     let conditions = lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]).chain(conditions(&lesson.expect));
-    let mut explained = run.info().falls_with(&plan.all_mutants());
+    let mut explained = systems_of(run).union(|info| info.falls_with(&plan.all_mutants()));
     let asked: Vec<&str> =
         conditions.flat_map(|condition| violations(condition, true)).map(|name| RunSide::split(name).1).collect();
     explained.extend(run.verdicts().iter().map(|verdict| verdict.property).filter(|property| asked.contains(property)));
@@ -116,11 +116,11 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     let mut reader = Reader::new(scenario, &plan, &twin.expect)?;
     reader.read();
     let mut checks = reader.expected();
-    let info = reader.run.info();
+    let harmed = systems_of(&*reader.run).union(|info| info.falls_with(&twin.without));
     let expected: Vec<&str> = conditions(&twin.expect).flat_map(|condition| violations(condition, true)).collect();
     checks.extend(properties(&*reader.run, &plan, &expected));
     let has_goal = scenario.lesson.goal != Predicate::Time { at_us: scenario.lesson.end_us };
-    if has_goal && info.falls_with(&twin.without).iter().all(|property| consistency::model(property).is_some()) {
+    if has_goal && harmed.iter().all(|property| consistency::model(property).is_some()) {
         checks.push(reader.spared());
     }
     Ok(Some(reader.report(checks)))
@@ -149,7 +149,7 @@ fn properties(run: &dyn Run, plan: &Plan, expected: &[&str]) -> Vec<Check> {
     for &which in plan.runs() {
         let place = if plan.second.is_some() { [" in the first run", " in the second run"][which.index()] } else { "" };
         let verdicts = part(run, which).verdicts();
-        let mut to_violate = run.info().falls_with(&plan.alone(which).mutants);
+        let mut to_violate = part(run, which).info().falls_with(&plan.alone(which).mutants);
         if to_violate.iter().all(|property| consistency::model(property).is_some()) {
             let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property);
             let is_expected = |property: &&str| expected.iter().any(|name| RunSide::split(name) == (which, *property));

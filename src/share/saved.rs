@@ -10,6 +10,8 @@
 //! The first release wrote no `behaviour`, so a plan without one gets its system's first released version. This also keeps the
 //! runs of plans that other programs write. A program that always wants the current version writes `"behaviour": "latest"`.
 //!
+//! A second run of another system has that system's version in `second.behaviour`. Without one, it has the current version.
+//!
 //! A new field of [`Plan`] needs a `#[serde(default)]` that gives the behavior from before the field existed.
 
 use crate::base::json::{DecodeError, decode};
@@ -39,7 +41,10 @@ fn latest(system: &str) -> u32 {
 
 impl SavedRun {
     /// A run with the current behavior version.
-    pub fn new(plan: Plan) -> SavedRun {
+    pub fn new(mut plan: Plan) -> SavedRun {
+        if let Some((version, second)) = plan.other_system().map(latest).zip(plan.second.as_mut()) {
+            second.behaviour.get_or_insert(version);
+        }
         SavedRun { behaviour: latest(&plan.system), plan }
     }
 
@@ -60,15 +65,20 @@ impl SavedRun {
 
     /// The plan that reproduces this run in the current version. Fails if a newer version made the run.
     pub fn today(self) -> Result<Plan, DecodeError> {
-        let latest = latest(&self.plan.system);
-        // An unknown system is reported later, when the plan is opened.
-        if latest > 0 && self.behaviour > latest {
-            let why = format!(
-                "this run was made with version {} of {}; this lab has version {latest}",
-                self.behaviour, self.plan.system
-            );
-            return Err(DecodeError { place: ".behaviour".into(), why });
+        check_version(&self.plan.system, self.behaviour, ".behaviour")?;
+        if let Some((system, version)) = self.plan.other_system().zip(self.plan.second.as_ref().and_then(|run| run.behaviour)) {
+            check_version(system, version, ".second.behaviour")?;
         }
         Ok(corrections::as_of(self.plan, self.behaviour))
     }
+}
+
+/// Refuses a version that is newer than this lab's. An unknown system is reported later, when the plan is opened.
+fn check_version(system: &str, version: u32, place: &str) -> Result<(), DecodeError> {
+    let latest = latest(system);
+    if latest > 0 && version > latest {
+        let why = format!("this run was made with version {version} of {system}; this lab has version {latest}");
+        return Err(DecodeError { place: place.into(), why });
+    }
+    Ok(())
 }

@@ -1,17 +1,41 @@
-//! The second run of a plan: other settings and broken rules, with everything else in common.
+//! The second run of a plan: other settings, broken rules or another system, with everything else in common.
 
 use super::plan::{Action, MessageAct, Plan, Setting};
 use crate::base::RunSide;
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeStruct;
+use serde::{Deserialize, Serialize, Serializer};
 
-/// The settings and broken rules that replace the plan's in its second run.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The system, settings and broken rules that replace the plan's in its second run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
 pub struct SecondRun {
     /// The second run's settings. An unlisted setting has its default, whatever the first run uses.
     pub settings: Vec<Setting>,
     /// Ids of the enabled broken rules.
     pub mutants: Vec<String>,
+    /// The second run's system, if it is not the plan's. The settings of single nodes and links then apply only to the first run.
+    pub system: Option<String>,
+    /// The version of that system's behavior that made the run. Only saved runs and links have it; opening them removes it.
+    pub behaviour: Option<u32>,
+}
+
+/// JSON omits an absent system and version, so that labs without these fields still open such links.
+impl Serialize for SecondRun {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        let SecondRun { settings, mutants, system, behaviour } = self;
+        let [with_system, with_behaviour] =
+            [system.is_some(), behaviour.is_some()].map(|is_set| is_set || !to.is_human_readable());
+        let mut to = to.serialize_struct("SecondRun", 2 + usize::from(with_system) + usize::from(with_behaviour))?;
+        to.serialize_field("settings", settings)?;
+        to.serialize_field("mutants", mutants)?;
+        if with_system {
+            to.serialize_field("system", system)?;
+        }
+        if with_behaviour {
+            to.serialize_field("behaviour", behaviour)?;
+        }
+        to.end()
+    }
 }
 
 impl Plan {
@@ -20,12 +44,23 @@ impl Plan {
         if self.second.is_some() { &RunSide::BOTH } else { &[RunSide::First] }
     }
 
-    /// The plan of one run by itself, with the user's actions that reach it.
+    /// The system of the second run, if it differs from that of the first.
+    pub fn other_system(&self) -> Option<&str> {
+        self.second.as_ref()?.system.as_deref().filter(|system| *system != self.system)
+    }
+
+    /// The plan of one run by itself, with the user's actions that reach it. Message kinds and timers keep their numbers; to run
+    /// another system's half of a pair, use `systems::alone`.
     pub fn alone(&self, which: RunSide) -> Plan {
         let mut plan = self.clone();
         let Some(second) = plan.second.take() else { return plan };
         if which == RunSide::Second {
             (plan.settings, plan.mutants) = (second.settings, second.mutants);
+            if let Some(system) = self.other_system() {
+                plan.system = system.to_owned();
+                plan.nodes.iter_mut().for_each(|own| own.settings.clear());
+                plan.pairs.clear();
+            }
         }
         plan.interventions.retain(|done| done.action.reaches(which));
         plan.interventions.iter_mut().for_each(|done| done.action = done.action.in_run(RunSide::First));
@@ -37,7 +72,7 @@ impl Plan {
         let (settings, mutants) = (from.settings.clone(), from.mutants.clone());
         match which {
             RunSide::First => (self.settings, self.mutants) = (settings, mutants),
-            RunSide::Second => self.second = Some(SecondRun { settings, mutants }),
+            RunSide::Second => self.second = Some(SecondRun { settings, mutants, ..self.second.take().unwrap_or_default() }),
         }
     }
 

@@ -36,10 +36,11 @@ pub(super) fn check(plan: &Plan) -> Result<(), OpenError> {
 }
 
 /// Reproduces a plan made with version `behaviour` of its system by undoing every later correction.
-/// The plan's explicit settings are kept.
+/// The plan's explicit settings are kept. A second run of another system states its own version, or else has the current one.
 pub fn as_of(mut plan: Plan, behaviour: u32) -> Plan {
-    if plan.second.is_some() {
-        let second = as_of(plan.alone(RunSide::Second), behaviour);
+    if let Some(stated) = plan.second.as_mut().map(|second| second.behaviour.take()) {
+        let version = if plan.other_system().is_some() { stated.unwrap_or(u32::MAX) } else { behaviour };
+        let second = as_of(plan.alone(RunSide::Second), version);
         plan.set_rules(RunSide::Second, &second);
     }
     for correction in since(&plan.clone(), behaviour) {

@@ -18,7 +18,8 @@ use crate::base::{NoteKind, RunSide};
 use crate::contract::corrections::Correction;
 use crate::contract::excerpts::{self, Excerpts};
 use crate::contract::inspect::SystemInfo;
-use crate::contract::pair::{Pair, part};
+use crate::contract::mixed::Systems;
+use crate::contract::pair::{Pair, part, systems_of};
 use crate::contract::run::Run;
 use crate::contract::system::{CheckedWorld, System};
 use crate::contract::validate::{self, OpenError};
@@ -228,12 +229,20 @@ pub fn excerpts(name: &str) -> Option<Excerpts> {
 
 /// Builds the run of a plan, before its first event; the timeline replays the plan's interventions.
 pub fn open(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
-    let Some(entry) = entry(&plan.system) else {
+    open_with(known(&plan.system, "system")?, plan)
+}
+
+/// The entry of the system that a plan names in the field `place`.
+fn known(name: &str, place: &str) -> Result<&'static Entry, OpenError> {
+    entry(name).ok_or_else(|| {
         let known: Vec<&str> = SYSTEMS.iter().map(|entry| entry.id).collect();
-        let message = format!("no system is called \"{}\"", plan.system);
-        return Err(OpenError::new("system", "unknown-system", message, format!("known: {}", known.join(", "))));
-    };
-    open_with(entry, plan)
+        OpenError::new(place, "unknown-system", format!("no system is called \"{name}\""), format!("known: {}", known.join(", ")))
+    })
+}
+
+/// The systems of a plan's runs, given that of the first. An unknown second system is reported when the plan opens.
+pub(crate) fn beside<'a>(first: &'a SystemInfo, plan: &Plan) -> Systems<'a> {
+    Systems([first, plan.other_system().and_then(info).unwrap_or(first)])
 }
 
 /// Like [`open`], for a system that need not be in [`SYSTEMS`].
@@ -243,13 +252,13 @@ pub fn open_with(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> 
     Ok(run)
 }
 
-/// The plan of one run of a pair, without the planned actions that only the other run accepts. Unlike [`Plan::alone`], it opens
-/// whenever the pair does.
+/// The plan of one run of a pair, without the planned actions that only the other run accepts, and the rules for messages
+/// that only the other run has. Unlike [`Plan::alone`], it opens whenever the pair does.
 pub fn alone(plan: &Plan, which: RunSide) -> Plan {
-    let mut alone = plan.alone(which);
-    if let Ok(pair) = open(plan) {
-        alone.faults.retain(|planned| part(&*pair, which).accepts(&planned.action).is_ok());
-    }
+    let Ok(pair) = open(plan) else { return plan.alone(which) };
+    let systems = systems_of(&*pair);
+    let mut alone = systems.plan_alone(&systems.without_rules_of(which.other(), plan), which);
+    alone.faults.retain(|planned| part(&*pair, which).accepts(&planned.action).is_ok());
     alone
 }
 
@@ -261,13 +270,26 @@ fn open_single(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
 
 fn open_pair(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     let first = open_single(entry, &plan.alone(RunSide::First))?;
-    let second = open_single(entry, &plan.alone(RunSide::Second))
-        .map_err(|error| OpenError { place: format!("second.{}", error.place), ..error })?;
-    if first.naming() != second.naming() {
+    let other = plan.other_system().map(|name| known(name, "second.system")).transpose()?;
+    let second = open_single(other.unwrap_or(entry), &beside(first.info(), plan).plan_alone(plan, RunSide::Second))
+        .map_err(|error| in_second_run(error, other))?;
+    if other.is_none() && first.naming() != second.naming() {
         let hint = "use settings that give both runs the same nodes";
         return Err(OpenError::new("second.settings", "bad-value", "the nodes of the two runs have different names", hint));
     }
     Ok(Box::new(Pair::new([first, second])))
+}
+
+/// Places an error of the second run. If its system is another one, that system is at fault for what both runs share.
+fn in_second_run(error: OpenError, other: Option<&Entry>) -> OpenError {
+    let OpenError { place, code, message, hint } = error;
+    match other.filter(|_| !place.starts_with("settings") && place != "mutants") {
+        Some(Entry { id, .. }) => {
+            let what = if code == "bad-operation" { "take the requests of this plan" } else { "run this plan" };
+            OpenError::new("second.system", code, format!("{id} cannot {what}: {message} (in {place})"), hint)
+        }
+        None => OpenError::new(format!("second.{place}"), code, message, hint),
+    }
 }
 
 released_names!(systems);

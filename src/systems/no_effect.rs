@@ -1,7 +1,8 @@
 //! Finds the settings, broken rules and faults of a plan that can have no effect, by its system's requirements.
 
 use super::entry;
-use crate::base::NodeId;
+use crate::base::{NodeId, RunSide};
+use crate::contract::pair::{part, systems_of};
 use crate::contract::requirements::{Condition, Subject};
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, ChannelRule, ClockAct, DiskSettings, Plan};
@@ -31,20 +32,27 @@ pub(crate) enum Part {
     Disks,
 }
 
-/// The parts without effect in any run of the plan that has them. `run` is the plan's; both runs of a pair have the same nodes.
-pub(crate) fn in_plan(plan: &Plan, run: &dyn Run) -> Vec<NoEffect> {
-    let plans: Vec<Plan> = plan.runs().iter().map(|which| plan.alone(*which)).collect();
-    let mut found: Vec<Vec<NoEffect>> = plans.iter().map(|plan| in_run(plan, run)).collect();
-    let [first, second] = &mut found[..] else { return found.concat() };
+/// The parts without effect in any run of the plan that has them, by run. `run` is the plan's.
+pub(crate) fn in_plan(plan: &Plan, run: &dyn Run) -> [Vec<NoEffect>; 2] {
+    if plan.second.is_none() {
+        return [in_run(plan, run), Vec::new()];
+    }
+    let systems = systems_of(run);
+    let plans = RunSide::BOTH.map(|which| systems.plan_alone(plan, which));
+    let [mut first, mut second] = RunSide::BOTH.map(|which| in_run(&plans[which.index()], part(run, which)));
     let is_shared = |part: Part| match part {
+        Part::Setting(_) | Part::SettingAt(..) if systems.differ() => false,
+        Part::Message(name) => systems.0.iter().all(|info| info.messages.iter().any(|kind| kind.name == name)),
         Part::Setting(name) => plans[0].setting(name) == plans[1].setting(name),
         Part::BrokenRule(_) => false,
         _ => true,
     };
     first.retain(|ours| !is_shared(ours.part) || second.iter().any(|theirs| theirs.part == ours.part));
     second.retain(|theirs| !is_shared(theirs.part));
-    second.iter_mut().for_each(|theirs| theirs.path.insert_str(0, "second."));
-    found.concat()
+    for theirs in second.iter_mut().filter(|theirs| !matches!(theirs.part, Part::Message(_))) {
+        theirs.path.insert_str(0, "second.");
+    }
+    [first, second]
 }
 
 /// The parts without effect in the plan of a single run.

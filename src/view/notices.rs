@@ -2,7 +2,9 @@
 //! old version of the system that the plan keeps.
 
 use super::rows::RowContext;
+use crate::base::RunSide;
 use crate::contract::inspect::SystemInfo;
+use crate::contract::pair::part;
 use crate::contract::requirements::Condition;
 use crate::contract::run::Run;
 use crate::sim::plan::{KEPT_BEHAVIOUR, Plan};
@@ -29,8 +31,10 @@ pub struct NoticeRow {
 /// The parts of a plan that have no effect in any run that has them. Empty if the plan does not open.
 pub fn notices(plan: &Plan, lang: Lang) -> Vec<NoticeRow> {
     let Ok(run) = open(plan) else { return Vec::new() };
-    let context = RowContext { lang, names: Names::of(&*run) };
-    let without_effect = no_effect::in_plan(plan, &*run).into_iter().map(|found| context.notice(&found, run.info()));
+    let without_effect = RunSide::BOTH.into_iter().zip(no_effect::in_plan(plan, &*run)).flat_map(|(which, found)| {
+        let own = part(&*run, which);
+        found.into_iter().map(move |found| RowContext { lang, names: Names::of(own) }.notice(&found, own.info()))
+    });
     old_version(plan, lang).into_iter().chain(without_effect).collect()
 }
 

@@ -157,19 +157,21 @@ impl Picture {
 
 impl OpenLab {
     pub(super) fn picture(&mut self, read: Arguments, view: &JsValue, options: &JsValue, naming: Naming) -> Fallible<Picture> {
-        let views = self.playback.session().run().info().views;
+        let views = self.playback.session().systems().views();
         let choices: Vec<(&str, &str)> = views.iter().map(|view| (*view, *view)).collect();
         let view = read.choice(view, "view", &choices)?;
         let there = read.flag_or_not(&read.property(options, "there", "options")?, "options.there")?;
         let both = read.flag_or_not(&read.property(options, "both", "options")?, "options.both")?;
         let run = self.run_in(read, options)?;
         let timed = |own: &systems::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
-        let entry = systems::entry(self.playback.session().run().info().id);
-        let span = if entry.is_some_and(|entry| entry.views.iter().any(timed)) { span_of(read, options)? } else { None };
+        let entries = self.playback.session().systems().0.map(|info| systems::entry(info.id));
+        let span =
+            if entries.iter().flatten().any(|entry| entry.views.iter().any(timed)) { span_of(read, options)? } else { None };
         let history = (view == "history").then(|| HistoryLook::read(read, options)).transpose()?;
         let (options, theme, dpr) = view_options(read, options, naming)?;
         let options = ViewOptions { span, ..options };
         let draw = |lab: &Playback, options: &ViewOptions| match &history {
+            Some(_) if lab.lacks_view(view) => lab.scene(view, options),
             Some(look) if look.lanes_only => Some(lab.history(look.model).lanes(look.position, options)),
             Some(look) => Some(lab.history_scene(look.model, look.position, options)),
             None => lab.scene(view, options),

@@ -4,6 +4,7 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, empty_list};
 use crate::base::RunSide;
+use crate::systems;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -29,6 +30,18 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "RunSummary[]")]
     pub fn summaries(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.summaries())
+    }
+
+    /// The other systems that can run beside the first run, each with the value for the plan's `second`.
+    #[wasm_bindgen(unchecked_return_type = "Partner[]")]
+    pub fn partners(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.partners())
+    }
+
+    /// Like `plan()`, for the first run by itself: without the second run and the actions that reached only that one.
+    #[wasm_bindgen(js_name = firstPlan, unchecked_return_type = "object | null")]
+    pub fn first_plan(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.saved(systems::alone(&opened.playback.session().plan(), RunSide::First)))
     }
 
     /// The first difference between the two runs that a client noticed; null if there is none up to the cursor.

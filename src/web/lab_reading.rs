@@ -6,7 +6,7 @@ use super::lab::{Lab, OpenLab, empty_list, with};
 use super::promises::promise;
 use super::rows::StepState;
 use crate::base::json::SAFE_INTEGER_MAX;
-use crate::base::{Level, NodeId, RunSide};
+use crate::base::{Level, NodeId};
 use crate::lab::playback::TimeBarRow;
 use crate::scenario::predicate::Shown;
 use crate::view::rows;
@@ -164,8 +164,8 @@ impl Lab {
     pub fn steps(&self) -> JsValue {
         self.get(empty_list(), |opened| {
             let Some(lesson) = &opened.lesson else { return Vec::new() };
-            let run = opened.playback.session().part(RunSide::First);
-            let cluster = &opened.playback.row_context().names.nodes;
+            let run = opened.playback.session().whole();
+            let cluster = &run.naming();
             let done = opened.playback.steps_done();
             let (open, ends) = (done.iter().position(|done| !done), opened.playback.step_ends());
             let step = |(i, done): (usize, bool)| StepState {

@@ -110,7 +110,7 @@ impl Lab {
 
 fn wanted_property(opened: &OpenLab, read: Arguments, options: &JsValue) -> Fallible<Option<&'static str>> {
     let property = read.property(options, "property", "options")?;
-    let choices: Vec<_> = opened.playback.session().run().info().properties.iter().map(|id| (*id, *id)).collect();
+    let choices: Vec<_> = opened.playback.session().systems().properties().into_iter().map(|id| (id, id)).collect();
     (!is_absent(&property)).then(|| read.choice(&property, "options.property", &choices)).transpose()
 }
 

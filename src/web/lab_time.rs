@@ -170,13 +170,13 @@ impl Lab {
         let limit = options.clone();
         self.job(&options, |opened, read| {
             let limit_us = opened.limit(read, &limit, LIMIT_US)?;
-            let (run, bad) = (opened.playback.session().run(), |wrong| Problem::of_text("bad-predicate", "predicate", &wrong));
+            let (run, bad) = (opened.playback.session().whole(), |wrong| Problem::of_text("bad-predicate", "predicate", &wrong));
             let predicate = if predicate.is_string() {
                 let text = read.text(&predicate, "predicate")?;
-                scenario::predicate::parse_for(&text, run.naming(), run.info()).map_err(bad)?
+                scenario::predicate::parse_in(&text, run).map_err(bad)?
             } else {
                 let predicate = read.data(&predicate, "predicate")?;
-                scenario::predicate::check(&predicate, run.naming(), run.info()).map_err(bad)?;
+                scenario::predicate::check_in(&predicate, run).map_err(bad)?;
                 predicate
             };
             Ok(opened.playback.run_until(predicate, limit_us))

@@ -886,6 +886,14 @@ export interface OperationRow {
   response: string | null;
 }
 
+/** A second run of another system that the page can offer. */
+export interface Partner {
+  /** The heading that the run would have, such as `Multi-Paxos`. */
+  title: string;
+  /** The value for the plan's `second`. */
+  second: object;
+}
+
 /** A part of a paragraph in one color. */
 export interface Phrase {
   text: string;
@@ -1014,11 +1022,11 @@ export interface RunSummary {
   violated: number;
   /** The results of its requests. */
   tally: Array<{
-    /** `served`, `refused`, `unknown`, `stale-reads`, `conflicts`, `lost` or `median`. */
+    /** `served`, `refused`, `unknown`, `stale-reads`, `conflicts`, `lost` or `median`; beside another system also `messages`, `all-messages` and `decision-time`. */
     id: string;
     /** The heading of its column. */
     label: string;
-    /** A count, or microseconds. null if it is not known, such as the median without a served request. */
+    /** A count, microseconds, or thousandths of a message. null if it is not known, such as the median without a served request. */
     value: number | null;
     /** The value with its unit, or a dash. */
     text: string;
@@ -1359,6 +1367,8 @@ export interface SystemText {
   behaviour: number;
   /** Message kinds by number. */
   messages: Array<{
+    /** Its number in a channel rule. */
+    number: number;
     /** The protocol's name for this kind of message. */
     name: string;
     /** `request`, `reply`, `oneway`. */

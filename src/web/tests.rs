@@ -89,7 +89,7 @@ fn declarations() -> String {
         view::trace_report { FileRow }
         lab::compare { ComparedRow, DivergenceRow }
         lab::failure { SearchRow, ShortestRow }
-        lab::pair { RunSummary }
+        lab::pair { Partner, RunSummary }
         lab::playback { BoardRow, BranchRow, Census, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
         lab::playback { ProvenanceRow, RequestForm, RouteRow, StoryStepRow, TickRow, TimeBarRow }
         rows { Acted, Glance, Grafted, HistoryContents, ScenarioFile, StepState, TraceDifference, TraceOrigin }

@@ -187,7 +187,11 @@ fn plan() -> impl Strategy<Value = Plan> {
         let ((system, seed, servers, clients), settings, mutants, (nodes, pairs)) = what;
         let (network, clocks, disk, workload) = world;
         let cluster = Cluster { servers, clients };
-        let second = (seed % 2 == 1).then(|| SecondRun { settings: Vec::clone(&settings), mutants: Vec::clone(&mutants) });
+        let second = (seed % 2 == 1).then(|| SecondRun {
+            settings: Vec::clone(&settings),
+            mutants: Vec::clone(&mutants),
+            ..SecondRun::default()
+        });
         Plan {
             system,
             seed,

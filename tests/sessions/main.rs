@@ -11,3 +11,4 @@ mod requests;
 mod search;
 mod states;
 mod time_bar;
+mod two_systems;

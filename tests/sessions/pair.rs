@@ -18,7 +18,8 @@ const SECOND: u64 = 1_000_000;
 fn plan() -> Plan {
     let settings = [("heartbeat_us", 31_000), ("client_deadline_us", 900), ("client_retry_us", 900)]
         .map(|(name, value)| Setting { name: name.into(), value });
-    let mut plan = Plan { second: Some(SecondRun { settings: settings.into(), mutants: Vec::new() }), ..Plan::new("raft", 3, 7) };
+    let mut plan =
+        Plan { second: Some(SecondRun { settings: settings.into(), ..SecondRun::default() }), ..Plan::new("raft", 3, 7) };
     plan.cluster.clients = 1;
     plan
 }
@@ -58,7 +59,7 @@ fn played() -> Playback {
 fn two_runs_are_told_apart_only_by_settings_that_have_an_effect() {
     let about = |mode| {
         let settings = |w| [("mode", mode), ("w", w)].map(|(name, value)| Setting { name: name.into(), value }).to_vec();
-        let second = Some(SecondRun { settings: settings(3), mutants: Vec::new() });
+        let second = Some(SecondRun { settings: settings(3), ..SecondRun::default() });
         open(Plan { settings: settings(1), second, ..Plan::new("store", 3, 1) }).pair().unwrap().runs.map(|run| run.about)
     };
     assert_eq!(about(1), ["Write quorum (W): 1", "Write quorum (W): 3"]);
@@ -194,7 +195,7 @@ fn an_error_names_the_second_run() {
 
 #[test]
 fn a_data_type_that_cp_does_not_have_is_named_and_not_counted_as_refused() {
-    let second = SecondRun { settings: vec![Setting { name: "mode".into(), value: 1 }], mutants: Vec::new() };
+    let second = SecondRun { settings: vec![Setting { name: "mode".into(), value: 1 }], ..SecondRun::default() };
     let mut plan = Plan { second: Some(second), ..Plan::new("store", 3, 7) };
     plan.cluster.clients = 1;
     let mut lab = open(plan);

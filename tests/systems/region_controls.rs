@@ -156,7 +156,7 @@ fn the_phases_of_a_failover_add_up_to_the_rto() {
 #[test]
 fn a_pair_offers_a_failover_if_either_run_has_one_writer() {
     assert_eq!(change(&opened(plan(&[STRONG], &[])), "Fail over to Ireland"), None);
-    let second = SecondRun { settings: vec![Setting { name: "mode".into(), value: 2 }], mutants: Vec::new() };
+    let second = SecondRun { settings: vec![Setting { name: "mode".into(), value: 2 }], ..SecondRun::default() };
     let mut playback = opened(Plan { second: Some(second), ..plan(&[STRONG], &[]) });
     click(&mut playback, "Fail over to Ireland");
     assert_eq!(change(&playback, "Fail over to Ireland"), None, "Ireland is the writer now");

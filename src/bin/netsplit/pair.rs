@@ -20,6 +20,9 @@ struct Of<T> {
 struct Results<'a> {
     #[serde(flatten)]
     row: &'a RunRow,
+    /// Only if the two runs are of different systems.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    system: Option<&'static str>,
     fingerprint: String,
     consistency: Vec<StandingRow>,
 }
@@ -31,7 +34,8 @@ pub(super) fn write_json(playback: &Playback, pair: &PairRow, out: &mut impl Wri
         }
         let part = playback.session().part(run);
         let (fingerprint, consistency) = (part.run_fingerprint().to_string(), standings(part, playback.row_context().lang));
-        json_line(out, "run", &Of { run, row: Results { row, fingerprint, consistency } })?;
+        let system = playback.session().plan().other_system().map(|_| part.info().id);
+        json_line(out, "run", &Of { run, row: Results { row, system, fingerprint, consistency } })?;
     }
     Ok(())
 }
@@ -44,17 +48,25 @@ pub(super) fn write_text(playback: &Playback, pair: &PairRow, out: &mut impl Wri
         }
         write_measured(playback.session().part(which), playback.row_context().lang, out)?;
     }
-    writeln!(out, "\n{:>9}{}", "", cells(&pair.runs[0], |figure| &figure.label))?;
-    for run in &pair.runs {
-        writeln!(out, "{:>9}{}", run.name, cells(run, |figure| &figure.text))?;
-    }
+    write_table(pair, |figure| !figure.is_cost(), out)?;
+    write_table(pair, FigureRow::is_cost, out)?;
     if let Some(difference) = &pair.difference {
         writeln!(out, "\n{:>9}  {}", seconds(difference.at_us), difference.text)?;
     }
     writeln!(out)
 }
 
-fn cells(run: &RunRow, text: fn(&FigureRow) -> &String) -> String {
-    let cell = |figure: &FigureRow| format!("  {:>width$}", text(figure), width = figure.label.chars().count().max(8));
-    run.tally.iter().map(cell).collect()
+/// The chosen figures of both runs, if there are any.
+fn write_table(pair: &PairRow, is_chosen: fn(&FigureRow) -> bool, out: &mut impl Write) -> io::Result<()> {
+    let cells = |run: &RunRow, text: fn(&FigureRow) -> &String| -> String {
+        let cell = |figure: &FigureRow| format!("  {:>width$}", text(figure), width = figure.label.chars().count().max(8));
+        run.tally.iter().filter(|figure| is_chosen(figure)).map(cell).collect()
+    };
+    let heading = cells(&pair.runs[0], |figure| &figure.label);
+    if heading.is_empty() {
+        return Ok(());
+    }
+    let width = pair.runs.iter().map(|run| run.name.chars().count()).fold(9, usize::max);
+    writeln!(out, "\n{:>width$}{heading}", "")?;
+    pair.runs.iter().try_for_each(|run| writeln!(out, "{:>width$}{}", run.name, cells(run, |figure| &figure.text)))
 }

@@ -11,7 +11,7 @@ use netsplit::import::traces::Trace;
 use netsplit::judge::Model;
 use netsplit::lab::playback::{DifferenceRow, Goals, Playback};
 use netsplit::lab::recorder::Recorder;
-use netsplit::scenario::schema::Scenario;
+use netsplit::scenario::schema::{Scenario, Second};
 use netsplit::scenario::verify::with_steps;
 use netsplit::scenario::{Compiled, Diagnostic, library, write};
 use netsplit::share::Link;
@@ -46,7 +46,7 @@ pub(super) struct Arguments {
     /// Number of clients (default: the scenario's)
     #[arg(long, value_name = "N", conflicts_with = "link")]
     clients: Option<u16>,
-    /// Override a setting, such as `backoff=4` or `mode=ap`; can be repeated. `second.backoff=4` sets it in a second run beside the first
+    /// Override a setting, such as `backoff=4` or `mode=ap`; can be repeated. `second.backoff=4` sets it in a second run beside the first, and `second.system=paxos` gives that run another system
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting, conflicts_with = "link")]
     set: Vec<(String, String)>,
     /// Run the scenario's twin: the same run with the broken rule fixed
@@ -122,7 +122,14 @@ impl Arguments {
                 (text.fix, text.switches) = (None, Vec::new());
             }
             text.plan.cluster.clients = self.clients.unwrap_or(text.plan.cluster.clients);
-            for (name, value) in &self.set {
+            let (systems, settings): (Vec<_>, Vec<_>) = self.set.iter().partition(|(name, _)| name == "second.system");
+            if let Some((_, system)) = systems.last() {
+                // The settings and broken rules of the scenario's second run belong to its system.
+                let is_same = |second: &Second| second.system.as_ref().unwrap_or(&text.system).eq_ignore_ascii_case(system);
+                let second = text.plan.second.take().filter(is_same).unwrap_or_default();
+                text.plan.second = Some(Second { system: Some(system.clone()), ..second });
+            }
+            for (name, value) in settings {
                 let (name, numbers, choices) = match name.strip_prefix("second.") {
                     Some(name) => {
                         let second = text.plan.second.get_or_insert_default();
@@ -319,7 +326,7 @@ fn report(playback: &mut Playback, scenario: &str, arguments: &Arguments, out: &
         let summary = Summary {
             scenario,
             system: &plan.system,
-            behaviour: playback.session().run().info().behaviour,
+            behaviour: playback.session().whole().info().behaviour,
             seed: plan.seed,
             events: cursor.event,
             end_us: cursor.at_us,

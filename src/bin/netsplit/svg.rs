@@ -1,6 +1,7 @@
 //! `netsplit svg`: the picture of a moment.
 
 use super::{Done, Failure, Language, Source, duration};
+use netsplit::base::RunSide;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
@@ -67,7 +68,8 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         Err(moment) => session.seek_moment_begin(moment),
     }
     session.finish();
-    let views = session.run().info().views;
+    let mut views = session.run().info().views.to_vec();
+    views.extend(session.part(RunSide::Second).info().views.iter().filter(|view| !session.run().info().views.contains(view)));
     let view = arguments.view.clone().or(own_view).unwrap_or_else(|| views.first().copied().unwrap_or_default().to_owned());
     let lang = arguments.lang.lang;
     let playback = Playback::new(session, lang, Goals::default(), pace as f64);

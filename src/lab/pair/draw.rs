@@ -57,15 +57,20 @@ impl Playback {
         let top = 6.0 + LINE * shapes.len() as f64;
         let fits = |height: f64| options.width >= VIEW_MIN.0 && options.height - top - height >= VIEW_MIN.1;
         let sized = |height: f64| ViewOptions { height: height.max(1.0), ..options.clone() };
+        let (costs, results): (Vec<FigureRow>, Vec<FigureRow>) = row.tally.iter().cloned().partition(FigureRow::is_cost);
+        let lines: Vec<_> = [results, costs].into_iter().filter(|line| !line.is_empty()).collect();
+        let tally = TALLY * lines.len() as f64;
         let mut bottom = options.height;
-        if view == "cluster" && standing.is_some() && fits(TALLY + HISTORY) {
+        if view == "cluster" && standing.is_some() && fits(tally + HISTORY) {
             bottom -= HISTORY;
             let history = self.history(Model::Linearizable).scene(Position::Evidence, &sized(HISTORY));
             shapes.extend(history.shapes.into_iter().map(|shape| shape.moved(0.0, bottom)));
         }
-        if fits(TALLY) {
-            bottom -= TALLY;
-            draw_tally(&mut shapes, &row.tally, bottom, room);
+        if fits(tally) {
+            for line in lines.iter().rev() {
+                bottom -= TALLY;
+                draw_tally(&mut shapes, line, bottom, room);
+            }
         }
         let stage = draw(self, &sized(bottom - top))?;
         shapes.extend(stage.shapes.into_iter().map(|shape| shape.moved(0.0, top)));

@@ -1,9 +1,13 @@
 //! The summary shown around the stage of each run in a pair: its name, settings and results.
 
 mod draw;
+mod partners;
+
+pub use partners::Partner;
 
 use super::playback::{Playback, RunRow};
 use crate::base::RunSide;
+use crate::contract::run::Run;
 use crate::judge::Model;
 use crate::systems::entry;
 use crate::view::history::StandingRow;
@@ -58,16 +62,16 @@ impl Playback {
         RunSummary {
             run: self.focus(),
             row: self.run_row(self.focus()),
-            title: self.run_title(),
+            title: self.title_of(self.session.run(), self.run_name(self.focus())),
             broken: self.system().broken,
             standing: judged.then(|| self.history(Model::Linearizable).standing()),
             featured: self.featured(),
         }
     }
 
-    /// The run's name, in the system's template `SYSTEM.run-title` if the system gave the name.
-    fn run_title(&self) -> String {
-        let (run, name, lang) = (self.session.run(), self.run_name(self.focus()), self.row_context().lang);
+    /// A run's name, in the system's template `SYSTEM.run-title` if the system gave the name.
+    fn title_of(&self, run: &dyn Run, name: String) -> String {
+        let lang = self.row_context().lang;
         let key = format!("{}.run-title", run.info().id);
         let is_titled = run.label().is_some_and(|(own, _)| own == name) && words::text(lang, &key).is_some();
         if is_titled { words::format(lang, &key, &[("run", &name)]) } else { name }

@@ -38,11 +38,13 @@ pub struct FaultRow {
 impl Playback {
     /// The active faults: nodes that are down or paused, system-specific faults, and all other partitions and cut links.
     pub fn faults(&self) -> Vec<FaultRow> {
-        let (run, lang) = (self.session.run(), self.row_context.lang);
+        let (run, lang) = (self.session.run(), self.row_context().lang);
         let stopped = (0..run.cluster().nodes() as u16).map(NodeId).filter_map(|node| {
             let status = run.status(node).filter(|status| !matches!(status, NodeStatus::Running | NodeStatus::NotStarted))?;
-            let args =
-                [("node", &*words::node_name(lang, node, self.row_context.names.nodes)), ("status", words::status(lang, status))];
+            let args = [
+                ("node", &*words::node_name(lang, node, self.row_context().names.nodes)),
+                ("status", words::status(lang, status)),
+            ];
             Some(FaultRow { spoken: words::format_sentence(lang, "fault.node", &args), cut: false })
         });
         let (mut cuts, mut named) = (run.cuts(), (self.controls().faults)(run, lang));
@@ -58,13 +60,13 @@ impl Playback {
         let named = named.into_iter().map(|fault| FaultRow { spoken: fault.text, cut: !fault.links.is_empty() });
         stopped
             .chain(named)
-            .chain(cuts.iter().map(|cut| FaultRow { spoken: self.row_context.cut(cut).spoken, cut: true }))
+            .chain(cuts.iter().map(|cut| FaultRow { spoken: self.row_context().cut(cut).spoken, cut: true }))
             .collect()
     }
 
     /// The system's panels of switches.
     pub fn boards(&self) -> Vec<BoardRow> {
-        let lang = self.row_context.lang;
+        let lang = self.row_context().lang;
         let row = |&Board { id, view, .. }: &Board| {
             let about = words::format(lang, &format!("{id}.about"), &[]);
             BoardRow { id, view, title: words::word(lang, id), about }
@@ -72,24 +74,28 @@ impl Playback {
         self.controls().boards.iter().map(row).collect()
     }
 
-    /// The switches of a panel; empty for an unknown id, or if the run has no use for them. In a pair, either run may have.
+    /// The switches of a panel; empty for an unknown id, or if the run has no use for them. In a pair of one system, either run may have.
     pub fn switches(&self, board: &str) -> Vec<SwitchGroup> {
         let Some(board) = self.controls().boards.iter().find(|known| known.id == board) else { return Vec::new() };
-        let (plan, lang) = (self.session.plan(), self.row_context.lang);
+        let (plan, lang) = (self.session.plan(), self.row_context().lang);
         let own = (board.groups)(self.session.run(), &plan, lang);
-        if own.is_empty() && self.is_pair() { (board.groups)(self.session.part(self.focus().other()), &plan, lang) } else { own }
+        let has_twin = self.is_pair() && !self.session.systems().differ();
+        if own.is_empty() && has_twin { (board.groups)(self.session.part(self.focus().other()), &plan, lang) } else { own }
     }
 
     /// For each node, the names of the settings that it can override.
     pub fn node_settings(&self) -> Vec<Vec<&'static str>> {
         let (run, uses) = (self.session.run(), self.controls().uses_setting);
-        let names = || run.info().scopes.iter().filter(|(_, scope)| *scope == Scope::Node).map(|(name, _)| *name);
+        // The plan's overrides belong to the first run's system.
+        let has_overrides = run.info().id == self.session.whole().info().id;
+        let names =
+            || run.info().scopes.iter().filter(|(_, scope)| has_overrides && *scope == Scope::Node).map(|(name, _)| *name);
         (0..run.cluster().nodes() as u16).map(|node| names().filter(|name| uses(run, NodeId(node), name)).collect()).collect()
     }
 
     /// The settings, broken rules and faults, including the user's, that have no effect in the focused run.
     pub fn notices(&self) -> Vec<NoticeRow> {
-        self.row_context.notices(&self.session.plan().alone(self.focus()), self.session.run())
+        self.row_context().notices(&self.session.systems().plan_alone(&self.session.plan(), self.focus()), self.session.run())
     }
 
     pub(super) fn controls(&self) -> &'static Controls {

@@ -5,7 +5,8 @@ use crate::base::{Level, NodeId, RunSide};
 use crate::contract::inspect::Status;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
-use crate::drawing::scene::Scene;
+use crate::drawing::scene::{Role, Scene, Shape};
+use crate::drawing::text::shortened;
 use crate::judge::Model;
 use crate::systems::past::Past;
 use crate::systems::{ViewInput, entry};
@@ -24,16 +25,17 @@ const LISTED_LINKS: usize = 60;
 const LABELED_NODES: usize = 12;
 
 impl Playback {
-    /// The picture of a view at the cursor; `None` if there is no such view.
+    /// The picture of a view at the cursor; `None` if no run has such a view.
     pub fn scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         match view {
+            _ if self.lacks_view(view) => Some(self.missing_view(view, options)),
             "cluster" => Some(self.cluster(options)),
             "history" if self.session.run().info().views.contains(&view) => {
                 Some(self.history_scene(Model::Linearizable, Position::Evidence, options))
             }
             "space-time" => Some(self.space_time_scene(&space_time::DiagramOptions::plain(options))),
             _ => {
-                let own = entry(self.row_context.names.system)?.views.iter().find(|own| own.id == view)?;
+                let own = entry(self.row_context().names.system)?.views.iter().find(|own| own.id == view)?;
                 Some(self.beneath_chips(options, |options| match self.controls().draw_past.iter().find(|(id, _)| *id == view) {
                     Some((_, draw)) => draw(&self.view_input(options), Past::of(self)),
                     None => (own.draw)(&self.view_input(options)),
@@ -42,9 +44,26 @@ impl Playback {
         }
     }
 
+    /// Whether only the other run of a pair has this view.
+    pub(crate) fn lacks_view(&self, view: &str) -> bool {
+        !self.session.run().info().views.contains(&view) && self.session.systems().views().contains(&view)
+    }
+
+    fn missing_view(&self, view: &str, options: &ViewOptions) -> Scene {
+        let lang = self.row_context().lang;
+        let name = words::name(lang, &format!("view.{view}.name"), view);
+        let text = words::format(lang, "pair.no-view", &[("run", &self.run_name(self.focus())), ("view", name)]);
+        self.beneath_chips(options, |options| {
+            let mut scene = Scene::new(options.width, options.height, text.clone());
+            let middle = Point::new(options.width / 2.0, options.height / 2.0);
+            scene.push(Shape::text(middle, shortened(&text, 14.0, options.width), 14.0).filled(Role::Muted));
+            scene
+        })
+    }
+
     /// The history up to the cursor, judged by one model.
     pub fn history(&self, model: Model) -> HistoryView<'_> {
-        let view = |run| HistoryView::of_run(run, model, self.playing, self.row_context.lang);
+        let view = |run| HistoryView::of_run(run, model, self.playing, self.row_context().lang);
         let (own, focus) = (view(self.session.run()), self.focus());
         if self.is_pair() { own.beside(view(self.session.part(focus.other())), focus == RunSide::First) } else { own }
     }
@@ -55,7 +74,7 @@ impl Playback {
     }
 
     pub(super) fn view_input<'a>(&'a self, options: &'a ViewOptions) -> ViewInput<'a> {
-        ViewInput { run: self.session.run(), names: self.row_context.names, now_us: self.now_us(), options }
+        ViewInput { run: self.session.run(), names: self.row_context().names, now_us: self.now_us(), options }
     }
 
     /// Draws a view below the strip of chips.
@@ -83,7 +102,7 @@ impl Playback {
 
     /// The status chips shown in every view: a mismatch with the opened link, violations and broken rules.
     pub(in crate::lab) fn stage_chips(&self, options: &ViewOptions) -> Vec<Chip> {
-        let RowContext { lang, names } = self.row_context;
+        let RowContext { lang, names } = *self.row_context();
         let mut chips = Vec::new();
         if self.provenance().is_some_and(|provenance| provenance.matches == Some(false)) {
             chips.push(Chip { text: words::format(lang, "chip.not-sent", &[]), violated: true });
@@ -123,7 +142,7 @@ impl Playback {
             links: &if large { run.links_beside_cuts() } else { run.links() },
             cuts: &cuts,
             islands: sides.as_deref(),
-            names: self.row_context.names,
+            names: self.row_context().names,
             now_us: self.now_us(),
             chips: &chips,
             pulses: &self.pulses(options),

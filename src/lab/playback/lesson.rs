@@ -76,7 +76,7 @@ impl Playback {
     pub fn due_actions(&self) -> Vec<Action> {
         let open = self.steps_done().iter().position(|done| !done).filter(|_| self.due_action().is_some());
         let Some((step, scenario)) = open.zip(self.scenario.as_deref()) else { return Vec::new() };
-        scenario.lesson.actions(step, self.session.actions_taken(step), self.session.part(RunSide::First))
+        scenario.lesson.actions(step, self.session.actions_taken(step), self.session.whole())
     }
 
     /// Whether all steps and the goal were reached at or before the cursor.
@@ -104,7 +104,7 @@ impl Playback {
         let changes = original.map(|original| changes(&original, &plan)).unwrap_or_default();
         let is_featured = |change: &Change| match change {
             Change::Setting { of: Owner::Run(run), setting, .. } => {
-                (self.controls().featured)(&plan.alone(*run)).contains(&setting.name)
+                self.with_focus(*run, |lab| (lab.controls().featured)(&plan.alone(*run)).contains(&setting.name))
             }
             _ => false,
         };
@@ -114,17 +114,19 @@ impl Playback {
     }
 
     fn change_text(&self, change: &Change) -> String {
-        let lang = self.row_context.lang;
-        let name = |node| words::node_name(lang, node, self.row_context.names.nodes);
+        let lang = self.row_context().lang;
+        let name = |node| words::node_name(lang, node, self.row_context().names.nodes);
         let counted = |key, n: String| words::format(lang, key, &[("n", &n)]);
         let of = |owner: String, text: String| words::format(lang, "change.of", &[("change", &text), ("owner", &owner)]);
         let in_run = |run, text| if self.is_pair() { of(self.run_name(run), text) } else { text };
         match change {
             Change::Servers(n) => counted("change.servers", n.to_string()),
             Change::Clients(n) => counted("change.clients", n.to_string()),
+            Change::System(run) => words::format(lang, "change.system", &[("run", &self.run_name(*run))]),
             Change::Load(rate) => counted("change.load", words::render::thousandths(lang, *rate)),
             Change::Setting { of: owner, setting, value } => {
-                let text = self.setting_text(setting, *value);
+                let run = if let Owner::Run(run) = owner { *run } else { RunSide::First };
+                let text = self.setting_text(run, setting, *value);
                 match *owner {
                     Owner::Run(run) => in_run(run, text),
                     Owner::Node(node) => of(name(node), text),
@@ -132,7 +134,7 @@ impl Playback {
                 }
             }
             Change::Rule { run, mutant, broken } => {
-                let rule = words::mutant_name(lang, self.session.run().info().id, mutant);
+                let rule = words::mutant_name(lang, self.session.part(*run).info().id, mutant);
                 in_run(*run, words::format(lang, if *broken { "change.broken" } else { "change.fixed" }, &[("rule", rule)]))
             }
         }
@@ -162,7 +164,7 @@ impl Playback {
         sort_few(&mut shown, |a, b| rank(a).unwrap_or(usize::MAX) < rank(b).unwrap_or(usize::MAX));
         shown
             .into_iter()
-            .map(|verdict| words::verdict_sentence(self.row_context.lang, verdict, &self.row_context.names))
+            .map(|verdict| words::verdict_sentence(self.row_context().lang, verdict, &self.context_of(run).names))
             .collect()
     }
 
@@ -170,12 +172,12 @@ impl Playback {
         let world = self.session.part(run);
         let is_named = |id: &NodeId| named.fields.iter().any(|(of, node, _)| (*of, node) == (run, id));
         let nodes = (0..world.cluster().nodes() as u16).map(NodeId).filter(is_named).filter_map(|id| world.node(id));
-        let sentences = nodes.map(|node| self.row_context.node(&node)).filter_map(|node| {
+        let sentences = nodes.map(|node| self.context_of(run).node(&node)).filter_map(|node| {
             let is_named = |key: &str| named.fields.contains(&(run, node.id, key.rsplit('.').next().unwrap_or(key)));
             let fields = node.fields.iter().filter(|field| is_named(field.key));
             let fields: Vec<String> = fields.map(|field| format!("{} {}", field.label, field.value)).collect();
             let args = [("node", &*node.name), ("fields", &fields.join(", "))];
-            (!fields.is_empty()).then(|| words::format_sentence(self.row_context.lang, "measured.node", &args))
+            (!fields.is_empty()).then(|| words::format_sentence(self.row_context().lang, "measured.node", &args))
         });
         sentences.take(MEASURED_NODES_MAX).collect()
     }

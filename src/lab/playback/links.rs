@@ -2,7 +2,7 @@
 
 use super::rows::ProvenanceRow;
 use super::{JobId, Playback};
-use crate::base::Fingerprint;
+use crate::base::{Fingerprint, RunSide};
 use crate::share::{Link, Marks};
 use crate::sim::plan::KEPT_BEHAVIOUR;
 use crate::systems::corrections;
@@ -38,7 +38,7 @@ impl Playback {
             plan: self.session.plan(),
             branch: (!original).then(|| self.name_of(self.session.cursor().branch)),
             cursor: self.session.cursor().moment,
-            behaviour: self.session.run().info().behaviour,
+            behaviour: self.session.part(RunSide::First).info().behaviour,
             fingerprint: self.session.fingerprint(),
             marks,
         }
@@ -111,7 +111,7 @@ impl Playback {
     pub fn provenance(&self) -> Option<ProvenanceRow> {
         let opened = self.opened_link.as_ref()?;
         let matches = opened.actual.map(|actual| actual == opened.expected);
-        let here = self.session.run().info().behaviour;
+        let here = self.session.part(RunSide::First).info().behaviour;
         Some(ProvenanceRow {
             behaviour: opened.behaviour,
             behaviour_here: here,
@@ -127,7 +127,7 @@ impl Playback {
 
     /// A sentence that lists the rules and settings corrected since this behavior version, which the run keeps in their old form.
     fn kept(&self, behaviour: u32) -> Option<String> {
-        let (lang, system) = (self.row_context().lang, self.session.run().info().id);
+        let (lang, system) = (self.row_context().lang, self.session.part(RunSide::First).info().id);
         let plan = self.session.plan();
         let names = corrections::since(&plan, behaviour).flat_map(|correction| {
             let rule = correction.mutant.map(|mutant| words::mutant_name(lang, system, mutant).to_owned());

@@ -12,6 +12,7 @@ mod past;
 mod reading;
 mod requests;
 mod rows;
+mod tally;
 mod time_bar;
 
 pub use controls::{BoardRow, FaultRow};
@@ -30,7 +31,6 @@ use crate::sim::plan::{Action, Intervention, Moment, Plan};
 use crate::timeline::steps::Steps;
 use crate::timeline::{Acted, BranchId, BranchInfo, BranchName, Predicate, Progress, Session, StepKind, Stop};
 use crate::view::rows::{EventRow, RowContext};
-use crate::view::sentences;
 use crate::words::{self, Names};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -88,7 +88,8 @@ pub struct Playback {
     pub(super) session: Session,
     /// The space-time graph and diagram, created on first use.
     pub(super) space_time: Option<Box<LiveDiagram>>,
-    pub(super) row_context: RowContext,
+    /// By run.
+    row_contexts: [RowContext; 2],
     /// The scenario whose lesson is played, with its own plan.
     scenario: Option<Box<Compiled>>,
     pub(super) playing: bool,
@@ -160,7 +161,7 @@ const PENDING_MAX: usize = 10_000;
 impl Playback {
     /// A paused playback of a session; `speed` is in virtual microseconds per real millisecond.
     pub fn new(mut session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
-        let names = Names::of(session.run());
+        let row_contexts = RunSide::BOTH.map(|which| RowContext { lang, names: Names::of(session.part(which)) });
         session.set_steps(Steps { untils: goals.steps, goal: goals.goal, ..Steps::default() });
         session.play_on(goals.plays_on);
         let plan = session.plan();
@@ -169,7 +170,7 @@ impl Playback {
             interventions: plan.interventions,
             session,
             space_time: None,
-            row_context: RowContext { lang, names },
+            row_contexts,
             scenario: None,
             playing: false,
             speed: speed.clamp(SPEED_MIN, SPEED_MAX),
@@ -196,14 +197,18 @@ impl Playback {
         &self.session
     }
 
-    /// The language and the names used to build rows.
+    /// The language and the names used to build the rows of the focused run.
     pub fn row_context(&self) -> &RowContext {
-        &self.row_context
+        self.context_of(self.focus())
+    }
+
+    pub(super) fn context_of(&self, which: RunSide) -> &RowContext {
+        &self.row_contexts[which.index()]
     }
 
     /// Sets the language of all later rows.
     pub fn set_lang(&mut self, lang: words::Lang) {
-        self.row_context.lang = lang;
+        self.row_contexts.iter_mut().for_each(|context| context.lang = lang);
     }
 
     // ---- time
@@ -611,7 +616,7 @@ impl Playback {
         let intervention = |done: &Intervention| InterventionRow {
             n: done.n,
             at_us: done.at.at_us,
-            text: sentences::action_title(self.row_context.lang, &done.action, &self.row_context.names),
+            text: self.action_title(&done.action),
             action: done.action.clone(),
             missed: branch.missed.iter().any(|missed| missed.n == done.n),
         };
@@ -629,8 +634,8 @@ impl Playback {
     }
 
     fn branch_name(&self, name: &BranchName) -> String {
-        let RowContext { lang, names } = &self.row_context;
-        let title = |action: &Action| sentences::action_title(*lang, action, names);
+        let lang = &self.row_context().lang;
+        let title = |action: &Action| self.action_title(action);
         let property = |id: &'static str| words::property_name(*lang, id).to_owned();
         let (key, action, at_us) = match name {
             BranchName::Custom(name) => return name.clone(),

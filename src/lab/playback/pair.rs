@@ -1,12 +1,15 @@
-//! Two runs with one cursor: the focus, their names, their tallies and their first difference.
+//! Two runs with one cursor: the focus, their names, the words for their events, and their first difference.
 
 use super::Playback;
 use crate::base::{Level, Note, RunSide};
 use crate::contract::inspect::{OperationView, SettingInfo};
 use crate::contract::pair::Difference;
+use crate::contract::run::Run;
+use crate::sim::plan::Action;
 use crate::sim::trace::Event;
 use crate::systems::no_effect::{self, Part};
-use crate::view::rows::{EventRow, is_action};
+use crate::view::rows::{EventRow, RowContext, is_action, system_name};
+use crate::view::sentences;
 use crate::words;
 use serde::Serialize;
 
@@ -43,11 +46,12 @@ pub struct RunRow {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct FigureRow {
-    /// `served`, `refused`, `unknown`, `stale-reads`, `conflicts`, `lost` or `median`.
+    /// `served`, `refused`, `unknown`, `stale-reads`, `conflicts`, `lost` or `median`; beside another system also `messages`, `all-messages`
+    /// and `decision-time`.
     pub id: &'static str,
     /// The heading of its column.
     pub label: String,
-    /// A count, or microseconds. `None` if it is not known, such as the median without a served request.
+    /// A count, microseconds, or thousandths of a message. `None` if it is not known, such as the median without a served request.
     pub value: Option<u64>,
     /// The value with its unit, or a dash.
     pub text: String,
@@ -103,9 +107,15 @@ impl Playback {
     /// A run's display name: the system's name for it, or its number if there is none or both runs have the same.
     pub fn run_name(&self, which: RunSide) -> String {
         match self.distinct_label(which) {
+            _ if self.session.systems().differ() => self.own_name(self.session.part(which)),
             Some((name, _)) => name.to_owned(),
-            None => words::format(self.row_context.lang, "pair.run", &[("n", &(which.index() + 1).to_string())]),
+            None => words::format(self.row_context().lang, "pair.run", &[("n", &(which.index() + 1).to_string())]),
         }
+    }
+
+    /// The name of a run beside another system: the one that its system gives it, or else the system's.
+    pub(in crate::lab) fn own_name(&self, run: &dyn Run) -> String {
+        run.label().map_or_else(|| system_name(self.row_context().lang, run.info().id), |(name, _)| name).to_owned()
     }
 
     /// Both runs at the cursor; `None` if there is only one.
@@ -124,26 +134,6 @@ impl Playback {
         }
     }
 
-    /// The results of the focused run's requests.
-    pub fn tally(&self) -> Vec<FigureRow> {
-        let (lang, tally) = (self.row_context.lang, self.session.run().tally());
-        let row = |key: &'static str, value, text| FigureRow {
-            id: key.trim_start_matches("tally."),
-            label: words::word(lang, key).to_owned(),
-            value,
-            text,
-        };
-        let mut counts = vec![("tally.served", tally.served), ("tally.refused", tally.refused), ("tally.unknown", tally.unknown)];
-        if let Some(anomalies) = tally.anomalies {
-            counts.extend([("tally.stale-reads", anomalies.stale_reads), ("tally.conflicts", anomalies.conflicts)]);
-        }
-        let median = row("tally.median", tally.median_us, tally.median_us.map_or("–".to_owned(), |us| words::duration(lang, us)));
-        let counted = |key, count: Option<u64>| row(key, count, count.map_or("–".to_owned(), |n| words::render::count(lang, n)));
-        // Only merges are counted. A run that violates a property can lose writes in other ways, so it claims no zero.
-        let lost = tally.lost_writes.map(|n| counted("tally.lost", (n > 0 || self.session.run().fallen() == 0).then_some(n)));
-        counts.into_iter().map(|(key, count)| counted(key, Some(count))).chain(lost).chain([median]).collect()
-    }
-
     /// The broken rules of the focused run.
     pub(super) fn mutants(&self) -> &[String] {
         &self.plans[self.focus().index()].mutants
@@ -157,9 +147,13 @@ impl Playback {
     /// A run's description: its effective settings and broken rules that the other run lacks. Uses the system's description instead
     /// if the runs have different names, or if there are no such differences.
     fn run_about(&self, which: RunSide) -> String {
+        let (run, RowContext { lang, names }) = (self.session.part(which), self.context_of(which));
+        if self.session.systems().differ() && run.label().is_none() {
+            return words::text(*lang, &format!("{}.run-about", run.info().id)).unwrap_or_default().to_owned();
+        }
         let differences = if self.distinct_label(which).is_some() { Vec::new() } else { self.differences(which) };
-        match self.session.part(which).label().filter(|_| differences.is_empty()) {
-            Some((_, note)) => words::sentence(self.row_context.lang, &note, None, &self.row_context.names),
+        match run.label().filter(|_| differences.is_empty()) {
+            Some((_, note)) => words::sentence(*lang, &note, None, names),
             None => differences.join(", "),
         }
     }
@@ -173,16 +167,16 @@ impl Playback {
         let has_effect = |part| no_effect::missing_for(part, ours, run).is_none();
         let settings = info.settings.iter().filter(|setting| has_effect(Part::Setting(setting.name))).filter_map(|setting| {
             let [value, other] = [ours, theirs].map(|plan| plan.setting(setting.name).unwrap_or(setting.default));
-            (value != other).then(|| self.setting_text(setting, value))
+            (value != other).then(|| self.setting_text(which, setting, value))
         });
         let is_own = |id: &&str| ours.mutants.iter().any(|on| on == id) && theirs.mutants.iter().all(|on| on != id);
         let broken = info.mutants.iter().map(|mutant| mutant.id).filter(is_own).filter(|id| has_effect(Part::BrokenRule(id)));
-        settings.chain(broken.map(|id| words::broken_rule(self.row_context.lang, info.id, id))).collect()
+        settings.chain(broken.map(|id| words::broken_rule(self.row_context().lang, info.id, id))).collect()
     }
 
-    pub(super) fn setting_text(&self, setting: &SettingInfo, value: i64) -> String {
-        let row = self.row_context.setting(self.session.run().info(), setting);
-        format!("{}: {}", row.label, self.row_context.setting_value(&row, value))
+    pub(super) fn setting_text(&self, which: RunSide, setting: &SettingInfo, value: i64) -> String {
+        let row = self.row_context().setting(self.session.part(which).info(), setting);
+        format!("{}: {}", row.label, self.row_context().setting_value(&row, value))
     }
 
     pub(super) fn difference_row(&self, difference: &Difference) -> DifferenceRow {
@@ -217,7 +211,7 @@ impl Playback {
     }
 
     fn both_results(&self, operations: &[OperationView; 2], stale: [bool; 2]) -> String {
-        let lang = self.row_context.lang;
+        let lang = self.row_context().lang;
         let [first, second] = RunSide::BOTH.map(|which| {
             let operation = &operations[which.index()];
             let key = match operation.outcome {
@@ -238,13 +232,53 @@ impl Playback {
         });
         let [operation, other] = operations;
         let same = (operation.outcome, &operation.response) == (other.outcome, &other.response);
-        let client = words::node_name(lang, operation.client, self.row_context.names.nodes);
+        let client = words::node_name(lang, operation.client, self.row_context().names.nodes);
         let args = [("client", &*client), ("request", &*operation.request), ("first", &*first), ("second", &*second)];
         words::format_sentence(lang, if same { "pair.results" } else { "pair.differs" }, &args)
     }
 
+    /// The run in whose terms an action is stated, if only one run has its kind of message, its timer or its verb.
+    fn owner(&self, action: &Action) -> Option<RunSide> {
+        let declares = |which, verb: &str| self.session.part(which).action_verbs().contains(&verb);
+        match action {
+            Action::Channel(rule) => self.session.systems().only_run(rule),
+            Action::Choose(item) => Some(item.which()),
+            Action::System { verb, .. } => RunSide::BOTH.into_iter().find(|which| declares(*which, verb)),
+            _ => None,
+        }
+    }
+
+    /// The names to describe an action with, and the action with the numbers that go with them. `which` is the default run.
+    fn in_words_of(&self, which: RunSide, action: Action) -> (&RowContext, Action) {
+        let which = self.owner(&action).unwrap_or(which);
+        let is_renumbered = which == RunSide::Second && matches!(action, Action::Channel(_));
+        (self.context_of(which), if is_renumbered { self.session.systems().action_in_second(&action) } else { action })
+    }
+
+    /// The names to describe an event with, and its action, if it has one, with the numbers that go with them.
+    pub(in crate::lab) fn wording(&self, event: &Event, action: Option<Action>) -> (&RowContext, Option<Action>) {
+        match action {
+            Some(action @ (Action::Channel(_) | Action::Choose(_))) => {
+                let (context, action) = self.in_words_of(event.id.which(), action);
+                (context, Some(action))
+            }
+            other => (self.context_of(event.id.which()), other),
+        }
+    }
+
+    /// An action in a few words.
+    pub(in crate::lab) fn action_title(&self, action: &Action) -> String {
+        let (RowContext { lang, names }, action) = self.in_words_of(RunSide::First, action.clone());
+        sentences::action_title(*lang, &action, names)
+    }
+
     /// Prefixes an event's text with the name of its run in a pair, unless the event is an action that applied to both runs.
     pub(in crate::lab) fn attributed(&self, event: &Event, key: &str, text: String) -> String {
+        if let Some(Action::Channel(rule)) = self.action_of(event)
+            && let Some(only) = self.session.systems().only_run(&rule)
+        {
+            return format!("{}: {text}", self.run_name(only));
+        }
         let which = event.id.which();
         let shared = || which == RunSide::First && is_action(event) && key == event.class().key && key != "world.message";
         if !self.is_pair() || shared() { text } else { format!("{}: {text}", self.run_name(which)) }

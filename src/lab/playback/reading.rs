@@ -2,7 +2,7 @@
 
 use super::{Census, LogPartRow, MarkRow, Playback, SLICE};
 use crate::base::ids::PlaceKind;
-use crate::base::{EventId, Level, NodeId};
+use crate::base::{EventId, Level, NodeId, RunSide};
 use crate::contract::inspect::{NodeBefore, NodeStatus};
 use crate::drawing::layout::ViewOptions;
 use crate::sim::plan::{Action, Intervention, Operation};
@@ -13,7 +13,7 @@ use crate::timeline::{Before, Mark, MarkShape};
 use crate::view::help::HelpText;
 use crate::view::rows::{
     About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, LinkRow, MessageRow, NodeRow, NumberRow, OperationRow,
-    RulesText, SystemText, VerdictRow, is_action,
+    RowContext, RulesText, SystemText, VerdictRow, is_action,
 };
 use crate::view::sentences;
 use crate::words;
@@ -27,10 +27,10 @@ impl Playback {
     pub fn event(&self, n: u64) -> Option<EventRow> {
         let event = self.session.event(n)?;
         let notes = self.session.notes(n);
-        let action = self.action_of(&event);
+        let (context, action) = self.wording(&event, self.action_of(&event));
         let about =
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: self.session.cause(n) };
-        let row = self.row_context.event(n, &event, about);
+        let row = context.event(n, &event, about);
         Some(match self.session.difference().filter(|difference| difference.position == n) {
             Some(difference) => EventRow {
                 text: self.difference_row(difference).text,
@@ -46,16 +46,16 @@ impl Playback {
     /// The sentence of the event with this index.
     pub fn sentence(&self, n: u64) -> Option<String> {
         let event = self.session.event(n)?;
-        let action = self.action_of(&event);
+        let (RowContext { lang, names }, action) = self.wording(&event, self.action_of(&event));
         let context = sentences::Context { action: action.as_ref(), before: self.before_action(&event) };
-        Some(sentences::headline(self.row_context.lang, &event, context, &self.session.notes(n), &self.row_context.names).text)
+        Some(sentences::headline(*lang, &event, context, &self.session.notes(n), names).text)
     }
 
     /// Every sentence of the event with this index. Its row has only the most important one.
     pub fn sentences(&self, n: u64) -> Vec<String> {
         let Some(event) = self.session.event(n) else { return Vec::new() };
-        let (notes, action) = (self.session.notes(n), self.action_of(&event));
-        let all = self.row_context.sentences(
+        let (notes, (context, action)) = (self.session.notes(n), self.wording(&event, self.action_of(&event)));
+        let all = context.sentences(
             &event,
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: None },
         );
@@ -82,7 +82,8 @@ impl Playback {
     /// The outcome of a message; `None` if it has not been delivered or lost by the cursor.
     pub fn fate(&self, message: EventId) -> Option<FateRow> {
         let n = self.session.find_item(message, 0).filter(|n| *n < self.session.cursor().position)?;
-        let text = words::fate(self.row_context.lang, &self.session.event(n)?, &self.row_context.names)?;
+        let RowContext { lang, names } = self.context_of(self.run_of(n));
+        let text = words::fate(*lang, &self.session.event(n)?, names)?;
         Some(FateRow { text, event: self.event(n)? })
     }
 
@@ -102,7 +103,7 @@ impl Playback {
         let n = event.item.n();
         match event.item.place().kind() {
             PlaceKind::Hand => script.iter().find(|done| done.n == n).map(|done| done.action.clone()),
-            _ => self.session.run().planned_action(n),
+            _ => self.session.part(RunSide::First).planned_action(n),
         }
     }
 
@@ -117,10 +118,9 @@ impl Playback {
     }
 
     fn mark(&self, mark: &Mark) -> MarkRow {
-        let action = self.action_of(&mark.event);
+        let (context, action) = self.wording(&mark.event, self.action_of(&mark.event));
         let notes = mark.note.as_slice();
-        let row =
-            self.row_context.event(mark.position, &mark.event, About { notes, action: action.as_ref(), ..About::default() });
+        let row = context.event(mark.position, &mark.event, About { notes, action: action.as_ref(), ..About::default() });
         let shape = match mark.shape {
             MarkShape::Epoch => "epoch",
             MarkShape::Commit => "commit",
@@ -133,7 +133,7 @@ impl Playback {
 
     /// All nodes, by number.
     pub fn nodes(&self) -> Vec<NodeRow> {
-        self.session.run().nodes().iter().map(|node| self.row_context.node(node)).collect()
+        self.session.run().nodes().iter().map(|node| self.row_context().node(node)).collect()
     }
 
     /// Replays to just before an event and returns a node's row there. `None` if the time budget ran out first, `Some(None)` if there
@@ -141,7 +141,7 @@ impl Playback {
     pub fn node_before(&self, id: NodeId, before: &mut Before, spent: &mut dyn FnMut() -> bool) -> Option<Option<NodeRow>> {
         loop {
             if let Some(run) = before.slice(SLICE) {
-                return Some(run.node(id).map(|node| self.row_context.node(&node)));
+                return Some(run.node(id).map(|node| self.row_context().node(&node)));
             }
             if spent() {
                 return None;
@@ -151,7 +151,7 @@ impl Playback {
 
     /// The row of one node; `None` if there is no such node.
     pub fn node(&self, id: NodeId) -> Option<NodeRow> {
-        self.session.run().node(id).map(|node| self.row_context.node(&node))
+        self.session.run().node(id).map(|node| self.row_context().node(&node))
     }
 
     /// The number of nodes in each state.
@@ -173,7 +173,7 @@ impl Playback {
     pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
         let nodes = self.session.run().node_sketches();
         let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
-        let system = entry(self.row_context.names.system);
+        let system = entry(self.row_context().names.system);
         if let Some((rows, of)) = system.and_then(|system| (system.controls.table_rows)(&self.view_input(options))) {
             return LogPartRow { first: 1, last: 1, newest: 1, row: rows.start, rows: rows.len(), of };
         }
@@ -192,51 +192,52 @@ impl Playback {
 
     /// Messages in flight.
     pub fn messages(&self) -> Vec<MessageRow> {
-        self.session.run().messages().iter().map(|message| self.row_context.message(message)).collect()
+        self.session.run().messages().iter().map(|message| self.row_context().message(message)).collect()
     }
 
     /// The links with an active fault.
     pub fn links(&self) -> Vec<LinkRow> {
-        self.session.run().links().iter().map(|link| self.row_context.link(link)).collect()
+        self.session.run().links().iter().map(|link| self.row_context().link(link)).collect()
     }
 
     /// Active partitions.
     pub fn cuts(&self) -> Vec<CutRow> {
-        self.session.run().cuts().iter().map(|cut| self.row_context.cut(cut)).collect()
+        self.session.run().cuts().iter().map(|cut| self.row_context().cut(cut)).collect()
     }
 
     /// The existing entries of a node's log from index `first` to `last`; at most 10,000.
     pub fn log(&self, node: NodeId, first: u64, last: u64) -> Vec<EntryRow> {
         let entries = self.session.run().log(node, first, last.min(first.saturating_add(ROWS_MAX - 1)));
-        entries.iter().map(|entry| self.row_context.entry(node, entry)).collect()
+        entries.iter().map(|entry| self.row_context().entry(node, entry)).collect()
     }
 
     /// The last operations, oldest first; at most ten thousand.
     pub fn operations(&self, most: usize) -> Vec<OperationRow> {
         let operations = self.session.run().operations(most.min(ROWS_MAX as usize));
-        operations.iter().map(|operation| self.row_context.operation(operation)).collect()
+        operations.iter().map(|operation| self.row_context().operation(operation)).collect()
     }
 
     /// The verdict for every property.
     pub fn verdicts(&self) -> Vec<VerdictRow> {
         let index = |id: EventId| self.session.find(id.in_run(self.focus()));
-        self.session.run().verdicts().iter().map(|verdict| self.row_context.verdict(verdict, &index)).collect()
+        self.session.run().verdicts().iter().map(|verdict| self.row_context().verdict(verdict, &index)).collect()
     }
 
     /// The pending events that can be triggered now, ordered by due time and id.
     pub fn enabled(&self) -> Vec<EnabledRow> {
         let messages = self.session.run().messages();
-        self.session.run().enabled().iter().map(|item| self.row_context.enabled(item, &messages)).collect()
+        self.session.run().enabled().iter().map(|item| self.row_context().enabled(item, &messages)).collect()
     }
 
-    /// The system's description.
+    /// The description of the focused run's system. In a pair, it has the kinds of messages and the view texts of both systems.
     pub fn system(&self) -> SystemText {
-        self.row_context.system(self.session.run().info(), self.mutants())
+        self.row_context().system_among(self.session.run().info(), self.session.systems(), self.mutants())
     }
 
-    /// The legends of the system's views, and its glossary.
+    /// The legends of the system's views, and its glossary. A pair has those of both systems.
     pub fn help(&self) -> HelpText {
-        HelpText::new(self.row_context.lang, self.session.run().info())
+        let (systems, help) = (self.session.systems(), |info| HelpText::new(self.row_context().lang, info));
+        HelpText { legend: systems.union(|info| help(info).legend), glossary: systems.union(|info| help(info).glossary) }
     }
 
     /// The requests that this run's clients accept, in the system's order. Found by offering the system every form of operation.
@@ -244,8 +245,10 @@ impl Playback {
         let run = self.session.run();
         let Some(entry) = entry(run.info().id) else { return Vec::new() };
         let numbers_of = |verb| entry.numbers.iter().find(|(known, _)| *known == verb).map_or(&[][..], |(_, numbers)| numbers);
-        let row =
-            |number: &Number| NumberRow { name: words::word(self.row_context.lang, number.key).to_owned(), usual: number.usual };
+        let row = |number: &Number| NumberRow {
+            name: words::word(self.row_context().lang, number.key).to_owned(),
+            usual: number.usual,
+        };
         let names = run.naming();
         let given: Vec<&str> = (0..run.cluster().servers).filter_map(|node| names.given(NodeId(node))).collect();
         let mut asks = Vec::new();
@@ -275,12 +278,12 @@ impl Playback {
         let Some(ask) = self.asks().into_iter().find(|ask| ask.verb == verb && ask.names_server) else { return Vec::new() };
         let run = self.session.run();
         let operation = |key: &str| Operation { verb: verb.into(), key: key.into(), args: vec![5; ask.least], target: None };
-        let names = (0..run.cluster().servers).map(|node| self.row_context.names.nodes.name(NodeId(node)));
+        let names = (0..run.cluster().servers).map(|node| self.row_context().names.nodes.name(NodeId(node)));
         names.filter(|name| run.understands(&operation(name))).collect()
     }
 
     /// The system's broken rules, settings and properties.
     pub fn rules(&self) -> RulesText {
-        self.row_context.rules(self.session.run().info(), self.mutants())
+        self.row_context().rules(self.session.run().info(), self.mutants())
     }
 }

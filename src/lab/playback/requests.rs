@@ -44,7 +44,8 @@ impl Playback {
     /// The request form for a verb; `None` if the clients do not accept it. After a request for a seat, the form starts with that seat.
     pub fn form_for(&self, verb: &str) -> Option<RequestForm> {
         let ask = self.asks().into_iter().find(|ask| ask.verb == verb)?;
-        let text = |suffix| words::text(self.row_context.lang, &format!("{}.form.{verb}{suffix}", self.row_context.names.system));
+        let text =
+            |suffix| words::text(self.row_context().lang, &format!("{}.form.{verb}{suffix}", self.row_context().names.system));
         let seat = self.session.plan().interventions.iter().rev().find_map(|done| match &done.action {
             Action::Request { operation, .. } => Some(keys::seat(&operation.key).map(keys::name)),
             _ => None,
@@ -81,7 +82,7 @@ impl Playback {
             NodeStatus::Paused => Some("route.paused"),
             NodeStatus::Running | NodeStatus::NotStarted => None,
         };
-        let (lang, names) = (self.row_context.lang, &self.row_context.names);
+        let (lang, names) = (self.row_context().lang, &self.row_context().names);
         let [from, to] = [client, server].map(|node| words::node_name(lang, node, names.nodes));
         let warning = obstacle.map(|key| {
             let why = words::format_sentence(lang, key, &[("client", &from), ("server", &to)]);
@@ -108,7 +109,7 @@ impl Playback {
 
     /// The newest event from index `from` onward that ended a user's request that named its server or was answered by another one.
     fn result_since(&self, from: u64, from_us: u64) -> Option<EventRow> {
-        let (run, lang) = (self.session.run(), self.row_context.lang);
+        let (run, lang) = (self.session.run(), self.row_context().lang);
         let returned = run.operation_count() - run.operations_with(crate::sim::history::PENDING);
         let newest = (0..returned).rev().filter_map(|n| run.returned(n));
         let ended = newest.take_while(|operation| operation.returned_us >= Some(from_us)).find(|operation| {
@@ -121,7 +122,7 @@ impl Playback {
         };
         let row = self.event((from..self.session.cursor().position).rev().find(is_end)?)?;
         let [_, result] = words::stage::result(lang, run, &ended, row.at_us);
-        let client = words::node_name(lang, ended.client, self.row_context.names.nodes);
+        let client = words::node_name(lang, ended.client, self.row_context().names.nodes);
         Some(EventRow {
             text: words::format_sentence(lang, "world.returned.you", &[("client", &client), ("result", &result)]),
             ..row
@@ -133,7 +134,8 @@ impl Playback {
         let recent = self.session.recent(Level::Protocol, CHANGE_SEARCH_MAX);
         recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| {
             let event = self.session.event(n).filter(|event| !event.by_hand())?;
-            let text = sentences::for_user(self.row_context.lang, &self.session.notes(n), event.node(), &self.row_context.names)?;
+            let text =
+                sentences::for_user(self.row_context().lang, &self.session.notes(n), event.node(), &self.row_context().names)?;
             let current = self.session.run().latest_operations(event.node()?).pop()?;
             let is_open = current.returned_us.is_none() && current.invoked_us <= event.at_us;
             self.sent_by_user(&current).filter(|_| is_open)?;

@@ -7,7 +7,6 @@ use crate::systems::controls::Overlay;
 use crate::timeline::spans::{Condition, Span};
 use crate::timeline::{Mark, MarkShape};
 use crate::view::rows::RowContext;
-use crate::view::sentences;
 use crate::words;
 use serde::Serialize;
 
@@ -73,7 +72,7 @@ impl Playback {
         // Violations in the same event share a mark.
         labeled.dedup();
         if let Some(at_us) = self.session.difference().map(|difference| difference.at_us) {
-            let label = words::word(self.row_context.lang, "pair.first-difference").to_owned();
+            let label = words::word(self.row_context().lang, "pair.first-difference").to_owned();
             labeled
                 .insert(labeled.partition_point(|mark| mark.at_us <= at_us), ShortMarkRow { at_us, shape: "difference", label });
         }
@@ -87,13 +86,13 @@ impl Playback {
     }
 
     fn overlay(&self) -> Option<Overlay> {
-        let overlay = (self.controls().overlay)(self.session.furthest_run(), self.row_context.lang)?;
+        let overlay = (self.controls().overlay)(self.session.furthest_run(), self.row_context().lang)?;
         Some(Overlay { curve: thinned(&overlay.curve, self.session.run().now_us()), ..overlay })
     }
 
     fn role_span(&self, span: &Span) -> Option<RoleSpanRow> {
         let Condition::Role { node, key, epoch } = span.condition else { return None };
-        let RowContext { lang, names } = self.row_context;
+        let RowContext { lang, names } = *self.row_context();
         let (name, role) = (words::node_name(lang, node, names.nodes), words::word(lang, key));
         let labels = match epoch.map(|n| words::epoch(lang, names.system, n)) {
             Some(epoch) => vec![format!("{name}, {role}, {epoch}"), format!("{name}, {epoch}"), name],
@@ -104,8 +103,8 @@ impl Playback {
     }
 
     fn short_mark(&self, mark: &Mark) -> Option<ShortMarkRow> {
-        let RowContext { lang, names } = &self.row_context;
-        let title = |action: Action| sentences::action_title(*lang, &action, names);
+        let lang = &self.row_context().lang;
+        let title = |action: Action| self.action_title(&action);
         let (shape, label) = match mark.shape {
             MarkShape::Epoch | MarkShape::Commit => return None,
             MarkShape::Intervention => ("intervention", title(self.action_of(&mark.event)?)),

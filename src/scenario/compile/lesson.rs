@@ -11,18 +11,19 @@ use crate::timeline::predicate::Predicate;
 impl Compiler<'_> {
     pub(super) fn lesson(&mut self, scenario: &text::Scenario, plan: &Plan) -> Lesson {
         let end = scenario.plan.end;
-        let view = self.info.views.iter().find(|view| scenario.view.is_empty() || view.eq_ignore_ascii_case(&scenario.view));
+        let (views, properties) = (self.systems.views(), self.systems.properties());
+        let view = views.iter().find(|view| scenario.view.is_empty() || view.eq_ignore_ascii_case(&scenario.view));
         if view.is_none() {
-            let hint = did_you_mean(&scenario.view, self.info.views.iter().copied());
-            self.error("view", format!("{} has no view `{}`", self.info.id, scenario.view), hint);
+            let hint = did_you_mean(&scenario.view, views.iter().copied());
+            self.error("view", format!("{} has no view `{}`", self.systems.either(), scenario.view), hint);
         }
         self.within("start_at", scenario.start_at, scenario.plan.end);
         let steps = scenario.steps.iter().enumerate().filter_map(|(i, step)| self.step(i, step)).collect();
         let goal = if scenario.goal.is_empty() { None } else { self.predicate("goal", &scenario.goal) };
         for (i, property) in scenario.plays_on.iter().enumerate() {
-            if !self.info.properties.contains(&property.as_str()) {
-                let hint = did_you_mean(property, self.info.properties.iter().copied());
-                self.error(format!("plays_on[{i}]"), format!("{} has no property `{property}`", self.info.id), hint);
+            if !properties.contains(&property.as_str()) {
+                let hint = did_you_mean(property, properties.iter().copied());
+                self.error(format!("plays_on[{i}]"), format!("{} has no property `{property}`", self.systems.either()), hint);
             }
         }
         let prediction = scenario.prediction.as_ref().map(|prediction| self.prediction(prediction));
@@ -72,7 +73,7 @@ impl Compiler<'_> {
                 roles: &roles,
                 knows_names: self.knows_names,
                 action_verbs: self.action_verbs,
-                ..Compiler::new(self.cluster, self.info)
+                ..Compiler::new(self.cluster, self.systems)
             };
             match action {
                 text::Action::All(all) if all.is_empty() => {
@@ -101,7 +102,7 @@ impl Compiler<'_> {
             // Spaces replace the wait, so that an error in the condition keeps its column.
             Ok(wait_us) => Some((self.predicate(path, &format!("{}{rest}", " ".repeat(before.chars().count() + 5)))?, wait_us)),
             // A node may have the word in its name.
-            Err(_) if predicate::parse_with(until, self.cluster, Some(self.info)).is_ok() => {
+            Err(_) if predicate::parse_with(until, self.cluster, Some(self.systems)).is_ok() => {
                 Some((self.predicate(path, until)?, 0))
             }
             Err(problem) => {
@@ -153,7 +154,7 @@ impl Compiler<'_> {
     fn twin(&mut self, twin: &text::Twin, plan: &Plan, end: text::Time) -> Twin {
         let mutants = plan.all_mutants();
         // A misspelled rule in the plan has its own error.
-        let all_exist = mutants.iter().all(|id| self.info.mutants.iter().any(|known| known.id == id));
+        let all_exist = mutants.iter().all(|id| self.systems.0.iter().flat_map(|info| info.mutants).any(|known| known.id == id));
         for (i, id) in twin.without.iter().enumerate().filter(|(_, id)| all_exist && !mutants.contains(id)) {
             let hint = did_you_mean(id, mutants.iter().map(String::as_str));
             self.error(format!("twin.without[{i}]"), format!("`{id}` is not listed in plan.mutants"), hint);
@@ -169,7 +170,7 @@ impl Compiler<'_> {
         if !self.knows_names {
             return None;
         }
-        let parsed = predicate::parse_with(text, self.cluster, Some(self.info));
+        let parsed = predicate::parse_with(text, self.cluster, Some(self.systems));
         if !self.has_second && parsed.as_ref().is_ok_and(Predicate::needs_second) {
             self.error(path, "this scenario has no second run", "add `[plan.second]`, or remove `second`");
         }

@@ -10,11 +10,13 @@ use super::diagnostic::{Diagnostic, did_you_mean};
 use super::fix::{Fix, is_same_plan};
 use super::lesson::Lesson;
 use super::schema as text;
-use crate::base::NodeId;
+use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::SystemInfo;
+use crate::contract::mixed::Systems;
 use crate::contract::validate::MAX_NODES;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Operation, Plan};
+use crate::systems;
 
 /// Maximum number of servers in a scenario.
 pub const SERVERS_MAX: u16 = MAX_NODES as u16;
@@ -44,8 +46,11 @@ pub fn compile(scenario: &text::Scenario, info: &SystemInfo) -> Result<Compiled,
 pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_errors: bool) -> Result<Compiled, Vec<Diagnostic>> {
     let text::Cluster { servers, clients } = scenario.plan.cluster;
     let cluster = Cluster { servers: servers.min(SERVERS_MAX), clients: clients.min(CLIENTS_MAX) };
-    let mut compiler = Compiler { is_draft: has_errors, ..Compiler::new(cluster.into(), info) };
+    let mut compiler = Compiler { is_draft: has_errors, ..Compiler::new(cluster.into(), Systems([info; 2])) };
     compiler.system(&scenario.system);
+    if let Some(name) = scenario.plan.second.as_ref().and_then(|second| second.system.as_deref()) {
+        compiler.systems.0[1] = second_system(name, info).map_err(|unknown| vec![unknown])?;
+    }
     let plan = compiler.plan(&scenario.system, &scenario.plan);
     let lesson = compiler.lesson(scenario, &plan);
     if !compiler.errors.is_empty() || !compiler.knows_names {
@@ -53,6 +58,14 @@ pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_er
     }
     let fix = if has_errors { None } else { fix(scenario, &plan, info)? };
     Ok(Compiled { plan, lesson: Lesson { fix, ..lesson } })
+}
+
+fn second_system<'a>(name: &str, first: &'a SystemInfo) -> Result<&'a SystemInfo, Diagnostic> {
+    let id = name.trim().to_ascii_lowercase();
+    if id == first.id { Some(first) } else { systems::info(&id) }.ok_or_else(|| {
+        let hint = did_you_mean(&id, systems::systems().iter().map(|info| info.id));
+        Diagnostic::at("plan.second.system", format!("unknown system `{name}`"), hint)
+    })
 }
 
 /// Compiles the run with the fix. `plan` is the lesson's own.
@@ -81,7 +94,17 @@ pub fn action(
     info: &SystemInfo,
     roles: &[(&str, NodeId)],
 ) -> Result<Action, Diagnostic> {
-    let mut compiler = Compiler::new(nodes.into(), info);
+    action_of_either(action, nodes.into(), Systems([info; 2]), roles)
+}
+
+/// Like [`action`], for a pair. The action may name a kind of message that only one of its systems has.
+pub(super) fn action_of_either(
+    action: &text::Action,
+    nodes: NodeNames,
+    systems: Systems<'_>,
+    roles: &[(&str, NodeId)],
+) -> Result<Action, Diagnostic> {
+    let mut compiler = Compiler::new(nodes, systems);
     compiler.roles = roles;
     let action = compiler.action("do", action);
     match compiler.errors.into_iter().next() {
@@ -112,7 +135,9 @@ pub fn operation(ask: &str, target: Option<NodeId>, info: &SystemInfo) -> Result
 
 struct Compiler<'a> {
     cluster: NodeNames,
+    /// The system whose names are being resolved: the first run's, except in [`Compiler::in_run`].
     info: &'a SystemInfo,
+    systems: Systems<'a>,
     roles: &'a [(&'a str, NodeId)],
     /// The verbs of the system's own actions; `None` if no run is open that could tell them.
     action_verbs: Option<&'static [&'static str]>,
@@ -125,10 +150,11 @@ struct Compiler<'a> {
 }
 
 impl<'a> Compiler<'a> {
-    fn new(cluster: NodeNames, info: &'a SystemInfo) -> Compiler<'a> {
+    fn new(cluster: NodeNames, systems: Systems<'a>) -> Compiler<'a> {
         Compiler {
             cluster,
-            info,
+            info: systems.of(RunSide::First),
+            systems,
             roles: &[],
             action_verbs: None,
             has_second: false,
@@ -136,6 +162,14 @@ impl<'a> Compiler<'a> {
             knows_names: true,
             errors: Vec::new(),
         }
+    }
+
+    /// Compiles a part that belongs to one run, such as its settings.
+    fn in_run<T>(&mut self, which: RunSide, compile: impl FnOnce(&mut Self) -> T) -> T {
+        let outer = std::mem::replace(&mut self.info, self.systems.of(which));
+        let compiled = compile(self);
+        self.info = outer;
+        compiled
     }
 
     fn error(&mut self, path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) {

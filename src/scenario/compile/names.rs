@@ -14,7 +14,7 @@ impl Compiler<'_> {
         // A program may compile against a description of its own, whose plans the lab cannot open.
         let is_built_in = systems::info(&named.system).is_some_and(|known| std::ptr::eq(known, self.info));
         let opened = systems::open(named);
-        self.action_verbs = opened.as_ref().ok().map(|run| run.action_verbs());
+        self.action_verbs = opened.as_ref().ok().filter(|_| !self.systems.differ()).map(|run| run.action_verbs());
         let refusal = opened.err().filter(|_| is_built_in);
         let is_sound = !is_built_in || refusal.is_none() && self.errors.is_empty() && !self.is_draft;
         let with = |settings| Plan { settings, ..named.clone() };

@@ -1,7 +1,7 @@
 //! Compiles a scenario's plan: cluster, settings, network, clocks, disks, workload and faults.
 
 use super::{CLIENTS_MAX, Compiler, SERVERS_MAX, operation};
-use crate::base::NodeId;
+use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::Scope;
 use crate::contract::validate::MAX_NODES;
 use crate::node::Class;
@@ -60,7 +60,7 @@ impl Compiler<'_> {
             disk: disk(&plan.disk),
             workload,
             faults,
-            second: plan.second.as_ref().map(|second| self.second(second, &named.settings)),
+            second: plan.second.as_ref().map(|second| self.in_run(RunSide::Second, |own| own.second(second, &named.settings))),
             ..named
         }
     }
@@ -71,8 +71,9 @@ impl Compiler<'_> {
         for (i, id) in second.mutants.iter().enumerate() {
             self.mutant(&format!("plan.second.mutants[{i}]"), id);
         }
-        let inherited = first.iter().filter(|setting| own.iter().all(|own| own.name != setting.name));
-        SecondRun { settings: inherited.chain(&own).cloned().collect(), mutants: second.mutants.clone() }
+        let system = self.systems.differ().then(|| self.info.id.to_owned());
+        let inherited = first.iter().filter(|setting| system.is_none() && own.iter().all(|own| own.name != setting.name));
+        SecondRun { settings: inherited.chain(&own).cloned().collect(), mutants: second.mutants.clone(), system, behaviour: None }
     }
 
     /// A plan with only the cluster, settings and overrides. Also names the nodes for the rest of the compilation.
@@ -193,12 +194,12 @@ impl Compiler<'_> {
     }
 
     fn message_kind(&mut self, path: &str, name: &str) -> Option<u8> {
-        let found = self.info.messages.iter().position(|kind| kind.name.eq_ignore_ascii_case(name));
+        let found = self.systems.kinds().find(|(_, kind)| kind.name.eq_ignore_ascii_case(name));
         if found.is_none() {
-            let hint = did_you_mean(name, self.info.messages.iter().map(|kind| kind.name));
-            self.error(path, format!("{} has no message `{name}`", self.info.id), hint);
+            let hint = did_you_mean(name, self.systems.kinds().map(|(_, kind)| kind.name));
+            self.error(path, format!("{} has no message `{name}`", self.systems.either()), hint);
         }
-        found.map(|n| n as u8)
+        found.map(|(n, _)| n)
     }
 
     fn clock(&mut self, i: usize, clock: &text::Clock) -> Option<ClockPlan> {

@@ -20,16 +20,18 @@ impl Compiler<'_> {
             self.error(format!("{path}.second"), "this scenario has no second run", "add `[plan.second]`, or remove `second`");
         }
         let errors = self.errors.len();
-        let own: Vec<Vec<Setting>> =
-            switch.options.iter().enumerate().map(|(i, option)| self.option(&format!("{path}.options[{i}]"), option)).collect();
         let run = if switch.second { RunSide::Second } else { RunSide::First };
+        let own: Vec<Vec<Setting>> = self.in_run(run, |own| {
+            switch.options.iter().enumerate().map(|(i, option)| own.option(&format!("{path}.options[{i}]"), option)).collect()
+        });
+        let is_inherited = run == RunSide::First && plan.other_system().is_none();
         let names = distinct(own.iter().flatten().map(|setting| &setting.name));
         let rules = distinct(switch.options.iter().flat_map(|option| &option.mutants));
         let option = |(option, own): (&text::SwitchOption, &Vec<Setting>)| {
             let value = |name: &str| own.iter().find(|setting| setting.name == name).map(|setting| setting.value);
             let setting =
                 |run: RunSide, name: &String| (run, name.clone(), value(name).or_else(|| plan.alone(run).setting(name)));
-            let inherited = names.iter().filter(|name| run == RunSide::First && inherits(written, name));
+            let inherited = names.iter().filter(|name| is_inherited && inherits(written, name));
             SwitchOption {
                 label: option.label.clone(),
                 settings: names

@@ -345,7 +345,12 @@ const PAIR: Shape = Table(&[
     CHOICES,
 ]);
 
-const SECOND: Shape = Table(&[SETTINGS, CHOICES, key("mutants", &MUTANTS, "Its broken rules. It inherits none.")]);
+const SECOND: Shape = Table(&[
+    key("system", &Text("store"), "Its system. Default: the first run's. Another system inherits no settings."),
+    SETTINGS,
+    CHOICES,
+    key("mutants", &MUTANTS, "Its broken rules. It inherits none."),
+]);
 
 const ACTION: Shape = OneOf(
     "action",

@@ -10,6 +10,7 @@ use crate::sim::pair::SecondRun;
 use crate::sim::plan::{
     Action, ChannelRule, ClockAct, Cut, DiskAct, DiskSettings, Intervention, MessageAct, Operation, Plan, Setting,
 };
+use crate::systems;
 use std::collections::BTreeMap;
 
 pub(super) struct Writer<'a> {
@@ -94,12 +95,14 @@ impl Writer<'_> {
         (numbers, choices)
     }
 
-    /// In a file the second run inherits the first run's settings, so it must name the defaults that it uses instead.
+    /// In a file a second run of the same system inherits the first run's settings, so it must name the defaults that it uses instead.
     fn second(&self, second: &SecondRun) -> text::Second {
-        let inherited = self.info.settings.iter().filter(|known| self.plan.setting(known.name).is_some());
+        let (systems, system) = (systems::beside(self.info, self.plan), self.plan.other_system().map(str::to_owned));
+        let inherited = self.info.settings.iter().filter(|known| system.is_none() && self.plan.setting(known.name).is_some());
+        let own = Writer { plan: self.plan, info: systems.of(RunSide::Second) };
         let defaults = inherited.map(|known| Setting { name: known.name.to_owned(), value: known.default });
-        let (settings, choices) = self.settings(&defaults.chain(second.settings.iter().cloned()).collect::<Vec<_>>());
-        text::Second { settings, choices, mutants: second.mutants.clone() }
+        let (settings, choices) = own.settings(&defaults.chain(second.settings.iter().cloned()).collect::<Vec<_>>());
+        text::Second { system, settings, choices, mutants: second.mutants.clone() }
     }
 
     fn network(&self) -> text::Network {
@@ -117,7 +120,10 @@ impl Writer<'_> {
 
     fn rule(&self, ChannelRule { select, set }: &ChannelRule) -> text::Rule {
         let chance = |ppm| Chance { ppm };
-        let kind = |n: u8| self.info.messages.get(usize::from(n)).map_or_else(|| n.to_string(), |kind| kind.name.to_owned());
+        let kind = |n: u8| {
+            let known = systems::beside(self.info, self.plan).kinds().find(|(number, _)| *number == n);
+            known.map_or_else(|| n.to_string(), |(_, kind)| kind.name.to_owned())
+        };
         text::Rule {
             from: self.nodes(&select.from),
             to: self.nodes(&select.to),

@@ -191,7 +191,7 @@ impl Link {
             fingerprint: self.fingerprint.to_string(),
             prints: self.marks.prints.iter().map(|print| format!("{print:08x}")).collect(),
         };
-        let run = SavedRun { behaviour: self.behaviour, plan: self.plan.clone() };
+        let run = SavedRun { behaviour: self.behaviour, ..SavedRun::new(self.plan.clone()) };
         let json = to_json(&Content { link: place, run, lesson: lesson.map(str::to_owned) });
         let mut packed = vec![VERSION, 0, 0, 0];
         phrases::fold(&json, &mut packed);

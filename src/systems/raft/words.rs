@@ -16,6 +16,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     // Raft: names and labels
     ("system.raft", "Raft"),
+    ("raft.run-about", "The leader commits log entries in order."),
     ("shelf.agree", "Consensus"),
     ("raft.asked", "The leader"),
     ("raft.unanswered", "After a timeout the client tries the other servers, and one of them may accept the request."),

@@ -12,7 +12,8 @@ use super::steps::{End, Steps};
 use super::trace::Reading;
 use super::watch::Watch;
 use crate::base::{Fingerprint, Level, Note, RunSide};
-use crate::contract::pair::{Pair, part};
+use crate::contract::mixed::Systems;
+use crate::contract::pair::{Pair, part, systems_of};
 use crate::contract::run::Run;
 use crate::sim::plan::{Action, Intervention, Moment, Plan, Refusal};
 use crate::sim::trace::{Event, NoTrace};
@@ -272,6 +273,15 @@ impl Session {
     /// One run of a pair at the cursor, or the only run.
     pub fn part(&self, which: RunSide) -> &dyn Run {
         part(self.here.player.run(), which)
+    }
+
+    /// The run at the cursor as a whole: both runs of a pair, whatever the focus.
+    pub fn whole(&self) -> &dyn Run {
+        self.here.player.run()
+    }
+
+    pub(crate) fn systems(&self) -> Systems<'static> {
+        systems_of(self.whole())
     }
 
     /// Both runs at the cursor, if the plan has a second one.

@@ -3,6 +3,7 @@
 use super::RowContext;
 use crate::base::NodeId;
 use crate::contract::inspect::{SettingInfo, SystemInfo};
+use crate::contract::mixed::Systems;
 use crate::node::{Class, Shape};
 use crate::scenario::library;
 use crate::systems::{Axis, DefaultValue, entry};
@@ -78,6 +79,8 @@ pub struct RulesText {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageKindRow {
+    /// Its number in a channel rule.
+    pub number: u8,
     /// The protocol's name for this kind of message.
     pub name: &'static str,
     /// `request`, `reply`, `oneway`.
@@ -193,6 +196,12 @@ pub struct NameRow {
 impl RowContext {
     /// The system's description in a run with these mutants.
     pub fn system(&self, info: &SystemInfo, mutants_on: &[String]) -> SystemText {
+        self.system_among(info, Systems([info; 2]), mutants_on)
+    }
+
+    /// Like [`RowContext::system`], with the kinds of messages and the view texts of both systems of a pair.
+    pub(crate) fn system_among(&self, info: &SystemInfo, both: Systems<'_>, mutants_on: &[String]) -> SystemText {
+        let owner = |view| [info].into_iter().chain(both.0).find(|info| info.views.contains(&view)).unwrap_or(info).id;
         let broken = if mutants_on.is_empty() { Vec::new() } else { self.mutants(info, mutants_on) };
         SystemText {
             id: info.id,
@@ -200,16 +209,20 @@ impl RowContext {
             epoch_name: sentences::system_text(self.lang, info.id, "epoch.name"),
             asked: sentences::system_text(self.lang, info.id, "asked"),
             behaviour: info.behaviour,
-            messages: info
-                .messages
-                .iter()
-                .map(|kind| MessageKindRow { name: kind.name, class: kind.class, shape: shape_name(kind.shape) })
+            messages: both
+                .kinds()
+                .map(|(number, kind)| MessageKindRow {
+                    number,
+                    name: kind.name,
+                    class: kind.class,
+                    shape: shape_name(kind.shape),
+                })
                 .collect(),
             timers: info.timers,
             broken: broken.into_iter().filter(|mutant| mutant.on).collect(),
             verbs: info.verbs,
             views: info.views,
-            view_texts: info.views.iter().map(|id| self.view(info.id, id)).collect(),
+            view_texts: both.views().into_iter().map(|id| self.view(owner(id), id)).collect(),
             nodes: (0..self.names.cluster.nodes() as u16)
                 .map(|id| NameRow {
                     id: NodeId(id),
@@ -295,7 +308,7 @@ impl RowContext {
     }
 }
 
-pub(super) fn system_name(lang: Lang, id: &str) -> &str {
+pub(crate) fn system_name(lang: Lang, id: &str) -> &str {
     words::name(lang, &format!("system.{id}"), id)
 }
 

@@ -1,0 +1,128 @@
+//! Message kinds and timers in a pair of two different systems, each of which numbers its own.
+//!
+//! A plan uses the first system's numbers. A message kind that only the second system has is [`SECOND_KINDS`] plus its number there.
+//! The second run gets the kind or timer of the same name, or a number that matches nothing.
+
+use super::inspect::SystemInfo;
+use crate::base::ids::PlaceKind;
+use crate::base::{EventId, RunSide};
+use crate::node::MessageKind;
+use crate::sim::plan::{Action, ChannelRule, Plan};
+
+const SECOND_KINDS: u8 = 128;
+/// The number of no message kind and of no timer.
+const NOTHING: u8 = u8::MAX;
+
+/// The systems of the first and the second run. They are the same one unless the second run names its own.
+#[derive(Clone, Copy)]
+pub(crate) struct Systems<'a>(pub(crate) [&'a SystemInfo; 2]);
+
+impl<'a> Systems<'a> {
+    pub(crate) fn of(self, which: RunSide) -> &'a SystemInfo {
+        self.0[which.index()]
+    }
+
+    pub(crate) fn differ(self) -> bool {
+        self.0[0].id != self.0[1].id
+    }
+
+    /// The id of the system, or both ids with "or", for messages.
+    pub(crate) fn either(self) -> String {
+        if self.differ() { format!("{} or {}", self.0[0].id, self.0[1].id) } else { self.0[0].id.to_owned() }
+    }
+
+    /// The items of both systems, the first one's first, without repetitions.
+    pub(crate) fn union<T: PartialEq>(self, items: impl Fn(&'a SystemInfo) -> Vec<T>) -> Vec<T> {
+        let mut all = items(self.0[0]);
+        let others: Vec<T> = items(self.0[1]).into_iter().filter(|item| !all.contains(item)).collect();
+        all.extend(others);
+        all
+    }
+
+    /// The views that either system has.
+    pub(crate) fn views(self) -> Vec<&'static str> {
+        self.union(|info| info.views.to_vec())
+    }
+
+    /// The properties that either system has.
+    pub(crate) fn properties(self) -> Vec<&'static str> {
+        self.union(|info| info.properties.to_vec())
+    }
+
+    /// Every kind of message, with its number in plans.
+    pub(crate) fn kinds(self) -> impl Iterator<Item = (u8, &'static MessageKind)> + Clone {
+        let [first, second] = self.0.map(|info| info.messages);
+        let own = (SECOND_KINDS..NOTHING).zip(second).filter(move |(_, kind)| first.iter().all(|known| known.name != kind.name));
+        (0..SECOND_KINDS).zip(first).chain(own)
+    }
+
+    /// The only run that has the kind of message which a rule selects; `None` if the rule reaches both.
+    pub(crate) fn only_run(self, rule: &ChannelRule) -> Option<RunSide> {
+        let kind = rule.select.kind.filter(|_| self.differ())?;
+        if kind >= SECOND_KINDS {
+            Some(RunSide::Second)
+        } else {
+            (self.kind_in_second(kind) == NOTHING).then_some(RunSide::First)
+        }
+    }
+
+    /// The plan without the channel rules that reach only this run.
+    pub(crate) fn without_rules_of(self, which: RunSide, plan: &Plan) -> Plan {
+        let is_kept = |rule: &ChannelRule| self.only_run(rule) != Some(which);
+        let keeps = |action: &Action| !matches!(action, Action::Channel(rule) if !is_kept(rule));
+        let mut plan = plan.clone();
+        plan.network.rules.retain(is_kept);
+        plan.faults.retain(|planned| keeps(&planned.action));
+        plan.interventions.retain(|done| keeps(&done.action));
+        plan
+    }
+
+    fn kind_in_second(self, kind: u8) -> u8 {
+        let named = || {
+            let name = self.0[0].messages.get(usize::from(kind))?.name;
+            self.0[1].messages.iter().position(|known| known.name == name).map(|n| n as u8)
+        };
+        kind.checked_sub(SECOND_KINDS).or_else(named).unwrap_or(NOTHING)
+    }
+
+    fn timer_in_second(self, timer: EventId) -> EventId {
+        let name = self.0[0].timers.get(timer.n() as usize);
+        let n = self.0[1].timers.iter().position(|known| Some(known) == name).unwrap_or(NOTHING.into());
+        EventId::new(timer.place(), n as u32)
+    }
+
+    /// A user's action with the second system's numbers. An action on a single timer has them already.
+    pub(crate) fn action_in_second(self, action: &Action) -> Action {
+        let mut action = action.in_run(RunSide::First);
+        if let Action::Channel(rule) = &mut action {
+            self.renumber(rule);
+        }
+        action
+    }
+
+    /// Like [`Plan::alone`], with the numbers of that run's system.
+    pub(crate) fn plan_alone(self, plan: &Plan, which: RunSide) -> Plan {
+        let mut plan = plan.alone(which);
+        if which == RunSide::First {
+            return plan;
+        }
+        plan.network.rules.iter_mut().for_each(|rule| self.renumber(rule));
+        for planned in &mut plan.faults {
+            match &mut planned.action {
+                Action::Channel(rule) => self.renumber(rule),
+                Action::Choose(item) if self.differ() && item.place().kind() == PlaceKind::Timer => {
+                    *item = self.timer_in_second(*item);
+                }
+                _ => {}
+            }
+        }
+        plan.interventions.iter_mut().for_each(|done| done.action = self.action_in_second(&done.action));
+        plan
+    }
+
+    fn renumber(self, rule: &mut ChannelRule) {
+        if self.differ() {
+            rule.select.kind = rule.select.kind.map(|kind| self.kind_in_second(kind));
+        }
+    }
+}
