@@ -21,10 +21,11 @@ pub mod timeline;
 
 use netsplit::base::time::SECOND;
 use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
+use netsplit::contract::system::{CheckedWorld, System};
 use netsplit::sim::nemesis::{Spec, generate};
-use netsplit::sim::plan::{Cluster, Generator, Plan};
+use netsplit::sim::plan::{Cluster, Generator, Plan, Setting};
 use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
+use netsplit::systems::paxos::Paxos;
 use netsplit::systems::raft::Raft;
 
 /// The platform that a benchmark runs on.
@@ -87,6 +88,7 @@ pub const CASES: &[Case] = &[
     Case { name: "one token, 100 hosts", unit: "messages/s", run: || tokens(100, 1, 400_000) },
     Case { name: "Raft, 5 servers, without checkers", unit: "message events/s", run: || raft_messages(false) },
     Case { name: "Raft, 5 servers, with all checkers", unit: "message events/s", run: || raft_messages(true) },
+    Case { name: "Multi-Paxos, 5 servers, with all checkers", unit: "message events/s", run: multi_paxos_messages },
     Case { name: "Raft, 3 servers, swarm of faults, all checkers", unit: "times real time", run: raft_under_faults },
     Case { name: "clocks, 5 processes, without checkers", unit: "events/s", run: || clocks::events(false) },
     Case { name: "clocks, 5 processes, every pair checked", unit: "events/s", run: || clocks::events(true) },
@@ -154,7 +156,16 @@ impl Sink for Messages {
 }
 
 fn raft_messages(checking: bool) -> Work {
-    let mut plan = Plan::new("raft", 5, 7);
+    log_messages::<Raft>(Vec::new(), checking)
+}
+
+fn multi_paxos_messages() -> Work {
+    log_messages::<Paxos>(vec![Setting { name: "mode".to_owned(), value: 1 }], true)
+}
+
+/// Five servers of a replicated log, with four busy clients.
+fn log_messages<S: System>(settings: Vec<Setting>, checking: bool) -> Work {
+    let mut plan = Plan { settings, ..Plan::new(S::info().id, 5, 7) };
     plan.cluster = Cluster { servers: 5, clients: 4 };
     plan.workload.generator = Some(Generator {
         start_us: SECOND,
@@ -164,7 +175,7 @@ fn raft_messages(checking: bool) -> Work {
         keys: 3,
         mix: vec![("put".into(), 3), ("get".into(), 1)],
     });
-    let mut run = CheckedWorld::<Raft>::open(&plan).expect("the plan opens");
+    let mut run = CheckedWorld::<S>::open(&plan).expect("the plan opens");
     run.set_checking(checking);
     let mut messages = Messages::default();
     while messages.0 < 300_000 {

@@ -9,6 +9,7 @@
 //! `NETSPLIT_NEMESIS_FIRST=7000` begins elsewhere, `NETSPLIT_NEMESIS_SYSTEM=lock` runs one system only.
 
 mod excuses;
+mod paxos;
 mod plans;
 mod play;
 mod settings;

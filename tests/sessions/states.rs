@@ -11,6 +11,7 @@ use netsplit::sim::plan::{Action, ClockAct, Operation, Plan, PlannedAction, Plan
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::clock::Clocks;
 use netsplit::systems::lock::Locks;
+use netsplit::systems::paxos::Paxos;
 use netsplit::systems::raft::Raft;
 use netsplit::systems::region::GlobalTable;
 use netsplit::systems::router::Router;
@@ -30,6 +31,8 @@ fn equal_states_offer_equal_choices_and_reach_equal_successors() {
     let (charge, work) = (("charge", &[5][..]), ("use", &[1, 7][..]));
     let results = [
         explore::<Raft>(3, &[], &[put, get]),
+        explore::<Paxos>(4, &[("learners", 1)], &[("propose", &[])]),
+        explore::<Paxos>(3, &[("mode", 1)], &[put, get]),
         explore::<Clocks>(2, &[("vector", 1), ("hybrid", 1), ("itc", 1), ("every_us_max", 20_000)], &[("event", &[])]),
         explore::<Clocks>(2, &[("broadcast", 1)], &[("broadcast", &[7])]),
         explore::<Clocks>(2, &[("versions", 1)], &[put, get]),

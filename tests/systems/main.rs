@@ -13,6 +13,7 @@ mod locks;
 mod lost_data;
 mod metastable;
 mod no_effect;
+mod paxos;
 mod raft;
 mod raft_locks;
 mod region;

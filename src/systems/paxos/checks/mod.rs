@@ -9,6 +9,8 @@ mod prefixes;
 mod progress;
 mod promises;
 mod requested;
+#[cfg(test)]
+mod tests;
 pub(crate) mod votes;
 
 use self::ballots::Ballots;

@@ -107,7 +107,8 @@ fn search_us(config: &Config, world: &World<impl AnyPaxos>) -> u64 {
 fn obstacle(config: &Config, world: &World<impl AnyPaxos>) -> Option<Note> {
     let (kernel, settings) = (world.kernel(), &config.settings);
     let can_vote = |node: &NodeId| {
-        world.process(*node) == Process::Running && world.core(*node).acceptor().is_some_and(|acceptor| acceptor.is_voter)
+        let is_up = matches!(world.process(*node), Process::Running | Process::Paused);
+        is_up && world.core(*node).acceptor().is_some_and(|acceptor| acceptor.is_voter)
     };
     let voters = config.acceptor_ids().filter(can_vote).count();
     let needed = quorum(settings.prepare_quorum, config).max(quorum(settings.accept_quorum, config));
