@@ -153,13 +153,14 @@ impl Votes {
             round.chosen = Some((finder.event.at_us, finder.event.id));
             self.choose(at, finder);
         }
-        if is_first {
+        if is_first || completes_quorum {
             self.check_safe(self.round(at), promises, finder);
         }
         completes_quorum
     }
 
-    /// A vote is safe if no lower ballot has chosen another value or still can. A lower ballot may also get its first vote later.
+    /// A vote is safe if no lower ballot has chosen another value or still can. A lower ballot may also get its first vote later
+    /// or, after a broken promise, its quorum.
     fn check_safe(&self, round: &Round, promises: &Promises, finder: &mut Finder<'_>) {
         let pairs = self.rivals(round.proposal).filter(|rival| rival.ballot != round.ballot);
         let mut pairs = pairs.map(|rival| if rival.ballot < round.ballot { (rival, round) } else { (round, rival) });
