@@ -10,6 +10,7 @@
 pub(crate) mod arrangement;
 mod crowd;
 pub mod geometry;
+pub(crate) mod glyph;
 pub(crate) mod lanes;
 pub mod layout;
 pub mod legend;
@@ -17,6 +18,7 @@ pub mod palette;
 pub(crate) mod scale;
 pub mod scene;
 pub(crate) mod selectable;
+pub(crate) mod sides;
 pub mod svg;
 pub(crate) mod text;
 

@@ -11,7 +11,6 @@ pub mod notices;
 pub mod problem;
 pub mod rows;
 pub mod sentences;
-pub(crate) mod sides;
 pub mod space_time;
 pub mod trace_checks;
 pub mod trace_diff;

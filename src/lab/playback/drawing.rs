@@ -6,6 +6,7 @@ use crate::contract::inspect::Status;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
 use crate::drawing::scene::{Role, Scene, Shape};
+use crate::drawing::sides::sides_of;
 use crate::drawing::text::shortened;
 use crate::judge::Model;
 use crate::systems::past::Past;
@@ -13,7 +14,6 @@ use crate::systems::{ViewInput, entry};
 use crate::view::cluster::{Chip, ClusterInput, draw_chips, run_scene};
 use crate::view::history::{HistoryView, Position};
 use crate::view::rows::RowContext;
-use crate::view::sides::sides_of;
 use crate::view::space_time;
 use crate::words;
 

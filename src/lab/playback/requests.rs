@@ -4,10 +4,10 @@ use super::Playback;
 use crate::base::{Level, NodeId};
 use crate::contract::inspect::{NodeStatus, OperationView};
 use crate::contract::keys;
+use crate::drawing::sides::sides_of;
 use crate::sim::plan::{Action, Cut, Operation};
 use crate::view::rows::EventRow;
 use crate::view::sentences;
-use crate::view::sides::sides_of;
 use crate::words;
 use serde::Serialize;
 

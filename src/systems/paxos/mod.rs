@@ -9,6 +9,7 @@ mod requests;
 mod requirements;
 mod setup;
 mod show;
+mod views;
 
 use self::checks::Checks;
 use self::core::config::Config;
@@ -28,6 +29,7 @@ use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
+use crate::systems::controls::Controls;
 use crate::systems::raft::{self, Raft};
 use crate::systems::replicated::log_grid;
 use crate::systems::{Category, Entry, live};
@@ -39,7 +41,8 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::paxos::TEXTS,
-    views: &[log_grid::VIEW],
+    views: &[views::BALLOTS, log_grid::VIEW],
+    controls: Controls { overlay: views::overlay, ..Controls::NONE },
     shelf: Category { id: "paxos", broken_rules: true },
     template: "paxos/one-value",
     usual_verb: "put",
@@ -204,7 +207,7 @@ fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: setup::CHOICES,
         verbs: Vec::leak(requests::all_verbs()),
-        views: &["cluster", "log", "space-time", "history"],
+        views: &["ballots", "cluster", "log", "space-time", "history"],
         promises: Promises { survives_damaged_disks: true, ..Promises::default() },
         notes: Vec::leak([core::notes::ALL, core::client::NOTES, labels::ALL].concat()),
         roles: show::ROLES,

@@ -9,10 +9,11 @@ use super::label::Labels;
 use super::travel::{BAND_FROM, HALF, Placed};
 use crate::contract::inspect::MessageView;
 use crate::drawing::geometry::{Area, Point};
+use crate::drawing::glyph::glyph;
 use crate::drawing::layout::NARROW;
 use crate::drawing::scene::{Anchor, Dash, Role, Scene, Shape};
 use crate::drawing::selectable::Selectable;
-use crate::node::{Class, Shape as Glyph};
+use crate::node::Class;
 use crate::words;
 
 /// Kinds are written while no more than this many messages that are not routine are in view.
@@ -173,17 +174,6 @@ fn draw_one(scene: &mut Scene, input: &Frame<'_>, placed: &Placed<'_>) {
         }
     }
     draw_pointed(scene, input, message, *at);
-}
-
-fn glyph(glyph: Glyph, at: Point, half: f64) -> Shape {
-    match glyph {
-        Glyph::Data => Shape::rect(at.by(-half * 0.86, -half * 0.86), half * 1.72, half * 1.72, 1.5),
-        Glyph::Control => Shape::circle(at, half * 0.95),
-        Glyph::Election => {
-            let corner = half * 1.22;
-            Shape::polygon(vec![at.by(0.0, -corner), at.by(corner, 0.0), at.by(0.0, corner), at.by(-corner, 0.0)])
-        }
-    }
 }
 
 pub(super) fn draw_cross(scene: &mut Scene, at: Point, strength: f64) {

@@ -23,7 +23,6 @@ mod sides;
 mod travel;
 mod votes;
 
-use super::sides::sides_of_links;
 use crate::base::{NodeId, sorted};
 use crate::contract::inspect::{LinkView, MessageView, NodeView, ViolationEvidence};
 use crate::contract::run::Run;
@@ -31,6 +30,7 @@ use crate::drawing::arrangement::{Arrangement, Subject};
 use crate::drawing::geometry::{Area, Point, octagon};
 use crate::drawing::layout::{self, Naming, Placement, ViewOptions};
 use crate::drawing::scene::{Anchor, Form, Role, Scene, Shape, Text};
+use crate::drawing::sides::sides_of_links;
 use crate::node::MessageKind;
 use crate::sim::plan::{Cluster, Cut};
 use crate::systems::past::Past;

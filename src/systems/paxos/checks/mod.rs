@@ -119,20 +119,23 @@ impl Checks {
             promises.restart(acceptor, finder);
             prefixes.restart(node);
         }
+        if is_single {
+            ballots.step(node, event, &host.core);
+        }
         let is_saved =
             |observation: &&Observation| matches!(observation, Observation::Promised { .. } | Observation::Voted { .. });
         for observation in host.core.observed.iter().filter(is_saved) {
             promises.push(*observation, host.disk.next_write(), finder);
         }
         while let Some(saved) = promises.pop_saved(node, host.disk.first_pending(), event.id) {
-            match saved {
-                Observation::Voted { ballot, proposal } => {
-                    if votes.vote(ballot, proposal, promises, finder) && !requested.contains(proposal.value) {
-                        finder.report(PropertyId::Validity, finder.note(&notes::NOT_REQUESTED, [ballot]), &[]);
-                    }
-                }
-                _ if is_single => ballots.record(node, saved, event.at_us),
-                _ => {}
+            if let Observation::Voted { ballot, proposal } = saved
+                && votes.vote(ballot, proposal, promises, finder)
+                && !requested.contains(proposal.value)
+            {
+                finder.report(PropertyId::Validity, finder.note(&notes::NOT_REQUESTED, [ballot]), &[]);
+            }
+            if is_single {
+                ballots.save(node, saved, event.id);
             }
         }
         let mut began = false;
@@ -143,9 +146,6 @@ impl Checks {
                 Observation::Learned(proposal) => votes.check_learned(proposal, finder),
                 Observation::Executed(proposal) => prefixes.execute(proposal, finder),
                 _ => {}
-            }
-            if is_single {
-                ballots.record(node, *observation, event.at_us);
             }
         }
         began
@@ -175,6 +175,9 @@ impl<D: AnyPaxos> Checker<D> for Checks {
         }
         if let Some(operation) = world.history().operations().last().filter(|_| event.kind == EventKind::Invoked) {
             self.requested.add(operation.op, operation.request);
+        }
+        if self.config.is_single() {
+            self.ballots.note_fault(event, world);
         }
         // A node whose write fails exits without a step.
         let node = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::WriteFailed);

@@ -9,12 +9,12 @@ use std::ops::{Deref, DerefMut};
 /// A fact about a node's last step. It says what the node did, never whether that was right.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Observation {
-    /// The node started a ballot. A proposer names the word that it wants, and a server 0.
-    Began { ballot: Ballot, wanted: u64 },
+    /// The node started a ballot.
+    Began { ballot: Ballot },
     /// An acceptor promised a ballot. `vote` is its last vote in slot 1.
     Promised { ballot: Ballot, vote: Option<Vote> },
-    /// A proposer counted this acceptor's promise.
-    Counted { acceptor: NodeId },
+    /// A proposer counted the promise that it received.
+    Counted,
     /// The node asked for votes. `forced_by` is the acceptor whose reported vote it adopted.
     Proposed { ballot: Ballot, proposal: Proposal, forced_by: Option<NodeId> },
     /// An acceptor voted.

@@ -145,7 +145,7 @@ impl Proposer {
         (self.ballot, self.highest_seen, self.phase) = (ballot, ballot, Phase::Preparing);
         (self.promises, self.reported, self.proposal) = (NodeSet::new(), None, None);
         out.say(&notes::PREPARES, [ballot, wanted]);
-        out.observe(Observation::Began { ballot, wanted });
+        out.observe(Observation::Began { ballot });
         let write = out.persist(Record::Ballot(ballot));
         for acceptor in self.config.acceptor_ids() {
             out.send_after(acceptor, Message::Prepare { ballot, first: DECREE }, Some(write));
@@ -159,7 +159,7 @@ impl Proposer {
         if ballot != self.ballot || self.phase != Phase::Preparing || !self.promises.insert(from) {
             return out.say(&notes::IGNORES_LATE, [from.0.into(), ballot]);
         }
-        out.observe(Observation::Counted { acceptor: from });
+        out.observe(Observation::Counted);
         if let Some(vote) = vote
             && self.reported.is_none_or(|(_, earlier)| self.config.rules.replaces_reported_vote(earlier, vote))
         {

@@ -26,7 +26,7 @@ impl Server {
         let first = self.executed + 1;
         (self.ballot, self.role) = (ballot, Role::Candidate { promises: NodeSet::new(), reported: Slots::default() });
         out.say(&notes::CAMPAIGNS, [ballot, first]);
-        out.observe(Observation::Began { ballot, wanted: 0 });
+        out.observe(Observation::Began { ballot });
         self.reset_election_timer(out);
         let prepare = Message::Prepare { ballot, first };
         self.ask_acceptor(self.id, &prepare, out);

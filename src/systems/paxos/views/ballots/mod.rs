@@ -1,0 +1,189 @@
+//! The picture of the single mode: proposers above a row of acceptors, and below those the table of ballots by acceptors.
+//!
+//! [`story`] finds the rows and the reason for a later proposal, [`layout`] gives everything its place, and the other modules draw.
+
+mod cards;
+mod cells;
+mod layout;
+mod links;
+mod messages;
+mod nodes;
+mod reason;
+mod story;
+mod table;
+
+pub(super) use self::story::decisions;
+
+use self::layout::Layout;
+use self::story::Story;
+use crate::base::NodeId;
+use crate::contract::inspect::{MessageView, NodeStatus, NodeView};
+use crate::contract::run::Run;
+use crate::contract::system::CheckedWorld;
+use crate::drawing::geometry::Area;
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::layout::{Naming, ViewOptions};
+use crate::drawing::scene::{Anchor, Role, Scene, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::sim::World;
+use crate::systems::paxos::checks::Checks;
+use crate::systems::paxos::core::config::Config;
+use crate::systems::paxos::core::value::{Ballot, Value};
+use crate::systems::paxos::{Paxos, show};
+use crate::systems::{Axis, View, ViewInput};
+use crate::words::{self, Names};
+
+/// The view.
+pub(crate) const VIEW: View = View { id: "ballots", axis: Axis::None, draw };
+
+/// The greatest number of nodes among which single links and the contents of messages are shown.
+const FEW: usize = 40;
+
+fn draw(input: &ViewInput<'_>) -> Scene {
+    let mut sheet = Sheet::new(input.options);
+    let Some(frame) = Frame::new(input) else { return draw_other_mode(sheet, input.options) };
+    let mut story = Story::new(&frame);
+    let layout = Layout::new(&frame, &mut story);
+
+    reason::draw_overlap(&mut sheet, &frame, &story, &layout);
+    let network = links::Network::new(&frame);
+    network.draw(&mut sheet, &frame, &story, &layout);
+    table::draw(&mut sheet, &frame, &story, &layout);
+    reason::draw_forcing_vote(&mut sheet, &frame, &story, &layout);
+    nodes::draw(&mut sheet, &frame, &layout);
+    cards::draw(&mut sheet, &frame, &layout);
+    reason::draw_report(&mut sheet, &frame, &story, &layout);
+    messages::draw(&mut sheet, &frame, &layout);
+    network.label(&mut sheet, &frame, &layout);
+
+    let summary = || [table::sentences(&frame, &story), reason::sentences(&frame, &story), network.sentences(&frame)].concat();
+    sheet.finish(if input.options.naming == Naming::Full { summary().join(". ") + "." } else { String::new() })
+}
+
+/// A link or the command line can ask for this view of a run in the multi mode.
+fn draw_other_mode(mut sheet: Sheet, options: &ViewOptions) -> Scene {
+    let text = words::word(options.lang, "paxos.ballots.other-mode");
+    let label = Label::new("", 14.0, Role::Muted).wrapped(text, 14.0, Role::Muted, options.width - 24.0, 3);
+    sheet.write(&label, Area { left: 0.0, top: 0.0, width: options.width, height: options.height }.middle(), Anchor::Middle);
+    sheet.finish(text.to_owned())
+}
+
+/// The run at the cursor, with the viewer's options.
+struct Frame<'a> {
+    run: &'a dyn Run,
+    world: &'a World<Paxos>,
+    checks: &'a Checks,
+    config: &'a Config,
+    nodes: Vec<NodeView>,
+    messages: Vec<MessageView>,
+    names: Names,
+    now_us: f64,
+    options: &'a ViewOptions,
+}
+
+impl<'a> Frame<'a> {
+    fn new(&ViewInput { run, names, now_us, options }: &ViewInput<'a>) -> Option<Frame<'a>> {
+        let live = CheckedWorld::<Paxos>::of(run).filter(|live| live.world().deployment().config.is_single())?;
+        let (world, nodes) = (live.world(), run.node_sketches());
+        let messages = if nodes.len() <= FEW { run.messages() } else { run.message_sketches() };
+        Some(Frame {
+            run,
+            world,
+            checks: live.checks(),
+            config: &world.deployment().config,
+            nodes,
+            messages,
+            names,
+            now_us,
+            options,
+        })
+    }
+
+    fn proposers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (self.config.servers()..self.config.servers() + self.config.clients).map(NodeId)
+    }
+
+    /// A node that is about to start for the first time counts as running.
+    fn status(&self, node: NodeId) -> NodeStatus {
+        match self.nodes[node.index()].status {
+            NodeStatus::NotStarted if self.now_us == 0.0 => NodeStatus::Running,
+            status => status,
+        }
+    }
+
+    fn is_down(&self, node: NodeId) -> bool {
+        !matches!(self.status(node), NodeStatus::Running | NodeStatus::Paused)
+    }
+
+    /// The outline that shows the selection, the keyboard's focus or the pointer on a shape: its color and width.
+    fn highlight(&self, id: impl FnOnce() -> String) -> Option<(Role, f64)> {
+        let ViewOptions { selected, focus, hover, .. } = self.options;
+        let looks = [(selected, Role::Ink, 3.0), (focus, Role::Ink, 2.0), (hover, Role::Line, 1.5)];
+        let id = looks.iter().any(|(id, ..)| id.is_some()).then(id)?;
+        looks.into_iter().find(|(other, ..)| other.as_ref() == Some(&id)).map(|(_, role, width)| (role, width))
+    }
+
+    /// Gives a shape the id that it has in the cluster view, and a label, if the options ask for them.
+    fn named(&self, shape: Shape, object: Selectable, label: impl FnOnce() -> String) -> Shape {
+        match self.options.naming {
+            Naming::Full => shape.named(object.id(), label()),
+            Naming::Ids => shape.named(object.id(), ""),
+            Naming::None => shape,
+        }
+    }
+}
+
+/// Words. Keys are given without their prefix `paxos.ballots.`.
+impl Frame<'_> {
+    fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
+        words::format(self.options.lang, &format!("paxos.ballots.{key}"), args)
+    }
+
+    fn word(&self, key: &str) -> String {
+        self.say(key, &[])
+    }
+
+    fn numbered(&self, key: &str, n: u64) -> String {
+        self.say(key, &[("n", &n.to_string())])
+    }
+
+    /// Fills a template that takes a number of acceptors, and the number of all.
+    fn counted(&self, key: &str, n: usize) -> String {
+        self.say(key, &[("n", &n.to_string()), ("all", &self.config.acceptors.to_string())])
+    }
+
+    /// Fills a template that takes a value, and perhaps a ballot. The value stays as typed, even if it looks like a number.
+    fn about(&self, key: &str, value: Value, ballot: Ballot) -> String {
+        self.numbered(key, ballot).replace("{value}", &show::label(value))
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        words::node_name(self.options.lang, node, self.names.nodes)
+    }
+}
+
+/// The color of a ballot; gray for none.
+fn hue(ballot: Ballot) -> Role {
+    if ballot == 0 { Role::Muted } else { Role::epoch(ballot) }
+}
+
+fn rounded(area: Area, radius: f64) -> Shape {
+    Shape::rect(area.corner(), area.width, area.height, radius.min(area.width / 2.0).min(area.height / 2.0))
+}
+
+/// The first label that fits into a width and a height.
+fn fitting(labels: impl IntoIterator<Item = Label>, width: f64, height: f64) -> Option<Label> {
+    labels.into_iter().find(|label| label.width() <= width && label.height() <= height)
+}
+
+/// Groups ascending nodes into runs of neighbors, each given by its first and last node.
+fn runs(nodes: impl IntoIterator<Item = NodeId>) -> Vec<(NodeId, NodeId)> {
+    let mut runs: Vec<(NodeId, NodeId)> = Vec::new();
+    for node in nodes {
+        match runs.last_mut() {
+            Some((_, last)) if last.0 + 1 == node.0 => *last = node,
+            _ => runs.push((node, node)),
+        }
+    }
+    runs
+}

@@ -1,0 +1,97 @@
+//! The circles of the nodes, each with a capsule for its promise, its ballot or the value that it has learned.
+
+use super::layout::Layout;
+use super::{Frame, fitting, hue, rounded};
+use crate::base::NodeId;
+use crate::contract::inspect::NodeStatus;
+use crate::drawing::geometry::{Area, Point, direction_at};
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::layout::Placement;
+use crate::drawing::scene::{Anchor, Dash, Role, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::systems::paxos::core::node::NodeKind;
+use crate::systems::paxos::core::proposer::Phase;
+use crate::systems::paxos::show;
+use crate::words;
+
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+    for node in frame.proposers().chain((0..frame.config.servers()).map(NodeId)) {
+        let place = layout.nodes[node.index()];
+        draw_rings(sheet, frame, node, place);
+        draw_circle(sheet, frame, node, place);
+        if place.radius >= 10.0 && !frame.is_down(node) {
+            let width = if node.0 < frame.config.servers() { layout.column - 2.0 } else { 2.0 * place.radius + 8.0 };
+            draw_capsule(sheet, frame, node, place, width);
+        }
+    }
+}
+
+/// The ring of a proposer's timer, and that of the selection.
+fn draw_rings(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, Placement { center, radius }: Placement) {
+    let timer = frame.nodes[node.index()].timers.iter().find(|timer| timer.main);
+    if let Some(timer) = timer.filter(|_| radius >= Placement::NAMED && !frame.is_down(node)) {
+        let left = (timer.due_us as f64 - frame.now_us) / timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
+        let left = if frame.options.reduced_motion { (left * 4.0).ceil() / 4.0 } else { left };
+        sheet.push(Shape::arc(center, radius + 5.0, 1.0 - left.clamp(0.004, 0.996), 1.0).outlined(Role::Line, 2.5));
+    }
+    let together = frame.options.chosen.contains(&node).then_some((Role::Ink, 3.0));
+    if let Some((role, width)) = together.or_else(|| frame.highlight(|| Selectable::Node(node).id())) {
+        sheet.push(Shape::circle(center, radius + if radius < Placement::NAMED { 4.0 } else { 8.5 }).outlined(role, width));
+    }
+}
+
+fn draw_circle(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, Placement { center, radius }: Placement) {
+    let (view, status, kind) = (&frame.nodes[node.index()], frame.status(node), &frame.world.core(node).kind);
+    let (lang, hue, line) = (frame.options.lang, hue(view.epoch.unwrap_or(0)), (radius / 6.0).min(2.0));
+    let is_active = matches!(kind, NodeKind::Proposer(proposer) if matches!(proposer.phase, Phase::Preparing | Phase::Accepting));
+    let is_voteless = matches!(kind, NodeKind::Acceptor(acceptor) if !acceptor.is_voter);
+    let circle = Shape::circle(center, radius).filled(Role::Paper);
+    let (circle, ink, muted) = match frame.is_down(node) {
+        true => (circle.stroked(Role::Line, line, Dash::Dashed), Role::Muted, Role::Muted),
+        false if is_active => (circle.filled(hue), Role::OnEpoch, Role::OnEpoch),
+        false if is_voteless => (circle.stroked(Role::Muted, line, Dash::Dotted), Role::Muted, Role::Muted),
+        false => (circle.outlined(hue, line), Role::Ink, Role::Ink),
+    };
+    sheet.push(frame.named(circle, Selectable::Node(node), || words::node_label(lang, view, &frame.names)));
+    if status == NodeStatus::Crashed {
+        let (near, far) = if radius < 10.0 { (0.0, radius) } else { (radius * 0.72, radius * 1.2) };
+        let arm = |turns| (center.along(direction_at(turns), near), center.along(direction_at(turns), far));
+        sheet.push(Shape::hatch([0.125, 0.375, 0.625, 0.875].map(arm).into()).outlined(Role::Ink, line * 1.25));
+    }
+    if status == NodeStatus::Paused {
+        let (at, half) = (center.along(direction_at(0.875), radius + 1.0), (radius * 0.25).min(4.5));
+        sheet.push(Shape::circle(at, half * 2.1).filled(Role::Ink));
+        let bar = |x: f64| (at.by(x * half, -half), at.by(x * half, half));
+        sheet.push(Shape::hatch(vec![bar(-0.6), bar(0.6)]).outlined(Role::Paper, half * 0.65));
+    }
+    let role = if status == NodeStatus::Running { words::word(lang, view.role.key) } else { words::status(lang, status) };
+    let name = |size: f64| Label::new(frame.name(node), size.floor(), ink).bold();
+    let titled = (radius >= Placement::TITLED).then(|| name(radius * 0.5).line(role, (radius * 0.3).floor().min(14.0), muted));
+    let labels = titled.into_iter().chain([name(radius * 0.62), Label::new(frame.name(node), 12.0, ink)]);
+    if let Some(label) = fitting(labels, 2.0 * radius - 2.0, 2.0 * radius) {
+        sheet.write(&label, center.by(0.0, -(radius * 0.06).min(2.0)), Anchor::Middle);
+    }
+    sheet.reserve(Area::around(center, radius, radius));
+}
+
+fn draw_capsule(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, Placement { center, radius }: Placement, width: f64) {
+    let numbered = |key, ballot: u64| (vec![frame.numbered(key, ballot), ballot.to_string()], hue(ballot));
+    let (texts, role) = match &frame.world.core(node).kind {
+        NodeKind::Acceptor(acceptor) if !acceptor.is_voter => (vec![frame.word("no-disk"), "×".to_owned()], Role::Ink),
+        NodeKind::Acceptor(acceptor) if acceptor.promised > 0 => numbered("promise", acceptor.promised),
+        NodeKind::Proposer(proposer) if proposer.ballot > 0 => numbered("ballot", proposer.ballot),
+        NodeKind::Learner(Some(value)) => {
+            (vec![frame.about("learned-value", *value, 0), show::label(*value), "✓".to_owned()], Role::Ink)
+        }
+        _ => return,
+    };
+    let size = if radius >= 40.0 { 13.0 } else { 12.0 };
+    let labels = texts.into_iter().map(|text| Label::new(text, size, role).bold());
+    let Some(label) = fitting(labels, width - 8.0, size * 2.0) else { return };
+    let half_height = if radius < Placement::NAMED { 7.5 } else { 10.0 };
+    let at = Point::new(center.x, center.y + radius.max(14.0) + if radius < Placement::NAMED { 1.5 } else { 0.0 });
+    let area = Area::around(at, (label.width() / 2.0 + half_height - 3.0).min(width / 2.0), half_height);
+    sheet.push(rounded(area, half_height).filled(Role::Paper).outlined(role, 1.3));
+    sheet.write(&label, at, Anchor::Middle);
+    sheet.reserve(area);
+}

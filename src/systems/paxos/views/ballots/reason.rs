@@ -1,0 +1,124 @@
+//! The reason for a later proposal: the acceptors in both quorums, the vote that forces the value, and the promise that reports it.
+
+use super::layout::{LINE, Layout};
+use super::story::Story;
+use super::{Frame, fitting, rounded, runs};
+use crate::contract::inspect::FieldValue;
+use crate::drawing::geometry::{Area, Point};
+use crate::drawing::lanes::{Head, Label, Sheet};
+use crate::drawing::layout::Placement;
+use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::words;
+
+/// Shades the columns that are in both quorums, or says that there are none.
+pub(super) fn draw_overlap(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
+    let is_shown = [story.earlier, story.later].iter().all(|row| row.is_some_and(|row| story.position(row).is_some()));
+    let Some(overlap) = story.overlap().filter(|_| is_shown) else { return };
+    let Placement { center, radius } = layout.nodes[0];
+    let last = layout.cell(story.rows.len() - 1, crate::base::NodeId(0));
+    let bottom = layout.overlap_y.map_or(last.bottom() + 2.0, |y| y + LINE / 2.0 + layout.padding / 3.0);
+    let top = center.y - radius * 1.2 - 1.0;
+    let mut widest: Option<Area> = None;
+    for run in runs(overlap.iter()) {
+        let area = Area { top, height: bottom - top, ..layout.cells(0, run).inset(-layout.gutter()) };
+        sheet.push(rounded(area, 10.0).filled(Role::Line).faded(0.14));
+        widest = widest.filter(|widest| widest.width >= area.width).or(Some(area));
+    }
+    let Some(y) = layout.overlap_y else { return };
+    let keys = if overlap.is_empty() { ["gap", "gap.short"] } else { ["overlap", "overlap.short"] };
+    let labels = keys.map(|key| Label::new(frame.word(key), if layout.is_narrow { 12.0 } else { 13.0 }, Role::Ink).bold());
+    if let Some(label) = fitting(labels, frame.options.width - 4.0, LINE) {
+        let at = inside(frame, Point::new(widest.unwrap_or(layout.table).middle().x, y), label.width() / 2.0);
+        sheet.write(&label, at, Anchor::Middle);
+    }
+}
+
+/// Frames the forcing vote, names it, and draws an arrow to the promise that reports it.
+pub(super) fn draw_forcing_vote(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Option<()> {
+    let (row, acceptor) = story.forcing?;
+    let (from, to) = (story.position(row)?, story.position(story.later?)?);
+    let ring = (layout.padding * 0.45).max(1.5);
+    let (vote, promise) = (layout.cell(from, acceptor).inset(-ring), layout.cell(to, acceptor));
+    let width = if vote.height < 50.0 { 2.0 } else { 3.0 };
+    sheet.push(rounded(vote, 6.0 + ring).outlined(Role::Ink, width));
+    if !layout.has_mark {
+        return Some(());
+    }
+    let tip = Point::new(promise.middle().x, promise.top);
+    if to == from + 1 {
+        sheet.arrow(Point::new(tip.x, vote.bottom()), tip, Role::Ink, width, Head::Filled);
+    } else {
+        // The line passes the rows between them in the gutter.
+        let (x, y, bend) = (promise.right() + layout.gutter(), vote.middle().y, tip.y - 14.0);
+        let corners = [(vote.right(), y), (x, y), (x, bend), (tip.x, bend), (tip.x, bend + 4.0)];
+        sheet.push(Shape::polyline(corners.map(|(x, y)| Point::new(x, y)).into()).outlined(Role::Ink, 2.0));
+        sheet.arrow(tip.by(0.0, -12.0), tip, Role::Ink, 2.0, Head::Filled);
+    }
+    let size = if vote.height < 50.0 { 12.0 } else { 13.0 };
+    let label = Label::new(frame.about("forces", row.vote()?.value, 0), size, Role::Paper).bold();
+    let (half_width, half_height) = (label.width() / 2.0 + 6.0, size - 3.0);
+    let at = inside(frame, Point::new(tip.x, vote.top - half_height + 1.0), half_width);
+    let pill = Area::around(at, half_width, half_height);
+    (pill.width < frame.options.width).then(|| {
+        sheet.push(rounded(pill, half_height).filled(Role::Ink));
+        sheet.write(&label, at, Anchor::Middle);
+        sheet.reserve(pill);
+    })
+}
+
+/// Draws the promise that made a proposer adopt a value, as long as the proposer is still at that ballot.
+pub(super) fn draw_report(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Option<()> {
+    let ((row, acceptor), attempt) = (story.forcing?, story.later?.attempt);
+    let proposer = attempt.proposer;
+    if frame.is_down(proposer) || frame.nodes[proposer.index()].epoch != Some(attempt.ballot) {
+        return None;
+    }
+    let (node, source) = (layout.nodes[proposer.index()], layout.nodes[acceptor.index()]);
+    let side = if source.center.x < node.center.x { -1.0 } else { 1.0 };
+    let (start, tip) = (source.center.by(0.0, -source.radius - 1.0), node.center.by(side * (node.radius + 9.0), 0.0));
+    let (corner, width) = (Point::new(start.x, tip.y), if node.radius < Placement::NAMED { 2.0 } else { 3.0 });
+    let way = Area::around(corner.towards(tip, 0.5), (tip.x - corner.x).abs() / 2.0, 4.0);
+    if (start.x - tip.x) * side > 30.0 && sheet.is_free(way) {
+        let reach = (way.width - 16.0).min(start.y - tip.y).min(60.0);
+        let (from, to) = (corner.by(0.0, reach), corner.by(-side * reach, 0.0));
+        let bend =
+            (0..=10).map(|n| f64::from(n) / 10.0).map(|part| from.towards(corner, part).towards(corner.towards(to, part), part));
+        sheet.push(Shape::polyline([start].into_iter().chain(bend).collect()).outlined(Role::Ink, width));
+        sheet.arrow(to.by(side, 0.0), tip, Role::Ink, width, Head::Filled);
+        sheet.reserve(way);
+    } else {
+        let (from, to) = layout.ends(acceptor, proposer, 0.0);
+        // The proposer's ballot stands below it.
+        let short = if (from.x - to.x).abs() < (from.y - to.y) * 0.7 { 10.0 } else { 0.0 };
+        sheet.arrow(from, to.along(to.direction(from), short), Role::Ink, width, Head::Filled);
+    }
+    let vote = row.vote()?;
+    let title = frame.say("report.title", &[("acceptor", &frame.name(acceptor)), ("proposer", &frame.name(proposer))]);
+    let label = Label::new(title, 13.0, Role::Muted).line(frame.about("report", vote.value, vote.ballot), 14.0, Role::Ink).bold();
+    let beside = |side: f64, down: f64| {
+        (node.center.by(side * (node.radius + 16.0), down), if side < 0.0 { Anchor::End } else { Anchor::Start })
+    };
+    let places = [beside(side, -26.0), beside(-side, 0.0), beside(side, 0.0), beside(side, 26.0)];
+    sheet.label(&label, &places[..if layout.is_narrow { 0 } else { 4 }]).map(|_| ())
+}
+
+/// The same reason for screen readers.
+pub(super) fn sentences(frame: &Frame<'_>, story: &Story<'_>) -> Vec<String> {
+    let overlap = story.overlap().map(|overlap| match overlap.is_empty() {
+        true => frame.word("gap"),
+        false => {
+            let nodes = words::field_value(frame.options.lang, &FieldValue::Nodes(overlap.iter().collect()), &frame.names);
+            frame.say("overlap.long", &[("nodes", &nodes)])
+        }
+    });
+    let forcing = story.forcing.zip(story.later).and_then(|((row, acceptor), later)| {
+        let text = frame.about("forces.long", row.vote()?.value, row.attempt.ballot);
+        Some(text.replace("{proposer}", &frame.name(later.attempt.proposer)).replace("{acceptor}", &frame.name(acceptor)))
+    });
+    overlap.into_iter().chain(forcing).collect()
+}
+
+/// The nearest point at which something of twice this width stays on the stage.
+fn inside(frame: &Frame<'_>, at: Point, half_width: f64) -> Point {
+    Point::new(at.x.min(frame.options.width - half_width - 1.0).max(half_width + 1.0), at.y)
+}

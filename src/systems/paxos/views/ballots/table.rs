@@ -1,0 +1,138 @@
+//! The table: each row's heading, the band of its quorum and its cells, and the lines around the rows.
+
+use super::cells::Cell;
+use super::layout::{LINE, Layout};
+use super::story::{Row, Story};
+use super::{Frame, fitting, hue, rounded, runs};
+use crate::base::NodeId;
+use crate::drawing::geometry::Point;
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::scene::{Anchor, Role};
+use crate::systems::paxos::show;
+
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
+    for (position, row) in story.rows.iter().enumerate() {
+        draw_band(sheet, frame, story, layout, position);
+        draw_heading(sheet, frame, story, layout, position);
+        for acceptor in frame.config.acceptor_ids() {
+            Cell::new(frame, story, *row, acceptor).draw(sheet, frame, layout.cell(position, acceptor));
+        }
+    }
+    let mut write = |y: f64, labels: Vec<Label>| {
+        let x = layout.table.middle().x;
+        if let Some(label) = fitting(labels, frame.options.width - 4.0, LINE + 1.0) {
+            let half = label.width() / 2.0 + 2.0;
+            sheet.write(&label, Point::new(x.min(frame.options.width - half).max(half), y), Anchor::Middle);
+        }
+    };
+    if story.rows.is_empty() {
+        let labels = ["empty", "empty.short"].map(|key| Label::new(frame.word(key), 14.0, Role::Muted));
+        write(layout.table.top + (layout.table.height / 2.0).min(60.0), labels.into());
+    }
+    if let Some(y) = layout.hidden_y {
+        write(y, vec![Label::new(frame.numbered("hidden", story.hidden as u64), 12.0, Role::Muted)]);
+    }
+    if let Some(y) = layout.chosen_y {
+        let (size, role) =
+            (if layout.is_narrow { 12.0 } else { 14.0 }, if story.rival.is_some() { Role::Violated } else { Role::Ink });
+        let sign = if story.rival.is_some() { "" } else { "✓ " };
+        write(y, results(frame, story).iter().map(|text| Label::new(format!("{sign}{text}"), size, role).bold()).collect());
+    }
+    draw_quorum_sizes(sheet, frame, layout);
+}
+
+/// The picture's summary for screen readers.
+pub(super) fn sentences(frame: &Frame<'_>, story: &Story<'_>) -> Vec<String> {
+    let size = frame.counted("summary", story.rows.len() + story.hidden);
+    vec![size, results(frame, story).into_iter().next().unwrap_or_else(|| frame.word("nothing-chosen"))]
+}
+
+/// Whether no proposer has learned a value. Learners hear it from proposers only.
+fn is_unknown(frame: &Frame<'_>) -> bool {
+    !frame.checks.ballots.attempts.iter().any(|attempt| attempt.has_learned)
+}
+
+/// Alternative sentences about the chosen values, longest first.
+fn results(frame: &Frame<'_>, story: &Story<'_>) -> Vec<String> {
+    let Some(vote) = story.chosen.and_then(|row| row.vote()) else { return Vec::new() };
+    if let Some(other) = story.rival.and_then(|row| row.vote()) {
+        let both = frame.about("two-chosen", vote.value, 0).replace("{other}", &show::label(other.value));
+        return vec![both, frame.word("two-chosen.short")];
+    }
+    let [long, short] = ["chosen-in", "chosen"].map(|key| frame.about(key, vote.value, vote.ballot));
+    let unknown = [&long, &short].map(|text| format!("{text}; {}", frame.word("unknown")));
+    unknown.into_iter().filter(|_| is_unknown(frame)).chain([long, short]).collect()
+}
+
+/// Tints a row's quorum: its votes if they are enough, but its promises in the row whose proposal is explained.
+fn draw_band(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout, position: usize) {
+    let row = story.rows[position];
+    let members = match row.voters() {
+        _ if row.is(story.later) => row.promisers(),
+        voters if voters.len() >= frame.config.accept_quorum() => voters,
+        voters if voters.is_empty() && row.attempt.proposal.is_some() && position + 1 == story.rows.len() => row.promisers(),
+        _ => return,
+    };
+    for run in runs(members.iter()) {
+        let (band, hue) =
+            (rounded(layout.cells(position, run).inset(-layout.padding), 6.0 + layout.padding / 2.0), hue(row.attempt.ballot));
+        sheet.push(band.clone().filled(hue).faded(0.13));
+        sheet.push(band.outlined(hue, 1.0));
+    }
+}
+
+fn draw_heading(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout, position: usize) {
+    let (row, area) = (story.rows[position], layout.cell(position, NodeId(0)));
+    let (ballot, width) = (row.attempt.ballot, layout.table.left - layout.margin - 2.0);
+    let height = area.height + 2.0 * layout.padding + if layout.is_narrow { 0.0 } else { 4.0 };
+    let (sign, role) = if story.is_violating(row) { ("!", Role::Violated) } else { ("✓", Role::Ink) };
+    if layout.is_narrow {
+        let number = |size| Label::new(ballot.to_string(), size, hue(ballot)).bold();
+        let marked = row.is_chosen().then(|| number(14.0).line(sign, 13.0, role).bold());
+        if let Some(label) = fitting(marked.into_iter().chain([number(14.0), number(12.0)]), width + 4.0, height) {
+            sheet.write(&label, Point::new(layout.margin + width / 2.0 + 1.0, area.middle().y), Anchor::Middle);
+        }
+        return;
+    }
+    let title = frame.say("title", &[("n", &ballot.to_string()), ("node", &frame.name(row.attempt.proposer))]);
+    let size = if area.height >= 60.0 { 14.0 } else { 12.0 };
+    let mut label = Label::new(title, if area.height >= 44.0 { size + 3.0 } else { 13.0 }, hue(ballot)).bold().within(width);
+    let chosen = row.vote().filter(|_| row.is_chosen()).map(|vote| format!("{sign} {}", frame.about("chosen", vote.value, 0)));
+    // As many lines as fit, of which the last ones matter least.
+    let mut lines: Vec<(u8, String, Role)> = chosen.map(|text| (2, text, role)).into_iter().collect();
+    lines.extend((row.is(story.chosen) && is_unknown(frame)).then(|| (3, frame.word("unknown"), Role::Ink)));
+    lines.extend(counts(frame, story, row).into_iter().map(|(order, text)| (order, text, Role::Muted)));
+    lines.truncate(((height - label.height()) / (size * 1.25)) as usize);
+    crate::base::sorted::sort_by_key(&mut lines, |(order, ..)| *order);
+    for (order, text, role) in lines {
+        label = label.line(text, size, role);
+        label = if order == 2 { label.bold() } else { label }.within(width);
+    }
+    sheet.write(&label, Point::new(layout.margin, area.middle().y), Anchor::Start);
+}
+
+/// The counts of a row's promises and votes, the more telling one first, each with its place among the lines.
+fn counts(frame: &Frame<'_>, story: &Story<'_>, row: Row<'_>) -> Vec<(u8, String)> {
+    let promised = frame.config.acceptor_ids().filter(|acceptor| row.attempt.promise(*acceptor).is_some()).count();
+    let promises = (0, frame.counted("promises", promised));
+    match row.voters().len() {
+        0 => vec![promises, (1, frame.word("no-votes"))],
+        votes if row.is_chosen() && !row.is(story.later) => vec![(1, frame.counted("votes", votes))],
+        votes => vec![(1, frame.counted("votes", votes)), promises],
+    }
+}
+
+/// Writes the sizes that the nodes wait for, left of the acceptors.
+fn draw_quorum_sizes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+    if layout.is_narrow {
+        return;
+    }
+    let (promises, votes) = (frame.config.prepare_quorum(), frame.config.accept_quorum());
+    let lines = match promises == votes {
+        true => vec![frame.counted("quorum.size", votes)],
+        false => vec![frame.counted("promises", promises), frame.counted("votes", votes)],
+    };
+    let title = Label::new(frame.word("quorum"), 13.0, Role::Muted);
+    let label = lines.into_iter().fold(title, |label, line| label.line(line, 13.0, Role::Ink));
+    sheet.write(&label, Point::new(layout.margin, layout.nodes[0].center.y), Anchor::Start);
+}
