@@ -292,12 +292,15 @@ fn built_in_scenarios_have_all_their_texts() {
 }
 
 #[test]
-fn each_system_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_of_one() {
+fn each_track_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_of_one() {
+    let track_of = |system: &str| systems::entry(system).expect("a system of the catalog").shelf.id;
     for info in systems::systems() {
-        let own = || library::all().iter().filter(|scenario| scenario.system == info.id);
+        let track = track_of(info.id);
+        let own = || library::all().iter().filter(|scenario| track_of(&scenario.system) == track);
         let mut lessons: Vec<&Scenario> = own().filter(|scenario| scenario.lesson.is_some()).collect();
         lessons.sort_by_key(|scenario| scenario.lesson);
-        assert!((4..=7).contains(&lessons.len()), "{}", info.id);
+        assert!((4..=7).contains(&lessons.len()), "{track}");
+        assert!(lessons.iter().any(|lesson| lesson.system == info.id), "{} has no lesson", info.id);
         for (n, lesson) in (1..).zip(&lessons) {
             assert_eq!((lesson.lesson, &lesson.parent), (Some(n), &None), "{}", lesson.id);
         }
@@ -305,7 +308,8 @@ fn each_system_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_
             assert_eq!(pair[0].next[0], pair[1].id, "a lesson leads to the next one");
         }
         for variant in own().filter(|scenario| scenario.lesson.is_none()) {
-            assert!(lessons.iter().any(|lesson| Some(&lesson.id) == variant.parent.as_ref()), "{}", variant.id);
+            let is_parent = |lesson: &&Scenario| Some(&lesson.id) == variant.parent.as_ref() && lesson.system == variant.system;
+            assert!(lessons.iter().any(is_parent), "{}", variant.id);
         }
     }
 }

@@ -5,6 +5,7 @@
 #[cfg(target_arch = "wasm32")]
 pub mod browser;
 pub mod clocks;
+pub mod commit;
 pub mod histories;
 pub mod import;
 pub mod judge;
@@ -107,6 +108,7 @@ pub const CASES: &[Case] = &[
     Case { name: "requests, a server kept down by retries, all checkers", unit: "times real time", run: requests::metastable },
     Case { name: "router, 21 regions, 21,000 requests/s, all checkers", unit: "times real time", run: router::hour },
     Case { name: "regions, 5 with 10 writes/s each, all checkers", unit: "times real time", run: || regions::ten_minutes(5) },
+    Case { name: "two-phase commit, 4 participants, all checkers", unit: "events/s", run: commit::ten_minutes },
     Case { name: "the router's map, 21 regions and 200 bands, without painting", unit: "frames/s", run: map::frames },
 ];
 

@@ -100,7 +100,7 @@ pub struct Card {
     pub kind: &'static str,
     /// The id of a variant's lesson.
     pub parent: Option<&'static str>,
-    /// A lesson's position in its system's teaching order, from 1.
+    /// A lesson's position in its track's teaching order, from 1.
     pub lesson: Option<u32>,
 }
 

@@ -81,7 +81,7 @@ pub struct Scenario {
     /// The same run with broken rules fixed.
     #[serde(default)]
     pub twin: Option<Twin>,
-    /// The position of a built-in lesson in its system's teaching order, from 1.
+    /// The position of a built-in lesson in its track's teaching order, from 1.
     #[serde(default)]
     pub lesson: Option<u32>,
     /// The id of the lesson that a built-in variant belongs to.

@@ -96,6 +96,11 @@ impl<R: Clone + Encode> Disk<R> {
         self.pending.back().map_or(0, |last| last.due_us.saturating_sub(now_us)).max(self.settings.fsync_us_max)
     }
 
+    /// The slots on disk, oldest first.
+    pub(crate) fn slots(&self) -> &Chunked<Slot<R>> {
+        &self.records
+    }
+
     /// The write that completes next.
     pub fn head(&self) -> Option<&Pending<R>> {
         self.pending.front()

@@ -1,6 +1,7 @@
 //! The systems of the lab, a folder each. [`SYSTEMS`] is the only list of them.
 
 pub mod clock;
+pub mod commit;
 pub mod controls;
 pub mod corrections;
 pub mod lock;
@@ -32,8 +33,17 @@ use serde::Serialize;
 use std::fmt;
 
 /// All systems, in catalog order.
-pub static SYSTEMS: &[&Entry] =
-    &[&raft::ENTRY, &clock::ENTRY, &lock::ENTRY, &rpc::ENTRY, &router::ENTRY, &store::ENTRY, &region::ENTRY, &paxos::ENTRY];
+pub static SYSTEMS: &[&Entry] = &[
+    &raft::ENTRY,
+    &clock::ENTRY,
+    &lock::ENTRY,
+    &rpc::ENTRY,
+    &router::ENTRY,
+    &store::ENTRY,
+    &region::ENTRY,
+    &paxos::ENTRY,
+    &commit::ENTRY,
+];
 
 /// A system's entry in the registry.
 #[derive(Debug)]

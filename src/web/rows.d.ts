@@ -1067,7 +1067,7 @@ export interface ScenarioCard {
   kind: "lesson" | "variant";
   /** The id of a variant's lesson. */
   parent: string | null;
-  /** A lesson's position in its system's teaching order, from 1. */
+  /** A lesson's position in its track's teaching order, from 1. */
   lesson: number | null;
 }
 

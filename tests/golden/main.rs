@@ -15,3 +15,4 @@ mod requests;
 mod space_time;
 mod stage;
 mod stores;
+mod votes;

@@ -25,6 +25,7 @@ test("shelves by what one wants; the whole card is one link; the run keeps its p
     "Route users to regions",
     "Replicated stores",
     "Keep data in many regions",
+    "Paxos and two-phase commit",
     "Break a rule",
   ]);
   const first = layer(page).locator("section").first().locator(".card a").first();

@@ -10,6 +10,7 @@ use netsplit::sim::choices::{Budgets, Choice};
 use netsplit::sim::plan::{Action, ClockAct, Operation, Plan, PlannedAction, PlannedOperation, Setting};
 use netsplit::sim::trace::NoTrace;
 use netsplit::systems::clock::Clocks;
+use netsplit::systems::commit::TwoPhaseCommit;
 use netsplit::systems::lock::Locks;
 use netsplit::systems::paxos::Paxos;
 use netsplit::systems::raft::Raft;
@@ -48,6 +49,7 @@ fn equal_states_offer_equal_choices_and_reach_equal_successors() {
         explore::<GlobalTable>(5, &[("regions", 2), ("batch_us", 0), ("sessions", 1)], &[put, get]),
         explore::<GlobalTable>(6, &[("mode", 1)], &[put, get]),
         explore::<GlobalTable>(5, &[("regions", 2), ("mode", 2), ("batch_us", 0)], &[put, get]),
+        explore::<TwoPhaseCommit>(3, &[], &[put, put, ("veto", &[1])]),
     ];
     let wrong: Vec<&str> = results.iter().filter_map(|(_, result)| result.as_ref().err().map(String::as_str)).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -1,6 +1,7 @@
 //! The systems as a whole: what each promises, what its broken rules break, and what its figures are.
 
 mod clocks;
+mod commit;
 mod common;
 mod consistency;
 mod elections;

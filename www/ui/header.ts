@@ -41,9 +41,11 @@ class Header extends Part {
     });
   }
 
-  /** The system's name and, for a lesson, its position. */
-  #place({ id, system, system_name }: ScenarioText) {
-    const lessons = this.app.wasm.catalogue.filter((card) => card.system === system && card.kind === "lesson");
+  /** The system's name and, for a lesson, its position in its track. */
+  #place({ id, system_name }: ScenarioText) {
+    const { core, catalogue } = this.app.wasm;
+    const track = core?.shelves()?.find(({ scenarios }) => scenarios.includes(id))?.scenarios ?? [];
+    const lessons = catalogue.filter((card) => card.kind === "lesson" && track.includes(card.id));
     const n = lessons.find((card) => card.id === id)?.lesson;
     return n ? t("{system}, lesson {n} of {all}", { system: system_name, n, all: lessons.length }) : system_name;
   }

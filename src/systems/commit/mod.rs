@@ -1,0 +1,163 @@
+//! Two-phase commit: all participants commit or none does, and a crash of the coordinator can block them.
+
+#[allow(unreachable_pub)]
+mod checks;
+#[allow(private_interfaces, unreachable_pub)] // The traits expose its node and message types, which stay opaque.
+mod core;
+mod requests;
+mod show;
+mod views;
+
+use self::checks::Checks;
+use self::core::config::{COORDINATOR, Config};
+use self::core::message::{Message, Record, Request, Timer};
+use self::core::node::Node;
+use self::core::rules::{MUTANTS, Rules};
+use crate::base::NodeId;
+use crate::base::random::Sequence;
+use crate::base::time::SECOND;
+use crate::contract::inspect::{Field, Mutant, SystemInfo};
+use crate::contract::promises::{Promises, Recovery};
+use crate::contract::requirements::{Condition, Requirement, Subject, all_nodes};
+use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
+use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay, System};
+use crate::contract::validate::{OpenError, check_operations};
+use crate::node::{Message as _, TimerName};
+use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::{Deployment, World};
+use crate::systems::controls::Controls;
+use crate::systems::{Category, DefaultValue, Entry, Number, VALUE, live};
+use std::sync::OnceLock;
+
+/// This system's registry entry.
+pub static ENTRY: Entry = Entry {
+    records: Record::KINDS,
+    rules: include_str!("core/rules.rs"),
+    says: checks::notes::ALL,
+    words: crate::words::index::commit::TEXTS,
+    controls: Controls { faults: show::faults, overlay: show::overlay, ..Controls::NONE },
+    views: &[views::votes::VIEW],
+    shelf: Category { id: "paxos", broken_rules: true },
+    template: "commit/no-vote",
+    usual_verb: "put",
+    numbers: &[("put", &[VALUE]), ("veto", &[Number { key: "commit.ask.participant", usual: DefaultValue::Is(1) }])],
+    ..Entry::new("commit", info, live::<TwoPhaseCommit>)
+};
+
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
+const BEHAVIOUR: u32 = 1;
+
+/// The greatest number of participants. Each one in doubt asks all others, and each has a column in the picture.
+const PARTICIPANTS_MAX: u16 = 12;
+
+const SETTINGS: &[SettingOf<Config>] = &[
+    setting("ask_peers", 0..=1, |config| &mut config.asks_peers),
+    setting("vote_timeout_us", 1_000..=HOUR_US, |config| &mut config.vote_timeout_us),
+    setting("doubt_timeout_us", 1_000..=HOUR_US, |config| &mut config.doubt_timeout_us),
+    setting("client_timeout_us", 1_000..=HOUR_US, |config| &mut config.client_timeout_us),
+];
+
+/// A coordinator, its participants, and clients that ask for transactions.
+#[derive(Clone, Debug)]
+pub struct TwoPhaseCommit {
+    config: Config,
+}
+
+impl Deployment for TwoPhaseCommit {
+    type Node = Node;
+
+    fn boot(&self, node: NodeId) -> Node {
+        Node::new(node, self.config)
+    }
+
+    fn installed(&self, node: NodeId) -> Option<Record> {
+        (node.0 <= self.config.participants).then_some(Record::Installed)
+    }
+
+    fn node_name(&self, node: NodeId) -> Option<String> {
+        (node.0 <= self.config.participants).then(|| if node == COORDINATOR { "C".to_owned() } else { format!("P{}", node.0) })
+    }
+
+    fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+        requests::generate(&self.config, generator, client, n, draws)
+    }
+
+    fn parse(&self, operation: &Operation) -> Result<Request, String> {
+        requests::parse(&self.config, operation)
+    }
+}
+
+impl System for TwoPhaseCommit {
+    type Checks = Checks;
+
+    const REQUIREMENTS: &[Requirement] = &[
+        Subject::WallClocks(all_nodes).need(&[]),
+        Subject::Disks(Cluster::is_client).need(&[]),
+        Subject::Messages(&["InDoubt"]).need(&[Condition::Is("ask_peers", 1)]),
+    ];
+
+    fn info() -> &'static SystemInfo {
+        info()
+    }
+
+    fn deploy(plan: &Plan) -> Result<TwoPhaseCommit, OpenError> {
+        let participants = plan.cluster.servers.saturating_sub(1);
+        if !(1..=PARTICIPANTS_MAX).contains(&participants) {
+            let message = format!("two-phase commit cannot run with {participants} participants");
+            let hint = format!("use 2 to {} servers: the first is the coordinator", PARTICIPANTS_MAX + 1);
+            return Err(OpenError::new("cluster.servers", "bad-value", message, hint));
+        }
+        let config = Config { participants, rules: Rules::named(&plan.mutants), ..settings::config(SETTINGS, plan) };
+        check_operations(plan, requests::VERBS, |operation| requests::parse(&config, operation))?;
+        Ok(TwoPhaseCommit { config })
+    }
+
+    fn checks(&self, cluster: Cluster) -> Checks {
+        Checks::new(cluster.servers)
+    }
+
+    fn portray(world: &World<TwoPhaseCommit>, node: NodeId) -> NodeDisplay {
+        show::describe_node(world, node)
+    }
+
+    fn checked_fields(world: &World<TwoPhaseCommit>, checks: &Checks, node: NodeId) -> Vec<Field> {
+        show::measured(world, checks, node)
+    }
+
+    fn stored(world: &World<TwoPhaseCommit>, node: NodeId) -> Stored {
+        show::stored(world.core(node))
+    }
+
+    fn describe(message: &Message) -> Description {
+        show::describe(message)
+    }
+
+    fn request_text(request: &Request) -> String {
+        requests::text(request)
+    }
+
+    fn response_text((): &()) -> String {
+        "committed".to_owned()
+    }
+}
+
+fn info() -> &'static SystemInfo {
+    static INFO: OnceLock<SystemInfo> = OnceLock::new();
+    INFO.get_or_init(|| SystemInfo {
+        id: "commit",
+        behaviour: BEHAVIOUR,
+        messages: Message::KINDS,
+        timers: Timer::NAMES,
+        properties: checks::PROPERTIES,
+        mutants: Mutant::catalog(MUTANTS),
+        settings: settings::catalog(SETTINGS),
+        verbs: requests::VERBS,
+        views: &["votes", "cluster", "space-time"],
+        promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },
+        notes: core::notes::ALL,
+        roles: show::ROLES,
+        fields: show::FIELDS,
+        ..SystemInfo::default()
+    })
+}

@@ -1,0 +1,44 @@
+//! The operations of clients: `put x 7`, and `veto x 2`, a transaction on x in which P2 votes no.
+
+use super::core::config::{COORDINATOR, Config};
+use super::core::message::Request;
+use crate::base::NodeId;
+use crate::base::random::Sequence;
+use crate::contract::keys;
+use crate::sim::plan::{Generator, Operation};
+
+pub(super) const VERBS: &[&str] = &["put", "veto"];
+
+pub(super) fn parse(config: &Config, operation: &Operation) -> Result<Request, String> {
+    let key = keys::number(&operation.key, "key")?;
+    if operation.target.is_some_and(|target| target != COORDINATOR) {
+        return Err("only the coordinator accepts transactions".to_owned());
+    }
+    match (operation.verb.as_str(), &operation.args[..]) {
+        ("put", &[value]) => Ok(Request { key, value, veto: None }),
+        ("put", _) => Err("put takes a key and a number, for example `put x 7`".to_owned()),
+        ("veto", &[n]) if (1..=config.participants.into()).contains(&n) => Ok(veto(key, n)),
+        ("veto", _) => Err(format!("veto takes a key and the participant that votes no, from 1 to {}", config.participants)),
+        (verb, _) => Err(format!("\"{verb}\" is not a transaction; known: {}", VERBS.join(", "))),
+    }
+}
+
+/// Written values are unique, and above the small ones that readers type.
+pub(super) fn generate(config: &Config, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+    let key = draws.range(0, generator.keys.saturating_sub(1).into()) as u32;
+    match generator.verb(draws) {
+        Some("veto") => veto(key, draws.range(1, config.participants.into())),
+        _ => Request { key, value: (u64::from(n) + 1) * 1_000 + u64::from(client.0 - config.participants), veto: None },
+    }
+}
+
+fn veto(key: u32, participant: u64) -> Request {
+    Request { key, value: 0, veto: Some(NodeId(participant as u16)) }
+}
+
+pub(super) fn text(request: &Request) -> String {
+    match request.veto {
+        None => format!("put {} {}", keys::name(request.key), request.value),
+        Some(participant) => format!("veto {} {}", keys::name(request.key), participant.0),
+    }
+}

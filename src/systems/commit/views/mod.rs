@@ -1,0 +1,3 @@
+//! The system's own views.
+
+pub(crate) mod votes;

@@ -1,0 +1,48 @@
+//! The Votes view: one transaction, with the coordinator's saved decision above and each participant's vote, decision and lock
+//! below. It shows the transaction that violated a property, or else the oldest one in doubt, or else the latest.
+
+mod layout;
+mod network;
+mod state;
+mod table;
+
+use self::layout::Layout;
+use self::state::{Card, Frame};
+use crate::drawing::geometry::Area;
+use crate::drawing::lanes::{Label, Sheet};
+use crate::drawing::scene::{Anchor, Role, Scene};
+use crate::systems::{Axis, View, ViewInput};
+
+/// The view.
+pub(crate) const VIEW: View = View { id: "votes", axis: Axis::None, draw };
+
+fn draw(input: &ViewInput<'_>) -> Scene {
+    let mut sheet = Sheet::new(input.options);
+    let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
+    let layout = Layout::new(input.options, frame.participants().count());
+    network::draw_links(&mut sheet, &frame, &layout);
+    let figure = frame.figure();
+    draw_figure(&mut sheet, &frame, layout.figure, &figure);
+    let disk = frame.disk();
+    let disk_text = format!("{}: {}", disk.above, Card { above: String::new(), ..disk.clone() }.text());
+    table::draw_card(&mut sheet, &frame, layout.disk, &disk);
+    sheet.describe(layout.disk, || "decision".to_owned(), || disk_text.clone());
+    network::draw_nodes(&mut sheet, &frame, &layout);
+    table::draw(&mut sheet, &frame, &layout);
+    network::draw_messages(&mut sheet, &frame, &layout);
+    sheet.finish(format!("{}. {disk_text}.", figure.text()))
+}
+
+/// The time in doubt, in large type.
+fn draw_figure(sheet: &mut Sheet, frame: &Frame<'_>, area: Area, figure: &Card) {
+    let small = if area.width > 200.0 { 15.0 } else { 12.0 };
+    let large = (area.height - 2.5 * small).min(64.0) / 1.25;
+    let lines =
+        [(&figure.above, small, Role::Ink), (&figure.main, large, figure.color(frame)), (&figure.below, small, Role::Ink)];
+    let label = lines.into_iter().enumerate().fold(Label::new("", small, Role::Ink), |label, (n, (text, size, role))| {
+        let label = label.line(text, size, role);
+        if n == 1 { label.bold() } else { label }.within(area.width)
+    });
+    sheet.write(&label, area.corner().by(0.0, label.height() / 2.0), Anchor::Start);
+    sheet.describe(area, || "doubt".to_owned(), || figure.text());
+}
