@@ -20,6 +20,14 @@ fn compiled(scenario: &Scenario) -> Compiled {
     scenario::compile(scenario, info).unwrap_or_else(|wrong| panic!("{}: {wrong:#?}", scenario.id))
 }
 
+/// The plan, or each run by itself if the plan pairs two systems.
+fn by_system(plan: Plan) -> Vec<Plan> {
+    if plan.other_system().is_none() {
+        return vec![plan];
+    }
+    plan.runs().iter().map(|side| systems::alone(&plan, *side)).collect()
+}
+
 // ---- the library
 
 /// Puts what happens into words.
@@ -43,8 +51,11 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
     const EVENTS: usize = 1_500;
     let fallback =
         regex_lite::Regex::new(r" (receives|empfängt) [^:,;]+ (from|von) [^:,;]+\.$| timer fires\.|Der Timer „").unwrap();
-    for scenario in library::all() {
-        let mut run = systems::open(&compiled(scenario).plan).expect("it opens");
+    let plans = library::all()
+        .iter()
+        .flat_map(|scenario| by_system(compiled(scenario).plan).into_iter().map(move |plan| (scenario, plan)));
+    for (scenario, plan) in plans {
+        let mut run = systems::open(&plan).expect("it opens");
         let names = words::Names::new(run.info(), run.cluster());
         let mut teller = Teller { row_context: RowContext { lang: Lang::En, names }, told: Vec::new() };
         while teller.told.len() < EVENTS && run.step(&mut teller).is_some() {}
@@ -257,8 +268,9 @@ fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
                 plan.faults.push(PlannedAction { at_us: lesson.start_us, action });
                 plan
             });
-            for plan in [plan].iter().chain(&twin).chain(&first_step) {
-                let mut run = systems::open(plan).expect("it opens");
+            let plans = [plan].into_iter().chain(twin).chain(first_step).flat_map(by_system);
+            for plan in plans.filter(|plan| plan.system == info.id) {
+                let mut run = systems::open(&plan).expect("it opens");
                 while run.next_due_us().is_some_and(|due_us| due_us <= lesson.end_us) {
                     let node = run.step(&mut names).and_then(|event| run.node(event.node()?));
                     node.iter().for_each(|node| names.look(node, info));
