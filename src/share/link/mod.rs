@@ -252,7 +252,8 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Option<String>), LinkError> {
     if json.len() > JSON_MAX {
         return Err(too_long(format!("This link expands to more than {JSON_MAX} bytes.")));
     }
-    let json = String::from_utf8(json).map_err(|error| LinkError::damaged(error.utf8_error().valid_up_to(), bytes.len()))?;
+    let length = json.len();
+    let json = String::from_utf8(json).map_err(|error| LinkError::damaged(error.utf8_error().valid_up_to(), length))?;
     let sent = parse(&json, bytes.len())?;
     // Ignoring an unknown field or value would replay a different run.
     let unknown = |DecodeError { place, why }| newer(&place, format!("This lab cannot read {place} in this link: {why}."));
@@ -288,7 +289,7 @@ fn parse(json: &str, length: usize) -> Result<Value, LinkError> {
         _ => shallow.len(),
     };
     let at = bad_word(json, at).unwrap_or(at);
-    Err(if at == json.len() { LinkError::ends_early(length, length) } else { LinkError::damaged(at, length) })
+    Err(if at == json.len() { LinkError::ends_early(length, length) } else { LinkError::damaged(at, json.len()) })
 }
 
 /// The start of the malformed number or keyword that reaches up to the offset `at`, if there is one.

@@ -150,19 +150,21 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, figures: &[Figure], mut
         area = area.split_top(32.0).1;
     }
     let has_parts = area.height >= WITH_PARTS;
-    // Each column is as wide as its longest line needs, and the spare width is shared.
+    // Each column is as wide as its longest line needs, and the spare width is shared. A shortage spares the sums, whose parts
+    // cannot wrap.
+    let gap = if has_parts { 10.0 } else { 4.0 };
+    let is_rigid = |figure: &Figure| has_parts && figure.is_sum;
     let need = |figure: &Figure| {
-        let parts = figure.parts.iter().filter(|_| has_parts && figure.is_sum);
-        parts
-            .chain([&figure.name])
-            .map(|text| Label::new(text, 12.0, Role::Ink).width())
-            .fold(if has_parts { 108.0 } else { 76.0 }, f64::max)
+        let parts = figure.parts.iter().filter(|_| is_rigid(figure)).map(|text| Label::new(text, 12.0, Role::Ink).width() + gap);
+        parts.fold(Label::new(&figure.name, 12.0, Role::Ink).width(), f64::max).max(if has_parts { 108.0 } else { 76.0 })
     };
-    let spare = (area.width - figures.iter().map(need).sum::<f64>()) / figures.len() as f64;
+    let spare = area.width - figures.iter().map(need).sum::<f64>();
+    let shares = |figure: &Figure| spare >= 0.0 || !is_rigid(figure);
+    let share = spare / figures.iter().filter(|figure| shares(figure)).count().max(1) as f64;
     let mut left = area.left;
     for figure in figures {
-        let width = need(figure) + spare;
-        figure.draw(sheet, Area { left, width: width - if has_parts { 10.0 } else { 4.0 }, ..area }, has_parts);
+        let width = need(figure) + if shares(figure) { share } else { 0.0 };
+        figure.draw(sheet, Area { left, width: width - gap, ..area }, has_parts);
         left += width;
     }
     if let Some(sum) =
