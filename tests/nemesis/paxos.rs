@@ -5,7 +5,7 @@ use crate::{EVENTS_MAX, SEEDS, Tally, chosen_systems, swarm, usual, variable};
 use netsplit::base::NodeId;
 use netsplit::base::random::{Purpose, Sequence};
 use netsplit::base::time::MS;
-use netsplit::contract::inspect::SystemInfo;
+use netsplit::contract::inspect::{Mutant, SystemInfo};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{Action, Channel, Cut, DiskSettings, Generator, Plan, PlannedAction, Setting};
@@ -97,13 +97,13 @@ fn competing_ballots_violate_nothing_in_either_mode() {
 fn competing_ballots_reveal_every_broken_rule_of_safety() {
     let Some(info) = paxos() else { return };
     let of_safety = info.mutants.iter().filter(|mutant| mutant.falls != "paxos-progress");
-    let is_found = |id: &str| {
-        let is_multi = ["rejoins_after_one_slot", "notice_without_ballot"].contains(&id);
-        let fails =
-            |seed: &u64| !violated(&*run(&Plan { mutants: vec![id.to_owned()], ..contested(*seed, is_multi) })).is_empty();
-        (0..5_000).find(fails).inspect(|seed| println!("{id}: seed {seed}")).is_some()
+    let is_found = |mutant: &&Mutant| {
+        let is_multi = ["rejoins_after_one_slot", "notice_without_ballot"].contains(&mutant.id);
+        let broken = |seed: u64| Plan { mutants: vec![mutant.id.to_owned()], ..contested(seed, is_multi) };
+        let seed = (0..20_000).find(|seed| violated(&*run(&broken(*seed))).contains(&mutant.falls));
+        seed.inspect(|seed| println!("{}: seed {seed}", mutant.id)).is_some()
     };
-    let missed: Vec<&str> = of_safety.map(|mutant| mutant.id).filter(|id| !is_found(id)).collect();
+    let missed: Vec<&str> = of_safety.filter(|mutant| !is_found(mutant)).map(|mutant| mutant.id).collect();
     assert_eq!(missed, [""; 0]);
 }
 
@@ -113,7 +113,7 @@ fn multi_paxos_recovers_from_the_faults_that_raft_recovers_from() {
     let (Some(paxos), Some(raft)) = (paxos(), info("raft")) else { return };
     let with_recovery: &'static SystemInfo = Box::leak(Box::new(SystemInfo { promises: raft.promises, ..*paxos }));
     let tally = Mutex::new(Tally::new(with_recovery));
-    swarm(0..variable("NETSPLIT_NEMESIS_SEEDS", SEEDS) / 3, |n| {
+    swarm(0..variable("NETSPLIT_NEMESIS_SEEDS", SEEDS), |n| {
         let mut drawn = usual(raft, 3 * n, EVENTS_MAX);
         (drawn.plan.system, drawn.plan.settings) = (paxos.id.to_owned(), vec![setting("mode", 1)]);
         Tally::play(&tally, drawn, EVENTS_MAX);

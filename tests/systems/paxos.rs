@@ -6,9 +6,10 @@ use netsplit::base::{NodeId, Note};
 use netsplit::contract::inspect::{EntryState, FieldValue};
 use netsplit::contract::run::Run;
 use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, Cluster, Cut, Generator, Plan, Selector};
+use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, Cluster, Cut, DiskAct, Generator, Plan, PlannedAction, Selector};
 use netsplit::sim::trace::{Event, EventKind, Sink};
 use netsplit::systems::{info, open};
+use std::ops::Range;
 
 const MULTI: (&str, i64) = ("mode", 1);
 const DELAY_US: u64 = 2 * MS;
@@ -45,6 +46,14 @@ fn leader(run: &dyn Run) -> NodeId {
 fn progress(run: &dyn Run) -> (Status, &'static str) {
     let verdict = run.verdicts().into_iter().find(|verdict| verdict.property == "paxos-progress").expect("it is checked");
     (verdict.status, verdict.note.kind.key)
+}
+
+/// Every Accept that is sent in these milliseconds is lost.
+fn lose_accepts(times_ms: Range<u64>) -> Vec<PlannedAction> {
+    let accept = info("paxos").and_then(|info| info.messages.iter().position(|kind| kind.name == "Accept"));
+    let select = Selector { kind: accept.map(|kind| kind as u8), ..Selector::default() };
+    let lose = ChannelRule { select, set: ChannelPatch { loss_ppm: Some(1_000_000), ..ChannelPatch::default() } };
+    vec![at(times_ms.start, Action::Channel(lose)), at(times_ms.end, Action::ResetChannels)]
 }
 
 #[derive(Default)]
@@ -172,10 +181,7 @@ fn a_later_slot_is_chosen_first_and_waits_for_the_earlier_one() {
     let [first, second] = [0, 1].map(|n| cluster.client(n));
     let mut plan = quiet("paxos", cluster, &[MULTI], &[(1_000, first, "put", &[1]), (1_030, second, "put", &[2])]);
     let leader = leader(&*run(&plan, 900 * MS));
-    let accept = info("paxos").and_then(|info| info.messages.iter().position(|kind| kind.name == "Accept"));
-    let select = Selector { kind: accept.map(|kind| kind as u8), ..Selector::default() };
-    let lose = ChannelRule { select, set: ChannelPatch { loss_ppm: Some(1_000_000), ..ChannelPatch::default() } };
-    plan.faults = vec![at(990, Action::Channel(lose)), at(1_020, Action::ResetChannels)];
+    plan.faults = lose_accepts(990..1_020);
     let states = |until_ms| run(&plan, until_ms * MS).log(leader, 1, 9).iter().map(|entry| entry.state).collect::<Vec<_>>();
     assert_eq!(states(1_060), [EntryState::Appended, EntryState::Committed]);
     assert_eq!(states(1_290), [EntryState::Applied; 2], "the leader resends before the client does");
@@ -216,6 +222,8 @@ fn progress_is_unknown_while_a_fault_lasts_and_says_which() {
         let healed = run(&plan, 210 * SECOND);
         assert_eq!((progress(&*healed).0, results(&*healed)), (Status::Holds, vec!["Paris".to_owned()]));
     }
+    let lossy = Plan { faults: lose_accepts(0..99_000), ..single(3, &[], &[(10, 0, "Paris")]) };
+    assert_eq!(progress(&*run(&lossy, 60 * SECOND)), (Status::Unknown, "paxos.paxos-progress.lost"));
     let hasty = run(&single(3, &[("ballot_timeout_us", 3_000)], &[(10, 0, "Paris")]), 100 * SECOND);
     assert_eq!(progress(&*hasty), (Status::Unknown, "paxos.paxos-progress.timeouts"));
 }
@@ -232,4 +240,40 @@ fn backoff_ends_the_duel_of_three_proposers_in_every_seed() {
         let run = run(&Plan { seed, ..plan.clone() }, 5 * SECOND);
         assert_eq!((progress(&*run).0, run.operations_with("ok")), (Status::Holds, 3), "seed {seed}");
     }
+}
+
+#[test]
+fn no_proposer_starves_beside_a_busy_rival() {
+    for seed in 1..4 {
+        let mut plan = Plan { seed, network: Default::default(), ..single(3, &[], &[]) };
+        plan.workload.generator = Some(workload(100 * MS, 200 * MS, &[("propose", 1)]));
+        let run = run(&plan, 45 * SECOND);
+        let slowest_us = run.operations(usize::MAX).iter().map(|it| it.returned_us.unwrap_or(u64::MAX) - it.invoked_us).max();
+        assert!(slowest_us.is_some_and(|us| us < 2 * SECOND), "seed {seed}: {slowest_us:?}");
+    }
+}
+
+#[test]
+fn requests_that_give_up_one_after_another_add_up_to_a_violation_of_progress() {
+    let cluster = Cluster { servers: 3, clients: 2 };
+    let [first, second] = [0, 1].map(|n| cluster.client(n));
+    let times = [(1_000, first), (1_030, second), (5_000, second), (9_000, second)];
+    let settings = [MULTI, ("client_deadline_us", 1_500_000)];
+    let mut plan = quiet("paxos", cluster, &settings, &times.map(|(at_ms, client)| (at_ms, client, "put", &[1][..])));
+    let leader = leader(&*run(&plan, 900 * MS));
+    plan.faults = [lose_accepts(990..1_020), vec![at(1_060, Action::Crash(leader))]].concat();
+    assert_eq!(progress(&*run(&plan, 12 * SECOND)).0, Status::Holds);
+    plan.mutants = vec!["leaves_holes".to_owned()];
+    assert_eq!(progress(&*run(&plan, 12 * SECOND)), (Status::Violated, "paxos.paxos-progress.violated-stalled"));
+}
+
+#[test]
+fn a_voter_that_restarts_without_a_vote_is_noticed() {
+    let mut plan = single(3, &[], &[(10, 0, "Paris")]);
+    let node = NodeId(0);
+    let faults = [Action::Crash(node), Action::Disk { node, act: DiskAct::Corrupt(0) }, Action::Restart { node, empty: false }];
+    plan.faults = faults.into_iter().zip(100..).map(|(fault, at_ms)| at(at_ms, fault)).collect();
+    assert_eq!(others(&*run(&plan, SECOND), Status::Holds), [""; 0]);
+    plan.mutants = vec!["rejoins_empty".to_owned()];
+    assert!(others(&*run(&plan, SECOND), Status::Holds).concat().contains("promises-kept.violated-vote"));
 }

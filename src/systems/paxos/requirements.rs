@@ -18,7 +18,7 @@ pub(super) const ALL: &[Requirement] = &[
     Settings(&["client_retry_us", "client_backoff_us", "client_deadline_us"]).need(&[MULTI]),
     Rules(&["last_used_ballot", "longest_backoff_us"]).need(&[SINGLE]),
     Rules(&["longest_backoff_us"]).need(&[Is("retries", 1)]),
-    Rules(&["value_for_hole", "notice_covers"]).need(&[MULTI]),
+    Rules(&["may_rejoin", "value_for_hole", "notice_covers"]).need(&[MULTI]),
     Messages(&["Heartbeat", "Fetch", "ClientRequest", "ClientResponse", "ClientRedirect"]).need(&[MULTI]),
     Messages(&["Chosen"]).need(&[MULTI, Above("learners", 0)]),
 ];

@@ -15,7 +15,7 @@ pub(crate) mod votes;
 
 use self::ballots::Ballots;
 use self::prefixes::Prefixes;
-use self::progress::Progress;
+use self::progress::{Conditions, Progress};
 use self::promises::Promises;
 use self::requested::Requested;
 use self::votes::Votes;
@@ -44,6 +44,9 @@ properties! {
     EqualPrefixes, "equal-prefixes", EQUAL_PREFIXES_HOLDS, EQUAL_PREFIXES_UNKNOWN;
     Progress, "paxos-progress", PROGRESS_HOLDS, PROGRESS_UNKNOWN;
 }
+
+/// The `detail` of a start with an empty disk.
+const EMPTY_DISK: u32 = 2;
 
 /// A deployment of this system's nodes.
 pub(crate) trait AnyPaxos: Deployment<Node = Node> {}
@@ -116,7 +119,11 @@ impl Checks {
         let (host, is_single) = (&world.hosts()[node.index()], self.config.is_single());
         let finder = &mut Finder { event, node, is_single, violations };
         if let Some(acceptor) = host.core.acceptor().filter(|_| event.kind == EventKind::Started) {
-            promises.restart(acceptor, finder);
+            let (is_wiped, (_, damaged, _)) = (event.detail == EMPTY_DISK, host.disk.counts());
+            promises.restart(acceptor, is_wiped || damaged > 0, finder);
+            if acceptor.is_voter {
+                votes.check_kept(acceptor, finder);
+            }
             prefixes.restart(node);
         }
         if is_single {
@@ -142,7 +149,7 @@ impl Checks {
         for observation in host.core.observed.iter().filter(|observation| !is_saved(observation)) {
             match *observation {
                 Observation::Began { .. } => began = true,
-                Observation::Proposed { ballot, proposal, .. } => votes.propose(ballot, proposal, finder),
+                Observation::Proposed { ballot, proposal, .. } => votes.propose(ballot, proposal, promises, finder),
                 Observation::Learned(proposal) => votes.check_learned(proposal, finder),
                 Observation::Executed(proposal) => prefixes.execute(proposal, finder),
                 _ => {}
@@ -183,7 +190,8 @@ impl<D: AnyPaxos> Checker<D> for Checks {
         let node = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::WriteFailed);
         let began = node.is_some_and(|node| self.node_step(node, event, world));
         let is_served = self.read_returns(event, world);
-        if let Some(note) = self.progress.step(event, began, is_served, &self.config, world) {
+        let conditions = Conditions { config: &self.config, promises: &self.promises, world };
+        if let Some(note) = self.progress.step(event, began, is_served, &conditions) {
             self.violations.at(PropertyId::Progress, event, note, &[], &[]);
         }
     }
@@ -192,7 +200,7 @@ impl<D: AnyPaxos> Checker<D> for Checks {
         let verdicts = self.violations.verdicts(&TABLE, self.events_seen.unchecked(world));
         let verdicts = verdicts.filter(|verdict| verdict.property != "equal-prefixes" || !self.config.is_single());
         let is_progress = |verdict: &Verdict| verdict.property == "paxos-progress";
-        let why = self.progress.why_unknown(&self.config, world);
+        let why = self.progress.why_unknown(&Conditions { config: &self.config, promises: &self.promises, world });
         verdicts.map(|verdict| if is_progress(&verdict) { verdict.open_because(why) } else { verdict }).collect()
     }
 

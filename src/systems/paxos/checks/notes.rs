@@ -35,6 +35,8 @@ note_kinds! {
     PROMISE_BROKEN = "paxos.promises-kept.violated", ["at": TimeUs, "node": Node, "ballot": Int, "promised": Int];
     /// An acceptor restarts without its promise, and takes part.
     PROMISE_FORGOTTEN = "paxos.promises-kept.violated-restart", ["at": TimeUs, "node": Node, "promised": Int];
+    /// An acceptor restarts without a vote, and takes part.
+    VOTE_FORGOTTEN = "paxos.promises-kept.violated-vote", ["at": TimeUs, "node": Node, "ballot": Int];
     /// All servers have executed the same values in the same order.
     EQUAL_PREFIXES_HOLDS = "paxos.equal-prefixes.holds", [];
     /// A server executes another value in a slot than the first server that executed it.
@@ -51,6 +53,8 @@ note_kinds! {
     NO_QUORUM = "paxos.paxos-progress.no-quorum", ["voters": Int, "needed": Int];
     /// Requests wait, and the network is partitioned or faulty.
     NETWORK_FAULT = "paxos.paxos-progress.network", [];
+    /// Requests wait, and messages were lost meanwhile.
+    LOST_MESSAGES = "paxos.paxos-progress.lost", [];
     /// Requests wait, and a node is paused or slow, or its clock drifts.
     NODE_FAULT = "paxos.paxos-progress.node", ["node": Node];
     /// Requests wait, and a timeout or the backoff is too short for two round trips.

@@ -3,6 +3,7 @@
 //! No protocol can promise that for every timing (Fischer, Lynch and Paterson 1985). So the check demands it only while a quorum
 //! runs, the network is sound, and the timeouts leave room for both phases. Otherwise its verdict is *unknown*, with the reason.
 
+use super::promises::Promises;
 use super::{AnyPaxos, notes, quorum};
 use crate::base::{NodeId, Note};
 use crate::sim::World;
@@ -15,20 +16,27 @@ const BALLOTS_PER_PROPOSER: u64 = 6;
 /// The number of election timeouts after which a leader must have served a request.
 const ELECTIONS: u64 = 6;
 
-/// The present wait for a success; `None` while no request is open.
+/// The wait for a success since the last one. A request that ends without a result does not end it. Times are in microseconds.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Progress(Option<Wait>);
-
-/// A period with open requests and no success. Times are in microseconds.
-#[derive(Clone, Copy, Debug)]
-struct Wait {
-    began_us: u64,
-    /// The last time at which a fault happened or was seen to last.
-    fault_us: u64,
+pub(super) struct Progress {
+    /// The time of the last event, if a request was open after it.
+    open_at_us: Option<u64>,
+    /// The time for which requests were open.
+    waited_us: u64,
+    /// The value of `waited_us` when a fault last happened or was seen to last.
+    excused_us: u64,
     /// The number of ballots since then.
     ballots: u64,
-    /// The last time at which the check looked for lasting faults.
+    /// The value of `waited_us` when the check last looked for lasting faults.
     looked_us: u64,
+    has_lost_messages: bool,
+}
+
+/// The state of the cluster, as far as it decides whether progress can be demanded.
+pub(super) struct Conditions<'a, D: AnyPaxos> {
+    pub(super) config: &'a Config,
+    pub(super) promises: &'a Promises,
+    pub(super) world: &'a World<D>,
 }
 
 impl Progress {
@@ -38,38 +46,44 @@ impl Progress {
         event: &Event,
         began_ballot: bool,
         is_served: bool,
-        config: &Config,
-        world: &World<impl AnyPaxos>,
+        now: &Conditions<'_, impl AnyPaxos>,
     ) -> Option<Note> {
-        let now_us = event.at_us;
-        if is_served || world.history().operations().len() == world.history().returns().len() {
-            self.0 = None;
-            return None;
+        if is_served {
+            *self = Progress::default();
         }
-        let wait = self.0.get_or_insert(Wait { began_us: now_us, fault_us: now_us, ballots: 0, looked_us: now_us });
+        let is_open = now.world.history().operations().len() > now.world.history().returns().len();
+        self.waited_us += self.open_at_us.map_or(0, |at_us| event.at_us - at_us);
+        self.open_at_us = is_open.then_some(event.at_us);
         if is_fault(event) {
-            (wait.fault_us, wait.ballots) = (now_us, 0);
+            self.excuse();
+            self.has_lost_messages |= is_open && event.kind == EventKind::Lost;
         }
-        if !began_ballot && now_us - wait.looked_us < timeout_us(config) {
+        if !is_open || (!began_ballot && self.waited_us - self.looked_us < now.timeout_us()) {
             return None;
         }
-        wait.looked_us = now_us;
-        if obstacle(config, world).is_some() {
-            (wait.fault_us, wait.ballots) = (now_us, 0);
+        self.looked_us = self.waited_us;
+        if now.obstacle().is_some() {
+            self.excuse();
             return None;
         }
-        let failed = wait.ballots;
-        wait.ballots += u64::from(began_ballot);
-        if config.is_single() && began_ballot && failed >= BALLOTS_PER_PROPOSER * u64::from(config.clients) {
-            return Some(Note::new(&notes::LIVELOCK, [now_us, failed]));
+        let failed = self.ballots;
+        self.ballots += u64::from(began_ballot);
+        if now.config.is_single() && began_ballot && failed >= BALLOTS_PER_PROPOSER * u64::from(now.config.clients) {
+            return Some(Note::new(&notes::LIVELOCK, [event.at_us, failed]));
         }
-        let waited_us = now_us - wait.fault_us;
-        (waited_us > patience_us(config, world)).then(|| Note::new(&notes::STALLED, [now_us, waited_us]))
+        let unexcused_us = self.waited_us - self.excused_us;
+        (unexcused_us > now.patience_us()).then(|| Note::new(&notes::STALLED, [event.at_us, unexcused_us]))
+    }
+
+    fn excuse(&mut self) {
+        (self.excused_us, self.ballots) = (self.waited_us, 0);
     }
 
     /// The reason why progress cannot be demanded, if requests have waited for longer than a timeout.
-    pub(super) fn why_unknown(&self, config: &Config, world: &World<impl AnyPaxos>) -> Option<Note> {
-        self.0.filter(|wait| world.kernel().now_us() - wait.began_us > timeout_us(config)).and_then(|_| obstacle(config, world))
+    pub(super) fn why_unknown(&self, now: &Conditions<'_, impl AnyPaxos>) -> Option<Note> {
+        let waited_us = self.waited_us + now.world.kernel().now_us().saturating_sub(self.open_at_us?);
+        let loss = || self.has_lost_messages.then(|| Note::new(&notes::LOST_MESSAGES, []));
+        if waited_us > now.timeout_us() { now.obstacle().or_else(loss) } else { None }
     }
 }
 
@@ -83,59 +97,64 @@ fn is_fault(event: &Event) -> bool {
     }
 }
 
-fn timeout_us(config: &Config) -> u64 {
-    if config.is_single() { config.settings.ballot_timeout_us } else { config.settings.election_timeout_us_min }
-}
+impl<D: AnyPaxos> Conditions<'_, D> {
+    fn timeout_us(&self) -> u64 {
+        let settings = &self.config.settings;
+        if self.config.is_single() { settings.ballot_timeout_us } else { settings.election_timeout_us_min }
+    }
 
-/// The longest wait that needs no fault to explain it.
-fn patience_us(config: &Config, world: &World<impl AnyPaxos>) -> u64 {
-    let settings = &config.settings;
-    if config.is_single() {
-        let longest_ballot_us = settings.ballot_timeout_us + (settings.backoff_us << BALLOTS_PER_PROPOSER);
-        return 2 * BALLOTS_PER_PROPOSER * longest_ballot_us;
+    /// The longest wait that needs no fault to explain it.
+    fn patience_us(&self) -> u64 {
+        let settings = &self.config.settings;
+        if self.config.is_single() {
+            let longest_ballot_us = settings.ballot_timeout_us + (settings.backoff_us << BALLOTS_PER_PROPOSER);
+            return 2 * BALLOTS_PER_PROPOSER * longest_ballot_us;
+        }
+        ELECTIONS * settings.election_timeout_us_max + self.search_us()
     }
-    ELECTIONS * settings.election_timeout_us_max + search_us(config, world)
-}
 
-/// The time in which a client finds the leader, although it first tries every server that is down.
-fn search_us(config: &Config, world: &World<impl AnyPaxos>) -> u64 {
-    let down = config.acceptor_ids().filter(|server| world.process(*server) != Process::Running).count() as u64;
-    (down + 2) * (config.settings.client_retry_us + config.settings.client_backoff_us)
-}
+    /// The time in which a client finds the leader, although it first tries every server that is down.
+    fn search_us(&self) -> u64 {
+        let down = self.config.acceptor_ids().filter(|server| self.world.process(*server) != Process::Running).count() as u64;
+        (down + 2) * (self.config.settings.client_retry_us + self.config.settings.client_backoff_us)
+    }
 
-/// A lasting fault or a setting that can prevent progress.
-fn obstacle(config: &Config, world: &World<impl AnyPaxos>) -> Option<Note> {
-    let (kernel, settings) = (world.kernel(), &config.settings);
-    let can_vote = |node: &NodeId| {
-        let is_up = matches!(world.process(*node), Process::Running | Process::Paused);
-        is_up && world.core(*node).acceptor().is_some_and(|acceptor| acceptor.is_voter)
-    };
-    let voters = config.acceptor_ids().filter(can_vote).count();
-    let needed = quorum(settings.prepare_quorum, config).max(quorum(settings.accept_quorum, config));
-    if voters < needed {
-        return Some(Note::new(&notes::NO_QUORUM, [voters as u64, needed as u64]));
+    /// A lasting fault or a setting that can prevent progress.
+    fn obstacle(&self) -> Option<Note> {
+        let Conditions { config, promises, world } = *self;
+        let (kernel, settings) = (world.kernel(), &config.settings);
+        let is_up = |node: &NodeId| matches!(world.process(*node), Process::Running | Process::Paused);
+        let voters = config.acceptor_ids().filter(|node| is_up(node) && !promises.has_lost_records(*node)).count();
+        let needed = quorum(settings.prepare_quorum, config).max(quorum(settings.accept_quorum, config));
+        if voters < needed {
+            return Some(Note::new(&notes::NO_QUORUM, [voters as u64, needed as u64]));
+        }
+        let is_hindered = |node: &NodeState| node.process == Process::Paused || node.slow.is_some() || node.clock.rate_ppm() != 0;
+        if let Some(node) = (0..world.hosts().len() as u16).find(|node| kernel.node(NodeId(*node)).is_some_and(is_hindered)) {
+            return Some(Note::new(&notes::NODE_FAULT, [node.into()]));
+        }
+        let delay_us = kernel.links.longest_delay_us();
+        let is_late = kernel.flights().any(|(_, flight)| flight.held || flight.due_us.saturating_sub(flight.sent_us) > delay_us);
+        if is_late || !kernel.links.troubled(kernel.now_us()).is_empty() {
+            return Some(Note::new(&notes::NETWORK_FAULT, []));
+        }
+        if config.is_single() && !settings.retries {
+            return Some(Note::new(&notes::NO_RETRIES, []));
+        }
+        let write_us = world.hosts().iter().map(|host| host.disk.longest_write_us(kernel.now_us())).max().unwrap_or(0);
+        let both_phases_us = delay_us.saturating_mul(4).saturating_add(write_us.saturating_mul(3));
+        (!self.has_time_for(both_phases_us, delay_us)).then(|| Note::new(&notes::TOO_HASTY, [both_phases_us]))
     }
-    let is_hindered = |node: &NodeState| node.process == Process::Paused || node.slow.is_some() || node.clock.rate_ppm() != 0;
-    if let Some(node) = (0..world.hosts().len() as u16).find(|node| kernel.node(NodeId(*node)).is_some_and(is_hindered)) {
-        return Some(Note::new(&notes::NODE_FAULT, [node.into()]));
-    }
-    let delay_us = kernel.links.longest_delay_us();
-    let is_late = kernel.flights().any(|(_, flight)| flight.held || flight.due_us.saturating_sub(flight.sent_us) > delay_us);
-    if is_late || !kernel.links.troubled(kernel.now_us()).is_empty() {
-        return Some(Note::new(&notes::NETWORK_FAULT, []));
-    }
-    if config.is_single() && !settings.retries {
-        return Some(Note::new(&notes::NO_RETRIES, []));
-    }
-    let write_us = world.hosts().iter().map(|host| host.disk.longest_write_us(kernel.now_us())).max().unwrap_or(0);
-    let both_phases_us = delay_us.saturating_mul(4).saturating_add(write_us.saturating_mul(3));
-    let has_time = if config.is_single() {
-        let contenders = u64::from(config.clients.div_ceil(2));
-        settings.ballot_timeout_us > both_phases_us && settings.backoff_us / contenders.max(1) >= both_phases_us
-    } else {
+
+    fn has_time_for(&self, both_phases_us: u64, delay_us: u64) -> bool {
+        let (settings, cluster) = (&self.config.settings, self.world.plan().cluster);
+        if self.config.is_single() {
+            let waits = |n: &u16| self.world.history().latest(cluster.client(*n)).any(|operation| operation.returned.is_none());
+            let pairs = (0..cluster.clients).filter(waits).count().div_ceil(2).max(1) as u64;
+            return settings.ballot_timeout_us > both_phases_us && settings.backoff_us / pairs >= both_phases_us;
+        }
         settings.election_timeout_us_min > both_phases_us.max(delay_us.saturating_add(settings.heartbeat_us))
             && settings.client_retry_us > both_phases_us
-            && settings.client_deadline_us >= search_us(config, world)
-    };
-    (!has_time).then(|| Note::new(&notes::TOO_HASTY, [both_phases_us]))
+            && settings.client_deadline_us >= self.search_us()
+    }
 }

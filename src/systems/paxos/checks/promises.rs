@@ -17,13 +17,15 @@ encode_fields!(Promises(records => items(records)));
 #[derive(Clone, Debug)]
 struct Record {
     highest: Ballot,
+    /// Whether the acceptor has ever started with an empty or damaged disk.
+    has_lost_records: bool,
     /// The event at which `highest` began to count.
     since: EventId,
     /// Promises and votes that do not count yet, each with the number of writes that must be complete.
     unsaved: VecDeque<(u32, Observation)>,
 }
 
-encode_fields!(Record { highest, unsaved => list(unsaved.iter().map(|(_, unsaved)| parts(unsaved))); skip since });
+encode_fields!(Record { highest, has_lost_records, unsaved => list(unsaved.iter().map(|(_, unsaved)| parts(unsaved))); skip since });
 
 /// The ballot of a promise or a vote, and the proposal of a vote.
 fn parts(observation: &Observation) -> (Ballot, Option<Proposal>) {
@@ -36,12 +38,19 @@ fn parts(observation: &Observation) -> (Ballot, Option<Proposal>) {
 
 impl Promises {
     pub(super) fn new(acceptors: u16) -> Promises {
-        Promises(vec![Record { highest: 0, since: EventId::NONE, unsaved: VecDeque::new() }; acceptors.into()])
+        Promises(vec![
+            Record { highest: 0, has_lost_records: false, since: EventId::NONE, unsaved: VecDeque::new() };
+            acceptors.into()
+        ])
     }
 
     /// The highest ballot that an acceptor has promised or voted in.
     pub(crate) fn highest(&self, acceptor: NodeId) -> Ballot {
         self.0[acceptor.index()].highest
+    }
+
+    pub(super) fn has_lost_records(&self, acceptor: NodeId) -> bool {
+        self.0[acceptor.index()].has_lost_records
     }
 
     /// The acceptors that may still vote in a ballot.
@@ -72,8 +81,9 @@ impl Promises {
     }
 
     /// Checks a restarted acceptor, and drops what its crash has undone. A write can survive a crash without ever completing.
-    pub(super) fn restart(&mut self, acceptor: &Acceptor, finder: &mut Finder<'_>) {
+    pub(super) fn restart(&mut self, acceptor: &Acceptor, has_lost_records: bool, finder: &mut Finder<'_>) {
         let record = &mut self.0[finder.node.index()];
+        record.has_lost_records |= has_lost_records;
         if acceptor.is_voter && acceptor.promised < record.highest {
             let note = finder.note(&notes::PROMISE_FORGOTTEN, [finder.node.0.into(), record.highest]);
             finder.report(PropertyId::PromisesKept, note, &[record.since]);

@@ -3,6 +3,7 @@
 use super::promises::Promises;
 use super::{Finder, PropertyId, notes};
 use crate::base::{Chunked, Encode, Encoder, EventId, Fingerprint};
+use crate::systems::paxos::core::acceptor::Acceptor;
 use crate::systems::paxos::core::value::{Ballot, Proposal, SlotNumber, Value};
 use crate::systems::replicated::quorum::NodeSet;
 
@@ -104,8 +105,9 @@ impl Votes {
 
 /// Checks.
 impl Votes {
-    pub(super) fn propose(&mut self, ballot: Ballot, proposal: Proposal, finder: &mut Finder<'_>) {
-        if let Some(other) = self.rivals(proposal).find(|other| other.ballot == ballot) {
+    pub(super) fn propose(&mut self, ballot: Ballot, proposal: Proposal, promises: &Promises, finder: &mut Finder<'_>) {
+        let possible = |other: &&Round| other.highest_ballot >= ballot;
+        if let Some(other) = self.rivals(proposal).take_while(possible).find(|other| other.ballot == ballot) {
             let node = finder.node.0.into();
             let note = match finder.is_single {
                 true => finder.note(&notes::TWO_PROPOSED, [node, ballot, proposal.value.word(), other.proposal.value.word()]),
@@ -113,7 +115,10 @@ impl Votes {
             };
             finder.report(PropertyId::OneValue, note, &[other.proposed_by]);
         }
-        self.begin_round(ballot, proposal, finder.event.id);
+        let at = self.begin_round(ballot, proposal, finder.event.id);
+        if self.round(at).highest_ballot > ballot {
+            self.check_safe(self.round(at), promises, finder);
+        }
     }
 
     /// Returns the index of the round. A repeated proposal continues its round.
@@ -159,9 +164,12 @@ impl Votes {
         completes_quorum
     }
 
-    /// A vote is safe if no lower ballot has chosen another value or still can. A lower ballot may also get its first vote later
+    /// A vote is safe if no lower ballot has chosen another value or still can. A lower ballot may also make its proposal later
     /// or, after a broken promise, its quorum.
     fn check_safe(&self, round: &Round, promises: &Promises, finder: &mut Finder<'_>) {
+        if finder.violations.has(PropertyId::SafeVotes) {
+            return;
+        }
         let pairs = self.rivals(round.proposal).filter(|rival| rival.ballot != round.ballot);
         let mut pairs = pairs.map(|rival| if rival.ballot < round.ballot { (rival, round) } else { (round, rival) });
         let Some((lower, higher)) =
@@ -188,6 +196,15 @@ impl Votes {
                 false => finder.note(&notes::TWO_CHOSEN_IN_SLOT, [slot, round.ballot, first.ballot]),
             };
             finder.report(PropertyId::Agreement, note, first.chosen.map(|(_, event)| event).as_slice());
+        }
+    }
+
+    /// Checks that a restarted acceptor still has each of its votes, or a later one in that slot.
+    pub(super) fn check_kept(&self, acceptor: &Acceptor, finder: &mut Finder<'_>) {
+        let is_gone = |round: &&Round| acceptor.votes.get(round.proposal.slot).is_none_or(|vote| vote.ballot < round.ballot);
+        if let Some(round) = self.rounds.iter().filter(|round| round.voters.contains(finder.node)).find(is_gone) {
+            let note = finder.note(&notes::VOTE_FORGOTTEN, [finder.node.0.into(), round.ballot]);
+            finder.report(PropertyId::PromisesKept, note, &[round.proposed_by]);
         }
     }
 

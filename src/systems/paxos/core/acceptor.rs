@@ -35,7 +35,7 @@ impl Acceptor {
 
     pub(super) fn recover(&mut self, disk: Vec<Slot<Record>>, out: &mut Output<'_>) {
         let has_disk = is_complete(&disk);
-        self.is_voter = self.config.rules.is_voter(has_disk, false);
+        self.is_voter = self.config.rules.is_voter(has_disk);
         if !has_disk {
             out.say(if self.is_voter { &notes::REJOINS } else { &notes::LOST_DISK }, []);
         }

@@ -39,6 +39,10 @@ pub(crate) struct Proposer {
     pub(crate) has_disk: bool,
     pub(crate) phase: Phase,
     pub(crate) ballot: Ballot,
+    /// The first ballot for the waiting requests.
+    first_ballot: Ballot,
+    /// Whether the latest ballot began after a backoff.
+    has_waited: bool,
     highest_seen: Ballot,
     /// The word of its request.
     pub(crate) wanted: Option<u64>,
@@ -55,8 +59,8 @@ pub(crate) struct Proposer {
 }
 
 encode_fields!(Proposer {
-    has_disk, phase => *phase as u8, ballot, highest_seen, wanted, promises, reported, proposal, votes, learned, failures,
-    waiting => list(waiting.iter().map(|op| op.n));
+    has_disk, phase => *phase as u8, ballot, first_ballot, has_waited, highest_seen, wanted, promises, reported, proposal, votes,
+    learned, failures, waiting => list(waiting.iter().map(|op| op.n));
     skip id, config
 });
 
@@ -68,6 +72,8 @@ impl Proposer {
             has_disk: true,
             phase: Phase::Idle,
             ballot: 0,
+            first_ballot: 0,
+            has_waited: false,
             highest_seen: 0,
             wanted: None,
             promises: NodeSet::new(),
@@ -142,6 +148,10 @@ impl Proposer {
         let Some(wanted) = self.wanted else { return };
         let index = self.id.0 - self.config.servers();
         let ballot = self.config.rules.next_ballot(self.highest_seen, index.into(), self.config.clients.into());
+        if self.phase == Phase::Idle {
+            self.first_ballot = ballot;
+        }
+        self.has_waited = self.phase == Phase::BackingOff;
         (self.ballot, self.highest_seen, self.phase) = (ballot, ballot, Phase::Preparing);
         (self.promises, self.reported, self.proposal) = (NodeSet::new(), None, None);
         out.say(&notes::PREPARES, [ballot, wanted]);
@@ -193,7 +203,8 @@ impl Proposer {
 
     /// A vote counts even if its ballot was given up: a quorum may have voted all the same.
     fn on_vote(&mut self, from: NodeId, vote: Vote, out: &mut Output<'_>) {
-        if self.phase == Phase::Idle || self.votes.get(&from).is_some_and(|known| known.ballot >= vote.ballot) {
+        let is_known = self.votes.get(&from).is_some_and(|known| known.ballot >= vote.ballot);
+        if self.phase == Phase::Idle || vote.ballot < self.first_ballot || is_known {
             return out.say(&notes::IGNORES_LATE, [from.0.into(), vote.ballot]);
         }
         self.votes.insert(from, vote);
@@ -216,6 +227,12 @@ impl Proposer {
             return out.say(&notes::IGNORES_LATE, [from.0.into(), ballot]);
         }
         out.say(&notes::IS_PREEMPTED, [ballot, from.0.into(), higher]);
+        // A ballot that follows a backoff is based on old news. If a busy rival has moved on meanwhile, another backoff would end
+        // the same way, and the proposer would starve.
+        if self.has_waited && self.promises.is_empty() {
+            self.failures = self.failures.saturating_add(1);
+            return self.prepare(out);
+        }
         self.give_up_ballot(out);
     }
 

@@ -16,7 +16,7 @@ mutants! {
     VoteKeepsPromise, "vote_keeps_promise", "promise_after_vote", "agreement", "a vote does not raise the promise";
     PromiseNotSaved, "promise_not_saved", "saves_promise", "agreement", "a promise is kept in memory only";
     RejoinsEmpty, "rejoins_empty", "is_voter", "agreement", "an acceptor that lost its disk votes again";
-    RejoinsAfterOneSlot, "rejoins_after_one_slot", "is_voter", "agreement", "a server that lost its disk sits out only one slot";
+    RejoinsAfterOneSlot, "rejoins_after_one_slot", "may_rejoin", "agreement", "a server that lost its disk sits out only one slot";
     EvenMajority, "even_majority", "majority", "agreement", "half of the acceptors count as a majority";
     DisjointQuorums, "disjoint_quorums", "prepare_quorum", "agreement", "the quorums of the two phases need not overlap";
     LeavesHoles, "leaves_holes", "value_for_hole", "paxos-progress", "a new leader leaves a slot without votes empty";
@@ -85,8 +85,8 @@ impl Rules {
 
 /// Acceptors.
 impl Rules {
-    /// An acceptor promises a ballot unless it has promised a higher one. It answers a repeated Prepare again (see Lamport 2001,
-    /// section 2.2).
+    /// An acceptor promises a ballot unless it has promised a higher one. Unlike the paper's acceptor, it also answers a repeated
+    /// Prepare (see Lamport 2001, section 2.2).
     pub fn may_promise(self, ballot: Ballot, promised: Ballot) -> bool {
         ballot >= promised
     }
@@ -116,16 +116,22 @@ impl Rules {
         true
     }
 
-    /// An acceptor that lost its disk never promises or votes again. Sitting out one slot is not enough, because a forgotten
-    /// promise covers all later slots (see Michael et al. 2017).
-    pub fn is_voter(self, has_disk: bool, has_sat_out_a_slot: bool) -> bool {
+    /// An acceptor that lost its disk must not promise or vote, because it may have forgotten a promise or a vote (see Chandra et
+    /// al. 2007, section 5.1).
+    pub fn is_voter(self, has_disk: bool) -> bool {
         if self.has(Mutant::RejoinsEmpty) {
             return true;
         }
-        if self.has(Mutant::RejoinsAfterOneSlot) {
-            return has_disk || has_sat_out_a_slot;
-        }
         has_disk
+    }
+
+    /// A server that lost its disk never votes again. Sitting out one slot is not enough, because a forgotten promise covers all
+    /// later slots (see Michael et al. 2017).
+    pub fn may_rejoin(self, has_sat_out_a_slot: bool) -> bool {
+        if self.has(Mutant::RejoinsAfterOneSlot) {
+            return has_sat_out_a_slot;
+        }
+        false
     }
 }
 
@@ -161,7 +167,7 @@ impl Rules {
     }
 
     /// A commit notice says only that slots are chosen. A follower may execute its own vote if that is from the notice's ballot,
-    /// and must fetch any other slot, since a vote in another ballot may be for another value (see Lamport 2001, section 2.3).
+    /// and must fetch any other slot, since a vote in another ballot may be for another value (see Lamport 2001, section 3).
     pub fn notice_covers(self, of_notice: Ballot, of_vote: Ballot) -> bool {
         if self.has(Mutant::NoticeWithoutBallot) {
             return true;

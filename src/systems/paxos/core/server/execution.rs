@@ -48,7 +48,7 @@ impl Server {
             }
         }
         let has_sat_out = self.sat_out.is_some_and(|slot| slot <= self.executed);
-        if !self.acceptor.is_voter && self.config.rules.is_voter(false, has_sat_out) {
+        if !self.acceptor.is_voter && self.config.rules.may_rejoin(has_sat_out) {
             self.acceptor.is_voter = true;
             out.say(&notes::REJOINS, []);
         }
