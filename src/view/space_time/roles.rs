@@ -5,7 +5,8 @@ use crate::base::{Fill, Note};
 /// Letter, fill and epoch of the role that a node has from this note on.
 pub fn role_of(note: &Note) -> Option<(char, Fill, u64)> {
     let (letter, fill) = note.kind.role?;
-    let epoch = note.kind.args.iter().position(|(name, _)| ["term", "fence"].contains(name)).and_then(|at| note.args.get(at));
+    let epoch =
+        note.kind.args.iter().position(|(name, _)| ["term", "ballot", "fence"].contains(name)).and_then(|at| note.args.get(at));
     Some((letter, fill, epoch.copied().unwrap_or_default()))
 }
 
