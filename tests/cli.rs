@@ -73,6 +73,20 @@ fn a_second_run_is_reported_beside_the_first() {
 }
 
 #[test]
+fn a_second_run_may_be_of_another_system() {
+    let run = ["run", "raft/leader-crash", "--until", "1s", "--set", "second.mode=multi", "--set", "second.system=paxos"];
+    let both = lines(&[&run[..], &["--json"]].concat());
+    for (which, system) in [("first", "raft"), ("second", "paxos")] {
+        let alone = lines(&[&run[..], &["--json", "--only", which]].concat()).pop().unwrap();
+        let results = both.iter().rfind(|line| line["run"] == which).unwrap();
+        assert_eq!((&results["fingerprint"], results["system"].as_str()), (&alone["fingerprint"], Some(system)));
+    }
+    let text = String::from_utf8(netsplit(&run).stdout).unwrap();
+    assert!(text.contains("Multi-Paxos: ") && text.contains("Server messages per decision"), "{text}");
+    unusable(&["run", "raft/leader-crash", "--set", "second.system=paxos"], "paxos cannot take the requests", "propose");
+}
+
+#[test]
 fn the_same_run_has_the_same_fingerprint_and_another_seed_another() {
     let fingerprint =
         |seed: &str| lines(&["run", "raft/first-election", "--seed", seed, "--json"]).pop().unwrap()["fingerprint"].clone();

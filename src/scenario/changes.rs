@@ -58,7 +58,8 @@ pub(crate) fn changes(original: &Plan, plan: &Plan) -> Vec<Change> {
         let (mut before, now) = (original.alone(run), plan.alone(run));
         if before.system != now.system {
             changes.push(Change::System(run));
-            before = Plan::new(&now.system, now.cluster.servers, now.seed);
+            // The scenario has no settings for that system.
+            before = Plan { mutants: Vec::new(), ..now.clone() };
         }
         changes.extend(changes_of_run(run, &before, &now));
     }

@@ -197,7 +197,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("branch.forked", "fork at {at}"),
     ("branch.found", "violation at {at}: {action}"),
     ("branch.shortest", "shortest violation at {at}: {action}"),
-    ("change.system", "Second run: {run}"),
+    ("change.system", "a second run ({run})"),
     ("change.servers", "Servers: {n}"),
     ("change.clients", "Clients: {n}"),
     ("change.token", "1 token"),

@@ -216,6 +216,17 @@ faults = [{ at = "900 ms", do = { cut = { links = ["S1, S2 -> S3"] } } }]"#;
 }
 
 #[test]
+fn raft_and_multi_paxos_get_the_same_requests_and_need_one_round_trip_for_each() {
+    let text =
+        text("", "").replace("store", "paxos").replace("\"cp\"", "\"multi\"").replace("put = 1", "put = 1, get = 1, cas = 1");
+    let lab = played(compiled(&text).plan, 3 * SECOND);
+    let asked =
+        |run| lab.with_focus(run, |lab| lab.operations(100)).into_iter().map(|row| (row.invoked_us, row.request, row.response));
+    assert!(asked(RunSide::First).count() > 5 && asked(RunSide::First).eq(asked(RunSide::Second)));
+    assert_eq!(RunSide::BOTH.map(|run| figure(&lab, run, "messages")), [Some(4_000); 2]);
+}
+
+#[test]
 fn a_view_of_one_system_says_that_the_other_lacks_it() {
     let lab = played(compiled(&text("view = \"replicas\"", "")).plan, 2 * SECOND);
     let label =
@@ -230,7 +241,7 @@ fn partners_are_the_systems_that_take_the_same_requests() {
     let titles = |plan: Plan| played(plan, 0).partners().into_iter().map(|partner| partner.title).collect::<Vec<_>>();
     let plan = compiled(&text("", "")).plan;
     let of_raft = titles(plan.alone(RunSide::First));
-    assert!(["CP store", "AP store"].iter().all(|title| of_raft.contains(&(*title).to_owned())), "{of_raft:?}");
+    assert_eq!(of_raft, ["Multi-Paxos", "CP store", "AP store", "Two-phase commit"]);
     assert!(titles(plan.alone(RunSide::Second)).contains(&"Raft".to_owned()));
     assert_eq!(titles(Plan::new("clock", 3, 1)), [""; 0]);
 }

@@ -80,7 +80,7 @@ export class Navigation {
 
   /** Applies the view settings that depend on the run. */
   async #lookAt(look: LookQuery, problems: Problem[] = []) {
-    const known = this.run.system?.views.find((each) => each === look.view);
+    const known = this.run.views.find((each) => each === look.view);
     await Promise.all([this.address.report(problems, look), known && this.look.setView(known)]);
   }
 

@@ -68,6 +68,11 @@ export class OpenRun {
     return this.lab !== null && this.failure === null && this.lab.cursor().playing;
   }
 
+  /** The ids of the views. A pair has those of both systems. */
+  get views() {
+    return this.system?.view_texts.map(({ id }) => id) ?? [];
+  }
+
   /** Whether a long task is running. */
   get busy() {
     return this.lab !== null && this.failure === null && this.lab.cursor().busy;

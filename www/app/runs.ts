@@ -158,7 +158,7 @@ export class Runs {
     this.#adopt(opened.value, lessonOf(opened.value) ?? (hadLesson ? untold(opened.value) : scenario));
     this.#startNodes();
     this.run.hasNoAddress = true;
-    void this.look.setView(view);
+    if (this.run.views.includes(view)) this.look.setView(view);
     opened.value.setSpeed(speed);
     if (by_event) opened.value.playByEvent();
     if (playing) this.time.play();

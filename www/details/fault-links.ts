@@ -106,7 +106,7 @@ function messageChoice(app: App) {
     h(
       "optgroup",
       { label: t("By type") },
-      kinds.map(({ name }, n) => h("option", { value: `${KIND}${n}` }, name)),
+      kinds.map(({ name, number }) => h("option", { value: `${KIND}${number}` }, name)),
     ),
   );
   const number = () => (control.value.startsWith(KIND) ? Number(control.value.slice(KIND.length)) : null);
@@ -116,7 +116,7 @@ function messageChoice(app: App) {
     /** The chosen messages' class, or empty for any. */
     get classOf(): string {
       const kind = number();
-      return kind === null ? control.value : (kinds[kind]?.class ?? "");
+      return kind === null ? control.value : (kinds.find((each) => each.number === kind)?.class ?? "");
     },
     get select() {
       return { class: CLASSES.find((name) => name === control.value) ?? null, kind: number() };

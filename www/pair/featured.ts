@@ -4,24 +4,11 @@ import type { App } from "../app/app.ts";
 import { replayWith } from "../app/run-again.ts";
 import type { FeaturedSetting, RunSummary, Which } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
-import { t } from "../ui/language.ts";
-import { openMenu } from "../ui/menu.ts";
-import { variantOf, withSetting } from "./plan.ts";
+import { withSetting } from "./plan.ts";
 
 /** @returns false after reporting an error */
 export const choose = (app: App, run: Which, { name, label, choices }: FeaturedSetting, value: number) =>
   replayWith(app, withSetting(app.run.need().plan(), run, { name, value }), `${label}: ${choices[value]}`);
-
-/** Offers the other values of a setting, each as a second run beside the open one. */
-export function openPairing(app: App, { name, label, value, choices }: FeaturedSetting, at: Element) {
-  const pairWith = (choice: string, other: number) => () => {
-    const plan = app.run.need().plan();
-    const pair = withSetting({ ...plan, second: variantOf(plan, "first") }, "second", { name, value: other });
-    void replayWith(app, pair, t("A second run gets the same faults. {setting}: {value}", { setting: label, value: choice }));
-  };
-  const items = choices.map((choice, n) => ({ label: choice, run: pairWith(choice, n) })).filter((_, n) => n !== value);
-  openMenu(t("Run side by side with"), items, at);
-}
 
 /** Offers every choice as a button, if one run of a pair has had a conflict for the setting to decide. */
 export function drawChoices(app: App, element: HTMLElement, replayed: () => void) {

@@ -7,6 +7,16 @@ import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import { unbroken } from "../ui/words.ts";
 
+/** The definitions of the figures per decision, by id. They have a line of their own. */
+const costs = (): Record<string, string> => ({
+  messages: t("A decision is a served request. Counts the messages between servers that requests caused."),
+  "all-messages": t("All messages between servers per decision, including heartbeats and elections."),
+  "decision-time": t("Mean time from a request's turn at its client to the answer."),
+});
+
+const figure = ({ id, label, value, text }: RunSummary["tally"][number]) =>
+  html`<div data-figure=${id} ?data-none=${!value} title=${costs()[id] ?? nothing}><dt>${label}</dt><dd>${text}</dd></div>`;
+
 class Results extends Part {
   setUp() {
     this.hidden = true;
@@ -27,13 +37,13 @@ class Results extends Part {
 
   #result({ run, name, tally, standing }: RunSummary) {
     const { look, run: open } = this.app;
-    const figures = tally.map(
-      ({ id, label, value, text }) => html`<div data-figure=${id} ?data-none=${!value}><dt>${label}</dt><dd>${text}</dd></div>`,
-    );
+    const figures = tally.filter(({ id }) => !(id in costs())).map(figure);
+    const perDecision = tally.filter(({ id }) => id in costs()).map(figure);
     return html`
       <div role="group" aria-label=${t("Results of {run}", { run: name })} ?data-offstage=${!look.showsBoth && run !== open.focus}>
         ${open.isPair ? html`<b class="result-name" aria-hidden="true">${name}</b>` : nothing}
         <dl class="tally">${figures}</dl>
+        ${perDecision.length > 0 ? html`<dl class="tally costs">${perDecision}</dl>` : nothing}
         ${standing && look.view === "cluster" ? this.#history(run, standing) : nothing}
       </div>`;
   }

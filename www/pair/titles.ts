@@ -8,7 +8,8 @@ import { addStage } from "../stage/split.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
-import { choose, openPairing } from "./featured.ts";
+import { choose } from "./featured.ts";
+import { pairingButton } from "./pairing.ts";
 import { runButton } from "./switch.ts";
 
 /** The least width for two stages, in logical pixels. */
@@ -53,17 +54,11 @@ class Titles extends Part {
           // A lesson's own switches take the place of these.
           !this.app.lab?.lessonParts()?.switches.length && [
             ...row.featured.map((setting) => this.#choice(row, setting)),
-            !isPair && row.featured[0] && this.#pairing(row.featured[0]),
+            !isPair && (row.featured[0] ?? this.app.lab?.partners()[0]) && pairingButton(this.app),
           ],
         ),
       ),
     );
-  }
-
-  #pairing(setting: FeaturedSetting) {
-    const onclick = () => openPairing(this.app, setting, button);
-    const button = h("button", { type: "button", key: "pairing", class: "pairing", onclick }, t("Side by side…"));
-    return button;
   }
 
   #choice({ run, name: title }: RunSummary, setting: FeaturedSetting) {

@@ -2,6 +2,7 @@
 
 import { replayWith, runAgain } from "../app/run-again.ts";
 import type { Lab, NoticeRow, RulesText, SystemText, Which } from "../netsplit.js";
+import { pairingButton, unpairingButton } from "../pair/pairing.ts";
 import { type Setting, variantOf, withSetting } from "../pair/plan.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { numbers, t } from "../ui/language.ts";
@@ -59,6 +60,7 @@ class Settings extends TabPart {
       const settings = lab.rules().settings.filter(({ name }) => !node || own[node.id]?.includes(name));
       return [
         h("p", null, t("Changing a setting restarts the scenario with the same seed and replays your actions.")),
+        h("p", { class: "pairing-row" }, this.app.run.isPair ? unpairingButton(this.app) : pairingButton(this.app)),
         noticeOf("behaviour", lab.notices()),
         nodes.length > 0 && this.#scope(nodes, plan),
         !node && this.#group(this.app.run.isPair ? t("Cluster of both runs") : t("Cluster"), clusterFields(plan, lab)),

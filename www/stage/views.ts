@@ -75,7 +75,7 @@ class Views extends Part {
   }
 
   #key(event: KeyboardEvent) {
-    const views = this.app.run.system?.views ?? [];
+    const { views } = this.app.run;
     const way = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (!way) return;
     const to = views.at((views.indexOf(this.app.look.view) + way) % views.length);

@@ -3,7 +3,7 @@
 import { html } from "lit-html";
 import type { App } from "../app/app.ts";
 import { ruleCode, rulesOf, ruleWords } from "../details/rule-code.ts";
-import type { EventRow, RuleSource as Rule } from "../netsplit.js";
+import type { EventRow, MutantRow, RuleSource as Rule } from "../netsplit.js";
 import { openDialog } from "../ui/dialog.ts";
 import { t } from "../ui/language.ts";
 import { button } from "../ui/templates.ts";
@@ -11,7 +11,9 @@ import { time } from "../ui/words.ts";
 
 export function openWhy(app: App, event: EventRow) {
   const notes = event.notes.filter((note) => note.text !== event.text);
-  const rules = [...decided(app, event)].flatMap(([protocol, names]) => told(app, protocol, names));
+  const run = event.id.startsWith("second:") ? "second" : "first";
+  const { broken = [] } = app.lab?.summaries().find((summary) => summary.run === run) ?? app.run.system ?? {};
+  const rules = [...decided(app, event)].flatMap(([protocol, names]) => told(app, protocol, names, broken));
   openDialog(
     t("Why?"),
     (close) => html`
@@ -46,25 +48,25 @@ function caused(app: App, event: EventRow, close: () => void) {
   return html`<h3>${t("Caused by")}</h3><p>${time(cause.at_us)} ${cause.text}</p>${button(t("Go there"), go)}`;
 }
 
-function told(app: App, protocol: string, names: string[]) {
+function told(app: App, protocol: string, names: string[], broken: MutantRow[]) {
   const { source = "", rules = [] } = rulesOf(app, protocol) ?? {};
-  return withBroken(app, names, rules).map((name) => {
+  return withBroken(names, rules, broken).map((name) => {
     const rule = rules.find((each) => each.name === name);
-    return rule ? tell(app, rule, source) : html`<p>${t("Decided by the rule")} <code>${name}</code></p>`;
+    return rule ? tell(rule, source, broken) : html`<p>${t("Decided by the rule")} <code>${name}</code></p>`;
   });
 }
 
 /** Lists after each rule any broken rule that it uses. */
-function withBroken(app: App, names: string[], rules: Rule[]) {
-  const broken = (app.run.system?.broken ?? []).map((mutant) => mutant.rule);
+function withBroken(names: string[], rules: Rule[], mutants: MutantRow[]) {
+  const broken = mutants.map((mutant) => mutant.rule);
   const used = broken.filter((name) =>
     rules.some((rule) => names.includes(rule.name) && rule.right.some((text) => text.includes(`self.${name}(`))),
   );
   return [...new Set([...names, ...used])];
 }
 
-function tell(app: App, rule: Rule, source: string) {
-  const mutant = app.run.system?.broken.find((each) => rule.wrong.some((wrong) => wrong.mutant === each.id));
+function tell(rule: Rule, source: string, broken: MutantRow[]) {
+  const mutant = broken.find((each) => rule.wrong.some((wrong) => wrong.mutant === each.id));
   const wrong = rule.wrong.find((each) => each.mutant === mutant?.id);
   return html`
     <h3>${t("The rule")} <code>${rule.name}</code></h3>

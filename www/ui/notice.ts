@@ -59,10 +59,10 @@ function choose(app: App, select: string) {
 }
 
 /** The parts of the query that the open run does not have. */
-function unlike({ run: { system } }: App, { view, select }: LookQuery): Problem[] {
+function unlike({ run: { system, views } }: App, { view, select }: LookQuery): Problem[] {
   const problems: Problem[] = [];
   if (!system) return problems;
-  if (view && !system.views.some((each) => each === view)) problems.push({ name: "view", value: view, known: system.views });
+  if (view && !views.some((each) => each === view)) problems.push({ name: "view", value: view, known: views });
   const [, nodes] = /^node:(.*)/.exec(select ?? "") ?? [];
   const there =
     nodes?.split(",").every((node) => system.nodes.some(({ id }) => String(id) === node)) ?? SELECTABLE.test(select ?? "");

@@ -1,6 +1,8 @@
 //! The other systems that can run beside a single run.
 
 use crate::base::RunSide;
+use crate::base::sorted::sort_few;
+use crate::contract::inspect::SystemInfo;
 use crate::contract::pair::part;
 use crate::contract::run::Run;
 use crate::lab::playback::Playback;
@@ -23,13 +25,16 @@ pub struct Partner {
 
 impl Playback {
     /// The other systems that take the first run's plan and requests. A system is listed once for each name that
-    /// one of its settings can give it.
+    /// one of its settings can give it. Those with the most verbs in common come first.
     pub fn partners(&self) -> Vec<Partner> {
         let plan = self.session().plan().alone(RunSide::First);
         let own = self.session().part(RunSide::First);
-        let shares_a_verb = |verbs: &[&str]| verbs.iter().any(|verb| own.info().verbs.contains(verb));
+        let shared_verbs = |info: &SystemInfo| info.verbs.iter().filter(|verb| own.info().verbs.contains(verb)).count();
+        let mut others = systems::systems();
+        others.retain(|info| info.id != plan.system && shared_verbs(info) > 0);
+        sort_few(&mut others, |a, b| shared_verbs(a) > shared_verbs(b));
         let mut partners: Vec<Partner> = Vec::new();
-        for info in systems::systems().into_iter().filter(|info| info.id != plan.system && shares_a_verb(info.verbs)) {
+        for info in others {
             let choices = info.choices.iter().flat_map(|(name, values)| {
                 (0..values.len() as i64).map(|value| vec![Setting { name: (*name).to_owned(), value }])
             });

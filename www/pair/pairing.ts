@@ -1,0 +1,59 @@
+/** The buttons that add a second run beside the open one, and remove it. */
+
+import type { App } from "../app/app.ts";
+import { replayWith } from "../app/run-again.ts";
+import type { Lab } from "../netsplit.js";
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+import { openMenu } from "../ui/menu.ts";
+import { variantOf, withSetting } from "./plan.ts";
+
+type Offer = { label: string; plan: object; said: string };
+
+export function pairingButton(app: App) {
+  const onclick = () => openPairing(app, button);
+  const button = h("button", { type: "button", key: "pairing", class: "pairing", onclick }, t("Side by side…"));
+  return button;
+}
+
+export function unpairingButton(app: App) {
+  const onclick = () => {
+    const plan = app.run.need().firstPlan();
+    if (plan) void replayWith(app, plan, t("The second run is removed"));
+  };
+  return h("button", { type: "button", key: "pairing", class: "pairing", onclick }, t("Remove the second run"));
+}
+
+function openPairing(app: App, at: Element) {
+  const lab = app.run.need();
+  const offers = [...otherValues(lab).filter(({ plan }) => opens(app, plan)), ...otherSystems(lab)];
+  const items = offers.map(({ label, plan, said }) => ({ label, run: () => void replayWith(app, plan, said) }));
+  if (items.length > 0) openMenu(t("Run side by side with"), items, at);
+  else app.caption.say(t("No other system takes the requests of this run."));
+}
+
+/** The other values of the first setting that the run offers beside its name. */
+function otherValues(lab: Lab): Offer[] {
+  const setting = lab.summaries()[0]?.featured[0];
+  if (!setting) return [];
+  const plan = lab.plan();
+  const offers = setting.choices.map((label, value) => ({
+    label,
+    plan: withSetting({ ...plan, second: variantOf(plan, "first") }, "second", { name: setting.name, value }),
+    said: t("A second run gets the same faults. {setting}: {value}", { setting: setting.label, value: label }),
+  }));
+  return offers.filter((_, value) => value !== setting.value);
+}
+
+const otherSystems = (lab: Lab): Offer[] =>
+  lab.partners().map(({ title, second }) => ({
+    label: title,
+    plan: { ...lab.plan(), second },
+    said: t("A second run gets the same faults: {run}", { run: title }),
+  }));
+
+function opens(app: App, plan: object) {
+  const tried = app.wasm.core?.open({ plan });
+  if (tried?.ok) tried.value.free();
+  return tried?.ok;
+}
