@@ -61,7 +61,7 @@ pub struct Overlay {
     pub phases: Vec<Phase>,
     /// A quantity over time: each change with its time in microseconds. The quantity starts at 0.
     pub curve: Vec<(u64, u32)>,
-    /// The quantity's name and its greatest value.
+    /// The quantity's name and its greatest value; empty if the system has no curve.
     pub curve_label: String,
 }
 

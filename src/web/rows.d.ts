@@ -1472,7 +1472,7 @@ export interface TimeBar {
     }>;
     /** A quantity over time: each change with its time in microseconds. The quantity starts at 0. */
     curve: Array<[number, number]>;
-    /** The quantity's name and its greatest value. */
+    /** The quantity's name and its greatest value; empty if the system has no curve. */
     curve_label: string;
   } | null;
 }

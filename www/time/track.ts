@@ -57,7 +57,7 @@ export const timeMarks = (): [Mark["shape"], string][] => [
  */
 export function track(bar: TimeBar, scale: Scale, width: number, lift: number): SVGElement[] {
   const { from, to, x } = scale;
-  const bandHeight = bar.overlay && lift === 0 ? THIN : HEIGHT;
+  const bandHeight = bar.overlay?.curve_label && lift === 0 ? THIN : HEIGHT;
   const bandStrip = { top: TOP + HEIGHT - bandHeight, height: bandHeight };
   const curve = drawCurve(bar.overlay?.curve ?? [], scale, { top: TOP - lift, height: bandStrip.top - TOP + lift });
   const visible = (us: number) => us >= from && us <= to;

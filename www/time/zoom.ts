@@ -151,8 +151,9 @@ class Zoom extends Part {
     const { from, to, x } = timeScale(this.app, width);
     const bar = lab.timeBar();
     const scale = { from, to: Math.min(to, this.#window.end), x };
-    this.#scrubber.classList.toggle("with-curve", bar.overlay !== null);
-    const lift = bar.overlay ? Number.parseFloat(getComputedStyle(this.#scrubber).getPropertyValue("--lift")) || 0 : 0;
+    const hasCurve = Boolean(bar.overlay?.curve_label);
+    this.#scrubber.classList.toggle("with-curve", hasCurve);
+    const lift = hasCurve ? Number.parseFloat(getComputedStyle(this.#scrubber).getPropertyValue("--lift")) || 0 : 0;
     redraw(this.#marks, [width, to, scale, bar, lift], () => track(bar, scale, width, lift));
     const met = timeMarks().filter(([name]) => this.#marks.querySelector(`.${name}`));
     redraw(this.#key, met, () =>

@@ -76,6 +76,13 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.ballots.never-learned.short", "no result"),
     ("paxos.ballots.backs-off", "waits before it retries"),
     ("paxos.ballots.backs-off.short", "waits"),
+    ("paxos.ballots.despite", "despite promise {n}"),
+    ("paxos.ballots.despite.short", "despite {n}"),
+    ("paxos.ballots.reply-lost", "reply lost"),
+    ("paxos.ballots.promised.short", "prom."),
+    ("paxos.ballots.ignores", "{proposer} ignores this vote"),
+    ("paxos.ballots.ignores.long", "{proposer} ignores {acceptor}'s vote for {value} in ballot {n}"),
+    ("paxos.ballots.not-chosen", "but it is not chosen"),
     ("paxos.ballots.idle", "no request"),
     ("paxos.ballots.gave-up", "gave up"),
     // Controls

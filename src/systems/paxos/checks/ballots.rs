@@ -29,6 +29,8 @@ pub(crate) struct Attempt {
     pub(crate) proposal: Option<Value>,
     /// The acceptor whose reported vote the proposer adopted.
     pub(crate) forced_by: Option<NodeId>,
+    /// The acceptors that voted, each with the highest ballot that it had promised by then. Only broken rules let that be a higher one.
+    pub(crate) voted_under: Vec<(NodeId, Ballot)>,
     /// Whether the proposer learned a value while this was its latest attempt.
     pub(crate) has_learned: bool,
     /// The names of the lost messages, each with the acceptor that sent it or was to receive it.
@@ -82,7 +84,7 @@ impl Ballots {
     }
 
     /// Records that an acceptor's promise or vote is on its disk, so that its reply leaves with this event.
-    pub(super) fn save(&mut self, acceptor: NodeId, saved: Observation, event: EventId) -> Option<()> {
+    pub(super) fn save(&mut self, acceptor: NodeId, saved: Observation, highest: Ballot, event: EventId) -> Option<()> {
         let attempt = match saved {
             Observation::Promised { ballot, .. } => {
                 let waits = |promise: &Promise| promise.acceptor == acceptor && promise.sent_by.is_none();
@@ -91,7 +93,9 @@ impl Ballots {
                 attempt
             }
             Observation::Voted { ballot, proposal } => {
-                self.latest(|attempt| (attempt.ballot, attempt.proposal) == (ballot, Some(proposal.value)))?
+                let attempt = self.latest(|attempt| (attempt.ballot, attempt.proposal) == (ballot, Some(proposal.value)))?;
+                attempt.voted_under.push((acceptor, highest));
+                attempt
             }
             _ => return None,
         };
@@ -152,6 +156,7 @@ impl Ballots {
             counted: Vec::new(),
             proposal: None,
             forced_by: None,
+            voted_under: Vec::new(),
             has_learned: false,
             lost: Vec::new(),
             steps: vec![event.id],

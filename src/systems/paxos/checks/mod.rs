@@ -142,7 +142,7 @@ impl Checks {
                 finder.report(PropertyId::Validity, finder.note(&notes::NOT_REQUESTED, [ballot]), &[]);
             }
             if is_single {
-                ballots.save(node, saved, event.id);
+                ballots.save(node, saved, promises.highest(node), event.id);
             }
         }
         let mut began = false;

@@ -6,6 +6,7 @@ use crate::base::NodeId;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Label, Sheet};
 use crate::drawing::scene::{Anchor, Role, Shape};
+use crate::systems::paxos::checks::votes::Round;
 use crate::systems::paxos::core::node::NodeKind;
 use crate::systems::paxos::core::proposer::{Phase, Proposer};
 use crate::systems::paxos::core::value::{DECREE, Value};
@@ -33,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
         let lines = lines(frame, node, proposer);
         let mut top = area.top + if pitch > PLAIN { pitch * (2 - lines.len()) as f64 / 2.0 } else { 0.0 };
         for line in lines {
-            line.draw(sheet, frame, Area { top, height: if pitch > PLAIN { pitch - 4.0 } else { PLAIN }, ..area });
+            line.draw(sheet, frame, Area { top, height: if pitch > PLAIN { pitch - 4.0 } else { PLAIN }, ..area }, is_left);
             top += pitch;
         }
         let sizes = [if pitch > 30.0 { 13.0 } else { 12.0 }, 12.0];
@@ -71,6 +72,7 @@ fn remarks(frame: &Frame<'_>, node: NodeId, proposer: &Proposer) -> Vec<String> 
     let received = |key: &str, n| vec![frame.counted(&format!("{key}.received"), n), frame.counted(key, n)];
     let mut own = frame.checks.ballots.attempts.iter().filter(|attempt| attempt.proposer == node).peekable();
     let has_lost_track = (frame.is_down(node) || proposer.wanted.is_none()) && own.peek().is_some();
+    let confirms = |round: &Round| round.chosen.is_some() && Some(round.proposal.value) == proposer.learned;
     match proposer.phase {
         _ if has_lost_track && !own.any(|attempt| attempt.has_learned) => words(&["never-learned", "never-learned.short"]),
         _ if frame.is_down(node) => Vec::new(),
@@ -80,12 +82,13 @@ fn remarks(frame: &Frame<'_>, node: NodeId, proposer: &Proposer) -> Vec<String> 
         Phase::BackingOff => words(&["backs-off", "backs-off.short"]),
         Phase::Idle if proposer.wanted.is_none() => words(&["idle"]),
         Phase::Idle if proposer.learned.is_none() => words(&["gave-up"]),
+        Phase::Idle if !frame.checks.votes.rounds(DECREE).any(confirms) => words(&["not-chosen"]),
         Phase::Idle => Vec::new(),
     }
 }
 
 impl Line {
-    fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
+    fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area, is_left: bool) {
         let is_boxed = area.height > PLAIN;
         let inner = if is_boxed { area.inset((area.height * 0.28).min(area.width * 0.05)) } else { area };
         let role = match self.accent {
@@ -98,7 +101,7 @@ impl Line {
             if self.accent.is_some() { label.bold() } else { label }
         };
         let key = Label::new(frame.word(self.key), if area.height > 30.0 { 13.0 } else { 12.0 }, Role::Muted);
-        let sizes = [area.height * 0.5, 12.0];
+        let sizes = [(area.height * 0.6).min(19.0), 12.0];
         let beside_key = fitting(sizes.map(value), inner.width - key.width() - 4.0, area.height);
         let has_key = beside_key.is_some();
         let Some(value) = beside_key.or_else(|| fitting(sizes.map(value), inner.width, area.height)) else { return };
@@ -107,6 +110,13 @@ impl Line {
             sheet.push(rounded(area, 6.0).filled(Role::Paper).outlined(role, width));
             sheet.reserve(area);
         }
+        // Without a box, the words stay together beside the proposer.
+        let used = value.width() + if has_key { key.width() + 4.0 } else { 0.0 };
+        let inner = if is_boxed {
+            inner
+        } else {
+            Area { left: if is_left { area.right() - used } else { area.left }, width: used, ..area }
+        };
         let y = area.middle().y;
         if has_key {
             sheet.write(&key, Point::new(inner.left, y), Anchor::Start);

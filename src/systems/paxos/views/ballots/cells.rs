@@ -20,6 +20,8 @@ pub(super) struct Cell<'a> {
     vote: Option<Value>,
     /// A higher ballot that the acceptor has promised without voting in this one.
     closed_by: Option<Ballot>,
+    /// A higher ballot that the acceptor had promised when it voted in this one.
+    broken_promise: Option<Ballot>,
     /// The name of the lost message that kept the acceptor or the proposer from going on.
     lost: Option<&'static str>,
     /// Whether its promise is part of the explanation, so that the report stays in view.
@@ -33,14 +35,17 @@ impl<'a> Cell<'a> {
         let vote = row.attempt.proposal.filter(|_| row.round.is_some_and(|round| round.voters.contains(acceptor)));
         let is_counted = row.attempt.counted.iter().any(|promise| promise.acceptor == acceptor);
         let candidates: &[&str] = match (vote, promise) {
+            (Some(_), _) if row.attempt.ended_us.is_some() => &[],
             (Some(_), _) => &["Accepted"],
             (None, Some(_)) if is_counted => &["Accept"],
             (None, Some(_)) => &["Promise", "Accept"],
             (None, None) => &["Prepare", "Accept"],
         };
+        let promised_then = row.attempt.voted_under.iter().find(|(voter, _)| *voter == acceptor).map(|(_, ballot)| *ballot);
         Cell {
             row,
             acceptor,
+            broken_promise: promised_then.filter(|ballot| *ballot > row.attempt.ballot),
             promise,
             vote,
             closed_by: closed_by(frame, story, row, acceptor).filter(|_| vote.is_none()),
@@ -117,21 +122,25 @@ impl<'a> Cell<'a> {
         let alone =
             details.iter().filter(|_| stands_out || !closed.is_empty()).map(|text| detail(Label::new("", 12.0, hue), text));
         let value = promise.reported.filter(|_| stands_out).map(|vote| Label::new(show::label(vote.value), 12.0, Role::Ink));
-        two.chain(alone).chain(value).chain(titles.clone()).collect()
+        let brief = Label::new(frame.word("promised.short"), 12.0, hue);
+        let both = details.first().map(|text| detail(Label::new("", 12.0, hue), &format!("{word}, {text}")));
+        two.chain(both).chain(alone).chain(value).chain(titles.clone()).chain([brief]).collect()
     }
 
     fn vote_labels(&self, frame: &Frame<'_>, value: Value, area: Area) -> Vec<Label> {
         let (name, ink) = (show::label(value), Role::OnEpoch);
         let size = (area.height * 0.32).clamp(12.0, 22.0).floor();
         let voted = |size| Label::new(frame.about("voted-for", value, 0), size, ink).bold();
-        let mut labels = Vec::new();
+        let despite =
+            |ballot| ["despite", "despite.short"].map(|key| voted(size.min(17.0)).line(frame.numbered(key, ballot), 12.0, ink));
+        let mut labels: Vec<Label> = self.broken_promise.into_iter().flat_map(despite).collect();
         if let Some(promise) = self.promise.filter(|_| self.explains) {
             for report in report_texts(frame, promise, "reported").into_iter().take(2) {
                 labels.push(Label::new(report, 12.0, ink).line(frame.about("voted-for", value, 0), size.min(17.0), ink).bold());
             }
         }
         let stacked = Label::new(frame.word("voted"), if size > 18.0 { 13.0 } else { 12.0 }, ink).line(&name, size, ink).bold();
-        labels.extend(self.lost_texts(frame).into_iter().take(1).map(|lost| voted(size.min(17.0)).line(lost, 12.0, ink)));
+        labels.extend(self.lost.map(|_| voted(size.min(17.0)).line(format!("× {}", frame.word("reply-lost")), 12.0, ink)));
         labels.extend([stacked, voted(12.0), Label::new(&name, 12.0, ink).bold(), Label::new(&name, 12.0, ink)]);
         labels.extend(name.chars().next().map(|initial| Label::new(initial, 12.0, ink).bold()));
         labels
@@ -155,6 +164,7 @@ impl<'a> Cell<'a> {
             parts.extend([frame.word("promised"), report.unwrap_or_else(|| frame.word("reported.none"))]);
         }
         parts.extend(self.vote.map(|value| frame.about("voted-for", value, 0)));
+        parts.extend(self.broken_promise.map(|ballot| frame.numbered("despite", ballot)));
         parts.extend(self.lost.map(|name| frame.say("lost", &[("message", name)])));
         parts.extend(self.closed_texts(frame).into_iter().next());
         let state = if parts.is_empty() { frame.word("nothing-yet") } else { parts.join(", ") };

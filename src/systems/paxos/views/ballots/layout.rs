@@ -75,7 +75,7 @@ impl Layout {
 
     /// The radius of a node that has room on both sides.
     fn radius(&self) -> f64 {
-        (self.table.top * 0.145).clamp(11.0, 50.0)
+        (self.table.top * if self.is_narrow { 0.12 } else { 0.145 }).clamp(11.0, 50.0)
     }
 
     fn place_servers(&mut self, frame: &Frame<'_>) {
@@ -85,29 +85,28 @@ impl Layout {
         self.nodes = (0..frame.config.servers()).map(|n| Placement { center: center(n), radius }).collect();
     }
 
-    /// Each proposer shares a slot with its card, which stands on the outer side.
+    /// Each proposer shares a slot with its card. Two proposers face each other, with their cards at the edges.
     fn place_proposers(&mut self, frame: &Frame<'_>) {
         let count = frame.config.clients;
-        let left = if count > 2 || self.is_narrow { 2.0 } else { self.table.left };
-        let right = if count > 2 || self.is_narrow { frame.options.width - 2.0 } else { self.table.right() };
-        let slot = ((right - left).max(frame.options.width * 0.7) / f64::from(count.max(1))).max(0.01);
-        let left = left.min(frame.options.width - 2.0 - slot * f64::from(count));
-        let radius = (self.radius() * 1.06).min((slot * 0.17).max(13.0)).min(slot * 0.42);
-        let gap = if radius < Placement::NAMED { 5.0 } else { 16.0 };
-        let width = (slot - 2.0 * radius - 2.0 * gap).clamp(0.0, if radius < Placement::NAMED { 150.0 } else { 184.0 });
-        let y = self.radius() * 1.06 + if radius < Placement::NAMED { 4.0 } else { 10.0 };
+        let edge = if self.is_narrow { 4.0 } else { 14.0 };
+        let left = if count > 2 || frame.options.width < 900.0 { edge } else { self.table.left.min(220.0) };
+        let slot = ((frame.options.width - edge - left) / f64::from(count.max(1))).max(0.01);
+        let radius = (self.radius() * 1.06).min((slot * 0.17).max(12.0)).min(slot * 0.42);
+        let (gap, above) = if radius < Placement::NAMED { (5.0, 5.0) } else { (14.0, 11.0) };
+        let widest = if self.is_narrow && count > 1 { 112.0 } else { (radius * 3.6).max(154.0) };
+        let width = (slot - 2.0 * radius - 1.6 * gap).clamp(0.0, widest);
+        let half_height = (self.radius() * 1.06).max(if self.table.top < 110.0 { 15.0 } else { 22.5 });
         for n in 0..count {
-            let outward = if n < count / 2 { -1.0 } else { 1.0 };
-            let middle = left + slot * (f64::from(n) + 0.5);
-            let shift = if count == 1 {
-                (middle + radius + gap + width - frame.options.width + 4.0).max(0.0)
-            } else {
-                (width + gap) / 2.0
+            let (start, reach) = (left + slot * f64::from(n), radius + gap + width);
+            let (x, side) = match (count, n) {
+                (1, _) => (self.table.middle().x.min(start + slot - reach), 1.0),
+                (2, 0) => (start + reach, -1.0),
+                (2, _) => (start + slot - reach, 1.0),
+                _ => (start + (slot - reach + radius) / 2.0, 1.0),
             };
-            let center = Point::new(middle - outward * shift, y);
+            let center = Point::new(x, self.radius() * 1.06 + above);
             self.nodes.push(Placement { center, radius });
-            let half = (self.radius() * 1.06).max(if self.table.top < 110.0 { 15.0 } else { 22.5 });
-            let card = Area::around(center.by(outward * (radius + gap + width / 2.0), 0.0), width / 2.0, half);
+            let card = Area::around(center.by(side * (reach - width / 2.0), 0.0), width / 2.0, half_height);
             self.cards.push(Area { top: card.top.max(1.0), ..card });
         }
     }
@@ -136,8 +135,8 @@ impl Layout {
         self.hidden_y = has_hidden.then_some(y + LINE / 2.0);
         y += if has_hidden { LINE } else { 0.0 };
         for row in &story.rows {
-            if let Some((forcing, _)) = story.forcing.filter(|_| self.has_mark && !is_tall) {
-                y += if row.is(Some(forcing)) { 0.85 * MARK_ROOM } else { 0.0 };
+            if let Some(forcing) = story.forcing.filter(|_| self.has_mark && !is_tall) {
+                y += if row.is(Some(forcing.row)) { 0.85 * MARK_ROOM } else { 0.0 };
                 y += if row.is(story.later) { 0.65 * MARK_ROOM } else { 0.0 };
             }
             self.rows.push((y + gap / 2.0, pitch - gap));

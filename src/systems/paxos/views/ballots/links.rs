@@ -14,6 +14,8 @@ use crate::words;
 
 /// The greatest number of links in use that are drawn.
 const LINKS_MAX: usize = 40;
+/// The part of a cut link's length at which its bar stands.
+const BAR_AT: f64 = 0.8;
 
 pub(super) struct Network {
     /// The sides of the partition, or of the one that the user is drawing.
@@ -53,18 +55,27 @@ impl Network {
         }
         self.draw_links_in_use(sheet, frame, story, layout);
         for link in self.faults.iter().take(10 * LINKS_MAX) {
-            let (object, (from, to)) = (Selectable::Link(link.from, link.to), layout.ends(link.from, link.to, 2.0));
-            let (role, width) = frame.highlight(|| object.id()).unwrap_or((Role::Line, 1.2));
-            let line = Shape::line(from, to).stroked(role, width, Dash::Dashed);
+            // A link that is cut both ways is one line, whose bar stands in front of the acceptor.
+            let is_severed = link.cut && self.faults.iter().any(|back| back.cut && (back.from, back.to) == (link.to, link.from));
+            if is_severed && link.from < link.to {
+                continue;
+            }
+            let object = Selectable::Link(link.from, link.to);
+            let (from, to) = layout.ends(link.from, link.to, if is_severed { 0.0 } else { 2.0 });
+            let (role, width) = frame.highlight(|| object.id()).unwrap_or((Role::Line, 1.0));
+            let strength = if frame.is_down(link.from) || frame.is_down(link.to) { 0.3 } else { 0.8 };
+            let line = Shape::line(from, to).stroked(role, width, Dash::Dashed).faded(strength);
             sheet.push(frame.named(line, object, || words::link_label(frame.options.lang, link, &frame.names)));
             if link.cut {
-                let (at, across) = (from.towards(to, 0.8), from.direction(to).right());
-                sheet.push(Shape::line(at.along(across, -7.0), at.along(across, 7.0)).outlined(Role::Ink, 3.0));
+                let (at, across, arm) =
+                    (from.towards(to, BAR_AT), from.direction(to).right(), (layout.table.top / 36.0).min(7.0));
+                sheet.push(Shape::line(at.along(across, -arm), at.along(across, arm)).outlined(Role::Ink, 2.5).faded(strength));
             }
         }
     }
 
-    /// Draws a hairline to each acceptor that has answered a proposer's latest ballot, and under each message.
+    /// Draws a hairline to each acceptor that has answered a proposer's latest ballot, and under each message. Before the first
+    /// ballot, it draws all links.
     fn draw_links_in_use(&self, sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
         if usize::from(frame.config.clients) * usize::from(frame.config.servers()) > LINKS_MAX {
             return;
@@ -75,7 +86,8 @@ impl Network {
                 let joins = |from, to| [(from, to), (to, from)].contains(&(server, proposer));
                 let has_answered =
                     latest.is_some_and(|row| row.attempt.promise(server).is_some() || row.voters().contains(server));
-                let is_used = has_answered || frame.messages.iter().any(|message| joins(message.from, message.to));
+                let is_used =
+                    story.rows.is_empty() || has_answered || frame.messages.iter().any(|message| joins(message.from, message.to));
                 if !is_used || self.separates(server, proposer) || self.faults.iter().any(|link| joins(link.from, link.to)) {
                     continue;
                 }
@@ -129,9 +141,11 @@ impl Network {
             sheet.label(&label, &places.map(|(x, y, anchor)| (Point::new(x, y), anchor)));
         }
         let mut written: Vec<String> = Vec::new();
-        for link in self.faults.iter().take(LINKS_MAX) {
+        let is_in_use = |link: &&LinkView| !frame.is_down(link.from) && !frame.is_down(link.to);
+        for link in self.faults.iter().rev().filter(is_in_use).take(LINKS_MAX) {
             let (fault, (from, to)) = (words::link_fault(lang, link, &frame.names), layout.ends(link.from, link.to, 2.0));
-            let places = [0.5, 0.35, 0.65].map(|part| (from.towards(to, part), Anchor::Middle));
+            let parts = if link.cut { [0.7, 0.62, 0.5] } else { [0.5, 0.35, 0.65] };
+            let places = parts.map(|part| (from.towards(to, part), Anchor::Middle));
             if !written.contains(&fault) && sheet.label(&Label::new(&fault, 12.0, Role::Muted), &places).is_some() {
                 written.push(fault);
             }

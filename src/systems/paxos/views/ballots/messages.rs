@@ -18,7 +18,7 @@ const GLYPHS_MAX: usize = 150;
 const START: f64 = 0.25;
 /// The part of its time after which a lost message is shown as lost, and the part of its way that it has then covered.
 const VANISHES: f64 = 0.85;
-const LOST_AT: f64 = 0.65;
+const LOST_AT: f64 = 0.75;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     if frame.messages.len() > GLYPHS_MAX {

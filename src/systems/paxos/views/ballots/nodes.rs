@@ -19,8 +19,14 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
         let place = layout.nodes[node.index()];
         draw_rings(sheet, frame, node, place);
         draw_circle(sheet, frame, node, place);
-        if place.radius >= 10.0 && !frame.is_down(node) {
-            let width = if node.0 < frame.config.servers() { layout.column - 2.0 } else { 2.0 * place.radius + 8.0 };
+        // On a very low stage, the messages need the room below the proposers.
+        let has_room = place.radius >= 10.0 && (node.0 < frame.config.servers() || layout.table.top >= 100.0);
+        if has_room && !frame.is_down(node) {
+            let width = if node.0 < frame.config.servers() {
+                layout.column - 2.0
+            } else {
+                (2.0 * place.radius + 8.0).max(3.3 * place.radius)
+            };
             draw_capsule(sheet, frame, node, place, width);
         }
     }

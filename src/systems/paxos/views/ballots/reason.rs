@@ -1,8 +1,9 @@
 //! The reason for a later proposal: the acceptors in both quorums, the vote that forces the value, and the promise that reports it.
 
 use super::layout::{LINE, Layout};
-use super::story::Story;
+use super::story::{Forcing, Story};
 use super::{Frame, fitting, rounded, runs};
+use crate::base::NodeId;
 use crate::contract::inspect::FieldValue;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Head, Label, Sheet};
@@ -15,7 +16,7 @@ pub(super) fn draw_overlap(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'
     let is_shown = [story.earlier, story.later].iter().all(|row| row.is_some_and(|row| story.position(row).is_some()));
     let Some(overlap) = story.overlap().filter(|_| is_shown) else { return };
     let Placement { center, radius } = layout.nodes[0];
-    let last = layout.cell(story.rows.len() - 1, crate::base::NodeId(0));
+    let last = layout.cell(story.rows.len() - 1, NodeId(0));
     let bottom = layout.overlap_y.map_or(last.bottom() + 2.0, |y| y + LINE / 2.0 + layout.padding / 3.0);
     let top = center.y - radius * 1.2 - 1.0;
     let mut widest: Option<Area> = None;
@@ -35,7 +36,7 @@ pub(super) fn draw_overlap(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'
 
 /// Frames the forcing vote, names it, and draws an arrow to the promise that reports it.
 pub(super) fn draw_forcing_vote(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Option<()> {
-    let (row, acceptor) = story.forcing?;
+    let Forcing { row, acceptor, is_ignored } = story.forcing?;
     let (from, to) = (story.position(row)?, story.position(story.later?)?);
     let ring = (layout.padding * 0.45).max(1.5);
     let (vote, promise) = (layout.cell(from, acceptor).inset(-ring), layout.cell(to, acceptor));
@@ -55,7 +56,11 @@ pub(super) fn draw_forcing_vote(sheet: &mut Sheet, frame: &Frame<'_>, story: &St
         sheet.arrow(tip.by(0.0, -12.0), tip, Role::Ink, 2.0, Head::Filled);
     }
     let size = if vote.height < 50.0 { 12.0 } else { 13.0 };
-    let label = Label::new(frame.about("forces", row.vote()?.value, 0), size, Role::Paper).bold();
+    let text = match is_ignored {
+        true => frame.say("ignores", &[("proposer", &frame.name(story.later?.attempt.proposer))]),
+        false => frame.about("forces", row.vote()?.value, 0),
+    };
+    let label = Label::new(text, size, Role::Paper).bold();
     let (half_width, half_height) = (label.width() / 2.0 + 6.0, size - 3.0);
     let at = inside(frame, Point::new(tip.x, vote.top - half_height + 1.0), half_width);
     let pill = Area::around(at, half_width, half_height);
@@ -66,11 +71,11 @@ pub(super) fn draw_forcing_vote(sheet: &mut Sheet, frame: &Frame<'_>, story: &St
     })
 }
 
-/// Draws the promise that made a proposer adopt a value, as long as the proposer is still at that ballot.
+/// Draws the promise that reported the forcing vote, while its proposer waits for votes.
 pub(super) fn draw_report(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Option<()> {
-    let ((row, acceptor), attempt) = (story.forcing?, story.later?.attempt);
+    let (Forcing { row, acceptor, .. }, attempt) = (story.forcing?, story.later?.attempt);
     let proposer = attempt.proposer;
-    if frame.is_down(proposer) || frame.nodes[proposer.index()].epoch != Some(attempt.ballot) {
+    if attempt.ended_us.is_some() {
         return None;
     }
     let (node, source) = (layout.nodes[proposer.index()], layout.nodes[acceptor.index()]);
@@ -91,6 +96,7 @@ pub(super) fn draw_report(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_
         // The proposer's ballot stands below it.
         let short = if (from.x - to.x).abs() < (from.y - to.y) * 0.7 { 10.0 } else { 0.0 };
         sheet.arrow(from, to.along(to.direction(from), short), Role::Ink, width, Head::Filled);
+        (0..=20).for_each(|n| sheet.reserve(Area::around(from.towards(to, f64::from(n) / 20.0), 2.0, 2.0)));
     }
     let vote = row.vote()?;
     let title = frame.say("report.title", &[("acceptor", &frame.name(acceptor)), ("proposer", &frame.name(proposer))]);
@@ -98,8 +104,9 @@ pub(super) fn draw_report(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_
     let beside = |side: f64, down: f64| {
         (node.center.by(side * (node.radius + 16.0), down), if side < 0.0 { Anchor::End } else { Anchor::Start })
     };
-    let places = [beside(side, -26.0), beside(-side, 0.0), beside(side, 0.0), beside(side, 26.0)];
-    sheet.label(&label, &places[..if layout.is_narrow { 0 } else { 4 }]).map(|_| ())
+    let outside = (Point::new(start.x + side * 10.0, tip.y), beside(side, 0.0).1);
+    let places = [beside(side, -23.0), outside, beside(-side, 0.0), beside(side, -8.0)];
+    sheet.label(&label, &places).map(|_| ())
 }
 
 /// The same reason for screen readers.
@@ -111,8 +118,8 @@ pub(super) fn sentences(frame: &Frame<'_>, story: &Story<'_>) -> Vec<String> {
             frame.say("overlap.long", &[("nodes", &nodes)])
         }
     });
-    let forcing = story.forcing.zip(story.later).and_then(|((row, acceptor), later)| {
-        let text = frame.about("forces.long", row.vote()?.value, row.attempt.ballot);
+    let forcing = story.forcing.zip(story.later).and_then(|(Forcing { row, acceptor, is_ignored }, later)| {
+        let text = frame.about(if is_ignored { "ignores.long" } else { "forces.long" }, row.vote()?.value, row.attempt.ballot);
         Some(text.replace("{proposer}", &frame.name(later.attempt.proposer)).replace("{acceptor}", &frame.name(acceptor)))
     });
     overlap.into_iter().chain(forcing).collect()

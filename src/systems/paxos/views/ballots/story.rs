@@ -68,6 +68,27 @@ impl<'a> Row<'a> {
     }
 }
 
+/// A reported vote that decides a later proposal, or should have.
+#[derive(Clone, Copy)]
+pub(super) struct Forcing<'a> {
+    pub(super) row: Row<'a>,
+    pub(super) acceptor: NodeId,
+    /// Whether the proposer proposed another value, under a broken rule.
+    pub(super) is_ignored: bool,
+}
+
+impl<'a> Forcing<'a> {
+    /// The vote that an attempt has adopted, unless it has passed over another value in a higher ballot.
+    fn of(frame: &Frame<'a>, attempt: &Attempt) -> Option<Forcing<'a>> {
+        let reports = attempt.counted.iter().filter_map(|promise| Some((promise.acceptor, promise.reported?)));
+        let adopted = reports.clone().find(|(acceptor, _)| attempt.forced_by == Some(*acceptor));
+        let highest = reports.max_by_key(|(acceptor, vote)| (vote.ballot, attempt.forced_by == Some(*acceptor)))?;
+        let is_ignored = Some(highest.1.value) != attempt.proposal;
+        let (acceptor, vote) = if is_ignored { highest } else { adopted? };
+        Some(Forcing { row: Row::of_vote(frame, vote)?, acceptor, is_ignored })
+    }
+}
+
 /// What the table shows.
 pub(super) struct Story<'a> {
     /// In the order of their ballots, once [`Story::keep`] has been called.
@@ -82,8 +103,8 @@ pub(super) struct Story<'a> {
     pub(super) later: Option<Row<'a>>,
     /// A row below the ballot of `later` that has a quorum of votes, by the rules in force.
     pub(super) earlier: Option<Row<'a>>,
-    /// The vote that `later` has adopted: its row and its acceptor.
-    pub(super) forcing: Option<(Row<'a>, NodeId)>,
+    /// The vote behind the proposal of `later`.
+    pub(super) forcing: Option<Forcing<'a>>,
 }
 
 impl<'a> Story<'a> {
@@ -101,18 +122,16 @@ impl<'a> Story<'a> {
                     None => false,
                 };
                 let latest = |fits: &dyn Fn(&Attempt) -> bool| (0..attempts.len()).rev().find(|at| fits(&attempts[*at]));
-                let later = latest(&follows).or_else(|| latest(&|attempt| attempt.forced_by.is_some()));
+                let has_report = |attempt: &Attempt| attempt.counted.iter().any(|promise| promise.reported.is_some());
+                let later = latest(&follows).or_else(|| latest(&|attempt| attempt.proposal.is_some() && has_report(attempt)));
                 (earlier, later.map(|number| Row::new(frame, number)))
             }
         };
         let earlier = earlier.filter(|earlier| later.is_some_and(|later| earlier.attempt.ballot < later.attempt.ballot));
-        let forcing = later.and_then(|Row { attempt, .. }| {
-            let acceptor = attempt.forced_by?;
-            Some((Row::of_vote(frame, attempt.promise(acceptor)?.reported?)?, acceptor))
-        });
+        let forcing = later.and_then(|later| Forcing::of(frame, later.attempt));
         let latest = (0..attempts.len()).rev().take(ROWS_MAX).map(|number| Row::new(frame, number));
         let mut rows: Vec<Row<'a>> = Vec::new();
-        for row in [chosen, rival, later, forcing.map(|(row, _)| row), earlier].into_iter().flatten().chain(latest) {
+        for row in [chosen, rival, later, forcing.map(|forcing| forcing.row), earlier].into_iter().flatten().chain(latest) {
             if !rows.iter().any(|kept| row.is(Some(*kept))) {
                 rows.push(row);
             }

@@ -4,7 +4,7 @@ use super::cells::Cell;
 use super::layout::{LINE, Layout};
 use super::story::{Row, Story};
 use super::{Frame, fitting, hue, rounded, runs};
-use crate::base::NodeId;
+use crate::base::{NodeId, sorted};
 use crate::drawing::geometry::Point;
 use crate::drawing::lanes::{Label, Sheet};
 use crate::drawing::scene::{Anchor, Role};
@@ -84,7 +84,7 @@ fn draw_band(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &L
 fn draw_heading(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout, position: usize) {
     let (row, area) = (story.rows[position], layout.cell(position, NodeId(0)));
     let (ballot, width) = (row.attempt.ballot, layout.table.left - layout.margin - 2.0);
-    let height = area.height + 2.0 * layout.padding + if layout.is_narrow { 0.0 } else { 4.0 };
+    let height = area.height + 2.0 * layout.padding + if area.height < 44.0 { 0.0 } else { 6.0 };
     let (sign, role) = if story.is_violating(row) { ("!", Role::Violated) } else { ("✓", Role::Ink) };
     if layout.is_narrow {
         let number = |size| Label::new(ballot.to_string(), size, hue(ballot)).bold();
@@ -95,31 +95,47 @@ fn draw_heading(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout:
         return;
     }
     let title = frame.say("title", &[("n", &ballot.to_string()), ("node", &frame.name(row.attempt.proposer))]);
+    let title = if row.is_chosen() && height < 32.0 { format!("{title} {sign}") } else { title };
     let size = if area.height >= 60.0 { 14.0 } else { 12.0 };
     let mut label = Label::new(title, if area.height >= 44.0 { size + 3.0 } else { 13.0 }, hue(ballot)).bold().within(width);
-    let chosen = row.vote().filter(|_| row.is_chosen()).map(|vote| format!("{sign} {}", frame.about("chosen", vote.value, 0)));
-    // As many lines as fit, of which the last ones matter least.
-    let mut lines: Vec<(u8, String, Role)> = chosen.map(|text| (2, text, role)).into_iter().collect();
-    lines.extend((row.is(story.chosen) && is_unknown(frame)).then(|| (3, frame.word("unknown"), Role::Ink)));
-    lines.extend(counts(frame, story, row).into_iter().map(|(order, text)| (order, text, Role::Muted)));
-    lines.truncate(((height - label.height()) / (size * 1.25)) as usize);
-    crate::base::sorted::sort_by_key(&mut lines, |(order, ..)| *order);
-    for (order, text, role) in lines {
-        label = label.line(text, size, role);
-        label = if order == 2 { label.bold() } else { label }.within(width);
+    let mut remarks = remarks(frame, story, row);
+    remarks.truncate(((height - label.height()) / (size * 1.25)) as usize);
+    sorted::sort_by_key(&mut remarks, |(remark, _)| *remark);
+    for (remark, text) in remarks {
+        label = match remark {
+            Remark::Promises | Remark::Votes => label.line(text, size, Role::Muted),
+            Remark::Chosen => label.line(format!("{sign} {text}"), size, role).bold(),
+            Remark::Unknown => label.line(text, size, Role::Ink),
+        };
+        label = label.within(width);
     }
     sheet.write(&label, Point::new(layout.margin, area.middle().y), Anchor::Start);
 }
 
-/// The counts of a row's promises and votes, the more telling one first, each with its place among the lines.
-fn counts(frame: &Frame<'_>, story: &Story<'_>, row: Row<'_>) -> Vec<(u8, String)> {
-    let promised = frame.config.acceptor_ids().filter(|acceptor| row.attempt.promise(*acceptor).is_some()).count();
-    let promises = (0, frame.counted("promises", promised));
-    match row.voters().len() {
-        0 => vec![promises, (1, frame.word("no-votes"))],
-        votes if row.is_chosen() && !row.is(story.later) => vec![(1, frame.counted("votes", votes))],
-        votes => vec![(1, frame.counted("votes", votes)), promises],
+/// The kinds of line below a row's title, from top to bottom.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Remark {
+    Promises,
+    Votes,
+    Chosen,
+    Unknown,
+}
+
+/// The lines below a row's title, the most important one first.
+fn remarks(frame: &Frame<'_>, story: &Story<'_>, row: Row<'_>) -> Vec<(Remark, String)> {
+    let chosen = row.vote().filter(|_| row.is_chosen());
+    let mut remarks = Vec::from_iter(chosen.map(|vote| (Remark::Chosen, frame.about("chosen", vote.value, 0))));
+    if row.is(story.chosen) && story.rival.is_none() && is_unknown(frame) {
+        remarks.push((Remark::Unknown, frame.word("unknown")));
     }
+    let promised = frame.config.acceptor_ids().filter(|acceptor| row.attempt.promise(*acceptor).is_some()).count();
+    let promises = (Remark::Promises, frame.counted("promises", promised));
+    match row.voters().len() {
+        0 => remarks.extend([promises, (Remark::Votes, frame.word("no-votes"))]),
+        votes if row.is_chosen() && !row.is(story.later) => remarks.push((Remark::Votes, frame.counted("votes", votes))),
+        votes => remarks.extend([(Remark::Votes, frame.counted("votes", votes)), promises]),
+    }
+    remarks
 }
 
 /// Writes the sizes that the nodes wait for, left of the acceptors.

@@ -1,0 +1,106 @@
+//! The table of ballots: its pictures, what it says at the end of lessons, and its legibility in any run.
+
+use super::leases::last_picture;
+use super::legible::{assert_legible, texts};
+use super::pictures::golden;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::{Role, Scene};
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::library;
+use netsplit::scenario::verify::{ends_us, with_steps};
+use netsplit::sim::plan::{Cluster, Generator, Plan};
+use netsplit::systems::open;
+use netsplit::timeline::{Config, Session};
+use netsplit::words::Lang;
+
+const SIZES: [(f64, f64); 6] = [(1100.0, 600.0), (940.0, 440.0), (640.0, 300.0), (360.0, 280.0), (320.0, 220.0), (288.0, 180.0)];
+
+fn wide(id: &str) -> Scene {
+    last_picture(id, "ballots", &ViewOptions::sized(1100.0, 600.0))
+}
+
+fn says(scene: &Scene, text: &str) -> bool {
+    texts(scene).iter().any(|(content, _)| *content == text)
+}
+
+/// The sentence about an acceptor in an attempt, both counted from 0.
+fn cell(scene: &Scene, attempt: usize, acceptor: usize) -> &str {
+    scene.find(&format!("cell:{attempt}:{acceptor}")).and_then(|shape| shape.label.as_deref()).expect("it has a label")
+}
+
+/// Checks the pictures of a run at some moments, in every size and language.
+fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
+    let session = Session::open(plan, Config::default(), open).expect("it opens");
+    let mut lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
+    for at_us in (0..=8).map(|part| until_us * part / 8) {
+        lab.seek_time(at_us);
+        lab.work(&mut |_| false);
+        for ((width, height), lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::De)]) {
+            let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
+            let scene = lab.scene("ballots", &options).expect("Paxos has this view");
+            assert_legible(&scene, &format!("{what} at {at_us} us"));
+            let is_red = scene.shapes.iter().any(|shape| shape.fill == Some(Role::Violated));
+            assert!(!is_red || lab.session().run().fallen() > 0, "{what} at {at_us} us is red without a violation");
+            let ids = lab.session().run().nodes().into_iter().map(|node| format!("node:{}", node.id.0));
+            ids.for_each(|id| assert!(scene.find(&id).is_some(), "{what}: {id} is missing"));
+        }
+    }
+}
+
+#[test]
+fn one_vote_forces_the_chosen_value() {
+    let scene = wide("paxos/proposer-crashes");
+    for text in ["✓ Paris is chosen", "no node knows yet", "this vote forces Paris", "in both quorums", "never learned the result"] {
+        assert!(says(&scene, text), "{text}");
+    }
+    assert_eq!(cell(&scene, 0, 3), "Ballot 1 of P1, A4: Prepare lost, closed by promise 2");
+    assert_eq!(cell(&scene, 1, 2), "Ballot 2 of P2, A3: promised, reported its vote for Paris in ballot 1");
+    assert!(scene.label.contains("In both quorums: A3. A3's vote in ballot 1 forces P2 to propose Paris"), "{}", scene.label);
+    assert_eq!(scene.targets().iter().filter(|target| target.id.starts_with("message:")).count(), 5);
+    golden("ballots-forced", &scene, Theme::Light);
+}
+
+#[test]
+fn an_ignored_vote_on_a_phone() {
+    let options = ViewOptions { lang: Lang::De, ..ViewOptions::sized(360.0, 310.0) };
+    golden("ballots-ignored-dark-360", &last_picture("paxos/own-value", "ballots", &options), Theme::Dark);
+}
+
+#[test]
+fn each_prepare_closes_the_previous_ballot() {
+    golden("ballots-duel", &last_picture("paxos/dueling-proposers", "ballots", &ViewOptions::sized(940.0, 440.0)), Theme::Light);
+}
+
+#[test]
+fn the_table_shows_what_a_broken_rule_did() {
+    for (id, text) in [
+        ("paxos/own-value", "P2 ignores this vote"),
+        ("paxos/first-reported", "P3 ignores this vote"),
+        ("paxos/disjoint-quorums", "No acceptor is in both quorums"),
+        ("paxos/breaks-promise", "despite promise 2"),
+        ("paxos/promise-not-saved", "despite promise 2"),
+        ("paxos/even-majority", "but it is not chosen"),
+    ] {
+        assert!(says(&wide(id), text), "{id}: {text}");
+    }
+    assert!(!says(&wide("paxos/rejoins-empty"), "despite promise 2"), "that acceptor voted before it promised");
+}
+
+#[test]
+fn every_moment_of_every_scenario_is_legible() {
+    let ids = library::all().iter().map(|scenario| scenario.id.as_str()).filter(|id| id.starts_with("paxos/"));
+    for id in ids {
+        let lesson = library::compiled(id).expect("it exists").expect("it compiles");
+        assert_always_legible(with_steps(&lesson).expect("it runs"), ends_us(&lesson).expect("it runs"), id);
+    }
+}
+
+#[test]
+fn clusters_of_any_size_are_legible() {
+    for (servers, clients) in [(1, 1), (2, 4), (7, 3), (9, 4), (25, 2), (60, 9), (3, 0)] {
+        let mut plan = Plan::new("paxos", 1, Cluster { servers, clients });
+        plan.workload.generator = Some(Generator::default());
+        assert_always_legible(plan, 800_000, &format!("{servers} acceptors and {clients} proposers"));
+    }
+}
