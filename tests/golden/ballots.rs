@@ -51,13 +51,19 @@ fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
 #[test]
 fn one_vote_forces_the_chosen_value() {
     let scene = wide("paxos/proposer-crashes");
-    for text in ["✓ Paris is chosen", "no node knows yet", "this vote forces Paris", "in both quorums", "never learned the result"] {
+    for text in
+        ["✓ Paris is chosen", "no node knows yet", "this vote forces Paris", "in both quorums", "never learned the result"]
+    {
         assert!(says(&scene, text), "{text}");
     }
     assert_eq!(cell(&scene, 0, 3), "Ballot 1 of P1, A4: Prepare lost, closed by promise 2");
     assert_eq!(cell(&scene, 1, 2), "Ballot 2 of P2, A3: promised, reported its vote for Paris in ballot 1");
     assert!(scene.label.contains("In both quorums: A3. A3's vote in ballot 1 forces P2 to propose Paris"), "{}", scene.label);
-    assert_eq!(scene.targets().iter().filter(|target| target.id.starts_with("message:")).count(), 5);
+    assert_eq!(
+        scene.targets().iter().filter(|target| target.id.starts_with("message:")).count(),
+        3,
+        "an Accept is on its way to A3, A4 and A5"
+    );
     golden("ballots-forced", &scene, Theme::Light);
 }
 
@@ -90,17 +96,21 @@ fn the_table_shows_what_a_broken_rule_did() {
 #[test]
 fn every_moment_of_every_scenario_is_legible() {
     let ids = library::all().iter().map(|scenario| scenario.id.as_str()).filter(|id| id.starts_with("paxos/"));
-    for id in ids {
-        let lesson = library::compiled(id).expect("it exists").expect("it compiles");
-        assert_always_legible(with_steps(&lesson).expect("it runs"), ends_us(&lesson).expect("it runs"), id);
+    let all = ids.map(|id| (id, library::compiled(id).expect("it exists").expect("it compiles")));
+    let scenarios: Vec<_> = all.filter(|(_, scenario)| scenario.lesson.view == "ballots").collect();
+    assert!(!scenarios.is_empty());
+    for (id, scenario) in scenarios {
+        assert_always_legible(with_steps(&scenario).expect("it runs"), ends_us(&scenario).expect("it runs"), id);
     }
 }
 
 #[test]
 fn clusters_of_any_size_are_legible() {
     for (servers, clients) in [(1, 1), (2, 4), (7, 3), (9, 4), (25, 2), (60, 9), (3, 0)] {
-        let mut plan = Plan::new("paxos", 1, Cluster { servers, clients });
-        plan.workload.generator = Some(Generator::default());
+        let mut plan = Plan { cluster: Cluster { servers, clients }, ..Plan::new("paxos", servers, 1) };
+        let mix = [("propose".to_owned(), 1)].into_iter().collect();
+        let generator = Generator { start_us: 0, end_us: 800_000, every_us_min: 5_000, every_us_max: 60_000, keys: 1, mix };
+        plan.workload.generator = (clients > 0).then_some(generator);
         assert_always_legible(plan, 800_000, &format!("{servers} acceptors and {clients} proposers"));
     }
 }

@@ -40,9 +40,9 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
         let sizes = [if pitch > 30.0 { 13.0 } else { 12.0 }, 12.0];
         let remarks =
             remarks(frame, node, proposer).into_iter().flat_map(|text| sizes.map(|size| Label::new(&text, size, Role::Muted)));
-        if let Some(label) = fitting(remarks, area.width + 2.0, area.bottom() - top + 1.0) {
-            sheet.write(&label, Point::new(x, top + label.height() / 2.0), anchor);
-        }
+        remarks
+            .filter(|label| label.width() <= area.width + 2.0 && top + label.height() <= area.bottom() + 1.0)
+            .find_map(|label| sheet.label(&label, &[(Point::new(x, top + label.height() / 2.0 + 0.25), anchor)]));
     }
 }
 

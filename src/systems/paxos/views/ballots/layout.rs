@@ -124,7 +124,7 @@ impl Layout {
         let has_chosen = take(story.chosen.is_some() && !is_tall, LINE);
         let has_overlap = take(story.overlap().is_some() || is_tall, if is_tall { LINE + 8.0 } else { LINE });
         self.has_mark = take(story.forcing.is_some() && !is_tall, 1.5 * MARK_ROOM) || is_tall;
-        let has_hidden = (story.hidden > 0 || count * PITCH_MIN > free) && free - LINE >= 2.0 * PITCH_MIN;
+        let has_hidden = (story.hidden > 0 || count * PITCH_MIN > free) && free - LINE >= 3.0 * PITCH_MIN;
         free -= if has_hidden { LINE } else { 0.0 } + if is_tall { 8.0 } else { 0.0 };
         story.keep(((free / PITCH_MIN) as usize).max(1));
 
@@ -166,10 +166,10 @@ impl Layout {
     /// The ends of the line between two nodes, `lane` pixels to the right of its direction.
     pub(super) fn ends(&self, from: NodeId, to: NodeId, lane: f64) -> (Point, Point) {
         let [from, to] = [from, to].map(|node| self.nodes[node.index()]);
-        // A line ends near the top of the lower node, so that it does not cross that node's neighbors.
+        // The ends turn toward the other row of nodes, so that a flat line keeps clear of neighbors and cards.
         let aim = |node: Placement, other: Placement| {
             let toward = node.center.direction(other.center);
-            let steeper = if node.center.y > other.center.y { Point::default().direction(toward.by(0.0, -0.7)) } else { toward };
+            let steeper = Point::default().direction(toward.by(0.0, if node.center.y > other.center.y { -0.7 } else { 0.4 }));
             node.center.along(steeper, node.radius + 2.0)
         };
         let (start, end) = (aim(from, to), aim(to, from));

@@ -131,6 +131,8 @@ impl Network {
                     (area.right() - 2.0, above, Anchor::End),
                     (area.middle().x, above, Anchor::Middle),
                 ],
+                // Between two close proposers, the label could mean either.
+                false if layout.is_narrow => continue,
                 false => [
                     (area.left - 3.0, area.bottom() - 8.0, Anchor::End),
                     (area.right() + 3.0, area.bottom() - 8.0, Anchor::Start),

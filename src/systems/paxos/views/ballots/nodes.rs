@@ -25,7 +25,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
             let width = if node.0 < frame.config.servers() {
                 layout.column - 2.0
             } else {
-                (2.0 * place.radius + 8.0).max(3.3 * place.radius)
+                place.radius * if place.radius < Placement::NAMED { 2.5 } else { 3.3 }
             };
             draw_capsule(sheet, frame, node, place, width);
         }
@@ -60,7 +60,7 @@ fn draw_circle(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, Placement { c
     };
     sheet.push(frame.named(circle, Selectable::Node(node), || words::node_label(lang, view, &frame.names)));
     if status == NodeStatus::Crashed {
-        let (near, far) = if radius < 10.0 { (0.0, radius) } else { (radius * 0.72, radius * 1.2) };
+        let (near, far) = if radius < 10.0 { (0.0, radius) } else { ((radius * 0.72).max(11.0), (radius * 1.2).max(16.0)) };
         let arm = |turns| (center.along(direction_at(turns), near), center.along(direction_at(turns), far));
         sheet.push(Shape::hatch([0.125, 0.375, 0.625, 0.875].map(arm).into()).outlined(Role::Ink, line * 1.25));
     }
@@ -73,7 +73,9 @@ fn draw_circle(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, Placement { c
     let role = if status == NodeStatus::Running { words::word(lang, view.role.key) } else { words::status(lang, status) };
     let name = |size: f64| Label::new(frame.name(node), size.floor(), ink).bold();
     let titled = (radius >= Placement::TITLED).then(|| name(radius * 0.5).line(role, (radius * 0.3).floor().min(14.0), muted));
-    let labels = titled.into_iter().chain([name(radius * 0.62), Label::new(frame.name(node), 12.0, ink)]);
+    let plain =
+        [frame.name(node), frame.name(node).replace(|c: char| !c.is_ascii_digit(), "")].map(|text| Label::new(text, 12.0, ink));
+    let labels = titled.into_iter().chain([name(radius * 0.62)]).chain(plain);
     if let Some(label) = fitting(labels, 2.0 * radius - 2.0, 2.0 * radius) {
         sheet.write(&label, center.by(0.0, -(radius * 0.06).min(2.0)), Anchor::Middle);
     }

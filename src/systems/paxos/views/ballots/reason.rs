@@ -91,11 +91,13 @@ pub(super) fn draw_report(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_
         sheet.push(Shape::polyline([start].into_iter().chain(bend).collect()).outlined(Role::Ink, width));
         sheet.arrow(to.by(side, 0.0), tip, Role::Ink, width, Head::Filled);
         sheet.reserve(way);
+        sheet.reserve(Area::around(start.towards(corner, 0.5), 3.0, (start.y - corner.y) / 2.0));
     } else {
         let (from, to) = layout.ends(acceptor, proposer, 0.0);
-        // The proposer's ballot stands below it.
-        let short = if (from.x - to.x).abs() < (from.y - to.y) * 0.7 { 10.0 } else { 0.0 };
-        sheet.arrow(from, to.along(to.direction(from), short), Role::Ink, width, Head::Filled);
+        // The arrow stops short of the proposer's ballot.
+        let mut tips = (0..8).map(|steps| to.along(to.direction(from), 3.0 * f64::from(steps)));
+        let tip = tips.find(|tip| sheet.is_free(Area::around(*tip, 1.0, 1.0))).unwrap_or(to);
+        sheet.arrow(from, tip, Role::Ink, width, Head::Filled);
         (0..=20).for_each(|n| sheet.reserve(Area::around(from.towards(to, f64::from(n) / 20.0), 2.0, 2.0)));
     }
     let vote = row.vote()?;
@@ -105,7 +107,7 @@ pub(super) fn draw_report(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_
         (node.center.by(side * (node.radius + 16.0), down), if side < 0.0 { Anchor::End } else { Anchor::Start })
     };
     let outside = (Point::new(start.x + side * 10.0, tip.y), beside(side, 0.0).1);
-    let places = [beside(side, -23.0), outside, beside(-side, 0.0), beside(side, -8.0)];
+    let places = [beside(side, -28.0), beside(side, -23.0), outside, beside(-side, 0.0), beside(side, -8.0)];
     sheet.label(&label, &places).map(|_| ())
 }
 
