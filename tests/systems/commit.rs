@@ -1,6 +1,7 @@
 //! Two-phase commit: its costs, its recovery, its checks and its picture. Messages take 2 ms and writes 1 ms.
 
 use crate::common::{Planned, assert_fits, assert_unknown_after_a_gap, at, field, others, quiet, rough, run, trouble, workload};
+use crate::legible::texts;
 use netsplit::base::time::{MS, SECOND};
 use netsplit::base::{NodeId, Note};
 use netsplit::contract::inspect::FieldValue;
@@ -14,7 +15,7 @@ use netsplit::sim::plan::{
 use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
 use netsplit::systems::commit::ENTRY;
 use netsplit::systems::{ViewInput, open};
-use netsplit::words::{Lang, Names};
+use netsplit::words::{Lang, Names, side_letter};
 
 const C: NodeId = NodeId(0);
 const P1: NodeId = NodeId(1);
@@ -252,4 +253,12 @@ fn the_picture_of_any_run_fits_every_stage() {
             (0..frame % 7).for_each(|_| _ = run.step(&mut NoTrace));
         }
     }
+}
+
+#[test]
+fn the_picture_names_the_sides_of_a_partition_that_is_being_drawn() {
+    let options = ViewOptions { draft: Some(vec![vec![C, P1, CLIENT], vec![P2, P3]]), ..ViewOptions::sized(1100.0, 600.0) };
+    let scene = picture(&*run(&plan_of(3, &[]), MS), &options);
+    let count = |side| texts(&scene).iter().filter(|(text, _)| *text == side_letter(Lang::En, side)).count();
+    assert_eq!([0, 1].map(count), [2, 2]);
 }

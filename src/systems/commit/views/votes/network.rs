@@ -104,7 +104,13 @@ fn draw_server(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, center: Point
         NodeStatus::Running | NodeStatus::NotStarted => frame.has_lost_log(node).then(|| frame.text("log-lost", &[])),
         _ => Some(words::status(lang, status).to_owned()),
     };
-    let below = state.as_deref().unwrap_or(role);
+    // While the reader draws a partition, a server shows its side.
+    let side = frame.input.options.draft.iter().flatten().position(|side| side.contains(&node));
+    if let Some(side @ 1..) = side {
+        sheet.push(Shape::circle(center, radius).filled(Role::Epoch(1 + ((side - 1) % 3) as u8)).faded(0.25));
+    }
+    let side = side.map(|side| words::side_letter(lang, side));
+    let below = side.as_deref().or(state.as_deref()).unwrap_or(role);
     let is_inside = Text::width_of(below, Text::LEAST) <= radius * 1.8;
     let name =
         Label::new(frame.name(node), radius * 0.55, if is_down { Role::Muted } else { Role::Ink }).bold().within(radius * 2.0);
