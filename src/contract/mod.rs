@@ -7,6 +7,7 @@ pub mod consistency;
 pub mod corrections;
 pub(crate) mod cost;
 pub mod excerpts;
+pub(crate) mod holds;
 pub mod inspect;
 pub mod keys;
 pub(crate) mod mixed;

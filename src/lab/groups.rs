@@ -23,6 +23,12 @@ impl Groups {
         }
     }
 
+    /// Records a group in place of any that it contains.
+    pub(super) fn replace(&mut self, branch: BranchId, numbers: Vec<u32>) {
+        self.of.entry(branch).or_default().retain(|group| !group.iter().any(|n| numbers.contains(n)));
+        self.add(branch, numbers);
+    }
+
     /// Copies the parent's groups to a new branch, reduced to the interventions that it inherits.
     pub(super) fn inherit(&mut self, parent: BranchId, child: BranchId, inherited: &[Intervention]) {
         let is_there = |n: &u32| inherited.iter().any(|done| done.n == *n);

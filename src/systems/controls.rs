@@ -30,6 +30,23 @@ pub struct Controls {
     pub draw_past: &'static [(&'static str, DrawPast)],
     /// The system's phases and curve on the time bar, from the start of the run up to its present.
     pub overlay: fn(&dyn Run, Lang) -> Option<Overlay>,
+    /// The mode of a run, if the system's settings change its views or the page's words.
+    pub mode: fn(&dyn Run) -> Option<&'static Mode>,
+    /// Whether the toolbar offers to deliver every message by hand.
+    pub delivers_by_hand: bool,
+}
+
+/// What the page offers in one mode of a system.
+#[derive(Debug)]
+pub struct Mode {
+    /// The prefix of its texts. The text `<id>.page.<term>` replaces the page's usual words for that term.
+    pub id: &'static str,
+    /// The views among [`SystemInfo::views`](crate::contract::inspect::SystemInfo::views) that apply.
+    pub views: &'static [&'static str],
+    /// Whether a run that is not in a pair has its name above the stage and its tally below.
+    pub has_tally: bool,
+    /// The initial keys of the request form, which the clients get in turn. If empty, all clients start with the same key.
+    pub client_keys: &'static [&'static str],
 }
 
 /// Draws a view from the run at the cursor and its earlier events.
@@ -49,6 +66,8 @@ impl Controls {
         table_rows: |_| None,
         draw_past: &[],
         overlay: |_, _| None,
+        mode: |_| None,
+        delivers_by_hand: false,
     };
 }
 

@@ -210,6 +210,16 @@ pub fn entry(name: &str) -> Option<&'static Entry> {
     SYSTEMS.iter().copied().find(|entry| entry.id == name)
 }
 
+/// The mode of a run, if its system has modes.
+pub(crate) fn mode_of(run: &dyn Run) -> Option<&'static controls::Mode> {
+    (entry(run.info().id)?.controls.mode)(run)
+}
+
+/// The ids of the views that apply to a run.
+pub(crate) fn views_of(run: &dyn Run) -> &'static [&'static str] {
+    mode_of(run).map_or(run.info().views, |mode| mode.views)
+}
+
 /// The descriptions of all systems, in catalog order.
 pub fn systems() -> Vec<&'static SystemInfo> {
     SYSTEMS.iter().map(|entry| (entry.info)()).collect()

@@ -15,7 +15,7 @@ pub struct HelpText {
     pub glossary: Vec<GlossaryRow>,
 }
 
-/// A symbol of a view, from the text with the key `legend.<view>.<symbol>`.
+/// A symbol of a view, from the text with the key `legend.<view>.<symbol>`, or with `<system>.` before it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LegendRow {
@@ -42,7 +42,8 @@ impl HelpText {
     /// Collects a system's help from the catalog of sentences.
     pub fn new(lang: Lang, info: &SystemInfo) -> HelpText {
         let legend = info.views.iter().flat_map(|&view| {
-            let texts = words::with_prefix(lang, &format!("legend.{view}."));
+            let own = words::with_prefix(lang, &format!("{}.legend.{view}.", info.id));
+            let texts = if own.is_empty() { words::with_prefix(lang, &format!("legend.{view}.")) } else { own };
             texts.into_iter().map(move |(symbol, text)| LegendRow { view, symbol, text })
         });
         let entries = words::with_prefix(lang, &format!("glossary.{}.", info.id));

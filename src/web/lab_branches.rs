@@ -134,7 +134,7 @@ impl OpenLab {
             let ActedInBoth { here, there } = acted.map_err(|error| self.problem(&error))?;
             (here, Some(there))
         } else {
-            (self.playback.act_all(actions), None)
+            (self.playback.act_and_complete(actions), None)
         };
         self.remember_plan();
         let refused = here.as_ref().err().map(|error| self.problem(error));

@@ -157,7 +157,7 @@ impl Picture {
 
 impl OpenLab {
     pub(super) fn picture(&mut self, read: Arguments, view: &JsValue, options: &JsValue, naming: Naming) -> Fallible<Picture> {
-        let views = self.playback.session().systems().views();
+        let views = self.playback.views();
         let choices: Vec<(&str, &str)> = views.iter().map(|view| (*view, *view)).collect();
         let view = read.choice(view, "view", &choices)?;
         let there = read.flag_or_not(&read.property(options, "there", "options")?, "options.there")?;

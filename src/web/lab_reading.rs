@@ -209,6 +209,19 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.enabled())
     }
 
+    /// Whether all links hold their messages, so that the user delivers them; null if the run does not offer that. While they do
+    /// and the run is paused, `act` also completes the disk writes that follow.
+    #[wasm_bindgen(js_name = byHand, unchecked_return_type = "boolean | null")]
+    pub fn by_hand(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.by_hand())
+    }
+
+    /// The words of the run's mode for a term of the page, such as `clients`; null if the usual words apply.
+    #[wasm_bindgen(unchecked_return_type = "string | null")]
+    pub fn term(&self, #[wasm_bindgen(unchecked_param_type = "string")] term: JsValue) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.term(&term.as_string().unwrap_or_default()))
+    }
+
     /// The list that a call returns, or an empty one after an error.
     pub(super) fn list(&self, read: impl FnOnce(&mut OpenLab, Arguments) -> Fallible<JsValue>) -> JsValue {
         self.with(read).unwrap_or_else(|_| empty_list())

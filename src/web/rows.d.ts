@@ -608,7 +608,7 @@ export interface LabError {
   hint: string;
 }
 
-/** A symbol of a view, from the text with the key `legend.<view>.<symbol>`. */
+/** A symbol of a view, from the text with the key `legend.<view>.<symbol>`, or with `<system>.` before it. */
 export interface LegendRow {
   /** The id of the view. */
   view: ViewName;
@@ -929,6 +929,8 @@ export interface RequestForm {
   about: string;
   /** The initial key, unless the key names a server. */
   key: string;
+  /** Initial keys that the clients get in turn, in place of `key`; may be empty. */
+  client_keys: Array<string>;
   /** The servers that the request may be sent to. */
   targets: Array<NodeId>;
 }

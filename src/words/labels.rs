@@ -1,7 +1,7 @@
 //! Labels for nodes, messages, links and log entries, on the stage and for screen readers.
 
 use super::render::{self, Arg, capital, fill, fill_counts};
-use super::{Lang, Names, format, text, word};
+use super::{Lang, Names, format, own_key, text, word};
 use crate::base::{EventId, NodeId};
 use crate::contract::inspect::{EntryState, EntryView, Field, FieldValue, Fill, LinkView, MessageView, NodeStatus, NodeView};
 use crate::sim::trace::{Event, EventKind};
@@ -28,6 +28,13 @@ pub fn fate(lang: Lang, event: &Event, names: &Names) -> Option<String> {
 pub fn epoch(lang: Lang, system: &str, epoch: u64) -> String {
     let template = text(lang, &format!("{system}.epoch")).unwrap_or_else(|| word(lang, "epoch"));
     fill(template, &[("n", Arg::Number(epoch))])
+}
+
+/// A node's epoch, in the words of its role if that has its own: `promised 3`.
+pub(crate) fn node_epoch(lang: Lang, system: &str, node: &NodeView) -> Option<String> {
+    let n = node.epoch?;
+    let own = text(lang, &format!("{}.epoch", node.role.key));
+    Some(own.map_or_else(|| epoch(lang, system, n), |template| fill(template, &[("n", Arg::Number(n))])))
 }
 
 /// A field's value as panels show it.
@@ -67,7 +74,9 @@ pub fn cluster_label(lang: Lang, nodes: &[NodeView], messages: usize, now_us: u6
         ("leaders", render::listed(lang, &leaders).into()),
         ("messages", Arg::Number(messages as u64)),
     ];
-    fill_counts(lang, text(lang, "view.cluster").unwrap_or_default(), &args)
+    // Clients with a role of their own, such as proposers, come with their own wording.
+    let key = own_key(nodes.last().map_or("", |node| node.role.key), "view.cluster");
+    fill_counts(lang, word(lang, &key), &args)
 }
 
 /// The accessible label of the whole log grid.
@@ -100,13 +109,13 @@ pub fn node_label(lang: Lang, node: &NodeView, names: &Names) -> String {
     let mut parts: Vec<String> =
         (node.status != NodeStatus::Crashed).then(|| word(lang, node.role.key).to_owned()).into_iter().collect();
     if !node.client {
-        parts.extend(node.epoch.map(|n| epoch(lang, names.system, n)));
+        parts.extend(node_epoch(lang, names.system, node));
     }
     parts.push(word(lang, status_key(node.status)).to_owned());
     if let Some(log) = node.log {
         let args = [("last", Arg::Number(log.last)), ("committed", Arg::Number(log.committed))];
-        parts.push(fill(text(lang, "node.log").unwrap_or_default(), &args));
-        let conflict = |from| fill(text(lang, "node.conflict").unwrap_or_default(), &[("from", Arg::Number(from))]);
+        parts.push(fill(word(lang, &own_key(names.system, "node.log")), &args));
+        let conflict = |from| fill(word(lang, &own_key(names.system, "node.conflict")), &[("from", Arg::Number(from))]);
         parts.extend(log.conflict.map(conflict));
     }
     if node.status == NodeStatus::Running {
@@ -121,7 +130,7 @@ pub fn node_in_short(lang: Lang, node: &NodeView, names: &Names) -> String {
     let mut parts = vec![render::node(lang, names.nodes, node.id)];
     if !node.client && started {
         parts.extend((node.status != NodeStatus::Crashed).then(|| word(lang, node.role.key).to_owned()));
-        parts.extend(node.epoch.map(|n| epoch(lang, names.system, n)));
+        parts.extend(node_epoch(lang, names.system, node));
     }
     if node.status != NodeStatus::Running {
         parts.push(word(lang, status_key(node.status)).to_owned());
@@ -141,7 +150,7 @@ pub fn node_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
         && !matches!(node.status, NodeStatus::Crashed | NodeStatus::NotStarted)
     {
         let args = [("count", Arg::Number(node.votes.len() as u64)), ("servers", Arg::Number(names.cluster.servers as u64))];
-        remarks.push(words("node.votes", &args));
+        remarks.push(words(&own_key(names.system, "node.votes"), &args));
     }
     if let Some((waiting, most)) = node.queue {
         remarks.push(words("node.queue", &[("waiting", Arg::Number(waiting as u64)), ("most", Arg::Number(most as u64))]));
@@ -335,6 +344,7 @@ pub fn side_letter(lang: Lang, number: usize) -> String {
 
 /// The accessible label of an entry: `S3, entry 5, term 2: x=7, committed`.
 pub fn entry_label(lang: Lang, node: NodeId, entry: &EntryView, names: &Names) -> String {
+    let own = |key| word(lang, &own_key(names.system, key)).to_owned();
     let state = match entry.state {
         EntryState::Appended => "entry.appended",
         EntryState::Committed => "entry.committed",
@@ -345,11 +355,11 @@ pub fn entry_label(lang: Lang, node: NodeId, entry: &EntryView, names: &Names) -
         ("index", Arg::Number(entry.index)),
         ("epoch", epoch(lang, names.system, entry.epoch).into()),
         ("label", entry.label.as_str().into()),
-        ("state", word(lang, state).into()),
+        ("state", own(state).into()),
     ];
-    let mut label = fill(text(lang, "entry.label").unwrap_or_default(), &args);
+    let mut label = fill(&own("entry.label"), &args);
     if entry.conflict {
-        label.push_str(text(lang, "entry.conflict").unwrap_or_default());
+        label.push_str(&own("entry.conflict"));
     }
     label
 }

@@ -119,6 +119,12 @@ pub fn word(lang: Lang, key: &str) -> &str {
     text(lang, key).unwrap_or_else(|| key.rsplit('.').next().unwrap_or(key))
 }
 
+/// The key of a system's own wording of a common text, such as `paxos.entry.label`; the common key if it has none.
+pub(crate) fn own_key(system: &str, key: &str) -> String {
+    let own = format!("{system}.{key}");
+    if index::text(&own).is_some() { own } else { key.to_owned() }
+}
+
 /// The texts whose keys start with `prefix`, in table order, each with the rest of its key.
 pub(crate) fn with_prefix(lang: Lang, prefix: &str) -> Vec<(&'static str, &'static str)> {
     index::all().filter_map(|(key, _)| Some((key.strip_prefix(prefix)?, word(lang, key)))).collect()

@@ -64,9 +64,13 @@ pub(crate) fn timestamp(lang: Lang, (wall_us, count): (i64, u32), time: fn(Lang,
 /// What the client was told, and what was wrong with it: `returned 1, stale`.
 pub(crate) fn outcome(lang: Lang, run: &dyn Run, operation: &OperationView) -> String {
     let response = operation.response.as_deref().unwrap_or_default();
-    let outcome = if response.starts_with(|first: char| first.is_ascii_digit() || first == '-') {
+    let verb = operation.request.split(' ').next().unwrap_or_default();
+    let own = format!("{}.returned.{verb}", run.info().id);
+    let outcome = if !response.is_empty() && text(lang, &own).is_some() {
+        word(lang, &own).replace("{value}", response)
+    } else if response.starts_with(|first: char| first.is_ascii_digit() || first == '-') {
         // A system marks the verbs that return a set by giving them a text of their own.
-        let of_set = format!("{}.result.{}", run.info().id, operation.request.split(' ').next().unwrap_or_default());
+        let of_set = format!("{}.result.{verb}", run.info().id);
         match text(lang, &of_set) {
             Some(_) => format(lang, &of_set, &[("set", &format!("{{{response}}}"))]),
             None => format(lang, "result.value", &[("value", &response.replace(" | ", ", "))]),

@@ -13,6 +13,7 @@ mod plot;
 mod region_map;
 mod replicas;
 mod requests;
+mod slots;
 mod space_time;
 mod stage;
 mod stores;

@@ -277,6 +277,37 @@ export const states = [
     },
   },
   dialog("Skew a clock…"),
+  {
+    name: "paxos",
+    enter: async (page) => {
+      await page.evaluate(() => void (location.hash = "#paxos/proposer-crashes"));
+      await page.getByRole("button", { name: "Propose a value…", exact: true }).waitFor();
+    },
+  },
+  dialog("Propose a value…"),
+  {
+    name: "delivery by hand",
+    enter: async (page) => {
+      await page.getByRole("button", { name: "Deliver by hand", exact: true }).click();
+      await page.locator("netsplit-messages").getByRole("button", { name: "Propose a value…" }).click();
+      await page.getByRole("button", { name: "Propose", exact: true }).click();
+      await gone(page);
+      await page.getByRole("button", { name: "Deliver", exact: true }).first().click();
+      await page.getByRole("group", { name: /^Promise/ }).waitFor();
+    },
+    leave: async (page) => {
+      await pressEscape(page);
+      await page.locator("netsplit-panel").waitFor({ state: "hidden" });
+    },
+  },
+  { name: "waiting messages", enter: async () => {} },
+  {
+    name: "slots",
+    enter: async (page) => {
+      await page.evaluate(() => void (location.hash = "#paxos/fill-a-hole"));
+      await page.locator("#view-log[aria-selected=true]").waitFor();
+    },
+  },
 ];
 
 /** Plays another scenario up to its violation. */

@@ -98,6 +98,8 @@ export class Actions {
     const lab = this.run.need();
     const parent = currentBranchOf(lab)?.name;
     const result = lab.request(client, operation);
+    const own = !result.ok && this.run.term(`request.${result.error.code}`);
+    if (own) return own;
     const asked = this.caption.accept(result, () => this.request(client, operation));
     if (asked) this.#acted(asked.value, parent);
     return result.ok || result.error.code === "other-behind" ? null : refusal(result.error);
@@ -110,6 +112,8 @@ export class Actions {
     const refusals = this.run.comparing?.refusals(acted);
     if (refusals && acted.event) this.#add(refusals);
     else if (refusals) this.caption.say(refusals);
+    // No playback follows that would report a violation.
+    if (this.run.need().byHand()) this.caption.tellNewViolation();
     this.run.moved();
     this.frames.changed("branches");
     this.run.keepPlan();

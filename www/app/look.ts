@@ -8,7 +8,7 @@ import type { OpenRun, Verdict } from "./run.ts";
 import { Sight } from "./sight.ts";
 import type { Time } from "./time.ts";
 
-export type Tab = "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
+export type Tab = "messages" | "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
 
 export type CutKind = "islands" | "isolate" | "bridge" | "ring" | "one-way";
 

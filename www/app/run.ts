@@ -2,6 +2,7 @@
 
 import type { Comparison } from "../compare/compare.ts";
 import type { Lab, Provenance, ScenarioText, SystemText, VerdictRow, Which } from "../netsplit.js";
+import { fill } from "../ui/language.ts";
 import { currentBranchOf } from "./branches.ts";
 import { Stopped } from "./core.ts";
 import type { Frames } from "./frames.ts";
@@ -82,6 +83,12 @@ export class OpenRun {
   need() {
     if (!this.lab) throw new Stopped("no run is open");
     return this.lab;
+  }
+
+  /** The words of the run's mode for a term of the page, or null if the usual words apply. */
+  term(id: string, args?: Parameters<typeof fill>[1]) {
+    const template = this.lab?.term(id);
+    return template ? fill(template, args) : null;
   }
 
   /** The run or the cursor moved. */

@@ -183,7 +183,8 @@ export class Runs {
     this.run.provenance = lab.provenance();
     this.look.selected = this.look.hovered = this.look.cut = null;
     this.look.sight.reset();
-    this.look.view = scenario.view;
+    // A setting may have changed the mode, and with it the views.
+    this.look.view = this.run.views.includes(scenario.view) ? scenario.view : (this.run.views[0] ?? "cluster");
     this.time.startAnew();
     this.caption.countViolations();
     this.caption.current = { text: "", event: null, verdict: null };

@@ -52,10 +52,18 @@ export class Time {
       if (lab.steps()[this.watched]?.done ?? lab.goal()) this.#watch(null);
       else lab.play();
     }
-    if (tick.paused_by === "quiet") this.caption.say(t("Nothing more will happen in this run."));
+    if (tick.paused_by === "quiet") this.caption.say(this.#quiet);
     if (tick.paused_by === "goal") this.#watch(null);
     if (tick.paused_by === "step") this.#stepEnded();
     if ((tick.paused_by === "goal" || tick.paused_by === "step") && lab.goal()) this.caption.tellAnswer();
+  }
+
+  /** The caption when no event is due. */
+  get #quiet() {
+    const lab = this.run.need();
+    return lab.byHand() && lab.messages().length > 0
+      ? t("Nothing more happens until you deliver a message.")
+      : t("Nothing more will happen in this run.");
   }
 
   /** Plays on if the user waits for a later step, and otherwise says how the step ended. */
@@ -127,7 +135,7 @@ export class Time {
     lab.pause();
     if (kind === "story") return this.#stepStory();
     const stepped = this.caption.accept(lab.step());
-    if (stepped) this.#stepped(stepped.value, t("Nothing more will happen in this run."));
+    if (stepped) this.#stepped(stepped.value, this.#quiet);
   }
 
   /** @param none the caption if there is no event */
@@ -243,7 +251,7 @@ export class Time {
     if (!done) return false;
     const { ended, event } = done.value;
     const none = t("No key event happens in the next {time}. The run continues.", { time: duration(FAR_US) });
-    this.#stepped(event, ended === "quiet" ? t("Nothing more will happen in this run.") : none);
+    this.#stepped(event, ended === "quiet" ? this.#quiet : none);
     return ended === "reached";
   }
 }

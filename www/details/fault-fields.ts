@@ -57,8 +57,8 @@ export function nodeChoice(
     "select",
     null,
     all && h("option", { value: "all" }, t("All")),
-    servers.length > 1 && h("option", { value: "servers" }, t("All servers")),
-    clients.length > 1 && each === "node" && h("option", { value: "clients" }, t("All clients")),
+    servers.length > 1 && h("option", { value: "servers" }, app.run.term("all-servers") ?? t("All servers")),
+    clients.length > 1 && each === "node" && h("option", { value: "clients" }, app.run.term("all-clients") ?? t("All clients")),
     ...single.map(({ id, name }) => h("option", { value: String(id), selected: !all && id === single[0]?.id }, name)),
   );
   const groups = { all: nodes, servers, clients } as Record<string, typeof nodes>;

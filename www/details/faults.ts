@@ -5,6 +5,7 @@
 
 import { html } from "lit-html";
 import type { LinkRow, SystemText } from "../netsplit.js";
+import { heal } from "../stage/by-hand.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
@@ -72,8 +73,9 @@ class Faults extends TabPart {
       this.#make();
     }
     for (const draw of this.#groups) draw();
-    // A partition's description already covers its links.
-    const [faults, links] = [lab.faults(), lab.links().filter((link) => !isOnlyCut(link))];
+    // A partition's description already covers its links, and delivery by hand is no fault.
+    const byHand = lab.byHand() === true;
+    const [faults, links] = [lab.faults(), lab.links().filter((link) => hasOwnFault(link) || (link.held && !byHand))];
     const spoken = [...faults, ...links].map((row) => row.spoken);
     const ofLinks = links.length > 0 || faults.some(({ cut }) => cut);
     const idle = [...new Set(lab.notices().flatMap(({ name, text }) => (name === null ? text : [])))].slice(-IDLE_LISTED);
@@ -95,12 +97,13 @@ class Faults extends TabPart {
   #repairs() {
     return html`
       <div class="row">
-        ${button(t("Heal all links"), () => this.app.actions.act({ heal: [] }), { key: "heal" })}
+        ${button(t("Heal all links"), () => heal(this.app), { key: "heal" })}
         ${button(t("Reset all link settings"), () => this.app.actions.act("reset-channels"), { key: "reset" })}
       </div>`;
   }
 }
 customElements.define("netsplit-faults", Faults);
 
-const isOnlyCut = ({ cut, held, clogged_until_us, delay_us, loss_ppm, duplicate_ppm, reorder_ppm }: LinkRow) =>
-  cut && !held && clogged_until_us === null && delay_us === null && ![...loss_ppm, duplicate_ppm, reorder_ppm].some(Boolean);
+/** Whether a link has a fault other than being cut or held. */
+const hasOwnFault = ({ clogged_until_us, delay_us, loss_ppm, duplicate_ppm, reorder_ppm }: LinkRow) =>
+  clogged_until_us !== null || delay_us !== null || [...loss_ppm, duplicate_ppm, reorder_ppm].some(Boolean);

@@ -5,6 +5,7 @@
 
 import { html, render } from "lit-html";
 import { currentBranchOf } from "../app/branches.ts";
+import type { OpenRun } from "../app/run.ts";
 import type { EventRow, Link, MessageRow, NodeRow } from "../netsplit.js";
 import { linkActions, linkOf, toldLink } from "../stage/link-actions.ts";
 import { groupActions, messageActions, nodeActions, severalOf } from "../stage/node-actions.ts";
@@ -48,8 +49,10 @@ class Inspect extends TabPart {
     const message = lab.messages().find((row) => row.id === this.app.look.selectedMessage);
     const several = severalOf(this.app);
     const shown = new Set(several.length > 0 ? this.app.look.sight.chosen : node && [node.id]);
+    // The events of a pair are those of both runs.
+    const isOwn = ({ id }: EventRow) => id.startsWith("second:") === (this.app.run.focus === "second");
     const latest = node
-      ? lab.recentEvents("protocol", RECENT).findLast((event) => event.node !== null && shown.has(event.node))
+      ? lab.recentEvents("protocol", RECENT).findLast((event) => event.node !== null && shown.has(event.node) && isOwn(event))
       : undefined;
     this.#drawLatest(latest);
     if (several.length > 0) this.#drawSeveral(several);
@@ -88,7 +91,7 @@ class Inspect extends TabPart {
     }));
     const fields = [...node.fields, ...this.#votes(node, name)];
     const before = this.#lookBack(node, latest);
-    const all = (row: NodeRow) => [...row.fields, ...this.#votes(row, name), ...compared(row)];
+    const all = (row: NodeRow) => [...row.fields, ...this.#votes(row, name), ...compared(this.app.run, row)];
     this.#was = before ? changed(all(before), all(node)) : new Map();
     const due = new Map(before?.timers.map((timer) => [timer.name, timer.due_us]));
     for (const timer of before ? node.timers : []) {
@@ -102,17 +105,21 @@ class Inspect extends TabPart {
   #log({ id, log }: NodeRow) {
     if (!log) return null;
     const entries = this.app.run.need().log(id, Math.max(log.first, log.last - ENTRIES + 1), log.last);
-    const title = t("Log: {last} {last|entry|entries}, committed to {committed}, applied to {applied}", {
-      last: log.last,
-      committed: count(log.committed),
-      applied: count(log.applied),
-    });
-    const head = [t("Position"), this.app.run.system?.epoch_name ?? "", t("Entry"), t("State")];
+    const { run } = this.app;
+    const title =
+      run.term("log.title", logCounts(log)) ??
+      t("Log: {last} {last|entry|entries}, committed to {committed}, applied to {applied}", logCounts(log));
+    const head = [
+      run.term("position") ?? t("Position"),
+      run.system?.epoch_name ?? "",
+      run.term("entry") ?? t("Entry"),
+      t("State"),
+    ];
     const rows = entries.map(({ index, epoch, label, state, conflict }) => [
       index,
       epoch,
       label,
-      conflict ? t("{state}, differs from another node's", { state: entryState(state) }) : entryState(state),
+      conflict ? t("{state}, differs from another node's", { state: entryState(run, state) }) : entryState(run, state),
     ]);
     return html`<h4>${title}${this.#wasOf("its log")}</h4>${rows.length > 0 ? table(head, rows) : null}`;
   }
@@ -152,7 +159,9 @@ class Inspect extends TabPart {
   }
 
   #votes(node: NodeRow, name: (id: number) => string): Field[] {
-    return node.votes.length > 0 ? [{ label: t("Votes"), value: node.votes.map(name).join(", ") }] : [];
+    const label = this.app.run.term("voters") ?? t("Votes");
+    const isNew = node.votes.length > 0 && node.fields.every((field) => field.label !== label);
+    return isNew ? [{ label, value: node.votes.map(name).join(", ") }] : [];
   }
 
   #drawMessage(message: MessageRow) {
@@ -195,16 +204,18 @@ class Inspect extends TabPart {
 
   /** @param index the log index */
   #drawEntry(node: number, index: number) {
-    const { lab } = this.app;
-    const { system } = this.app.run;
+    const { lab, run } = this.app;
+    const { system } = run;
     const row = lab?.node(node);
     if (!lab || !system || !row) return;
     this.#was = new Map();
     const at = (id: number) => lab.log(id, index, index)[0];
     const entry = at(node);
     const name = namesOf(this.app, [node]);
-    const title = t("Entry {index} of {node}", { index: count(index), node: name });
-    render(html`<h3>${title}</h3>${entry ? null : html`<p>${t("This entry is no longer in the log.")}</p>`}`, this.#head);
+    const args = { index: count(index), node: name };
+    const title = run.term("entry.title", args) ?? t("Entry {index} of {node}", args);
+    const missing = run.term("entry.missing") ?? t("This entry is no longer in the log.");
+    render(html`<h3>${title}</h3>${entry ? null : html`<p>${missing}</p>`}`, this.#head);
     this.#drawActions(
       ["entry", node],
       [{ label: t("Inspect {node}", { node: name }), run: () => this.app.look.select(`node:${node}`) }],
@@ -214,12 +225,17 @@ class Inspect extends TabPart {
     const others = servers.filter((id) => at(id) && !same.includes(id));
     const fields = entry
       ? [
-          { label: t("Entry"), value: entry.label },
+          { label: run.term("entry") ?? t("Entry"), value: entry.label },
           { label: system.epoch_name, value: String(entry.epoch) },
-          { label: t("State"), value: entryState(entry.state) },
-          { label: t("Same entry on"), value: namesOf(this.app, same) || count(same.length) },
+          { label: t("State"), value: entryState(run, entry.state) },
+          { label: run.term("entry.same") ?? t("Same entry on"), value: namesOf(this.app, same) || count(same.length) },
           ...(others.length > 0
-            ? [{ label: t("Different entry on"), value: namesOf(this.app, others) || count(others.length) }]
+            ? [
+                {
+                  label: run.term("entry.other") ?? t("Different entry on"),
+                  value: namesOf(this.app, others) || count(others.length),
+                },
+              ]
             : []),
         ]
       : [];
@@ -282,7 +298,7 @@ function changed(before: Field[], now: Field[]): Map<string, string> {
 const KNOWN = ["next", "matched", "inflight"] as const;
 
 /** The log and peer state as fields, for change detection. */
-function compared({ log, peers }: NodeRow): Field[] {
+function compared(run: OpenRun, { log, peers }: NodeRow): Field[] {
   const known = peers.flatMap((peer) => KNOWN.map((of) => ({ label: `${of} ${peer.node}`, value: String(peer[of]) })));
   return [
     ...known,
@@ -290,16 +306,20 @@ function compared({ log, peers }: NodeRow): Field[] {
       ? [
           {
             label: "its log",
-            value: t("{last} {last|entry|entries}, committed to {committed}, applied to {applied}", {
-              last: log.last,
-              committed: count(log.committed),
-              applied: count(log.applied),
-            }),
+            value:
+              run.term("log.was", logCounts(log)) ??
+              t("{last} {last|entry|entries}, committed to {committed}, applied to {applied}", logCounts(log)),
           },
         ]
       : []),
   ];
 }
 
-const entryState = (state: string) =>
-  ({ appended: t("appended"), committed: t("committed"), applied: t("applied") })[state] ?? state;
+const logCounts = ({ last, committed, applied }: { last: number; committed: number; applied: number }) => ({
+  last,
+  committed: count(committed),
+  applied: count(applied),
+});
+
+const entryState = (run: OpenRun, state: string) =>
+  run.term(`entry.${state}`) ?? { appended: t("appended"), committed: t("committed"), applied: t("applied") }[state] ?? state;

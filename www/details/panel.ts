@@ -8,6 +8,7 @@ import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
 import "./inspect.ts";
 import "./events.ts";
+import "./messages.ts";
 import "./properties.ts";
 import "./faults.ts";
 import "./rules.ts";
@@ -15,7 +16,7 @@ import "../pair/switch.ts";
 import "../traces/trace.ts";
 import "../settings/settings.ts";
 
-const tabs: () => [Tab, string][] = () => [
+const commonTabs: () => [Tab, string][] = () => [
   ["inspect", t("Inspect")],
   ["events", t("Events")],
   ["properties", t("Properties")],
@@ -48,10 +49,23 @@ class Panel extends Part {
       this,
     );
     this.on(["open", "panel"], () => this.#draw());
+    this.on(["moment"], () => !this.hidden && this.#names().length !== this.#tabs.childElementCount && this.#draw(), {
+      slow: true,
+    });
+  }
+
+  /** The Messages tab exists during delivery by hand, and stays while it is open. */
+  #names(): [Tab, string][] {
+    const byHand = this.app.lab?.byHand();
+    return byHand || (byHand === false && this.app.look.tab === "messages")
+      ? [["messages", t("Messages")], ...commonTabs()]
+      : commonTabs();
   }
 
   #draw() {
-    const { tab } = this.app.look;
+    const { look } = this.app;
+    if (look.tab && this.app.lab && !this.#names().some(([id]) => id === look.tab)) look.tab = look.lastTab = "events";
+    const { tab } = look;
     const opened = this.hidden && tab !== null;
     if (opened) this.#back = document.activeElement;
     const hadFocus = this.contains(document.activeElement);
@@ -68,7 +82,7 @@ class Panel extends Part {
     const tabButton = ([id, name]: [Tab, string]) => html`
       <button type="button" role="tab" id="tab-${id}" aria-selected=${id === tab} aria-controls="panel-body"
         tabindex=${id === tab ? 0 : -1} @click=${() => this.app.look.openPanel(id)}>${name}</button>`;
-    render(tabs().map(tabButton), this.#tabs);
+    render(this.#names().map(tabButton), this.#tabs);
     this.#body.setAttribute("aria-labelledby", `tab-${tab}`);
     this.#show(tab);
     if (!opened) return;
@@ -95,10 +109,11 @@ class Panel extends Part {
   }
 
   #key(event: KeyboardEvent) {
-    const at = tabs().findIndex(([id]) => id === this.app.look.tab);
+    const tabs = this.#names();
+    const at = tabs.findIndex(([id]) => id === this.app.look.tab);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key];
     if (to === undefined) return;
-    const next = tabs().at(to % tabs().length)?.[0];
+    const next = tabs.at(to % tabs.length)?.[0];
     if (!next) return;
     this.app.look.openPanel(next);
     this.#draw();

@@ -154,13 +154,31 @@ class Settings extends TabPart {
   }
 
   #run(plan: Plan, { key, label }: Field | Choice, value: string) {
-    const tried = this.app.wasm.core?.open({ plan });
-    if (tried?.ok) {
+    const bare = this.#otherMode(plan);
+    const tried = bare ? null : this.app.wasm.core?.open({ plan });
+    if (bare) {
+      const said = t("{setting}: {value}. This mode has other requests, so a new run starts without the scenario.", {
+        setting: label,
+        value,
+      });
+      if (this.app.runs.openBeside({ plan: bare })) this.app.caption.say(`${said} ${t("Your previous run is saved.")}`);
+      this.#show(null);
+    } else if (tried?.ok) {
       tried.value.free();
       if (this.app.run.isPair) void replayWith(this.app, plan, `${label}: ${value}`);
       else runAgain(this.app, plan, t("The scenario restarts. {setting}: {value}.", { setting: label, value }));
       this.#show(null);
     } else if (tried) this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
+  }
+
+  /** The plan without requests, faults and actions, if its mode has another request form than the open run. Otherwise null. */
+  #otherMode(plan: Plan) {
+    const bare = { ...plan, workload: { ...plan.workload, operations: [] }, faults: [], interventions: [], lesson: undefined };
+    const tried = this.app.run.isPair ? null : this.app.wasm.core?.open({ plan: bare });
+    if (!tried?.ok) return null;
+    const differs = tried.value.term("request") !== this.app.run.need().term("request");
+    tried.value.free();
+    return differs ? bare : null;
   }
 
   /** Draws the form after a change. A refused field shows its previous value again. */
@@ -204,13 +222,16 @@ function clusterFields(plan: Plan, lab: Lab): Field[] {
       return (lab.planFor(servers, clients) as Plan | null) ?? plan;
     },
   });
-  const fields = [sized("servers", t("Servers"), 1), sized("clients", t("Clients"), 0)];
+  const fields = [
+    sized("servers", lab.term("servers") ?? t("Servers"), 1),
+    sized("clients", lab.term("clients") ?? t("Clients"), 0),
+  ];
   if (!generator) return fields;
   const mean = (generator.every_us_min + generator.every_us_max) / 2;
   const slower = (value: number) => (us: number) => Math.max(1, Math.round((us * 1e9) / value / mean));
   const load: Field = {
     key: "load",
-    label: t("Requests per client per second"),
+    label: lab.term("load") ?? t("Requests per client per second"),
     // In thousandths, because some rates are below one request per second.
     value: Math.round(1e9 / mean),
     min: 1,

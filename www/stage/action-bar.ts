@@ -7,9 +7,10 @@ import type { Board } from "../netsplit.js";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import { heal, toggleByHand } from "./by-hand.ts";
 import { openCrash, openRestart } from "./crash-menu.ts";
 import { startCut } from "./cutting.ts";
-import { openRequest } from "./request.ts";
+import { openRequest, requestLabel } from "./request.ts";
 
 class Actions extends Part {
   /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
@@ -33,9 +34,11 @@ class Actions extends Part {
     this.dataset.note = this.app.run.isPair ? t("Each action reaches both runs") : "";
     const boards = boardsOf(this.app);
     this.classList.toggle("with-boards", boards.length > 0);
-    redraw(this, [hurt, down, boards], () => [
+    const byHand = lab?.byHand() ?? null;
+    redraw(this, [hurt, down, boards, byHand, requestLabel(this.app)], () => [
       boards.length > 0 ? this.#own(boards) : this.#common(),
-      hurt && this.#button("heal", t("Heal the network"), () => void this.app.actions.act({ heal: [] })),
+      byHand !== null && this.#byHand(byHand),
+      hurt && this.#button("heal", t("Heal the network"), () => heal(this.app)),
       down && boards.length === 0 && this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
     ]);
     this.#stopAt(this.#buttons.find((button) => button.dataset.key === this.#stop) ?? this.#buttons[0]);
@@ -60,7 +63,13 @@ class Actions extends Part {
   }
 
   #request() {
-    return this.#button("request", t("Send a request…"), () => openRequest(this.app), "c");
+    return this.#button("request", requestLabel(this.app), () => openRequest(this.app), "c");
+  }
+
+  #byHand(isOn: boolean) {
+    const button = this.#button("by-hand", t("Deliver by hand"), () => toggleByHand(this.app));
+    button.setAttribute("aria-pressed", String(isOn));
+    return button;
   }
 
   get #buttons() {

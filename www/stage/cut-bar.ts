@@ -121,7 +121,9 @@ class CutBar extends Part {
     const alone = [0, 1].filter((side) => clients.length > 0 && !clients.includes(side) && names(side));
     return [
       t("Side A: {a}. Side B: {b}.", sides),
-      ...alone.map((side) => t("No client can reach {names}.", { names: names(side) })),
+      ...alone
+        .map((side) => ({ names: names(side) }))
+        .map((args) => this.app.run.term("unreachable", args) ?? t("No client can reach {names}.", args)),
     ].join(" ");
   }
 

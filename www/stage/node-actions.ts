@@ -9,7 +9,7 @@ import { t } from "../ui/language.ts";
 import { type Item, openMenu } from "../ui/menu.ts";
 import { duration } from "../ui/words.ts";
 import { openLinkActions } from "./link-actions.ts";
-import { openRequest } from "./request.ts";
+import { openRequest, requestLabel } from "./request.ts";
 import { actOnAll } from "./several.ts";
 
 const DELAYS_US = [10_000, 100_000, 1_000_000];
@@ -19,7 +19,7 @@ export function nodeActions(app: App, node: NodeRow): Item[] {
   const item: (label: string, action: Action) => Item = (label, action) => ({ label, run: () => app.actions.act(action) });
   const up = status === "running" || status === "paused";
   return [
-    ...(node.client && up ? [{ label: t("Send a request…"), run: () => openRequest(app, id) }] : []),
+    ...(node.client && up ? [{ label: requestLabel(app), run: () => openRequest(app, id) }] : []),
     ...(up ? [item(t("Crash"), { crash: id })] : []),
     ...(status !== "crashed" && status !== "halted"
       ? []

@@ -12,14 +12,30 @@ let nextValue = 1001;
 
 const numberFor = (usual: AskedNumber["usual"]) => (usual === "new" ? nextValue : usual === "last" ? nextValue - 1 : usual);
 
+/** The first client, unless each has a key of its own. Then it is the next running one after the client of the latest request. */
+function usualClient(app: App, clients: number[]) {
+  const lab = app.run.need();
+  if (!lab.asks().some(({ verb }) => lab.formFor(verb)?.client_keys.length)) return clients[0];
+  const running = clients.filter((id) => lab.node(id)?.status === "running");
+  const latest = lab.operations(1)[0]?.client ?? -1;
+  return running.find((id) => id > latest) ?? running[0] ?? clients[0];
+}
+
+/** The label of the buttons that open the form. */
+export function requestLabel({ run }: App) {
+  const title = run.term("request");
+  return title ? `${title}…` : t("Send a request…");
+}
+
 export function openRequest(app: App, client?: number) {
   const { system } = app.run;
+  const term = (id: string) => app.run.term(id);
   if (!system) return;
   const clients = system.nodes.filter((node) => node.client);
   const servers = system.nodes.filter((node) => !node.client);
   // The system declares its request types and their formats.
   const asks = app.run.need().asks();
-  if (clients.length === 0 || asks.length === 0) return app.caption.say(t("This scenario has no clients."));
+  if (clients.length === 0 || asks.length === 0) return app.caption.say(term("no-clients") ?? t("This scenario has no clients."));
 
   const verb = select(
     "verb",
@@ -30,9 +46,22 @@ export function openRequest(app: App, client?: number) {
   const from = select(
     "client",
     clients.map(({ id, name }) => [String(id), name]),
-    String(client ?? clients[0]?.id),
+    String(
+      client ??
+        usualClient(
+          app,
+          clients.map(({ id }) => id),
+        ),
+    ),
   );
-  const key = h("input", { name: "key", autocomplete: "off", spellcheck: "false", required: true, maxlength: 8 });
+  // A word that is cut off would be a different word, so a mode that explains its refusal gets the whole input.
+  const maxlength = term("request.bad-operation") ? null : 8;
+  const key = h("input", { name: "key", autocomplete: "off", spellcheck: "false", required: true, maxlength });
+  const offerKey = () => {
+    const form = app.run.need().formFor(verb.value);
+    if (!form || isKeyChosen || chosen().names_server) return;
+    key.value = form.client_keys[from.selectedIndex % form.client_keys.length] ?? form.key;
+  };
   let isKeyChosen = false;
   key.addEventListener("input", () => {
     isKeyChosen = true;
@@ -41,7 +70,11 @@ export function openRequest(app: App, client?: number) {
   const target = select("target", []);
   const server = select("server", []);
   const shown = (key: string) => servers.find((node) => node.key === key)?.name ?? key;
-  const [keyField, serverField, to] = [field(t("Key"), key), field(t("Server"), server), field(t("To"), target)];
+  const [keyField, serverField, to] = [
+    field(term("request.key") ?? t("Key"), key),
+    field(t("Server"), server),
+    field(t("To"), target),
+  ];
   const numbers = h("div", { class: "fields" });
   const warning = h("p", { role: "status" });
   const move = h("input", { type: "checkbox", name: "move", checked: true });
@@ -65,6 +98,7 @@ export function openRequest(app: App, client?: number) {
   let isClientChosen = client !== undefined;
   from.addEventListener("change", () => {
     isClientChosen = true;
+    offerKey();
     drawRoute();
   });
   target.addEventListener("change", () => {
@@ -78,7 +112,7 @@ export function openRequest(app: App, client?: number) {
     const form = app.run.need().formFor(verb.value);
     about.textContent = form?.about ?? "";
     about.hidden = !form?.about;
-    if (form && !isKeyChosen && !names_server) key.value = form.key;
+    offerKey();
     const targets = [{ id: "", name: system.asked }, ...servers.filter(({ id }) => form?.targets.includes(id))];
     const before = target.value;
     target.replaceChildren(
@@ -103,7 +137,10 @@ export function openRequest(app: App, client?: number) {
   verb.addEventListener("change", draw);
   draw();
 
-  openDialog(t("Send a request"), (close) => [
+  const fromField = field(term("request.from") ?? t("From"), from);
+  // A mode with a title of its own names the operation there.
+  const isNamed = term("request") !== null && asks.length === 1;
+  openDialog(term("request") ?? t("Send a request"), (close) => [
     h(
       "form",
       {
@@ -134,13 +171,13 @@ export function openRequest(app: App, client?: number) {
           if (app.run.comparing?.bar.waits) app.time.pause();
         },
       },
-      h("div", { class: "fields" }, field(t("Operation"), verb), keyField, serverField),
+      h("div", { class: "fields" }, isNamed ? fromField : field(t("Operation"), verb), keyField, serverField),
       about,
       numbers,
-      h("div", { class: "fields" }, field(t("From"), from), to),
+      h("div", { class: "fields" }, !isNamed && fromField, to),
       h("div", { class: "route" }, warning, moveField),
       refused,
-      h("div", { class: "row" }, h("button", { type: "submit", autofocus: true }, t("Send"))),
+      h("div", { class: "row" }, h("button", { type: "submit", autofocus: true }, term("request.send") ?? t("Send"))),
     ),
   ]);
 }

@@ -24,7 +24,7 @@ export function stageTools(stage: Stage, lens: Lens, choosing: Choosing): HTMLEl
       partly && button("closer", "+", () => lens.zoomBy(1), t("Zoom in")),
       partly && button("farther", "−", () => lens.zoomBy(-1), t("Zoom out")),
       partly && button("all", t("Show all"), () => lens.showAll()),
-      older && button("newest", t("Newest entries"), () => lens.showAll()),
+      older && button("newest", stage.app.run.term("log.newest") ?? t("Newest entries"), () => lens.showAll()),
     ]);
   };
 

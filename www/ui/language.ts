@@ -41,7 +41,11 @@ async function textsIn(wanted: Lang): Promise<Texts> {
  * string to control the digits. A trailing `#word` is hidden, and distinguishes texts that are identical only in English.
  */
 export function t(english: string, args: Record<string, string | number> = {}) {
-  const template = texts.page[english] ?? english.replace(/#\w+$/, "");
+  return fill(texts.page[english] ?? english.replace(/#\w+$/, ""), args);
+}
+
+/** Inserts the arguments into a text that is translated already. */
+export function fill(template: string, args: Record<string, string | number> = {}) {
   return template.replace(/\{(\w+)(?:\|([^|}]*)\|([^|}]*))?\}/g, (all, name: string, one, many) => {
     const value = args[name];
     if (value === undefined) return all;

@@ -4,7 +4,7 @@
  */
 
 import type { App } from "../app/app.ts";
-import type { Mark, NodeRow, SystemText, ViewText } from "../netsplit.js";
+import type { Lab, Mark, NodeRow, SystemText, ViewText } from "../netsplit.js";
 import { shape, timeMarks } from "../time/track.ts";
 import { h, s } from "./dom.ts";
 import { t } from "./language.ts";
@@ -24,7 +24,7 @@ export function legend({ lab, look, run: { system }, runs: { trace } }: App): HT
   if (!lab || !system) return [];
   const rows = lab.help().legend;
   const partsOf = ({ id, name }: ViewText) => {
-    if (id === "cluster") return clusterParts(lab.nodes(), system);
+    if (id === "cluster") return clusterParts(lab, system);
     const entries = rows.filter(({ view }) => view === id).map((row): Entry => [mark(...symbol(row.symbol)), row.text]);
     return [part(name, entries)];
   };
@@ -40,10 +40,11 @@ export function legend({ lab, look, run: { system }, runs: { trace } }: App): HT
   ];
 }
 
-function clusterParts(nodes: NodeRow[], system: SystemText) {
+function clusterParts(lab: Lab, system: SystemText) {
+  const nodes = lab.nodes();
   const servers = nodes.filter(({ client }) => !client);
   return [
-    part(t("Nodes"), [...rolesOf(servers), ...nodeMarks(nodes, servers, system.epoch_name)]),
+    part(t("Nodes"), [...rolesOf(servers), ...nodeMarks(lab, nodes, servers, system.epoch_name)]),
     part(t("Stored values"), [
       [mark(...symbol("hollow-bar")), t("Solid: committed")],
       [mark(...symbol("dashed-bar")), t("Pale and dashed: pending")],
@@ -75,10 +76,16 @@ function rolesOf(servers: NodeRow[]): Entry[] {
 }
 
 /** @param epoch the system's word for an epoch, such as "term" */
-function nodeMarks(nodes: NodeRow[], servers: NodeRow[], epoch: string): Entry[] {
+function nodeMarks(lab: Lab, nodes: NodeRow[], servers: NodeRow[], epoch: string): Entry[] {
   const marks: (Entry | false)[] = [
-    nodes.some(({ client }) => client) && [mark(s("rect", { x: -8, y: -8, width: 16, height: 16, rx: 4 })), t("A client")],
-    nodes.length - servers.length > 1 && [mark(...symbol("stack")), t("A group of clients; select it to open it")],
+    nodes.some(({ client }) => client) && [
+      mark(s("rect", { x: -8, y: -8, width: 16, height: 16, rx: 4 })),
+      lab.term("client") ?? t("A client"),
+    ],
+    nodes.length - servers.length > 1 && [
+      mark(...symbol("stack")),
+      lab.term("client-group") ?? t("A group of clients; select it to open it"),
+    ],
     servers.some((node) => node.epoch !== null) && [
       mark(circle(8, "full"), text("2", "on-full")),
       t("Number and color: its {epoch}", { epoch }),

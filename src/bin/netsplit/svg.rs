@@ -1,7 +1,6 @@
 //! `netsplit svg`: the picture of a moment.
 
 use super::{Done, Failure, Language, Source, duration};
-use netsplit::base::RunSide;
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
@@ -68,11 +67,10 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         Err(moment) => session.seek_moment_begin(moment),
     }
     session.finish();
-    let mut views = session.run().info().views.to_vec();
-    views.extend(session.part(RunSide::Second).info().views.iter().filter(|view| !session.run().info().views.contains(view)));
-    let view = arguments.view.clone().or(own_view).unwrap_or_else(|| views.first().copied().unwrap_or_default().to_owned());
     let lang = arguments.lang.lang;
     let playback = Playback::new(session, lang, Goals::default(), pace as f64);
+    let views: Vec<&str> = playback.system().view_texts.iter().map(|view| view.id).collect();
+    let view = arguments.view.clone().or(own_view).unwrap_or_else(|| views.first().copied().unwrap_or_default().to_owned());
     let options = ViewOptions { lang, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
     let scene = playback
         .whole_scene(&view, &options)

@@ -10,6 +10,7 @@ use crate::base::RunSide;
 use crate::contract::run::Run;
 use crate::judge::Model;
 use crate::systems::entry;
+use crate::systems::{mode_of, views_of};
 use crate::view::history::StandingRow;
 use crate::view::rows::MutantRow;
 use crate::words;
@@ -53,12 +54,14 @@ pub struct FeaturedSetting {
 impl Playback {
     /// The summaries of both runs of a pair. A single run has a summary only if its system gives it a name.
     pub fn summaries(&self) -> Vec<RunSummary> {
-        let count = if self.is_pair() { 2 } else { usize::from(self.session().run().label().is_some()) };
+        let run = self.session().run();
+        let has_tally = run.label().is_some() && mode_of(run).is_none_or(|mode| mode.has_tally);
+        let count = if self.is_pair() { 2 } else { usize::from(has_tally) };
         RunSide::BOTH.into_iter().take(count).map(|run| self.with_focus(run, Playback::summary)).collect()
     }
 
     fn summary(&self) -> RunSummary {
-        let judged = self.session().run().info().views.contains(&"history");
+        let judged = views_of(self.session().run()).contains(&"history");
         RunSummary {
             run: self.focus(),
             row: self.run_row(self.focus()),

@@ -5,7 +5,7 @@ use crate::base::NodeId;
 use crate::contract::inspect::{NodeStatus, Scope};
 use crate::sim::plan::Cut;
 use crate::systems::controls::{Board, Controls, SwitchGroup};
-use crate::systems::entry;
+use crate::systems::{entry, mode_of};
 use crate::view::notices::NoticeRow;
 use crate::words;
 use serde::Serialize;
@@ -81,6 +81,11 @@ impl Playback {
         let own = (board.groups)(self.session.run(), &plan, lang);
         let has_twin = self.is_pair() && !self.session.systems().differ();
         if own.is_empty() && has_twin { (board.groups)(self.session.part(self.focus().other()), &plan, lang) } else { own }
+    }
+
+    /// The words of the run's mode for a term of the page, such as `clients`; `None` if the page's usual words apply.
+    pub fn term(&self, term: &str) -> Option<&'static str> {
+        words::text(self.row_context().lang, &format!("{}.page.{term}", mode_of(self.session.run())?.id))
     }
 
     /// For each node, the names of the settings that it can override.

@@ -2,6 +2,7 @@
 
 use super::Playback;
 use crate::base::{Level, NodeId, RunSide};
+use crate::contract::holds::faulty_links;
 use crate::contract::inspect::Status;
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{LayoutKind, STRIP, ViewOptions};
@@ -10,7 +11,7 @@ use crate::drawing::sides::sides_of;
 use crate::drawing::text::shortened;
 use crate::judge::Model;
 use crate::systems::past::Past;
-use crate::systems::{ViewInput, entry};
+use crate::systems::{ViewInput, entry, views_of};
 use crate::view::cluster::{Chip, ClusterInput, draw_chips, run_scene};
 use crate::view::history::{HistoryView, Position};
 use crate::view::rows::RowContext;
@@ -30,10 +31,9 @@ impl Playback {
         match view {
             _ if self.lacks_view(view) => Some(self.missing_view(view, options)),
             "cluster" => Some(self.cluster(options)),
-            "history" if self.session.run().info().views.contains(&view) => {
-                Some(self.history_scene(Model::Linearizable, Position::Evidence, options))
-            }
             "space-time" => Some(self.space_time_scene(&space_time::DiagramOptions::plain(options))),
+            _ if !views_of(self.session.run()).contains(&view) => None,
+            "history" => Some(self.history_scene(Model::Linearizable, Position::Evidence, options)),
             _ => {
                 let own = entry(self.row_context().names.system)?.views.iter().find(|own| own.id == view)?;
                 Some(self.beneath_chips(options, |options| match self.controls().draw_past.iter().find(|(id, _)| *id == view) {
@@ -46,7 +46,7 @@ impl Playback {
 
     /// Whether only the other run of a pair has this view.
     pub(crate) fn lacks_view(&self, view: &str) -> bool {
-        !self.session.run().info().views.contains(&view) && self.session.systems().views().contains(&view)
+        !views_of(self.session.run()).contains(&view) && self.views().contains(&view)
     }
 
     fn missing_view(&self, view: &str, options: &ViewOptions) -> Scene {
@@ -139,7 +139,11 @@ impl Playback {
         let input = ClusterInput {
             nodes: &run.node_sketches(),
             messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.message_sketches() },
-            links: &if large { run.links_beside_cuts() } else { run.links() },
+            links: &match large {
+                true => run.links_beside_cuts(),
+                false if self.controls().delivers_by_hand => faulty_links(run),
+                false => run.links(),
+            },
             cuts: &cuts,
             islands: sides.as_deref(),
             names: self.row_context().names,

@@ -117,11 +117,15 @@ impl Playback {
         let lang = self.row_context().lang;
         let name = |node| words::node_name(lang, node, self.row_context().names.nodes);
         let counted = |key, n: String| words::format(lang, key, &[("n", &n)]);
+        let sized = |part, n: String| match self.term(part) {
+            Some(term) => format!("{term}: {n}"),
+            None => words::format(lang, &format!("change.{part}"), &[("n", &n)]),
+        };
         let of = |owner: String, text: String| words::format(lang, "change.of", &[("change", &text), ("owner", &owner)]);
         let in_run = |run, text| if self.is_pair() { of(self.run_name(run), text) } else { text };
         match change {
-            Change::Servers(n) => counted("change.servers", n.to_string()),
-            Change::Clients(n) => counted("change.clients", n.to_string()),
+            Change::Servers(n) => sized("servers", n.to_string()),
+            Change::Clients(n) => sized("clients", n.to_string()),
             Change::System(run) => words::format(lang, "change.system", &[("run", &self.run_name(*run))]),
             Change::Load(rate) => counted("change.load", words::render::thousandths(lang, *rate)),
             Change::Setting { of: owner, setting, value } => {

@@ -3,12 +3,13 @@
 use super::{Census, LogPartRow, MarkRow, Playback, SLICE};
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId, RunSide};
-use crate::contract::inspect::{NodeBefore, NodeStatus};
+use crate::contract::inspect::{NodeBefore, NodeStatus, SystemInfo};
+use crate::contract::mixed::Systems;
 use crate::drawing::layout::ViewOptions;
 use crate::sim::plan::{Action, Intervention, Operation};
 use crate::sim::trace::Event;
 use crate::systems::replicated::log_grid::{log_rows, log_window};
-use crate::systems::{Number, entry};
+use crate::systems::{Number, entry, views_of};
 use crate::timeline::{Before, Mark, MarkShape};
 use crate::view::help::HelpText;
 use crate::view::rows::{
@@ -231,7 +232,18 @@ impl Playback {
 
     /// The description of the focused run's system. In a pair, it has the kinds of messages and the view texts of both systems.
     pub fn system(&self) -> SystemText {
-        self.row_context().system_among(self.session.run().info(), self.session.systems(), self.mutants())
+        let both = self.systems_in_their_modes();
+        self.row_context().system_among(&both[self.focus().index()], Systems(both.each_ref()), self.mutants())
+    }
+
+    /// The ids of the views that either run has.
+    pub(crate) fn views(&self) -> Vec<&'static str> {
+        Systems(self.systems_in_their_modes().each_ref()).views()
+    }
+
+    /// The systems of both runs, each with only the views of its mode.
+    fn systems_in_their_modes(&self) -> [SystemInfo; 2] {
+        RunSide::BOTH.map(|which| self.session.part(which)).map(|run| SystemInfo { views: views_of(run), ..*run.info() })
     }
 
     /// The legends of the system's views, and its glossary. A pair has those of both systems.

@@ -6,6 +6,7 @@ use crate::contract::inspect::{NodeStatus, OperationView};
 use crate::contract::keys;
 use crate::drawing::sides::sides_of;
 use crate::sim::plan::{Action, Cut, Operation};
+use crate::systems::mode_of;
 use crate::view::rows::EventRow;
 use crate::view::sentences;
 use crate::words;
@@ -36,6 +37,8 @@ pub struct RequestForm {
     pub about: &'static str,
     /// The initial key, unless the key names a server.
     pub key: String,
+    /// Initial keys that the clients get in turn, in place of `key`; may be empty.
+    pub client_keys: &'static [&'static str],
     /// The servers that the request may be sent to.
     pub targets: Vec<NodeId>,
 }
@@ -55,7 +58,8 @@ impl Playback {
         // If the key names a server, the possible targets depend on it.
         let any = (0..self.session.run().cluster().servers).map(NodeId).filter(|_| ask.target);
         let targets = if ask.names_server { any.collect() } else { self.targets(&operation).collect() };
-        Some(RequestForm { about: text("").unwrap_or(""), key, targets })
+        let client_keys = mode_of(self.session.run()).map_or(&[][..], |mode| mode.client_keys);
+        Some(RequestForm { about: text("").unwrap_or(""), key, client_keys, targets })
     }
 
     /// The servers that an operation may name as its target.

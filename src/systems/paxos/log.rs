@@ -67,7 +67,10 @@ pub(super) fn stored(world: &World<Paxos>, node: NodeId) -> Stored {
             acceptor.votes.get(DECREE).map(|vote| word("paxos.field.voted-for", vote.value, false)).into_iter().collect()
         }
         NodeKind::Learner(value) => value.map(learned).into_iter().collect(),
-        NodeKind::Proposer(proposer) => proposer.learned.map(learned).into_iter().collect(),
+        NodeKind::Proposer(proposer) => {
+            let proposes = proposer.proposal.map(|value| word("paxos.field.proposes", value, true));
+            proposer.learned.map(learned).or(proposes).into_iter().collect()
+        }
         NodeKind::Server(server) => stored_at_server(server, world.deployment().config.accept_quorum()),
         NodeKind::Client(_) => Stored::default(),
     }

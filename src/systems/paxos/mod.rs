@@ -2,6 +2,7 @@
 
 #[allow(unreachable_pub)]
 mod checks;
+mod controls;
 #[allow(private_interfaces)] // The traits expose its node and message types, which stay opaque.
 mod core;
 mod log;
@@ -29,7 +30,6 @@ use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Cluster, Generator, Operation, Plan};
 use crate::sim::{Deployment, World};
-use crate::systems::controls::Controls;
 use crate::systems::raft::{self, Raft};
 use crate::systems::replicated::log_grid;
 use crate::systems::{Category, Entry, live};
@@ -41,8 +41,8 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: crate::words::index::paxos::TEXTS,
-    views: &[views::BALLOTS, log_grid::VIEW],
-    controls: Controls { overlay: views::overlay, ..Controls::NONE },
+    views: &[views::BALLOTS, log_grid::SLOTS_VIEW],
+    controls: controls::CONTROLS,
     shelf: Category { id: "paxos", broken_rules: true },
     template: "paxos/one-value",
     usual_verb: "put",

@@ -110,7 +110,7 @@ fn describe_proposer(proposer: &Proposer) -> NodeDisplay {
     fields.push(field("paxos.field.votes", FieldValue::Nodes(proposer.voters().iter().collect())));
     fields.extend(learned_fields(proposer.learned));
     let timer = if proposer.phase == Phase::BackingOff { Timer::Backoff } else { Timer::Ballot };
-    NodeDisplay { epoch: Some(proposer.ballot), ..NodeDisplay::plain(PROPOSER, fields, Some(timer)) }
+    NodeDisplay { epoch: Some(proposer.ballot).filter(|ballot| *ballot > 0), ..NodeDisplay::plain(PROPOSER, fields, Some(timer)) }
 }
 
 fn describe_server(server: &Server, detail: Detail) -> NodeDisplay {

@@ -43,14 +43,16 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
             }
             shapes.push(line);
         }
-        if let Some(epoch) = epoch {
-            draw_epoch(shapes, words::epoch(frame.options.lang, frame.names.system, epoch), hue(node), placement);
+        if let Some(epoch) = epoch.and_then(|_| words::node_epoch(frame.options.lang, frame.names.system, node)) {
+            draw_epoch(shapes, epoch, hue(node), placement);
         }
     } else {
         // Sentences use names, so a name goes before role and epoch. In a crowd, names are too long.
         let lines = if frame.is_crowd() && placement.radius < Placement::NAMED {
             [letter, epoch.filter(|_| placement.radius >= 14.0).map(|epoch| epoch.to_string()).unwrap_or_default()]
         } else {
+            // "A 2" beneath "A1" would read as another name.
+            let letter = if name().starts_with(&letter) { "" } else { &letter };
             let under = epoch.filter(|_| placement.radius >= Placement::READ).map(|epoch| format!("{letter} {epoch}"));
             [name(), under.unwrap_or_default()]
         };

@@ -129,5 +129,7 @@ fn shares(frame: &Frame<'_>, panel: &Panel, voters: usize) -> Vec<String> {
         _ => "side.share.bridge",
     };
     let args = [("n", &*up.to_string()), ("all", &*voters.to_string()), ("verdict", verdict)];
-    vec![words::format(lang, long, &args), words::format(lang, "side.share.short", &args), verdict.to_owned()]
+    // Voters with a role of their own, such as acceptors, come with their own wording.
+    let long = words::own_key(frame.nodes.first().map_or("", |node| node.role.key), long);
+    vec![words::format(lang, &long, &args), words::format(lang, "side.share.short", &args), verdict.to_owned()]
 }

@@ -24,7 +24,11 @@ impl Election {
     /// `2 of 4 votes`.
     pub(super) fn tally(&self, frame: &Frame<'_>) -> String {
         let (count, servers) = (self.voters.len().to_string(), frame.cluster().servers.to_string());
-        words::format(frame.options.lang, "node.votes", &[("count", &count), ("servers", &servers)])
+        words::format(
+            frame.options.lang,
+            &words::own_key(frame.names.system, "node.votes"),
+            &[("count", &count), ("servers", &servers)],
+        )
     }
 }
 
@@ -73,7 +77,14 @@ pub(super) fn sentences(frame: &Frame<'_>) -> String {
     let name = |node: &NodeId| render::node(lang, frame.names.nodes, *node);
     let sentence = |election: &Election| {
         let voters = render::listed(lang, &election.voters.iter().map(name).collect::<Vec<_>>());
-        format!(" {}", words::format(lang, "node.voters", &[("node", &name(&election.node)), ("voters", &voters)]))
+        format!(
+            " {}",
+            words::format(
+                lang,
+                &words::own_key(frame.names.system, "node.voters"),
+                &[("node", &name(&election.node)), ("voters", &voters)]
+            )
+        )
     };
     frame.elections.iter().map(sentence).collect()
 }
@@ -94,7 +105,10 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
             let strength = frame.strength_between(*voter, *node);
             scene.shapes.extend([Shape::line(from, base).outlined(hue, 2.5).faded(strength), head.faded(strength)]);
             labels.take(Area::around(base, 4.0, 4.0));
-            labels.put(&link::label_places(from, to, middle), words::word(frame.options.lang, "node.vote"));
+            labels.put(
+                &link::label_places(from, to, middle),
+                words::word(frame.options.lang, &words::own_key(frame.names.system, "node.vote")),
+            );
         }
     }
 }

@@ -27,7 +27,7 @@ struct RunSource<'a> {
 
 /// How a run stands with each model, strongest first. Empty if the system has no History view.
 pub fn standings(run: &dyn Run, lang: Lang) -> Vec<StandingRow> {
-    let models = Model::ALL.into_iter().filter(|_| run.info().views.contains(&"history"));
+    let models = Model::ALL.into_iter().filter(|_| crate::systems::views_of(run).contains(&"history"));
     models.map(|model| HistoryView::of_run(run, model, false, lang).standing()).collect()
 }
 

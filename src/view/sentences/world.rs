@@ -108,6 +108,7 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
             ("world.clogged", vec![("links", paths(links)), ("for", duration(lang, *for_us).into())])
         }
         Action::SwizzleClog { nodes, .. } => ("world.swizzled", vec![("nodes", group(nodes))]),
+        Action::Hold(links) if is_every_link(links, names) => ("world.held", vec![("links", paths(&[]))]),
         Action::Hold(links) => ("world.held", vec![("links", paths(links))]),
         Action::Release(links) => ("world.released", vec![("links", paths(links))]),
         Action::Message { message, act } => {
@@ -138,7 +139,8 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
         }
         Action::Disk { node, act } => disk_words(lang, act, name(node)),
         Action::Request { client, operation } => {
-            ("world.invoked", vec![("node", name(client)), ("operation", operation_words(operation).into())])
+            let key = operation.key.as_str().into();
+            ("world.invoked", vec![("node", name(client)), ("operation", operation_words(operation).into()), ("key", key)])
         }
         Action::Choose(item) => choose_words(lang, item.in_run(RunSide::First), names),
         Action::Redraw(number) => ("world.redrawn", vec![("n", Arg::Number(u64::from(*number)))]),
@@ -149,6 +151,11 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
             ("world.system", args)
         }
     }
+}
+
+fn is_every_link(links: &[(NodeId, NodeId)], names: &Names) -> bool {
+    let nodes = names.cluster.nodes();
+    nodes > 2 && links.len() == nodes * (nodes - 1)
 }
 
 fn cut_words(lang: Lang, cut: &Cut, names: &Names) -> (&'static str, Args) {
@@ -293,11 +300,14 @@ fn last_write(lang: Lang, before: &NodeBefore, names: &Names) -> Option<String> 
     Some(fill(text(lang, key).unwrap_or(key), &args))
 }
 
-/// The system's words for one of its own actions, or for a request that injects or ends a fault.
+/// The system's words for one of its own actions, or for a request.
 fn own_words(lang: Lang, action: &Action, ending: &str, args: &Args, names: &Names) -> Option<String> {
+    let own = |kind: &str, verb: &str| Some(capital(fill(text(lang, &format!("{}.{kind}.{verb}{ending}", names.system))?, args)));
     match action {
-        Action::Request { operation, .. } => (entry(names.system)?.controls.request_words)(operation, lang, ending),
-        Action::System { verb, .. } => Some(capital(fill(text(lang, &format!("{}.action.{verb}{ending}", names.system))?, args))),
+        Action::Request { operation, .. } => {
+            (entry(names.system)?.controls.request_words)(operation, lang, ending).or_else(|| own("request", &operation.verb))
+        }
+        Action::System { verb, .. } => own("action", verb),
         _ => None,
     }
 }

@@ -4,6 +4,7 @@ use super::layout::Layout;
 use super::story::Story;
 use super::{FEW, Frame, rounded, runs};
 use crate::base::NodeId;
+use crate::contract::holds::faulty_links;
 use crate::contract::inspect::LinkView;
 use crate::drawing::geometry::{Area, Point};
 use crate::drawing::lanes::{Label, Sheet};
@@ -29,7 +30,7 @@ impl Network {
         let sides = sides_of(frame.nodes.len(), &frame.run.cut_links(), &frame.run.cuts());
         let mut network = Network { sides, faults: Vec::new() };
         let is_proposer = |node: NodeId| node.0 >= frame.config.servers();
-        let mut faults = if frame.nodes.len() <= FEW { frame.run.links() } else { frame.run.links_beside_cuts() };
+        let mut faults = if frame.nodes.len() <= FEW { faulty_links(frame.run) } else { frame.run.links_beside_cuts() };
         faults.retain(|link| {
             is_proposer(link.from) != is_proposer(link.to) && !(link.cut && network.separates(link.from, link.to))
         });

@@ -60,7 +60,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     sheet.finish(if input.options.naming == Naming::Full { summary().join(". ") + "." } else { String::new() })
 }
 
-/// A link or the command line can ask for this view of a run in the multi mode.
+/// A program can call this view for a run in the multi mode.
 fn draw_other_mode(mut sheet: Sheet, options: &ViewOptions) -> Scene {
     let text = words::word(options.lang, "paxos.ballots.other-mode");
     let label = Label::new("", 14.0, Role::Muted).wrapped(text, 14.0, Role::Muted, options.width - 24.0, 3);

@@ -3,6 +3,8 @@
 //! Only the columns of a window are drawn, and the rows for which there is room, so a log of a million entries costs as much as
 //! one of twenty, and a thousand servers as much as fifteen.
 
+mod slots;
+
 use crate::contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView, PeerView};
 use crate::drawing::geometry::Point;
 use crate::drawing::layout::{NARROW, ViewOptions};
@@ -14,9 +16,21 @@ use crate::words::Names;
 use std::ops::Range;
 
 /// The log grid's entry in the list of views.
-pub(crate) const VIEW: View = View { id: "log", axis: Axis::Positions, draw };
+pub(crate) const VIEW: View = View { id: "log", axis: Axis::Positions, draw: |look| draw(look, Kind::Entries) };
 
-fn draw(look: &ViewInput<'_>) -> Scene {
+/// The same for a log whose positions are decided one by one.
+pub(crate) const SLOTS_VIEW: View = View { draw: |look| draw(look, Kind::Slots), ..VIEW };
+
+/// The kind of log in the grid.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    /// Entries are appended and committed in order.
+    Entries,
+    /// Slots are filled and chosen in any order, so a log can have holes.
+    Slots,
+}
+
+fn draw(look: &ViewInput<'_>, kind: Kind) -> Scene {
     let &ViewInput { run, names, options, .. } = look;
     // Only leaders are queried for their followers' progress.
     let whole = |node: NodeView| if node.role.fill == Fill::Solid { run.node(node.id).unwrap_or(node) } else { node };
@@ -25,7 +39,7 @@ fn draw(look: &ViewInput<'_>) -> Scene {
     let in_view = |node: &NodeView| rows.contains(&node.id.index());
     let entries_of = |node: &NodeView| if in_view(node) { run.log(node.id, window.first, window.last) } else { Vec::new() };
     let entries: Vec<_> = nodes.iter().map(entries_of).collect();
-    log_scene(&LogGridInput { nodes: &nodes, entries: &entries, window, names, options })
+    grid(&LogGridInput { nodes: &nodes, entries: &entries, window, names, options }, kind)
 }
 
 /// The columns that are in view.
@@ -79,6 +93,13 @@ impl Metrics {
         Metrics { name, left, column, row, top }
     }
 
+    /// The corner, width and height of the cell whose column and row begin at `at`.
+    fn cell(&self, at: Point) -> (Point, f64, f64) {
+        let (width, height) = (self.column - 6.0, (self.row - 20.0).clamp(15.0, 44.0));
+        // Leave room below for the applied bar and the leader's markers.
+        (at.by(3.0, ((self.row - height) / 2.0 - 2.0).min(self.row - height - 11.5)), width, height)
+    }
+
     fn columns(&self, options: &ViewOptions) -> u64 {
         (((options.width - self.left - 8.0) / self.column).floor() as u64).max(1)
     }
@@ -116,6 +137,10 @@ fn newest(nodes: &[NodeView]) -> u64 {
 
 /// Draws the grid. Ids: `entry:0:5` (node, position), `node:0`.
 pub fn log_scene(input: &LogGridInput<'_>) -> Scene {
+    grid(input, Kind::Entries)
+}
+
+fn grid(input: &LogGridInput<'_>, kind: Kind) -> Scene {
     let options = input.options;
     let rows: Vec<(&NodeView, &[EntryView])> = input
         .nodes
@@ -128,12 +153,15 @@ pub fn log_scene(input: &LogGridInput<'_>) -> Scene {
     let seen = visible(all, options);
     let rows = &rows[seen.clone()];
     let metrics = Metrics::new(rows.len(), options);
-    let mut scene = Scene::new(
-        options.width,
-        options.height,
-        words::log_label(options.lang, rows.len(), input.window.first, input.window.last),
-    );
+    let label = match kind {
+        Kind::Entries => words::log_label(options.lang, rows.len(), input.window.first, input.window.last),
+        Kind::Slots => slots::label(input, rows.len()),
+    };
+    let mut scene = Scene::new(options.width, options.height, label);
     draw_head(&mut scene, input, &metrics);
+    if kind == Kind::Slots {
+        slots::draw_head(&mut scene, input, &metrics);
+    }
     let leader = leader(input.nodes);
     for (i, (node, entries)) in rows.iter().enumerate() {
         let top = metrics.top + metrics.row * i as f64;
@@ -144,24 +172,27 @@ pub fn log_scene(input: &LogGridInput<'_>) -> Scene {
         }
         draw_name(&mut scene, input, node, top, &metrics);
         let at = |position: u64| Point::new(metrics.left + (position - input.window.first) as f64 * metrics.column, top);
-        let strength = if node.status == NodeStatus::Crashed { 0.75 } else { 1.0 };
         for entry in entries.iter().filter(|entry| (input.window.first..=input.window.last).contains(&entry.index)) {
-            draw_entry(&mut scene, input, node, entry, at(entry.index), &metrics, strength);
+            draw_entry(&mut scene, input, node, entry, at(entry.index), &metrics, kind);
+        }
+        if kind == Kind::Slots {
+            slots::draw_row(&mut scene, input, node, entries, &metrics, top);
         }
         draw_marks(&mut scene, input.window, node, &metrics, top);
         if let Some(peer) = leader.and_then(|leader| leader.peers.iter().find(|peer| peer.node == node.id)) {
             draw_peer(&mut scene, input, peer, &metrics, top);
         }
     }
-    let right = draw_part(&mut scene, input, seen, all);
+    let right = draw_part(&mut scene, input, seen, all, kind);
     let differs = rows.iter().any(|(_, entries)| entries.iter().any(|entry| entry.conflict));
     let not_seen = if differs { "" } else { words::word(options.lang, DIFFERS) };
-    legend(options).without(not_seen).draw(&mut scene, options, right);
+    let legend = if kind == Kind::Slots { slots::legend(options) } else { legend(options) };
+    legend.without(not_seen).draw(&mut scene, options, right);
     scene
 }
 
 /// Draws the visible range at the right of the footer if the logs do not fit. Returns its left edge.
-fn draw_part(scene: &mut Scene, input: &LogGridInput<'_>, rows: Range<usize>, all: usize) -> f64 {
+fn draw_part(scene: &mut Scene, input: &LogGridInput<'_>, rows: Range<usize>, all: usize, kind: Kind) -> f64 {
     let (options, newest) = (input.options, newest(input.nodes));
     let whole = input.window.first == 1 && input.window.last >= newest;
     if whole && rows.len() == all {
@@ -169,9 +200,11 @@ fn draw_part(scene: &mut Scene, input: &LogGridInput<'_>, rows: Range<usize>, al
     }
     let last = input.window.last.min(newest);
     // When space is tight, hidden rows matter more: the column numbers already show which entries are visible.
-    let text = if rows.len() < all && (whole || options.width < NARROW) {
+    let text = if rows.len() < all && (whole || options.width < NARROW || kind == Kind::Slots) {
         let [from, to, all] = [rows.start + 1, rows.end, all].map(|n| n.to_string());
         words::format(options.lang, "view.log.rows", &[("from", &from), ("to", &to), ("rows", &all)])
+    } else if kind == Kind::Slots {
+        slots::part(input, last, newest)
     } else {
         words::log_part(options.lang, (input.window.first, last, newest), (rows.start + 1, rows.end, all))
     };
@@ -231,13 +264,12 @@ fn draw_entry(
     entry: &EntryView,
     at: Point,
     metrics: &Metrics,
-    strength: f64,
+    kind: Kind,
 ) {
+    let strength = if node.status == NodeStatus::Crashed { 0.75 } else { 1.0 };
     let id = format!("entry:{}:{}", node.id.0, entry.index);
     let hue = Role::epoch(entry.epoch);
-    let (width, height) = (metrics.column - 6.0, (metrics.row - 20.0).clamp(15.0, 44.0));
-    // Leave room below for the applied bar and the leader's markers.
-    let corner = at.by(3.0, ((metrics.row - height) / 2.0 - 2.0).min(metrics.row - height - 11.5));
+    let (corner, width, height) = metrics.cell(at);
     let committed = entry.state >= EntryState::Committed;
     let cell = Shape::rect(corner, width, height, 4.0);
     let cell =
@@ -252,6 +284,8 @@ fn draw_entry(
     let epoch = entry.epoch.to_string();
     if two_lines {
         scene.push(Shape::text(middle.by(0.0, -shift), shortened(&entry.label, width - 6.0), 12.0).filled(ink).mono());
+        let named = (kind == Kind::Slots).then(|| words::epoch(input.options.lang, input.names.system, entry.epoch));
+        let epoch = named.filter(|named| Text::width_of(named, 12.0) <= width - 2.0).unwrap_or(epoch);
         scene.push(Shape::text(middle.by(0.0, shift), epoch, 12.0).filled(ink));
     } else {
         scene.push(
@@ -271,7 +305,12 @@ fn draw_entry(
     if entry.conflict {
         scene.shapes.extend(unequal(corner.by(width - 1.0, 1.0)));
     }
-    let is = |pointed: &Option<String>| pointed.as_deref() == Some(id.as_str());
+    draw_rings(scene, input, &id, (corner, width, height));
+}
+
+/// Marks a cell that is selected, pointed at or focused.
+fn draw_rings(scene: &mut Scene, input: &LogGridInput<'_>, id: &str, (corner, width, height): (Point, f64, f64)) {
+    let is = |pointed: &Option<String>| pointed.as_deref() == Some(id);
     let ring = |by: f64| Shape::rect(corner.by(-by, -by), width + 2.0 * by, height + 2.0 * by, 4.0 + by);
     if is(&input.options.selected) {
         scene.push(ring(2.0).outlined(Role::Ink, 3.0));

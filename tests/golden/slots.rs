@@ -1,0 +1,32 @@
+//! The log grid of Multi-Paxos, before and after a new leader fills a hole.
+
+use super::leases::last_picture;
+use super::pictures::golden;
+use netsplit::drawing::layout::ViewOptions;
+use netsplit::drawing::palette::Theme;
+use netsplit::drawing::scene::Scene;
+use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::library;
+use netsplit::scenario::verify::with_steps;
+use netsplit::systems::open;
+use netsplit::timeline::{Config, Session};
+use netsplit::words::Lang;
+
+/// Slot 3 is chosen, and only the leader has slot 2.
+fn hole(options: &ViewOptions) -> Scene {
+    let lesson = library::compiled("paxos/fill-a-hole").expect("it exists").expect("it compiles");
+    let mut session = Session::open(with_steps(&lesson).expect("it runs"), Config::default(), open).expect("it opens");
+    session.seek_time(285_000);
+    Playback::new(session, options.lang, Goals::default(), 33.0).scene("log", options).expect("the mode has this view")
+}
+
+#[test]
+fn a_slot_is_chosen_behind_a_hole() {
+    golden("slots-hole", &hole(&ViewOptions::sized(720.0, 300.0)), Theme::Light);
+    golden("slots-hole-dark-360", &hole(&ViewOptions { lang: Lang::De, ..ViewOptions::sized(360.0, 200.0) }), Theme::Dark);
+}
+
+#[test]
+fn a_no_op_fills_the_hole() {
+    golden("slots-no-op", &last_picture("paxos/fill-a-hole", "log", &ViewOptions::sized(720.0, 300.0)), Theme::Light);
+}
