@@ -18,7 +18,7 @@ pub(crate) struct Cost {
     pub(crate) messages: u64,
     /// Those of them whose chain of causes reaches a client's message, and not a timer or a start.
     pub(crate) for_requests: u64,
-    /// The sum of the decisions' latencies, without the time in their clients' queues.
+    /// The sum of all requests' latencies, whatever their outcome, without the time in their clients' queues.
     pub(crate) waited_us: u64,
     /// By server and number of its event: whether a client's message caused that event.
     is_for_request: Vec<Chunked<bool, 512>>,
@@ -112,8 +112,9 @@ impl Cost {
         if returned_us > operation.invoked_us {
             client.free_since_us = returned_us;
         }
-        if operation.outcome == "ok" {
-            self.decisions += 1;
+        self.decisions += u64::from(operation.outcome == "ok");
+        // A queued request that fails was never sent.
+        if !(was_queued && operation.outcome == "fail") {
             self.waited_us += returned_us - turn_us;
         }
     }

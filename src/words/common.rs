@@ -432,7 +432,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("tally.lost", "Lost"),
     ("tally.median", "Median"),
     ("tally.messages", "Server messages per decision"),
-    ("tally.all-messages", "With heartbeats"),
+    ("tally.all-messages", "With heartbeats and retries"),
     ("tally.decision-time", "Time per decision"),
     // Actions that would have no effect
     ("error.nothing-to-do", "There is nothing to do: {why}."),

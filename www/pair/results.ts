@@ -11,7 +11,7 @@ import { unbroken } from "../ui/words.ts";
 const costs = (): Record<string, string> => ({
   messages: t("A decision is a served request. Counts the messages between servers that requests caused."),
   "all-messages": t("All messages between servers per decision, including heartbeats and elections."),
-  "decision-time": t("Mean time from a request's turn at its client to the answer."),
+  "decision-time": t("The time that clients spent on requests, including those that timed out, divided by the decisions."),
 });
 
 const figure = ({ id, label, value, text }: RunSummary["tally"][number]) =>

@@ -137,8 +137,9 @@ impl System for TwoPhaseCommit {
         requests::text(request)
     }
 
+    /// The word is that of other systems' writes, so that a pair sees no difference.
     fn response_text((): &()) -> String {
-        "committed".to_owned()
+        "done".to_owned()
     }
 }
 

@@ -135,7 +135,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.doubt-ends.down.same", "{participant} is down, and has no decision on T{n} on its disk."),
     ("commit.doubt-ends.stalled", "{participant} is in doubt about T{n} while {server} is paused or slow."),
     ("commit.doubt-ends.log-lost", "{participant} has no decision on T{n}, and {server} has lost its log."),
-    ("commit.doubt-ends.network", "{participant} is in doubt about T{n}, and the network has lost or blocks messages."),
+    ("commit.doubt-ends.network", "{participant} is in doubt about T{n}, and a message was lost or a link is blocked."),
+    ("commit.run-about", "A commit needs the vote of every participant."),
     // Broken rules
     ("commit.mutant.vote_before_save.name", "Yes before it is saved"),
     ("commit.mutant.vote_before_save", "A participant sends its yes vote before the prepared write is on disk."),

@@ -58,9 +58,11 @@ impl Progress {
     /// Remembers a lost message or log, and returns whether the event begins or ends a fault.
     fn note_fault(&mut self, event: &Event, world: &World<impl Deployment>) -> bool {
         use EventKind::{Acted, Crashed, Lost, Paused, Resumed, Started, WriteFailed};
+        let (link, cluster) = (event.item.place(), world.plan().cluster);
         match (event.kind, event.node()) {
+            (Lost, _) if cluster.is_client(link.node()) || cluster.is_client(link.to()) => return false,
             (Lost, _) => self.last_loss_us = Some(event.at_us),
-            (Started, Some(node)) if !world.plan().cluster.is_client(node) => {
+            (Started, Some(node)) if !cluster.is_client(node) => {
                 let (_, damaged, _) = world.hosts()[node.index()].disk.counts();
                 if event.detail == WIPED || damaged > 0 {
                     self.without_log.insert(node);
