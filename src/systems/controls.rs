@@ -75,7 +75,7 @@ impl Controls {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Overlay {
-    /// Periods such as the parts of an outage. They may overlap.
+    /// Periods such as the parts of an outage. They may overlap. One without length and hue marks a moment.
     #[cfg_attr(test, ts(inline))]
     pub phases: Vec<Phase>,
     /// A quantity over time: each change with its time in microseconds. The quantity starts at 0.

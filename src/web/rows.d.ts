@@ -1461,7 +1461,7 @@ export interface TimeBar {
   }>;
   /** The phases and the curve that the system adds, if any. */
   overlay: {
-    /** Periods such as the parts of an outage. They may overlap. */
+    /** Periods such as the parts of an outage. They may overlap. One without length and hue marks a moment. */
     phases: Array<{
       /** Virtual time of the start. */
       from_us: Microseconds;

@@ -74,9 +74,11 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number): 
   }));
   const marks = all.filter((mark) => row.take(mark));
   const partitions = bar.partitions.flatMap(([start, end]) => clip(start, end));
+  const phases = bar.overlay?.phases ?? [];
+  const moments = phases.filter((phase) => phase.hue === null && phase.to_us === phase.from_us);
   const bands = [
     ...bar.roles.map((role) => ({ ...role, kind: "epoch" })),
-    ...(bar.overlay?.phases ?? []).map((phase) => ({ ...phase, kind: "phase" })),
+    ...phases.filter((phase) => !moments.includes(phase)).map((phase) => ({ ...phase, kind: "phase" })),
   ]
     .sort((a, b) => a.from_us - b.from_us)
     .flatMap((role) => clip(role.from_us, role.to_us).map((extent) => ({ ...role, ...extent })))
@@ -95,6 +97,7 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number): 
     ...(curve ? [curve.path] : []),
     ...marks.map((mark) => shape(mark.shape, x(mark.at_us), -lift)),
     ...marks.filter((mark) => mark.shape === "violation").flatMap(label),
+    ...moments.filter(({ from_us }) => visible(from_us)).flatMap(({ from_us, labels }) => row.flag(x(from_us), labels)),
     ...partitions.flatMap((extent) => [
       s("path", { class: "partition", d: `M${extent.left} ${TOP + HEIGHT}V${TOP - 2 - lift}H${extent.right}V${TOP + HEIGHT}` }),
       ...row.over(extent, [t("partition")], ""),
@@ -197,6 +200,16 @@ class Row {
       if (written.length > 0) return written;
     }
     return [];
+  }
+
+  /** Marks a moment with a tick, and writes the first label that finds a place on either side of it. */
+  flag(at: number, labels: string[]) {
+    const tick = s("path", { class: "moment", d: `M${at} ${this.baseline - 9}V${TOP}` });
+    for (const label of labels) {
+      const written = this.#write(label, "", [at, at - widthOf(label) - 2 * GAP]);
+      if (written.length > 0) return [tick, ...written];
+    }
+    return [tick];
   }
 
   #write(label: string, kind: string, places: number[]) {
