@@ -56,8 +56,6 @@ const BEHAVIOUR: u32 = 1;
 #[allow(unreachable_pub)]
 mod labels {
     crate::base::note_kinds! {
-        /// The heading of a run of the single mode in a pair.
-        SINGLE = "paxos.label.single", ["promises": Int, "votes": Int, "acceptors": Int];
         /// The heading of a run of the multi mode in a pair.
         MULTI = "paxos.label.multi", ["promises": Int, "votes": Int, "acceptors": Int];
     }
@@ -140,10 +138,10 @@ impl System for Paxos {
         }
     }
 
+    /// A label brings a heading and a tally of requests, which would take room from the table of ballots.
     fn label(&self) -> Option<(&'static str, Note)> {
-        let (name, kind) = if self.config.is_single() { ("Paxos", &labels::SINGLE) } else { ("Multi-Paxos", &labels::MULTI) };
         let sizes = [self.config.prepare_quorum() as u64, self.config.accept_quorum() as u64, self.config.acceptors.into()];
-        Some((name, Note::new(kind, sizes)))
+        (!self.config.is_single()).then(|| ("Multi-Paxos", Note::new(&labels::MULTI, sizes)))
     }
 
     fn portray(world: &World<Paxos>, node: NodeId) -> NodeDisplay {

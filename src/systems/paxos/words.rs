@@ -168,10 +168,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.unanswered", "After a timeout the client tries the other servers, and one of them may accept the request."),
     ("paxos.epoch.name", "ballot"),
     ("paxos.epoch", "ballot {n}"),
-    (
-        "paxos.label.single",
-        "One value: {promises} {promises|promise|promises}, then {votes} of {acceptors} {acceptors|vote|votes}.",
-    ),
     ("paxos.label.multi", "Each slot is chosen by itself, with {votes} of {acceptors} {acceptors|vote|votes}."),
     // Roles and fields
     ("paxos.role.proposer", "proposer"),
