@@ -43,8 +43,6 @@ pub struct Mode {
     pub id: &'static str,
     /// The views among [`SystemInfo::views`](crate::contract::inspect::SystemInfo::views) that apply.
     pub views: &'static [&'static str],
-    /// Whether a run that is not in a pair has its name above the stage and its tally below.
-    pub has_tally: bool,
     /// The initial keys of the request form, which the clients get in turn. If empty, all clients start with the same key.
     pub client_keys: &'static [&'static str],
 }

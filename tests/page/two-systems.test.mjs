@@ -48,7 +48,7 @@ test("a Multi-Paxos run offers Raft, and no mode that cannot take its requests",
     const { system, settings } = app.lab.partners().find(({ title }) => title === "Multi-Paxos").second;
     app.runs.openBeside({ plan: { ...app.lab.plan(), behaviour: "latest", system, settings } });
   });
-  await button(page.locator("netsplit-titles"), "Side by side…").click();
+  await button(page.locator("netsplit-settings"), "Side by side…").click();
   const offers = await page.getByRole("menuitem").allInnerTexts();
   assert.ok(offers[0] === "Raft" && !offers.some((offer) => offer.includes("Paxos")), offers.join());
   await page.getByRole("menuitem", { name: "Raft" }).click();

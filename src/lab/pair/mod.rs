@@ -52,10 +52,11 @@ pub struct FeaturedSetting {
 }
 
 impl Playback {
-    /// The summaries of both runs of a pair. A single run has a summary only if its system gives it a name.
+    /// The summaries of both runs of a pair. A single run has a summary only if its system gives it a name, and has no
+    /// modes with views of their own.
     pub fn summaries(&self) -> Vec<RunSummary> {
         let run = self.session().run();
-        let has_tally = run.label().is_some() && mode_of(run).is_none_or(|mode| mode.has_tally);
+        let has_tally = run.label().is_some() && mode_of(run).is_none();
         let count = if self.is_pair() { 2 } else { usize::from(has_tally) };
         RunSide::BOTH.into_iter().take(count).map(|run| self.with_focus(run, Playback::summary)).collect()
     }

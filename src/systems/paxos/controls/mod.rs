@@ -8,10 +8,8 @@ use crate::systems::controls::{Controls, Mode};
 
 pub(super) const CONTROLS: Controls = Controls { mode, overlay: views::overlay, delivers_by_hand: true, ..Controls::NONE };
 
-static SINGLE: Mode =
-    Mode { id: "paxos.single", views: &["ballots", "cluster", "space-time"], has_tally: false, client_keys: &CITIES };
-static MULTI: Mode =
-    Mode { id: "paxos.multi", views: &["cluster", "log", "space-time", "history"], has_tally: true, client_keys: &[] };
+static SINGLE: Mode = Mode { id: "paxos.single", views: &["ballots", "cluster", "space-time"], client_keys: &CITIES };
+static MULTI: Mode = Mode { id: "paxos.multi", views: &["cluster", "log", "space-time", "history"], client_keys: &[] };
 
 fn mode(run: &dyn Run) -> Option<&'static Mode> {
     let is_single = CheckedWorld::<Paxos>::of(run)?.world().deployment().config.is_single();
