@@ -67,7 +67,7 @@ pub fn cut(source: &str, mutants: &'static [Mutant]) -> Vec<Rule> {
             let (about, sources) = in_words(&docs);
             let (right, wrong) = bodies(lines.get(body..end).unwrap_or_default(), mutants);
             let head = lines.get(at..body).unwrap_or_default().iter().map(|line| outdented(line, 4)).collect();
-            let name = rest.split('(').next().unwrap_or_default().to_owned();
+            let name = rest.split(['(', '<']).next().unwrap_or_default().to_owned();
             rules.push(Rule { name, topic: topic.to_owned(), about, sources, line: at + 1, head, right, wrong });
             at = end;
         }

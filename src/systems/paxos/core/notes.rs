@@ -19,13 +19,13 @@ note_kinds! {
     /// A proposer counts a promise, and needs more.
     COUNTS_PROMISE = "paxos.counts-promise", Protocol, None, ["from": Node, "ballot": Int, "count": Int, "needed": Int];
     /// A quorum has promised and reported no vote, so the proposer proposes its own value.
-    PROPOSES_OWN = "paxos.proposes-own", Story, Some("adopts_reported_vote"), ["ballot": Int, "value": Key, "promises": Nodes] { weighty: true };
+    PROPOSES_OWN = "paxos.proposes-own", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "promises": Nodes] { weighty: true };
     /// A reported vote forces the proposer to propose another value than it wanted.
-    ADOPTS = "paxos.adopts", Story, Some("adopts_reported_vote"), ["ballot": Int, "value": Key, "wanted": Key, "from": Node, "voted_in": Int] { weighty: true };
+    ADOPTS = "paxos.adopts", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "wanted": Key, "from": Node, "voted_in": Int] { weighty: true };
     /// A reported vote forces the value that the proposer wanted anyway.
-    ADOPTS_SAME = "paxos.adopts-same", Story, Some("adopts_reported_vote"), ["ballot": Int, "value": Key, "from": Node, "voted_in": Int] { weighty: true };
+    ADOPTS_SAME = "paxos.adopts-same", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "from": Node, "voted_in": Int] { weighty: true };
     /// A proposer proposes its own value although a vote was reported. Only a broken rule does that.
-    IGNORES_VOTE = "paxos.ignores-vote", Story, Some("adopts_reported_vote"), ["ballot": Int, "value": Key, "reported": Key, "from": Node] { weighty: true };
+    IGNORES_VOTE = "paxos.ignores-vote", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "reported": Key, "from": Node] { weighty: true };
     /// A proposer counts a vote, and needs more.
     COUNTS_VOTE = "paxos.counts-vote", Protocol, Some("counts_toward"), ["from": Node, "ballot": Int, "count": Int, "needed": Int];
     /// A proposer has a quorum of votes.
@@ -49,7 +49,7 @@ note_kinds! {
     /// An acceptor rejects a Prepare.
     REJECTS_PREPARE = "paxos.rejects-prepare", Protocol, Some("may_promise"), ["from": Node, "ballot": Int, "promised": Int] { elects: true };
     /// An acceptor votes for a word.
-    VOTES = "paxos.votes", Story, Some("may_vote"), ["ballot": Int, "value": Key];
+    VOTES = "paxos.votes", Story, Some("may_vote"), ["ballot": Int, "value": Key] { weighty: true };
     /// A server votes in one slot.
     VOTES_IN_SLOT = "paxos.votes-in-slot", Protocol, Some("may_vote"), ["ballot": Int, "slot": Int];
     /// A server votes in several slots.

@@ -186,17 +186,17 @@ impl Proposer {
     /// Phase 2a. It goes to all acceptors, including those that have not promised.
     fn propose(&mut self, out: &mut Output<'_>) {
         let (ballot, Some(wanted)) = (self.ballot, self.wanted) else { return };
-        let adopted = self.reported.filter(|_| self.config.rules.adopts_reported_vote());
-        let value = adopted.map_or(Value::Word(wanted), |(_, vote)| vote.value);
+        let reported = self.reported.map(|(from, vote)| (vote.value, Some(from)));
+        let (value, forced_by) = self.config.rules.value_to_propose((Value::Word(wanted), None), reported);
         match self.reported.map(|(from, vote)| (u64::from(from.0), vote.ballot, vote.value.word())) {
             None => out.say(&notes::PROPOSES_OWN, [ballot, wanted, self.config.arg(&self.promises)]),
             Some((from, voted_in, word)) if word == wanted => out.say(&notes::ADOPTS_SAME, [ballot, word, from, voted_in]),
-            Some((from, _, word)) if adopted.is_none() => out.say(&notes::IGNORES_VOTE, [ballot, wanted, word, from]),
+            Some((from, _, word)) if forced_by.is_none() => out.say(&notes::IGNORES_VOTE, [ballot, wanted, word, from]),
             Some((from, voted_in, word)) => out.say(&notes::ADOPTS, [ballot, word, wanted, from, voted_in]),
         }
         (self.phase, self.proposal) = (Phase::Accepting, Some(value));
         let proposal = Proposal { slot: DECREE, value };
-        out.observe(Observation::Proposed { ballot, proposal, forced_by: adopted.map(|(from, _)| from) });
+        out.observe(Observation::Proposed { ballot, proposal, forced_by });
         let accept = Message::Accept { ballot, proposals: Arc::new([proposal]), chosen_up_to: 0 };
         self.config.acceptor_ids().for_each(|acceptor| out.send(acceptor, accept.clone()));
     }

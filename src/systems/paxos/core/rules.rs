@@ -8,7 +8,7 @@ use crate::node::mutants::mutants;
 mutants! {
     SharedBallots, "shared_ballots", "next_ballot", "one-value-per-ballot", "two proposers can use the same ballot";
     ReusesBallot, "reuses_ballot", "last_used_ballot", "one-value-per-ballot", "a restarted proposer uses its ballots again";
-    OwnValue, "own_value", "adopts_reported_vote", "agreement", "a proposer ignores the reported votes";
+    OwnValue, "own_value", "value_to_propose", "agreement", "a proposer ignores the reported votes";
     FirstReported, "first_reported", "replaces_reported_vote", "safe-votes", "a proposer adopts the first vote that is reported";
     MixedBallots, "mixed_ballots", "counts_toward", "agreement", "votes of different ballots are added up";
     NoBackoff, "no_backoff", "longest_backoff_us", "paxos-progress", "a failed proposer starts its next ballot at once";
@@ -49,11 +49,11 @@ impl Rules {
 
     /// If any promise reports a vote, the proposer must give up its own value, because the reported one may be chosen already
     /// (see Lamport 2001, section 2.2).
-    pub fn adopts_reported_vote(self) -> bool {
+    pub fn value_to_propose<V>(self, own: V, highest_reported: Option<V>) -> V {
         if self.has(Mutant::OwnValue) {
-            return false;
+            return own;
         }
-        true
+        highest_reported.unwrap_or(own)
     }
 
     /// Of all reported votes, the one with the highest ballot decides the proposal. Only its value can be chosen in a lower

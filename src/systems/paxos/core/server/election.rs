@@ -52,7 +52,7 @@ impl Server {
         }
         out.say(&notes::LEADS, [ballot, self.config.arg(promises), count, self.config.acceptors.into()]);
         let reported = std::mem::take(reported);
-        self.become_leader(if self.config.rules.adopts_reported_vote() { reported } else { Slots::default() }, out);
+        self.become_leader(self.config.rules.value_to_propose(Slots::default(), Some(reported)), out);
     }
 
     /// Proposes the reported values again in the leader's own ballot, and no-ops for the holes between them.
