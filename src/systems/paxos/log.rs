@@ -1,16 +1,17 @@
 //! A server's slots as a log for the grid, and the data beside a node.
 
 use super::Paxos;
+use super::core::message::Request;
 use super::core::node::NodeKind;
 use super::core::server::{Role, Server};
 use super::core::value::{DECREE, SlotNumber, Value, Vote};
 use super::show::label;
-use crate::base::NodeId;
+use crate::base::{NodeId, OpId};
 use crate::contract::inspect::{EntryState, EntryView, FieldValue, LogSummary};
-use crate::contract::stored::{Item, Stored};
+use crate::contract::stored::{AcknowledgedWrite, Item, Stored};
 use crate::sim::World;
 use crate::sim::kernel::Process;
-use crate::systems::raft::stored::{list_value, write};
+use crate::systems::raft::stored::{SEARCHED, acknowledged_in, list_value, write};
 use crate::systems::replicated::command::Command;
 
 /// Only this many of the newest slots are read for a summary, so a long log costs no more than a short one.
@@ -71,9 +72,31 @@ pub(super) fn stored(world: &World<Paxos>, node: NodeId) -> Stored {
             let proposes = proposer.proposal.map(|value| word("paxos.field.proposes", value, true));
             proposer.learned.map(learned).or(proposes).into_iter().collect()
         }
-        NodeKind::Server(server) => stored_at_server(server, world.deployment().config.accept_quorum()),
-        NodeKind::Client(_) => Stored::default(),
+        NodeKind::Server(server) => {
+            let is_leader = matches!(server.role, Role::Leader(_));
+            let acknowledged = is_leader.then(|| last_acknowledged(world, node, Some(server))).flatten();
+            Stored { acknowledged, ..stored_at_server(server, world.deployment().config.accept_quorum()) }
+        }
+        NodeKind::Client(_) => Stored { acknowledged: last_acknowledged(world, node, None), ..Stored::default() },
     }
+}
+
+/// The last acknowledged write, as its client or a leader shows it.
+fn last_acknowledged(world: &World<Paxos>, node: NodeId, leader: Option<&Server>) -> Option<AcknowledgedWrite> {
+    let op_of = |request: &Request| if let Request::Operation(request) = request { Some(request.op) } else { None };
+    acknowledged_in(world.history(), node, op_of, leader.map(|leader| |request| has_request(leader, request)))
+}
+
+/// Whether a request is in a leader's slots; `None` if there are too many to tell, or it is still proposing reported values.
+fn has_request(leader: &Server, request: OpId) -> Option<bool> {
+    let last = last_slot(leader);
+    let is_request = |vote: Vote| match vote.value {
+        Value::Command(command) => command.asked().is_some_and(|(client, n, _)| (client, n) == (request.client, request.n)),
+        Value::Word(_) => false,
+    };
+    let found = (last.saturating_sub(SEARCHED) + 1..=last).rev().filter_map(|slot| cell(leader, slot)).any(is_request);
+    let is_settled = matches!(&leader.role, Role::Leader(role) if role.open.is_empty());
+    (found || last <= SEARCHED && is_settled).then_some(found)
 }
 
 /// The store, and the writes in the newest slots that are not executed yet.

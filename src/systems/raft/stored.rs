@@ -7,6 +7,7 @@ use crate::contract::inspect::{FieldValue, OperationView};
 use crate::contract::stored::{AcknowledgedWrite, Item, Stored};
 use crate::node::Outcome;
 use crate::sim::World;
+use crate::sim::history::History;
 use crate::systems::replicated::kv::{Op, Store};
 use crate::systems::replicated::machine;
 use crate::systems::replicated::text::op_text;
@@ -14,7 +15,7 @@ use crate::systems::replicated::text::op_text;
 /// Only this many of the newest entries are read, so a long log costs no more than a short one.
 const RECENT: u64 = 32;
 /// The number of entries that are searched for an acknowledged write. Many clients can append more than [`RECENT`] after it.
-const SEARCHED: u64 = 256;
+pub(in crate::systems) const SEARCHED: u64 = 256;
 
 pub(super) fn of(server: &Server) -> Stored {
     let Some(store) = server.store() else { return Stored::default() };
@@ -45,14 +46,27 @@ pub(super) fn last_acknowledged(world: &World<Raft>, node: NodeId, server: Optio
     if server.is_some_and(|server| !server.is_leader()) {
         return None;
     }
-    let (operations, returns) = (world.history().operations(), world.history().returns());
+    let has_request = server.map(|leader| |request| has_request(leader, request));
+    acknowledged_in(world.history(), node, |request| Some(request.op), has_request)
+}
+
+/// The last acknowledged write of a history whose requests carry the operations that `op_of` finds. A leader passes `has_request`,
+/// which searches its log.
+pub(in crate::systems) fn acknowledged_in<Q: Clone, A: Clone>(
+    history: &History<Q, A>,
+    node: NodeId,
+    op_of: fn(&Q) -> Option<machine::Op>,
+    has_request: Option<impl FnOnce(OpId) -> Option<bool>>,
+) -> Option<AcknowledgedWrite> {
+    let (operations, returns) = (history.operations(), history.returns());
     let latest = (0..returns.len()).rev().take(RECENT as usize);
-    let write = latest
+    let (write, op) = latest
         .filter_map(|n| operations.get(returns[n] as usize))
-        .find(|operation| matches!(operation.returned, Some((.., Outcome::Ok(_)))) && !operation.request.op.is_read())?;
-    let machine::Op::Kv(Op::Put(key, value)) = write.request.op else { return None };
-    let missing = match server {
-        Some(leader) => !has_request(leader, write.op)?,
+        .filter_map(|operation| Some((operation, op_of(&operation.request)?)))
+        .find(|(operation, op)| matches!(operation.returned, Some((.., Outcome::Ok(_)))) && !op.is_read())?;
+    let machine::Op::Kv(Op::Put(key, value)) = op else { return None };
+    let missing = match has_request {
+        Some(has_request) => !has_request(write.op)?,
         None if node == write.op.client => false,
         None => return None,
     };
@@ -60,7 +74,7 @@ pub(super) fn last_acknowledged(world: &World<Raft>, node: NodeId, server: Optio
         client: write.op.client,
         n: write.op.n,
         process: write.process,
-        request: op_text(&write.request.op),
+        request: op_text(&op),
         invoked_us: write.invoked.0,
         returned_us: write.returned.as_ref().map(|(at_us, ..)| *at_us),
         outcome: "ok",

@@ -170,9 +170,9 @@ fn arrange<'a>(
     let (names, places): (Vec<_>, Vec<_>) = run.filter(|_| sides.is_empty()).map(Run::places).into_iter().flatten().unzip();
     let (subject, groups) = match run.and_then(Run::label) {
         _ if !places.is_empty() => (Subject::Places, &places[..]),
-        // A run has a label so that its results can be compared with those of another.
-        Some(_) => (Subject::Outcomes, sides),
-        None => (Subject::Servers, sides),
+        // A run has a label so that its results can be compared with those of another. Replicated logs are compared by their servers.
+        Some(_) if !run.is_some_and(|run| run.info().views.contains(&"log")) => (Subject::Outcomes, sides),
+        _ => (Subject::Servers, sides),
     };
     let mut frame = Frame::new(input, run, elections, Arrangement::about(subject, input.cluster(), input.options, head, groups));
     (frame.subject, frame.places) = (subject, names);
