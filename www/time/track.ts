@@ -4,6 +4,7 @@
  * A label appears only where it covers no other label or mark.
  */
 
+import type { OpenRun } from "../app/run.ts";
 import type { Mark, TimeBar } from "../netsplit.js";
 import { s } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -42,9 +43,9 @@ export const shape = (name: Mark["shape"], x = 0, y = 0) =>
   s("g", { class: name, transform: `translate(${x.toFixed(1)} ${y})` }, s("path", { d: PATHS[name] }));
 
 /** The meaning of each shape, for legends. */
-export const timeMarks = (): [Mark["shape"], string][] => [
-  ["epoch", t("leader or lock holder")],
-  ["commit", t("commit")],
+export const timeMarks = (run: OpenRun): [Mark["shape"], string][] => [
+  ["epoch", run.term("mark.epoch") ?? t("leader or lock holder")],
+  ["commit", run.term("mark.commit") ?? t("commit")],
   ["fault", t("fault")],
   ["violation", t("violation")],
   ["difference", t("first difference")],

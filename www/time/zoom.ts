@@ -155,7 +155,7 @@ class Zoom extends Part {
     this.#scrubber.classList.toggle("with-curve", hasCurve);
     const lift = hasCurve ? Number.parseFloat(getComputedStyle(this.#scrubber).getPropertyValue("--lift")) || 0 : 0;
     redraw(this.#marks, [width, to, scale, bar, lift], () => track(bar, scale, width, lift));
-    const met = timeMarks().filter(([name]) => this.#marks.querySelector(`.${name}`));
+    const met = timeMarks(this.app.run).filter(([name]) => this.#marks.querySelector(`.${name}`));
     redraw(this.#key, met, () =>
       met.map(([name, label]) => h("li", null, s("svg", { class: "marks", viewBox: "-8 0 16 16" }, shape(name)), label)),
     );

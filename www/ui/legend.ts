@@ -20,7 +20,8 @@ type Entry = [Element, string];
 const KINDS = 4;
 
 /** The legends of all views, the open one first. An imported trace has only the space-time diagram. */
-export function legend({ lab, look, run: { system }, runs: { trace } }: App): HTMLElement[] {
+export function legend({ lab, look, run, runs: { trace } }: App): HTMLElement[] {
+  const { system } = run;
   if (!lab || !system) return [];
   const rows = lab.help().legend;
   const partsOf = ({ id, name }: ViewText) => {
@@ -35,7 +36,7 @@ export function legend({ lab, look, run: { system }, runs: { trace } }: App): HT
     ...views.filter(({ id }) => id !== look.view).flatMap(partsOf),
     part(
       t("Marks on the timeline"),
-      timeMarks().map(([name, label]) => [timeMark(name), label]),
+      timeMarks(run).map(([name, label]) => [timeMark(name), label]),
     ),
   ];
 }
@@ -46,7 +47,7 @@ function clusterParts(lab: Lab, system: SystemText) {
   return [
     part(t("Nodes"), [...rolesOf(servers), ...nodeMarks(lab, nodes, servers, system.epoch_name)]),
     part(t("Stored values"), [
-      [mark(...symbol("hollow-bar")), t("Solid: committed")],
+      [mark(...symbol("hollow-bar")), lab.term("stored.solid") ?? t("Solid: committed")],
       [mark(...symbol("dashed-bar")), t("Pale and dashed: pending")],
       [mark(...symbol("split-bar")), t("Side by side: conflicting")],
       [mark(...symbol("struck-bar")), t("Struck through: deleted")],
