@@ -1,7 +1,7 @@
 /** Reads and writes the part of the URL that names the open run and its view. */
 
 import { formatLook, type LookQuery, type Problem, parseLook } from "./address.ts";
-import type { Look } from "./look.ts";
+import { isLinkable, type Look } from "./look.ts";
 import type { Settings } from "./preferences.ts";
 import type { OpenRun } from "./run.ts";
 
@@ -60,7 +60,7 @@ export class AddressBar {
       level: this.look.level === "story" ? null : this.look.level,
       theme: theme === "system" ? null : theme,
       filter: this.look.filter || null,
-      select: this.look.selection,
+      select: isLinkable(this.look.selection ?? "") ? this.look.selection : null,
       present: present ? "1" : null,
     });
     // Records which run these view settings belong to.

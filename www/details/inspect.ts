@@ -10,6 +10,7 @@ import type { EventRow, Link, MessageRow, NodeRow } from "../netsplit.js";
 import { linkActions, linkOf, toldLink } from "../stage/link-actions.ts";
 import { groupActions, messageActions, nodeActions, severalOf } from "../stage/node-actions.ts";
 import { namesOf } from "../stage/several.ts";
+import type { Stage } from "../stage/stage.ts";
 import { hasReason, openWhy } from "../story/why.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
@@ -64,8 +65,21 @@ class Inspect extends TabPart {
       const entry = /^entry:(\d+):(\d+)$/.exec(this.app.look.selected ?? "");
       if (link) this.#drawLink(link);
       else if (entry) this.#drawEntry(Number(entry[1]), Number(entry[2]));
-      else this.#drawRun();
+      else if (!this.#drawShape()) this.#drawRun();
     }
+  }
+
+  /** Describes a selected shape of a system's own view, such as a table's cell. Returns false if there is none. */
+  #drawShape() {
+    const { selected } = this.app.look;
+    if (selected === null) return false;
+    const stages = [...document.querySelectorAll<Stage>("netsplit-stage:not([data-diagram], [data-history])")];
+    const shape = stages.flatMap((stage) => stage.targets()).find(({ id }) => id === selected);
+    if (!shape) return false;
+    render(html`<p>${shape.label}</p>`, this.#head);
+    this.#drawActions(["shape"], []);
+    render(null, this.#state);
+    return true;
   }
 
   /** @param event the inspected item's latest event */

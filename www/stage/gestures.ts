@@ -310,6 +310,8 @@ export class Gestures {
     const { tab, showsBoth } = this.#app.look;
     const { comparing } = this.#app.run;
     if (tab === null && (comparing || showsBoth || document.documentElement.hasAttribute("data-embed"))) return;
+    // Delivery by hand needs its list, and the message's menu has the same actions as Inspect.
+    if (tab === "messages" && this.#app.look.selectedMessage !== null) return;
     if (tab !== "inspect") this.#app.look.openPanel("inspect", false);
   }
 
@@ -374,4 +376,4 @@ export class Gestures {
 }
 
 /** Whether Inspect can show this item. */
-const isInspected = (id: string | null) => id !== null && /^(node|message|link|entry):/.test(id);
+const isInspected = (id: string | null) => id !== null && /^(node|message|link|entry|cell):/.test(id);

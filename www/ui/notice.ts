@@ -7,14 +7,11 @@ import { html, render } from "lit-html";
 import { type LookQuery, linkTo, type Problem, SEED_MAX } from "../app/address.ts";
 import type { App } from "../app/app.ts";
 import { branchesOf } from "../app/branches.ts";
-import { isPickable } from "../app/look.ts";
+import { isLinkable, isPickable } from "../app/look.ts";
 import { h } from "./dom.ts";
 import { t } from "./language.ts";
 import { Part } from "./part.ts";
 import { list } from "./words.ts";
-
-/** Ids of selectable items. Node numbers are checked separately. */
-const SELECTABLE = /^(node|message|link|entry|event|edge|pick):./;
 
 /** Notices of a file that are shown in full. */
 const LISTED = 2;
@@ -64,8 +61,7 @@ function unlike({ run: { system, views } }: App, { view, select }: LookQuery): P
   if (!system) return problems;
   if (view && !views.some((each) => each === view)) problems.push({ name: "view", value: view, known: views });
   const [, nodes] = /^node:(.*)/.exec(select ?? "") ?? [];
-  const there =
-    nodes?.split(",").every((node) => system.nodes.some(({ id }) => String(id) === node)) ?? SELECTABLE.test(select ?? "");
+  const there = nodes?.split(",").every((node) => system.nodes.some(({ id }) => String(id) === node)) ?? isLinkable(select ?? "");
   if (select && !there) problems.push({ name: "select", value: select });
   return problems;
 }
