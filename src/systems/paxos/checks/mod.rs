@@ -190,6 +190,10 @@ impl<D: AnyPaxos> Checker<D> for Checks {
         let node = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::WriteFailed);
         let began = node.is_some_and(|node| self.node_step(node, event, world));
         let is_served = self.read_returns(event, world);
+        // A search over orders of events delays messages at will, so no progress can be demanded.
+        if world.budgets().is_some() {
+            return;
+        }
         let conditions = Conditions { config: &self.config, promises: &self.promises, world };
         if let Some(note) = self.progress.step(event, began, is_served, &conditions) {
             self.violations.at(PropertyId::Progress, event, note, &[], &[]);
@@ -208,7 +212,6 @@ impl<D: AnyPaxos> Checker<D> for Checks {
         self.violations.count()
     }
 
-    /// Progress depends on time, which a search over orders of events does not have, so it is left out.
     fn encode_state(&self, _: &World<D>, to: &mut Encoder) {
         self.violations.encode(to);
         to.put(&(&self.requested, &self.promises, &self.votes, &self.prefixes));
