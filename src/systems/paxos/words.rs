@@ -90,7 +90,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.single.page.request.key", "Value"),
     ("paxos.single.page.request.from", "Proposer"),
     ("paxos.single.page.request.send", "Propose"),
-    ("paxos.single.page.request.bad-operation", "A value is one word of up to 8 letters or digits. A letter with an accent counts twice."),
+    (
+        "paxos.single.page.request.bad-operation",
+        "A value is one word of up to 8 letters or digits. A letter with an accent counts twice.",
+    ),
     ("paxos.single.page.request.nothing-to-do", "This proposer is not running. Restart or resume it, or choose another one."),
     ("paxos.single.page.servers", "Acceptors and learners"),
     ("paxos.single.page.clients", "Proposers"),
@@ -128,7 +131,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.role.acceptor.epoch", "promised {n}"),
     ("paxos.role.acceptor.side.share", "{n} of {all} {all|acceptor|acceptors}: {verdict}"),
     ("paxos.role.acceptor.side.share.up", "{n} of {all} {all|acceptor|acceptors} up: {verdict}"),
-    ("paxos.role.proposer.view.cluster", "Cluster at {at}: {clients} {clients|proposer|proposers}, {servers} other {servers|node|nodes}; {messages} {messages|message|messages} in flight."),
+    (
+        "paxos.role.proposer.view.cluster",
+        "Cluster at {at}: {clients} {clients|proposer|proposers}, {servers} other {servers|node|nodes}; {messages} {messages|message|messages} in flight.",
+    ),
     ("paxos.node.vote", "promise"),
     ("paxos.node.voters", "Promises to {node}: {voters}."),
     ("paxos.node.votes", "{count} of {servers} {servers|promise|promises}"),
