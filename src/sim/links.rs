@@ -74,6 +74,7 @@ pub struct Links {
     positions: Vec<Vec<(NodeId, u32)>>,
     cuts: Vec<Cut>,
     cut_links: Arc<Sorted<Link>>,
+    /// In the order of their links.
     clogs: Vec<Clog>,
     held: Sorted<Link>,
 }
@@ -217,6 +218,7 @@ impl Links {
     pub fn clog(&mut self, links: &[Link], start_us: u64, end_us: u64) -> Result<(), Refusal> {
         self.check_links(links)?;
         self.clogs.extend(links.iter().map(|&link| Clog { link, start_us, end_us }));
+        self.clogs.sort_by_key(|clog| clog.link);
         Ok(())
     }
 
@@ -231,8 +233,9 @@ impl Links {
         if self.clogs.is_empty() {
             return due_us;
         }
-        while let Some(clog) = self.clogs.iter().find(|clog| clog.link == link && (clog.start_us..clog.end_us).contains(&due_us))
-        {
+        let first = self.clogs.partition_point(|clog| clog.link < link);
+        let of_link = || self.clogs[first..].iter().take_while(|clog| clog.link == link);
+        while let Some(clog) = of_link().find(|clog| (clog.start_us..clog.end_us).contains(&due_us)) {
             due_us = clog.end_us;
         }
         due_us
