@@ -271,7 +271,7 @@ fn the_page_names_no_system() {
     for path in modules {
         // The ARIA role `region` and the time bar's mark `commit` have the names of systems.
         let source = fs::read_to_string(&path).expect("a readable module");
-        let source = source.replace(r#"["commit", t("#, "[t(").replace(r#"class: "commit""#, "");
+        let source = source.replace(r#"["commit", run.term("#, "[run.term(").replace(r#"class: "commit""#, "");
         let named = systems_named(&source.replace(r#"role: "region""#, "").replace(r#", "region", t("#, ", t("));
         complaints.extend(named.into_iter().map(|name| format!("{}: \"{name}\"", path.display())));
     }
