@@ -86,6 +86,7 @@ fn the_table_shows_what_a_broken_rule_did() {
         ("paxos/disjoint-quorums", "No acceptor is in both quorums"),
         ("paxos/breaks-promise", "despite promise 2"),
         ("paxos/promise-not-saved", "despite promise 2"),
+        ("paxos/vote-keeps-promise", "despite its vote in 2"),
         ("paxos/even-majority", "but it is not chosen"),
     ] {
         assert!(says(&wide(id), text), "{id}: {text}");

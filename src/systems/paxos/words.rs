@@ -77,6 +77,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.ballots.backs-off", "waits before it retries"),
     ("paxos.ballots.backs-off.short", "waits"),
     ("paxos.ballots.despite", "despite promise {n}"),
+    ("paxos.ballots.despite.vote", "despite its vote in {n}"),
     ("paxos.ballots.despite.short", "despite {n}"),
     ("paxos.ballots.reply-lost", "reply lost"),
     ("paxos.ballots.promised.short", "prom."),

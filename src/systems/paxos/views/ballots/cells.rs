@@ -20,8 +20,8 @@ pub(super) struct Cell<'a> {
     vote: Option<Value>,
     /// A higher ballot that the acceptor has promised without voting in this one.
     closed_by: Option<Ballot>,
-    /// A higher ballot that the acceptor had promised when it voted in this one.
-    broken_promise: Option<Ballot>,
+    /// A higher ballot that the acceptor had promised or voted in when it voted in this one, with the key of the text that says which.
+    despite: Option<(&'static str, Ballot)>,
     /// The name of the lost message that kept the acceptor or the proposer from going on.
     lost: Option<&'static str>,
     /// Whether its promise is part of the explanation, so that the report stays in view.
@@ -42,10 +42,14 @@ impl<'a> Cell<'a> {
             (None, None) => &["Prepare", "Accept"],
         };
         let promised_then = row.attempt.voted_under.iter().find(|(voter, _)| *voter == acceptor).map(|(_, ballot)| *ballot);
+        let with_key = |ballot| {
+            let is_promised = |other: &Row<'_>| other.attempt.ballot == ballot && other.attempt.promise(acceptor).is_some();
+            (if story.rows.iter().any(is_promised) { "despite" } else { "despite.vote" }, ballot)
+        };
         Cell {
             row,
             acceptor,
-            broken_promise: promised_then.filter(|ballot| *ballot > row.attempt.ballot),
+            despite: promised_then.filter(|ballot| *ballot > row.attempt.ballot).map(with_key),
             promise,
             vote,
             closed_by: closed_by(frame, story, row, acceptor).filter(|_| vote.is_none()),
@@ -132,8 +136,8 @@ impl<'a> Cell<'a> {
         let size = (area.height * 0.32).clamp(12.0, 22.0).floor();
         let voted = |size| Label::new(frame.about("voted-for", value, 0), size, ink).bold();
         let despite =
-            |ballot| ["despite", "despite.short"].map(|key| voted(size.min(17.0)).line(frame.numbered(key, ballot), 12.0, ink));
-        let mut labels: Vec<Label> = self.broken_promise.into_iter().flat_map(despite).collect();
+            |(key, ballot)| [key, "despite.short"].map(|key| voted(size.min(17.0)).line(frame.numbered(key, ballot), 12.0, ink));
+        let mut labels: Vec<Label> = self.despite.into_iter().flat_map(despite).collect();
         if let Some(promise) = self.promise.filter(|_| self.explains) {
             for report in report_texts(frame, promise, "reported").into_iter().take(2) {
                 labels.push(Label::new(report, 12.0, ink).line(frame.about("voted-for", value, 0), size.min(17.0), ink).bold());
@@ -164,7 +168,7 @@ impl<'a> Cell<'a> {
             parts.extend([frame.word("promised"), report.unwrap_or_else(|| frame.word("reported.none"))]);
         }
         parts.extend(self.vote.map(|value| frame.about("voted-for", value, 0)));
-        parts.extend(self.broken_promise.map(|ballot| frame.numbered("despite", ballot)));
+        parts.extend(self.despite.map(|(key, ballot)| frame.numbered(key, ballot)));
         parts.extend(self.lost.map(|name| frame.say("lost", &[("message", name)])));
         parts.extend(self.closed_texts(frame).into_iter().next());
         let state = if parts.is_empty() { frame.word("nothing-yet") } else { parts.join(", ") };
