@@ -43,8 +43,9 @@ impl<'a> Cell<'a> {
         };
         let promised_then = row.attempt.voted_under.iter().find(|(voter, _)| *voter == acceptor).map(|(_, ballot)| *ballot);
         let with_key = |ballot| {
-            let is_promised = |other: &Row<'_>| other.attempt.ballot == ballot && other.attempt.promise(acceptor).is_some();
-            (if story.rows.iter().any(is_promised) { "despite" } else { "despite.vote" }, ballot)
+            let mut attempts = frame.checks.ballots.attempts.iter();
+            let is_promised = attempts.any(|other| other.ballot == ballot && other.promise(acceptor).is_some());
+            (if is_promised { "despite" } else { "despite.vote" }, ballot)
         };
         Cell {
             row,
