@@ -109,6 +109,8 @@ pub struct ViewOptions {
     pub draft: Option<Vec<Vec<NodeId>>>,
     /// Nodes that are selected together.
     pub chosen: Vec<NodeId>,
+    /// What the user has chosen to tell each receiver of a traitor's draft, and has not sent yet: the id of a lie.
+    pub choices: Vec<(NodeId, String)>,
     /// All epochs share one color, as in forced-colors mode, so the legend of hues is omitted.
     pub hueless: bool,
     /// How nodes are arranged.

@@ -45,6 +45,8 @@ struct PaintOptions {
     #[serde(default)]
     chosen: Vec<NodeId>,
     #[serde(default)]
+    choices: Vec<(NodeId, String)>,
+    #[serde(default)]
     camera: Option<(f64, f64, f64)>,
     #[serde(default)]
     log_first: Option<u64>,
@@ -214,6 +216,7 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         layout,
         moved: options.moved,
         chosen: options.chosen,
+        choices: options.choices,
         hueless: theme == Theme::Forced,
         camera: options.camera.map_or_else(Camera::default, |(zoom, x, y)| Camera::new(zoom, x, y)),
         log: LogPart { first: options.log_first, row: options.log_row as usize },

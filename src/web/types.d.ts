@@ -55,6 +55,8 @@ export interface PaintOptions {
   moved?: [NodeId, number, number][];
   /** Nodes that are selected together. */
   chosen?: NodeId[];
+  /** The lie that the user has chosen for each receiver of a traitor's draft, and has not sent yet. */
+  choices?: [NodeId, string][];
   /** The zoom (from 1) and the center point, as fractions (0 to 1) of width and height. */
   camera?: [number, number, number] | null;
   /** The first position of the log grid; the newest ones if it is null. */
