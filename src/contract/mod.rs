@@ -20,6 +20,7 @@ pub mod settings;
 pub mod stored;
 pub mod system;
 pub mod tally;
+pub mod treason;
 pub mod validate;
 pub mod verdict;
 pub mod violation;

@@ -13,11 +13,13 @@ use super::requirements::Requirement;
 use super::run::Run;
 use super::stored::Stored;
 use super::tally::Tally;
+use super::treason::TraitorView;
 use crate::base::{Encoder, Fingerprint, NodeId, Note, RunSide};
 use crate::sim::fault_counts::FaultCounts;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Refusal};
 use crate::sim::trace::{Event, Sink};
+use crate::sim::traitor::Lie;
 use std::any::Any;
 use std::collections::VecDeque;
 
@@ -225,6 +227,14 @@ impl Run for Pair {
         self.runs[1].accepts(action).or_else(|_| self.runs[0].accepts(action))
     }
 
+    fn lies(&self) -> Option<&'static [Lie]> {
+        self.runs.iter().find_map(|run| run.lies())
+    }
+
+    fn has_turn(&self) -> bool {
+        self.runs.iter().any(|run| run.has_turn())
+    }
+
     fn verdicts(&self) -> Vec<Verdict> {
         self.runs.iter().flat_map(|run| run.verdicts()).collect()
     }
@@ -273,6 +283,7 @@ impl Run for Pair {
         tally() -> Tally;
         understands(operation: &Operation) -> bool;
         action_verbs() -> &'static [&'static str];
+        traitors() -> Vec<TraitorView>;
         consistency() -> Option<&Consistency>;
         fired() -> FaultCounts;
         planned_action(n: u32) -> Option<Action>;

@@ -9,11 +9,13 @@ use super::pair::Pair;
 use super::requirements::Requirement;
 use super::stored::Stored;
 use super::tally::Tally;
+use super::treason::TraitorView;
 use crate::base::{Fingerprint, NodeId, Note};
 use crate::sim::fault_counts::FaultCounts;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Refusal};
 use crate::sim::trace::{Event, Sink};
+use crate::sim::traitor::Lie;
 use std::any::Any;
 
 /// A running world with its checkers. Cloning one is cheap: checkpoints are clones.
@@ -174,8 +176,21 @@ pub trait Run {
     fn action_verbs(&self) -> &'static [&'static str] {
         &[]
     }
-    /// Whether the system accepts one of its own actions with these settings, whatever the state of its nodes. A pair accepts
-    /// what either run does. All other actions pass.
+    /// The lies that a traitor can tell besides silence; `None` if the system has no traitors. A pair has those of its first
+    /// system with traitors.
+    fn lies(&self) -> Option<&'static [Lie]> {
+        None
+    }
+    /// All traitors, by number.
+    fn traitors(&self) -> Vec<TraitorView> {
+        Vec::new()
+    }
+    /// Whether a traitor has a draft; in a pair, in either run. It is cheap enough to call after every event.
+    fn has_turn(&self) -> bool {
+        false
+    }
+    /// Whether the system accepts one of its own actions or a traitor's act with these settings, whatever the state of its
+    /// nodes. A pair accepts what either run does. All other actions pass.
     fn accepts(&self, _action: &Action) -> Result<(), Refusal> {
         Ok(())
     }

@@ -125,7 +125,7 @@ pub(crate) fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
     Ok(())
 }
 
-/// Validates the system's own actions in a plan. A user's action needs only a known verb: the user may have changed a setting
+/// Validates the system's own actions and the planned acts of traitors. A user's action needs only a known verb: the user may have changed a setting
 /// since, and the replay reports what is refused.
 pub(crate) fn check_system_actions(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
     let mut verbs = run.action_verbs().to_vec();
@@ -137,6 +137,9 @@ pub(crate) fn check_system_actions(plan: &Plan, run: &dyn Run) -> Result<(), Ope
         _ => Ok(()),
     };
     for (n, planned) in plan.faults.iter().enumerate() {
+        if let (Action::Traitor { .. }, Err(why)) = (&planned.action, run.accepts(&planned.action)) {
+            return Err(OpenError::new(format!("faults[{n}]"), "bad-operation", why.to_string(), "change or remove this fault"));
+        }
         let accepted = is_known(&planned.action).and_then(|()| run.accepts(&planned.action).map_err(|why| why.to_string()));
         accepted.map_err(|why| error(format!("faults[{n}]"), why))?;
     }
@@ -223,7 +226,7 @@ fn target(action: &Action) -> Option<NodeId> {
             Some(*node)
         }
         Action::Request { client, .. } => Some(*client),
-        Action::System { node, .. } => Some(*node),
+        Action::System { node, .. } | Action::Traitor { node, .. } => Some(*node),
         Action::Cut(_)
         | Action::Heal(_)
         | Action::Channel(_)

@@ -184,6 +184,7 @@ fn fault_of(action: &Action) -> Option<&'static str> {
         | Action::Swap(..) => Some("messages"),
         Action::ClockJump { .. } | Action::ClockRate { .. } => Some("clock"),
         Action::Disk { .. } => Some("disk"),
+        Action::Traitor { .. } | Action::TwoFaces { .. } | Action::WriteByHand(_) | Action::Tell { .. } => None,
         Action::Request { .. } | Action::Choose(_) | Action::All(_) | Action::System { .. } => None,
     }
 }

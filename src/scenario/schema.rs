@@ -609,6 +609,33 @@ pub enum Action {
         #[serde(default)]
         args: Vec<u64>,
     },
+    /// A server becomes a traitor with a standing lie.
+    Traitor {
+        /// The server that lies.
+        node: String,
+        /// `truth`, `silent`, or one of the system's lies.
+        lie: String,
+        /// The nodes that hear the lie.
+        #[serde(default)]
+        to: Vec<String>,
+    },
+    /// A server becomes a traitor with two faces.
+    TwoFaces {
+        /// The server that lies.
+        node: String,
+        /// The nodes that talk to its second face.
+        second: Vec<String>,
+    },
+    /// A server becomes a traitor that holds its messages as drafts.
+    WriteByHand(String),
+    /// A traitor sends its oldest draft.
+    Tell {
+        /// The traitor.
+        node: String,
+        /// The lie for each receiver that does not get the truth.
+        #[serde(default)]
+        lies: BTreeMap<String, String>,
+    },
 }
 
 impl Action {

@@ -98,7 +98,8 @@ impl Tried {
             | Action::Request { .. }
             | Action::Choose(_)
             | Action::Redraw(_)
-            | Action::System { .. } => {}
+            | Action::System { .. }
+            | Action::Traitor { .. } => {}
         }
     }
 }

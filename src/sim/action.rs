@@ -1,6 +1,7 @@
 //! Actions: the faults and other interventions that can be applied to a world, and the reasons for refusing one.
 
 use super::plan::{ChannelRule, Operation};
+use super::traitor::TraitorAct;
 use crate::base::{EventId, NodeId};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -111,11 +112,19 @@ pub enum Action {
         #[serde(default)]
         args: Vec<u64>,
     },
+    /// A server becomes a traitor, or a traitor acts. Only some systems have traitors.
+    Traitor {
+        /// The server that lies.
+        node: NodeId,
+        /// What it does.
+        #[cfg_attr(test, ts(inline))]
+        act: TraitorAct,
+    },
 }
 
 impl Action {
     /// Catalog keys of the actions' events, indexed by [`Action::number`].
-    pub const KEYS: [&'static str; 20] = [
+    pub const KEYS: [&'static str; 21] = [
         "world.crashed",
         "world.restarted",
         "world.paused",
@@ -136,7 +145,11 @@ impl Action {
         "world.chosen",
         "world.redrawn",
         "world.system",
+        "world.traitor",
     ];
+
+    /// The number of [`Action::Traitor`].
+    pub(crate) const TRAITOR: u32 = 20;
 
     /// The action's index in [`Action::KEYS`].
     pub fn number(&self) -> u32 {
@@ -161,6 +174,7 @@ impl Action {
             Action::Choose(_) => 17,
             Action::Redraw(_) => 18,
             Action::System { .. } => 19,
+            Action::Traitor { .. } => Action::TRAITOR,
         }
     }
 }

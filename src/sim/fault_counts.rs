@@ -60,6 +60,9 @@ fault_kinds! {
     MessageDuplicated: "messages duplicated by the user",
     MessageDelayed: "messages delayed by the user",
     MessageSwapped: "messages swapped by the user",
+    Lie: "messages changed by a traitor",
+    Silence: "messages withheld by a traitor",
+    SecondFace: "messages of a traitor's second face",
 }
 
 /// How many times each kind of fault took effect.

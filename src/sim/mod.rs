@@ -18,6 +18,7 @@ pub mod pair;
 pub mod plan;
 pub mod resize;
 pub mod trace;
+pub mod traitor;
 pub mod world;
 
 pub use world::{Deployment, World};

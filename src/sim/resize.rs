@@ -1,6 +1,7 @@
 //! Resizing a plan. Clients keep their client numbers, and entries about removed nodes are dropped.
 
 use super::plan::{Action, Cluster, Cut, Plan};
+use super::traitor::TraitorAct;
 use crate::base::NodeId;
 
 /// The same plan with this many servers and clients. Actions on single messages and events are left out: there are others now.
@@ -69,6 +70,7 @@ impl Resize<'_> {
             | Action::Clock { node, .. }
             | Action::Disk { node, .. }
             | Action::System { node, .. } => self.moves(node),
+            Action::Traitor { node, act } => self.moves(node) && self.traitor_act(act),
             Action::Cut(cut) => self.cut(cut),
             Action::Heal(links) | Action::Hold(links) | Action::Release(links) | Action::Clog { links, .. } => self.links(links),
             Action::Channel(rule) => self.some(&mut rule.select.from) && self.some(&mut rule.select.to),
@@ -78,6 +80,15 @@ impl Resize<'_> {
             }
             Action::ResetChannels | Action::Redraw(_) => true,
             Action::SwizzleClog { .. } | Action::Message { .. } | Action::Choose(_) => false,
+        }
+    }
+
+    fn traitor_act(&self, act: &mut TraitorAct) -> bool {
+        match act {
+            TraitorAct::Behave { to: nodes, .. } | TraitorAct::Split(nodes) => self.some(nodes),
+            TraitorAct::Write => true,
+            // A draft is a single message.
+            TraitorAct::Tell(_) => false,
         }
     }
 

@@ -73,7 +73,7 @@ impl Aim {
         match action {
             Action::Crash(node) | Action::Pause(node) | Action::Resume(node) => aim.node(*node),
             Action::Restart { node, .. } | Action::Slow { node, .. } => aim.node(*node),
-            Action::Clock { node, .. } | Action::Disk { node, .. } => aim.node(*node),
+            Action::Clock { node, .. } | Action::Disk { node, .. } | Action::Traitor { node, .. } => aim.node(*node),
             Action::Request { client, .. } => aim.node(*client),
             // Only the system knows which node handles it. The action's event happens there, and `Change::of` follows that.
             Action::System { .. } => {}

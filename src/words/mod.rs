@@ -102,6 +102,11 @@ pub fn timer_name(lang: Lang, own: &'static str) -> &'static str {
     lang::text(lang, &format!("timer.{own}")).unwrap_or(own)
 }
 
+/// A lie's `name`, `about` or `behavior`: the system's `pbft.lie.ID.name` if there is one, otherwise `lie.ID.name`.
+pub(crate) fn lie_text(lang: Lang, system: &str, lie: &str, part: &str) -> Option<&'static str> {
+    text(lang, &own_key(system, &format!("lie.{lie}.{part}")))
+}
+
 /// The template with this key, with its placeholders filled.
 pub fn format(lang: Lang, key: &str, args: &[(&str, &str)]) -> String {
     let args: Vec<(&str, Arg)> =

@@ -1,9 +1,10 @@
 //! Sentences for the notes of cores and checkers.
 
 use super::render::{self, Arg, capital, fill, fill_counts};
-use super::{Lang, Names, format, property_name, text};
+use super::{Lang, Names, format, index, lie_text, property_name, text};
 use crate::base::{ArgType, NodeId, Note};
 use crate::contract::inspect::{Status, Verdict};
+use crate::sim::traitor::{self, lie_number};
 
 /// The sentence for a note made at `node`, from the variant of its template that fits the arguments.
 pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) -> String {
@@ -14,10 +15,19 @@ pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) ->
 pub(crate) fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
     let mut args: Vec<(&str, Arg)> =
         note.kind.args.iter().zip(note.args).map(|(&(name, ty), value)| (name, render::typed(lang, ty, value, names))).collect();
+    if std::ptr::eq(note.kind, &traitor::notes::LIES) {
+        args[2].1 = lie_name(lang, names.system, note.args[2]).unwrap_or("?").into();
+    }
     if let Some(node) = node {
         args.push(("me", render::node(lang, names.nodes, node).into()));
     }
     capital(fill_counts(lang, template, &args))
+}
+
+/// The name of the lie with this [number](lie_number).
+fn lie_name(lang: Lang, system: &str, number: u64) -> Option<&'static str> {
+    let mut ids = index::all().filter_map(|(key, _)| Some(key.strip_suffix(".name")?.rsplit_once("lie.")?.1));
+    lie_text(lang, system, ids.find(|id| lie_number(id) == number)?, "name")
 }
 
 /// A key's template, or that of the first variant that fits and exists, such as `raft.accepts.one`.

@@ -1,6 +1,6 @@
 //! A running system: a world with its live checkers, behind the object-safe [`Run`].
 
-use super::{NodeDisplay, System};
+use super::{NodeDisplay, System, traitors};
 use crate::base::ids::PlaceKind;
 use crate::base::{Encoder, EventId, Fingerprint, NodeId, Note, OpId, sorted};
 use crate::contract::checker::Checker;
@@ -13,6 +13,7 @@ use crate::contract::requirements::Requirement;
 use crate::contract::run::Run;
 use crate::contract::stored::Stored;
 use crate::contract::tally::Tally;
+use crate::contract::treason::TraitorView;
 use crate::contract::validate::OpenError;
 use crate::node::{Class, Core, Outcome, TimerName};
 use crate::sim::World;
@@ -23,6 +24,7 @@ use crate::sim::kernel::{Flight, Process, timer_item};
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Plan, Refusal};
 use crate::sim::trace::{Event, EventKind, Sink};
+use crate::sim::traitor::Lie;
 use std::any::Any;
 use std::sync::Arc;
 
@@ -105,14 +107,15 @@ impl<S: System> CheckedWorld<S> {
         }
     }
 
-    fn timers(&self, node: NodeId, main: Option<u8>) -> Vec<TimerView> {
+    /// The armed timers of one core. `first` is the kernel's number for that core's timer 0.
+    fn timers(&self, node: NodeId, first: u8, main: Option<u8>) -> Vec<TimerView> {
         let names = <<S::Node as Core>::Timer as TimerName>::NAMES;
         let kernel = self.world.kernel();
-        let armed = (0..kernel.timers()).filter_map(|timer| Some((timer, kernel.timer(node, timer)?)));
+        let armed = (0..kernel.timers()).filter_map(|timer| Some((timer, kernel.timer(node, first + timer)?)));
         armed
             .map(|(timer, armed)| TimerView {
                 name: names.get(timer as usize).copied().unwrap_or(""),
-                item: timer_item(node, timer),
+                item: timer_item(node, first + timer),
                 set_us: armed.set_us,
                 due_us: armed.due_us,
                 main: main == Some(timer),
@@ -135,7 +138,7 @@ impl<S: System> CheckedWorld<S> {
             wall_skew_us: local.wall_us.saturating_sub_unsigned(now_us),
             rate_ppm: state.clock.rate_ppm(),
             fields: display.fields,
-            timers: self.timers(id, display.main_timer),
+            timers: self.timers(id, 0, display.main_timer),
             log: display.log,
             peers: display.peers,
             votes: display.votes,
@@ -152,6 +155,29 @@ impl<S: System> CheckedWorld<S> {
             self.node_view(node, display)
         };
         displays.filter_map(view).collect()
+    }
+
+    fn servers(&self) -> impl Iterator<Item = NodeId> + use<S> {
+        (0..self.cluster().servers).map(NodeId)
+    }
+
+    fn traitor_view(&self, node: NodeId) -> Option<TraitorView> {
+        let traitor = self.world.traitor(node)?;
+        Some(TraitorView {
+            node,
+            conduct: traitor.conduct.clone(),
+            turn: traitors::turn(&self.world, node),
+            waiting: traitor.drafts.len(),
+            last_turn: traitors::last_turn(&self.world, node),
+            conviction: S::conviction(&self.checks, node),
+            second_face: self.second_face_view(node),
+        })
+    }
+
+    fn second_face_view(&self, node: NodeId) -> Option<NodeView> {
+        let display = S::portray(&self.world.showing_second_face(node)?, node);
+        let timers = self.timers(node, self.world.kernel().timers(), display.main_timer);
+        Some(NodeView { timers, ..self.node_view(node, display)? })
     }
 
     fn message_views(&self, detail: Detail) -> Vec<MessageView> {
@@ -479,8 +505,23 @@ impl<S: System> Run for CheckedWorld<S> {
     }
 
     fn accepts(&self, action: &Action) -> Result<(), Refusal> {
-        let Action::System { verb, node, args } = action else { return Ok(()) };
-        self.world.translate(verb, *node, args).map(drop)
+        match action {
+            Action::System { verb, node, args } => self.world.translate(verb, *node, args).map(drop),
+            Action::Traitor { node, act } => act.check(*node, S::LIES, self.cluster()),
+            _ => Ok(()),
+        }
+    }
+
+    fn lies(&self) -> Option<&'static [Lie]> {
+        S::LIES
+    }
+
+    fn traitors(&self) -> Vec<TraitorView> {
+        self.servers().filter_map(|node| self.traitor_view(node)).collect()
+    }
+
+    fn has_turn(&self) -> bool {
+        S::LIES.is_some() && self.servers().filter_map(|node| self.world.traitor(node)).any(|traitor| !traitor.drafts.is_empty())
     }
 
     fn verdicts(&self) -> Vec<Verdict> {

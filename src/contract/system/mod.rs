@@ -1,6 +1,7 @@
 //! The trait that every system implements. [`CheckedWorld`] turns an implementation into a [`Run`](super::run::Run).
 
 mod checked_world;
+mod traitors;
 
 pub use checked_world::CheckedWorld;
 
@@ -11,6 +12,7 @@ use super::inspect::{Detail, EntryView, Field, LogSummary, PeerView, RoleView, S
 use super::requirements::Requirement;
 use super::stored::Stored;
 use super::tally::Anomalies;
+use super::treason::{Claim, Conviction};
 use super::validate::OpenError;
 use crate::base::{NodeId, Note, OpId};
 use crate::judge::Model;
@@ -144,6 +146,16 @@ pub trait System: Deployment + 'static {
     /// Describes a message without its fields. Override it if that is faster than [`System::describe`].
     fn describe_sketch(message: &MessageOf<Self>) -> Description {
         Self::describe(message)
+    }
+
+    /// What a message asserts. A traitor's choices and the evidence against it show this.
+    fn claim(_: &MessageOf<Self>) -> Option<Claim> {
+        None
+    }
+
+    /// Two contradictory messages that a node has signed and honest nodes have received.
+    fn conviction(_: &Self::Checks, _node: NodeId) -> Option<Conviction> {
+        None
     }
 
     /// Whether each server calls the next one, so that they are laid out in a row.

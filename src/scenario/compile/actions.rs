@@ -7,6 +7,7 @@ use crate::scenario::diagnostic::did_you_mean;
 use crate::scenario::schema as text;
 use crate::sim::action::{check_verb, known_verbs};
 use crate::sim::plan::{Action, ClockAct, Cut, DiskAct, MessageAct};
+use crate::sim::traitor::TraitorAct;
 
 impl Compiler<'_> {
     pub(super) fn action(&mut self, path: &str, action: &text::Action) -> Option<Action> {
@@ -69,7 +70,46 @@ impl Compiler<'_> {
                 }
                 Action::System { verb: verb.clone(), node: self.node(&at("system.node"), node)?, args: args.clone() }
             }
+            Text::Traitor { node, lie, to } => {
+                let act = TraitorAct::Behave { lie: self.lie(&at("traitor.lie"), lie), to: self.nodes(&at("traitor.to"), to) };
+                self.traitor(&at("traitor.node"), node, act)?
+            }
+            Text::TwoFaces { node, second } => {
+                let act = TraitorAct::Split(self.nodes(&at("two-faces.second"), second));
+                self.traitor(&at("two-faces.node"), node, act)?
+            }
+            Text::WriteByHand(node) => self.traitor(&at("write-by-hand"), node, TraitorAct::Write)?,
+            Text::Tell { node, lies } => {
+                let told = |(to, lie): (&String, &String)| {
+                    let path = at(&format!("tell.lies.{to}"));
+                    Some((self.node(&path, to)?, self.lie(&path, lie)))
+                };
+                let mut told: Vec<_> = lies.iter().filter_map(told).collect();
+                told.sort();
+                self.traitor(&at("tell.node"), node, TraitorAct::Tell(told))?
+            }
         })
+    }
+
+    fn traitor(&mut self, path: &str, name: &str, act: TraitorAct) -> Option<Action> {
+        let node = self.node(path, name)?;
+        if self.lies.as_ref().is_some_and(Vec::is_empty) {
+            self.error(path, format!("{} has no traitors", self.systems.either()), "remove this action");
+        } else if self.cluster.is_client(node) {
+            self.error(path, format!("{name} is a client"), "only a server can be a traitor");
+        }
+        if matches!(act, TraitorAct::Tell(_)) {
+            self.once(path, &act.nodes());
+        }
+        Some(Action::Traitor { node, act })
+    }
+
+    fn lie(&mut self, path: &str, id: &str) -> String {
+        if let Some(known) = self.lies.as_ref().filter(|known| !known.is_empty() && !known.contains(&id)) {
+            let hint = format!("known: {}", known.join(", "));
+            self.error(path, format!("there is no lie `{id}`"), hint);
+        }
+        id.to_owned()
     }
 
     fn cut(&mut self, path: &str, cut: &text::Cut) -> Option<Cut> {

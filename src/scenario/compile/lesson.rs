@@ -73,6 +73,7 @@ impl Compiler<'_> {
                 roles: &roles,
                 knows_names: self.knows_names,
                 action_verbs: self.action_verbs,
+                lies: self.lies.clone(),
                 ..Compiler::new(self.cluster, self.systems)
             };
             match action {

@@ -141,6 +141,8 @@ struct Compiler<'a> {
     roles: &'a [(&'a str, NodeId)],
     /// The verbs of the system's own actions; `None` if no run is open that could tell them.
     action_verbs: Option<&'static [&'static str]>,
+    /// The ids of the lies of both runs; empty without traitors, and `None` if the plan does not open.
+    lies: Option<Vec<&'static str>>,
     has_second: bool,
     /// True if the file had errors before it was compiled.
     is_draft: bool,
@@ -157,6 +159,7 @@ impl<'a> Compiler<'a> {
             systems,
             roles: &[],
             action_verbs: None,
+            lies: None,
             has_second: false,
             is_draft: false,
             knows_names: true,

@@ -1,11 +1,14 @@
 //! Resolves the names of nodes and links.
 
 use super::Compiler;
-use crate::base::NodeId;
+use crate::base::{NodeId, RunSide};
 use crate::contract::inspect::SettingInfo;
+use crate::contract::pair::part;
+use crate::contract::run::Run;
 use crate::scenario::predicate::names_of;
 use crate::sim::naming::NAME_MAX;
 use crate::sim::plan::{Plan, Setting};
+use crate::sim::traitor::all_lies;
 use crate::systems;
 
 impl Compiler<'_> {
@@ -15,6 +18,7 @@ impl Compiler<'_> {
         let is_built_in = systems::info(&named.system).is_some_and(|known| std::ptr::eq(known, self.info));
         let opened = systems::open(named);
         self.action_verbs = opened.as_ref().ok().filter(|_| !self.systems.differ()).map(|run| run.action_verbs());
+        self.lies = opened.as_ref().ok().map(|run| lies_of(&**run));
         let refusal = opened.err().filter(|_| is_built_in);
         let is_sound = !is_built_in || refusal.is_none() && self.errors.is_empty() && !self.is_draft;
         let with = |settings| Plan { settings, ..named.clone() };
@@ -131,4 +135,14 @@ impl Compiler<'_> {
             names => names.split(',').filter_map(|name| self.node(path, name)).collect(),
         }
     }
+}
+
+fn lies_of(run: &dyn Run) -> Vec<&'static str> {
+    let mut ids = Vec::new();
+    for lie in RunSide::BOTH.into_iter().filter_map(|which| part(run, which).lies()).flat_map(all_lies) {
+        if !ids.contains(&lie.id) {
+            ids.push(lie.id);
+        }
+    }
+    ids
 }

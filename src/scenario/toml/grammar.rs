@@ -388,8 +388,28 @@ const ACTION: Shape = OneOf(
         key("request", &Table(&[required("client", &Text("client 1"), "The client."), ASK, OF]), "A client starts an operation."),
         key("choose", &Text("timer election of S2"), "Triggers a timer, a message or a write (`write 2 of S1`) now."),
         key("system", &SYSTEM_ACTION, "An action in the system's own terms. The system's page lists its verbs."),
+        key("traitor", &TRAITOR, "A server becomes a traitor and tells a lie in every message that the lie applies to."),
+        key("two-faces", &TWO_FACES, "A server becomes a traitor that runs two honest cores under one name."),
+        key("write-by-hand", &NODE, "A server becomes a traitor whose messages wait as drafts for `tell`."),
+        key("tell", &TELL, "A traitor sends its oldest draft."),
     ],
 );
+
+const LIAR: Key = required("node", &NODE, "The traitor.");
+
+const TRAITOR: Shape = Table(&[
+    LIAR,
+    required("lie", &Text("silent"), "`truth`, `silent`, or a lie from the system's page."),
+    key("to", &OTHERS, "The nodes that hear the lie. Default: all; for an equivocation, the later half of the other servers."),
+]);
+
+const TWO_FACES: Shape = Table(&[
+    LIAR,
+    required("second", &OTHERS, "The servers and clients that talk to the second face. The rest talk to the first."),
+]);
+
+const TELL: Shape =
+    Table(&[LIAR, key("lies", &Map("S2", &Text("silent")), "The lie for each receiver. Unlisted receivers get the truth.")]);
 
 const SLOW: Shape =
     Table(&[AFFECTED, required("service", &TIME, "Time per message."), required("queue", &COUNT, "How many messages may wait.")]);

@@ -10,6 +10,7 @@ use crate::sim::pair::SecondRun;
 use crate::sim::plan::{
     Action, ChannelRule, ClockAct, Cut, DiskAct, DiskSettings, Intervention, MessageAct, Operation, Plan, Setting,
 };
+use crate::sim::traitor::TraitorAct;
 use crate::systems;
 use std::collections::BTreeMap;
 
@@ -186,8 +187,20 @@ impl Writer<'_> {
             Action::System { verb, node, args } => {
                 Text::System { verb: verb.clone(), node: self.node(*node), args: args.clone() }
             }
+            Action::Traitor { node, act } => self.traitor(self.node(*node), act),
             Action::Redraw(_) => return None,
         })
+    }
+
+    fn traitor(&self, node: String, act: &TraitorAct) -> text::Action {
+        match act {
+            TraitorAct::Behave { lie, to } => text::Action::Traitor { node, lie: lie.clone(), to: self.nodes(to) },
+            TraitorAct::Split(audience) => text::Action::TwoFaces { node, second: self.nodes(audience) },
+            TraitorAct::Write => text::Action::WriteByHand(node),
+            TraitorAct::Tell(told) => {
+                text::Action::Tell { node, lies: told.iter().map(|(to, lie)| (self.node(*to), lie.clone())).collect() }
+            }
+        }
     }
 
     fn cut(&self, cut: &Cut) -> text::Cut {

@@ -9,6 +9,7 @@ use crate::sim::fault_counts::FaultKind;
 use crate::sim::links::{Link, message_id};
 use crate::sim::plan::Channel;
 use crate::sim::trace::Loss;
+use crate::sim::traitor::Face;
 
 /// The message metadata visible to the network.
 #[derive(Clone, Copy, Debug)]
@@ -52,6 +53,8 @@ pub struct Flight {
     pub delayed: bool,
     /// Delivered by the user or a search, even across a partition.
     pub(super) forced: bool,
+    /// The face that sends and receives a message between two traitors with two faces.
+    pub(in crate::sim) face: Option<Face>,
 }
 
 // Fields of the draws about one send. Each send has all of them, used or not.
@@ -136,6 +139,7 @@ impl Kernel {
             queued: false,
             delayed: false,
             forced: false,
+            face: None,
         };
         let slot = match self.free.pop() {
             Some(slot) => {
@@ -151,6 +155,13 @@ impl Kernel {
             self.push(due_us, id, slot);
         }
         slot
+    }
+
+    /// Addresses a message to one face of its receiver.
+    pub(in crate::sim) fn address_to_face(&mut self, slot: u32, face: Face) {
+        if let Some(flight) = self.flights[slot as usize].as_mut() {
+            flight.face = Some(face);
+        }
     }
 
     /// A message in flight, by slot.
@@ -259,9 +270,8 @@ impl Kernel {
         let id = EventId::new(Place::of_link(PlaceKind::HandCopy, link.0, link.1), state.hand_copies);
         state.hand_copies += 1;
         let copy = self.launch(id, original.cause, original.envelope, original.base_due_us, original.lost);
-        let sent_us = original.sent_us;
         if let Some(flight) = self.flights[copy as usize].as_mut() {
-            flight.sent_us = sent_us;
+            (flight.sent_us, flight.face) = (original.sent_us, original.face);
         }
         Some(copy)
     }

@@ -63,6 +63,7 @@ pub struct NodeState {
     pub slow: Option<Slowness>,
     /// Events executed there.
     events: u32,
+    /// The core's timers, then those of a traitor's second face.
     timers: Vec<TimerSlot>,
     /// Writes up to here are done, or died with their incarnation.
     writes_done: u32,
@@ -92,6 +93,8 @@ pub struct Kernel {
     /// All links.
     pub links: Links,
     nodes: Vec<NodeState>,
+    /// The number of timers of a core.
+    timers: u8,
     /// Plan and workload items that were chosen before they were due.
     early: Sorted<EventId>,
     /// The run's rolling hash.
@@ -129,6 +132,7 @@ impl Kernel {
             free: Vec::new(),
             links: Links::new(plan.cluster, &plan.network),
             nodes,
+            timers: timers as u8,
             early: Sorted::default(),
             hash: RunHash::default(),
             fired: FaultCounts::default(),

@@ -269,7 +269,7 @@ impl Kernel {
         let mut items: Vec<(u64, EventId)> = self.flights().map(|(_, flight)| (flight.due_us, flight.id)).collect();
         for node in (0..self.nodes.len() as u16).map(NodeId) {
             let armed = |timer| self.timer(node, timer).map(|armed| (armed.due_us, timer_item(node, timer)));
-            items.extend((0..self.timers()).filter_map(armed));
+            items.extend(self.timers_of(node).filter_map(armed));
         }
         let others = self.heap.iter().map(|Reverse(entry)| (entry.due_us, entry.id));
         items.extend(others.filter(|(_, id)| {

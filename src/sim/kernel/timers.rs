@@ -70,7 +70,27 @@ impl Kernel {
 
     /// Number of timers of each node.
     pub fn timers(&self) -> u8 {
-        self.nodes.first().map_or(0, |node| node.timers.len() as u8)
+        self.timers
+    }
+
+    /// The numbers of a node's timers. Those of a second face follow the core's, in the same order.
+    pub(crate) fn timers_of(&self, node: NodeId) -> std::ops::Range<u8> {
+        0..self.nodes[node.index()].timers.len() as u8
+    }
+
+    /// Gives a node's second face a copy of each armed timer.
+    pub(in crate::sim) fn copy_timers_to_second_face(&mut self, node: NodeId) {
+        self.nodes[node.index()].timers.resize(2 * usize::from(self.timers), TimerSlot::default());
+        for timer in 0..self.timers {
+            if let Some(armed) = self.timer(node, timer) {
+                self.arm(node, self.timers + timer, armed);
+            }
+        }
+    }
+
+    /// Disarms the timers of a node's second face.
+    pub(in crate::sim) fn cancel_second_timers(&mut self, node: NodeId) {
+        self.nodes[node.index()].timers.iter_mut().skip(self.timers.into()).for_each(|slot| slot.armed = None);
     }
 
     /// Changes the rate of a node's clocks; armed timers keep what is left of them in local time.
@@ -79,7 +99,7 @@ impl Kernel {
         let old = self.nodes[node.index()].clock;
         self.nodes[node.index()].clock.set_rate(now, rate_ppm)?;
         let new = self.nodes[node.index()].clock;
-        for timer in 0..self.nodes[node.index()].timers.len() as u8 {
+        for timer in self.timers_of(node) {
             let Some(mut armed) = self.timer(node, timer) else { continue };
             let left = old.local(armed.due_us.saturating_sub(now));
             armed.due_us = now.saturating_add(new.true_delay(left));

@@ -98,6 +98,7 @@ impl<D: Deployment> World<D> {
                 let event = self.kernel.event(EventKind::Acted, EventPlace::Node(handler), item, item);
                 return Ok(self.hand_over(handler, request, Event { detail: action.number(), ..event }, sink));
             }
+            Action::Traitor { node, act } => return self.betray(*node, act, item, sink),
             Action::Slow { node, service_us, queue } => {
                 self.node(*node)?;
                 self.kernel.set_slow(*node, *service_us, *queue);
@@ -175,6 +176,7 @@ impl<D: Deployment> World<D> {
         let seed = self.kernel.seed();
         host.disk.crash(seed, &mut self.kernel.fired);
         host.outbox.clear();
+        host.traitor.iter_mut().for_each(|traitor| traitor.drafts.clear());
         let next_write = host.disk.next_write();
         self.kernel.stop(node, process, next_write);
     }
@@ -293,6 +295,7 @@ fn fault_kind(action: &Action) -> Option<FaultKind> {
         | Action::Request { .. }
         | Action::Choose(_)
         | Action::Redraw(_)
-        | Action::System { .. } => return None,
+        | Action::System { .. }
+        | Action::Traitor { .. } => return None,
     })
 }

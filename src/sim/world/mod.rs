@@ -6,6 +6,7 @@
 mod actions;
 mod state;
 mod step;
+mod treason;
 
 use super::choices::Budgets;
 use super::disk::Disk;
@@ -15,6 +16,7 @@ use super::kernel::{Kernel, Process};
 use super::links::Distances;
 use super::naming::NodeNames;
 use super::plan::{Generator, Operation, Plan};
+use super::traitor::{Lie, Traitor};
 use crate::base::random::Sequence;
 use crate::base::{Encoder, EventId, Fingerprint, LocalTime, NodeId, Note, WriteId};
 use crate::node::{Core, Effects, TimerName};
@@ -27,6 +29,9 @@ pub trait Deployment: Clone {
 
     /// The verbs of the system's own actions.
     const ACTIONS: &'static [&'static str] = &[];
+
+    /// The lies that a traitor can tell besides silence; `None` if the system has no traitors.
+    const LIES: Option<&'static [Lie]> = None;
 
     /// A node in its initial state, for its first start or a restart.
     fn boot(&self, node: NodeId) -> Self::Node;
@@ -65,6 +70,17 @@ pub trait Deployment: Clone {
     fn action(&self, verb: &str, _node: NodeId, _args: &[u64]) -> Result<(NodeId, <Self::Node as Core>::Request), String> {
         Err(format!("there is no action \"{verb}\""))
     }
+
+    /// The message that `to` gets in place of `truth` if a traitor with this core tells a lie from [`Deployment::LIES`]. `None` if
+    /// the lie does not apply to the message.
+    fn lie(&self, _lie: &str, _traitor: &Self::Node, _to: NodeId, _truth: &MessageOf<Self>) -> Option<MessageOf<Self>> {
+        None
+    }
+
+    /// Whether a message is routine, such as a heartbeat. A traitor that writes by hand sends it unchanged, without a draft.
+    fn is_routine(_: &MessageOf<Self>) -> bool {
+        false
+    }
 }
 
 /// A deployment's message type.
@@ -83,6 +99,7 @@ pub struct Host<C: Core> {
     pub disk: Disk<C::Record>,
     outbox: Vec<(WriteId, NodeId, C::Message)>,
     synced: Option<WriteId>,
+    traitor: Option<Box<Traitor<C>>>,
 }
 
 /// A world in which one system runs.
@@ -125,7 +142,7 @@ impl<D: Deployment> World<D> {
             if let Some(record) = deployment.installed(node) {
                 disk.append(record);
             }
-            Host { core: deployment.boot(node), disk, outbox: Vec::new(), synced: None }
+            Host { core: deployment.boot(node), disk, outbox: Vec::new(), synced: None, traitor: None }
         };
         let mut world = World {
             kernel: Kernel::new(&plan, timers),

@@ -40,7 +40,8 @@ impl<D: Deployment> World<D> {
                     to.u32(slow.waiting);
                 }
             }
-            for timer in 0..self.kernel.timers() {
+            // A second face has timers of its own.
+            for timer in 0..self.kernel.timers() * self.faces(id).count() as u8 {
                 let armed = self.kernel.timer(id, timer);
                 to.bool(armed.is_some());
                 if let Some(armed) = armed.filter(|_| timed) {
@@ -64,6 +65,9 @@ impl<D: Deployment> World<D> {
         self.history.encode_next_numbers(to);
         self.kernel.links.encode_faults(now_us, to);
         to.option(self.budgets.as_ref());
+        for (node, host) in self.hosts.iter().enumerate() {
+            host.traitor.iter().for_each(|traitor| to.put(&(node, &**traitor)));
+        }
     }
 
     /// An estimate of the bytes that a clone does not share: queue, messages, timers, and pointers to shared chunks.
@@ -88,6 +92,7 @@ impl<D: Deployment> World<D> {
             to.u64(flight.due_us.saturating_sub(self.kernel.now_us()));
         }
         to.option(self.payload(slot));
+        flight.face.into_iter().for_each(|face| to.u8(face as u8));
         to.fingerprint().0
     }
 }

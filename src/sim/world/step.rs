@@ -8,6 +8,7 @@ use crate::sim::disk::{Disk, Pending};
 use crate::sim::kernel::{self, Envelope, EventPlace, Item, Process};
 use crate::sim::plan::Refusal;
 use crate::sim::trace::{Event, EventKind, Loss, Sink};
+use crate::sim::traitor::Face;
 
 impl<D: Deployment> World<D> {
     /// Lets time pass, at most until the next item is due.
@@ -58,7 +59,11 @@ impl<D: Deployment> World<D> {
         let mut event = self.kernel.event(EventKind::Delivered, EventPlace::Node(to), flight.id, flight.cause);
         (event.sub, event.peer, event.detail) = (kind, from, message.figure());
         self.report(&event, &message, sink);
-        self.handle(to, Input::Message { from, message }, event.id, sink);
+        if self.is_for_second_face(&flight) {
+            self.handle_as_second_face(to, Input::Message { from, message }, event.id, sink);
+        } else {
+            self.handle(to, Input::Message { from, message }, event.id, sink);
+        }
         event
     }
 
@@ -69,6 +74,8 @@ impl<D: Deployment> World<D> {
         self.report(&event, &timer, sink);
         if let Some(timer) = TimerName::from_index(timer) {
             self.handle(node, Input::Timer(timer), event.id, sink);
+        } else if let Some(timer) = timer.checked_sub(self.kernel.timers()).and_then(TimerName::from_index) {
+            self.handle_as_second_face(node, Input::Timer(timer), event.id, sink);
         }
         event
     }
@@ -93,7 +100,7 @@ impl<D: Deployment> World<D> {
         let ready = host.outbox.partition_point(|(after, ..)| *after <= write);
         let released: Vec<_> = host.outbox.drain(..ready).collect();
         for (_, to, message) in released {
-            self.send(node, to, message, event.id);
+            self.send(node, to, message, event.id, sink);
         }
         self.handle(node, Input::Persisted(write), event.id, sink);
         event
@@ -112,6 +119,7 @@ impl<D: Deployment> World<D> {
         if how == 0 {
             self.schedule_first_operation(node);
         }
+        self.start_second_face(node, &disk, event.id);
         self.handle(node, Input::Started { disk }, event.id, sink);
         event
     }
@@ -233,7 +241,7 @@ impl<D: Deployment> World<D> {
                         let place = outbox.partition_point(|(other, ..)| *other <= write);
                         outbox.insert(place, (write, to, message));
                     }
-                    _ => self.send(node, to, message, event),
+                    _ => self.send(node, to, message, event, sink),
                 },
                 Effect::SetTimer { timer, delay_us_min, delay_us_max } => {
                     self.kernel.set_timer(node, timer.index(), delay_us_min, delay_us_max, event);
@@ -248,7 +256,10 @@ impl<D: Deployment> World<D> {
                 Effect::Note(note) => sink.note(&note),
                 Effect::Violation(note) => {
                     sink.note(&note);
-                    self.violations.push((event, note));
+                    // No check judges a traitor.
+                    if !self.is_traitor(node) {
+                        self.violations.push((event, note));
+                    }
                     self.stop(node, Process::Halted);
                     break;
                 }
@@ -263,15 +274,30 @@ impl<D: Deployment> World<D> {
     }
 
     #[inline]
-    fn send(&mut self, from: NodeId, to: NodeId, message: MessageOf<D>, cause: EventId) {
-        if self.node(to).is_err() || from == to {
-            // There is no such node, so the message disappears, as on a real network.
-            return;
+    fn send(&mut self, from: NodeId, to: NodeId, message: MessageOf<D>, cause: EventId, sink: &mut (impl Sink + ?Sized)) {
+        if self.is_traitor(from) {
+            self.send_as_traitor(from, to, message, cause, sink);
+        } else if self.is_receiver(from, to) {
+            self.launch(from, to, message, cause, None);
         }
+    }
+
+    /// Whether `to` is another node. Any other message disappears, as on a real network.
+    #[inline]
+    pub(super) fn is_receiver(&self, from: NodeId, to: NodeId) -> bool {
+        self.node(to).is_ok() && from != to
+    }
+
+    /// Puts a message on the network, perhaps for one face of its receiver.
+    #[inline]
+    pub(super) fn launch(&mut self, from: NodeId, to: NodeId, message: MessageOf<D>, cause: EventId, face: Option<Face>) {
         let kind = message.kind();
         let class = <MessageOf<D> as Message>::KINDS.get(kind as usize).map_or(crate::node::Class::OneWay, |kind| kind.class);
         let envelope = Envelope { from, to, kind, class, size_bytes: message.size_bytes(), count: message.count() };
         let (slot, copy) = self.kernel.send(envelope, cause);
+        if let Some(face) = face {
+            copy.into_iter().chain([slot]).for_each(|slot| self.kernel.address_to_face(slot, face));
+        }
         if let Some(copy) = copy {
             self.store(copy, Some(message.clone()));
         }

@@ -23,6 +23,7 @@ use crate::contract::validate::{MAX_NODES, OpenError, check_operations};
 use crate::judge::Model;
 use crate::node::{Message as _, TimerName};
 use crate::sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
+use crate::sim::traitor::Lie;
 use crate::sim::{Deployment, World};
 use crate::systems::raft::checks::{PROPERTIES, RaftChecks};
 use crate::systems::raft::core::{Client, Config, MUTANTS, Message, Node, Request, Rules, Server, Timer, notes};
@@ -73,6 +74,8 @@ pub struct Raft {
 impl Deployment for Raft {
     type Node = Node;
 
+    const LIES: Option<&'static [Lie]> = Some(&[]);
+
     fn boot(&self, node: NodeId) -> Node {
         let servers = NodeSet::first(self.cluster.servers);
         if self.cluster.is_client(node) {
@@ -92,6 +95,10 @@ impl Deployment for Raft {
 
     fn parse_action(&self, operation: &Operation) -> Result<Request, String> {
         Ok(Request { urgent: self.actions_are_urgent, ..self.parse(operation)? })
+    }
+
+    fn is_routine(message: &Message) -> bool {
+        show::describe_sketch(message).faint
     }
 }
 

@@ -11,6 +11,7 @@ use crate::contract::inspect::{Fill, NodeBefore, NodeView, RequestWay};
 use crate::node::Class;
 use crate::sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation};
 use crate::sim::trace::{Event, EventKind};
+use crate::sim::traitor::{SILENT, TRUTH, TraitorAct};
 use crate::systems::entry;
 use crate::words::render::{Arg, capital, duration, fill, listed, node, nodes, per_cent, signed_duration};
 use crate::words::{self, Lang, Names, text};
@@ -149,6 +150,44 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
             args.push(("action", numbers.iter().fold(verb.clone(), |words, n| format!("{words} {n}")).into()));
             args.extend(["0", "1", "2", "3", "4", "5", "6", "7"].into_iter().zip(numbers.iter().map(|n| Arg::Number(*n))));
             ("world.system", args)
+        }
+        Action::Traitor { node, act } => {
+            let (key, more) = traitor_words(lang, act, names);
+            (key, of(node).into_iter().chain(more).collect())
+        }
+    }
+}
+
+fn traitor_words(lang: Lang, act: &TraitorAct, names: &Names) -> (&'static str, Args) {
+    let group = |ids: &[NodeId]| Arg::from(nodes(lang, ids, names.nodes));
+    match act {
+        TraitorAct::Behave { lie, to } => {
+            let key = match (lie.as_str(), to.is_empty()) {
+                (TRUTH, _) => "world.traitor.truth",
+                (SILENT, true) => "world.traitor.silent",
+                (SILENT, false) => "world.traitor.silent-to",
+                (_, true) => "world.traitor",
+                (_, false) => "world.traitor.to",
+            };
+            let behavior = words::lie_text(lang, names.system, lie, "behavior");
+            let lie = behavior.or_else(|| words::lie_text(lang, names.system, lie, "name")).unwrap_or(lie);
+            (key, vec![("lie", lie.into()), ("to", group(to))])
+        }
+        TraitorAct::Split(audience) if audience.is_empty() => ("world.traitor.split-alone", vec![]),
+        TraitorAct::Split(audience) => ("world.traitor.split", vec![("to", group(audience))]),
+        TraitorAct::Write => ("world.traitor.write", vec![]),
+        TraitorAct::Tell(told) => {
+            let hearing = |is_chosen: &dyn Fn(&str) -> bool| -> Vec<NodeId> {
+                told.iter().filter(|(_, lie)| is_chosen(lie)).map(|(to, _)| *to).collect()
+            };
+            let (deceived, ignored) = (hearing(&|lie| lie != TRUTH && lie != SILENT), hearing(&|lie| lie == SILENT));
+            let key = match (deceived.is_empty(), ignored.is_empty()) {
+                (true, true) => "world.traitor.tell-truth",
+                (false, true) => "world.traitor.tell-lie",
+                (true, false) => "world.traitor.tell-nothing",
+                (false, false) => "world.traitor.tell-both",
+            };
+            (key, vec![("deceived", group(&deceived)), ("ignored", group(&ignored))])
         }
     }
 }

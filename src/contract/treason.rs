@@ -1,0 +1,82 @@
+//! What the layers above the world see of a traitor: its conduct, its turn, and the evidence against it.
+
+use super::inspect::NodeView;
+use crate::base::{EventId, NodeId, Note};
+use crate::sim::traitor::{Conduct, LieKind};
+
+/// What a message asserts, in short.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Claim {
+    /// The subject: "COMMIT for sequence number 1, view 0".
+    pub about: Note,
+    /// The asserted value, such as "A". It may be empty.
+    pub label: String,
+    /// The value's hue in the palette, from 1.
+    pub hue: Option<u8>,
+}
+
+/// A signed message, and the honest node that received it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Testimony {
+    /// What the message asserts.
+    pub claim: Claim,
+    /// The honest receiver.
+    pub to: NodeId,
+    /// The event of the delivery.
+    pub event: EventId,
+    /// The time of the delivery, microseconds.
+    pub at_us: u64,
+}
+
+/// Two messages that a node has signed and that contradict each other.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Conviction {
+    /// The signer.
+    pub node: NodeId,
+    /// The two messages.
+    pub messages: [Testimony; 2],
+}
+
+/// A traitor as the page shows it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct TraitorView {
+    /// The traitor.
+    pub node: NodeId,
+    /// What it currently does with its messages.
+    pub conduct: Conduct,
+    /// The choices for its oldest draft.
+    pub turn: Option<Turn>,
+    /// The number of drafts, including that of the turn.
+    pub waiting: usize,
+    /// The draft that it sent last. Each receiver has exactly one choice: the one that was made.
+    pub last_turn: Option<Turn>,
+    /// The evidence against it, if honest nodes have any.
+    pub conviction: Option<Conviction>,
+    /// Its second face, with that face's timers.
+    pub second_face: Option<NodeView>,
+}
+
+/// A draft, with the choices for each receiver.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Turn {
+    /// The number of the message's kind.
+    pub kind: u8,
+    /// What the true message asserts.
+    pub claim: Option<Claim>,
+    /// Each receiver with its choices: the truth, every lie that applies, and silence.
+    pub receivers: Vec<(NodeId, Vec<Choice>)>,
+}
+
+/// One thing that a traitor can tell a receiver.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Choice {
+    /// The id of the lie.
+    pub lie: &'static str,
+    /// The lie's kind. The truth and silence are behaviors.
+    pub kind: LieKind,
+    /// What the receiver would get; `None` for silence, or if the system has no claim for the message.
+    pub claim: Option<Claim>,
+}
