@@ -4,6 +4,15 @@ use super::inspect::NodeView;
 use crate::base::{EventId, NodeId, Note};
 use crate::sim::traitor::{Conduct, LieKind};
 
+/// The keys of the yes-or-no fields that only traitors have: that the node is one, that honest nodes hold evidence against it,
+/// and that it has a draft.
+pub(crate) const FIELDS: [&str; 3] = ["traitor.field.traitor", "traitor.field.convicted", "traitor.field.has-turn"];
+
+/// Whether a predicate's name for a field is one of [`FIELDS`].
+pub(crate) fn is_field(name: &str) -> bool {
+    FIELDS.iter().any(|key| key.strip_prefix("traitor.field.") == Some(name))
+}
+
 /// What a message asserts, in short.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Claim {

@@ -6,10 +6,12 @@ use crate::contract::inspect::{FieldKind, NodeStatus, SystemInfo};
 use crate::contract::mixed::Systems;
 use crate::contract::pair::systems_of;
 use crate::contract::run::Run;
+use crate::contract::treason;
 use crate::judge::Model;
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::Action;
 use crate::sim::trace::Event;
+use crate::sim::traitor::{self, TraitorAct};
 use crate::timeline::predicate::{Operand, Predicate, Test};
 
 type Known = Result<(), Diagnostic>;
@@ -54,8 +56,8 @@ fn one_of(what: &str, word: &str, known: &[&str]) -> Known {
 
 /// Checks the key of an event: one of the world's, or of a note that the system's nodes make.
 pub(super) fn event(key: &str, info: &SystemInfo) -> Known {
-    let notes = info.notes.iter().map(|kind| kind.key);
-    let known = || Event::KEYS.into_iter().chain(Action::KEYS).chain(notes.clone());
+    let notes = info.notes.iter().chain(traitor::notes::ALL).map(|kind| kind.key);
+    let known = || Event::KEYS.into_iter().chain(Action::KEYS).chain(TraitorAct::KEYS).chain(notes.clone());
     if known().any(|known| known == key) {
         return Ok(());
     }
@@ -81,7 +83,7 @@ pub(super) fn property(id: &str, info: &SystemInfo) -> Known {
 /// Checks the name of a field: at least one role must have it.
 pub(super) fn field(name: &str, info: &SystemInfo) -> Known {
     let known = ["role", "status"].into_iter().chain(info.fields.iter().map(|(key, _)| last_part(key)));
-    if known.clone().any(|known| known == name) {
+    if treason::is_field(name) || known.clone().any(|known| known == name) {
         return Ok(());
     }
     Err(Diagnostic::at("", format!("nodes of {} have no field `{name}`", info.id), did_you_mean(name, known)))
@@ -97,7 +99,7 @@ pub(super) fn holds_nodes(field: &str, info: &SystemInfo) -> bool {
 pub(super) fn value(test: &Test, cluster: &NodeNames, info: &SystemInfo) -> Known {
     let field = test.field.as_str();
     let named = info.fields.iter().filter(|(key, _)| last_part(key) == field);
-    let kinds: Vec<FieldKind> = named.map(|(_, kind)| *kind).collect();
+    let kinds: Vec<FieldKind> = named.map(|(_, kind)| *kind).chain(treason::is_field(field).then_some(FieldKind::Bool)).collect();
     let words: Vec<&str> = match field {
         "role" => info.roles.iter().map(|role| role.name()).collect(),
         "status" => NodeStatus::ALL.map(NodeStatus::name).into(),

@@ -4,6 +4,7 @@
 //! network impose no order between nodes. The trace is a cache: replay can rebuild any part.
 
 use super::plan::Action;
+use super::traitor::TraitorAct;
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId, Note, RunSide};
 
@@ -34,7 +35,8 @@ pub enum EventKind {
     /// At a link: a message is lost (`item`: the message; `sub`: its kind; `peer`: the receiver; `detail`: a [`Loss`]).
     Lost = 9,
     /// From the plan or the user: an action on the network, a clock, a disk, a queue or a message (`detail`: the action's
-    /// number, see [`Action::KEYS`](super::plan::Action::KEYS)). A system's own action happens at the node that handles it.
+    /// number, see [`Action::KEYS`](super::plan::Action::KEYS)). A system's own action happens at the node that handles it, and
+    /// a traitor's act (`sub`: its number) at the traitor, once that has started.
     Acted = 10,
     /// At the plan: an action whose target is missing: a reported no-op.
     Missed = 11,
@@ -125,7 +127,13 @@ impl Event {
         [self.item, self.id].iter().any(|id| *id != EventId::NONE && id.place().kind() == PlaceKind::Hand)
     }
 
-    /// Whether the event is one of the system's own actions.
+    /// Whether the event is an act of a traitor.
+    #[inline]
+    pub(crate) fn is_traitor_act(&self) -> bool {
+        self.kind == EventKind::Acted && self.detail == Action::TRAITOR
+    }
+
+    /// Whether the event is an action that only some systems accept: one of their own, or an act of a running traitor.
     pub(crate) fn is_system_action(&self) -> bool {
         self.kind == EventKind::Acted && self.node().is_some()
     }
@@ -149,6 +157,9 @@ impl Event {
                 Some(Loss::Cut | Loss::ReceiverDown) => ("world.lost", Level::Everything),
                 _ => ("world.lost", Level::Protocol),
             },
+            EventKind::Acted if self.is_traitor_act() => {
+                (TraitorAct::KEYS.get(usize::from(self.sub)).copied().unwrap_or("world.acted"), Level::Story)
+            }
             EventKind::Acted => match Action::KEYS.get(self.detail as usize).copied().unwrap_or("world.acted") {
                 // A choreography's own business.
                 "world.chosen" => ("world.chosen", Level::Protocol),

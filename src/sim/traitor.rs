@@ -3,10 +3,12 @@
 //! A system opts in with [`Deployment::LIES`](super::Deployment::LIES). This file has the acts and a traitor's state;
 //! `world/treason.rs` carries them out.
 
+pub mod notes;
+
 use super::plan::{Cluster, Refusal};
-use crate::base::encode::digest;
-use crate::base::{Encode, Encoder, EventId, Fingerprint, NodeId, Note};
+use crate::base::{Encode, Encoder, EventId, Fingerprint, NodeId};
 use crate::node::Core;
+use notes::lie_number;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -42,6 +44,22 @@ pub enum TraitorAct {
 }
 
 impl TraitorAct {
+    /// Catalog keys of the acts' events, indexed by the events' `sub`.
+    pub(crate) const KEYS: [&'static str; 4] =
+        ["world.traitor", "world.traitor.split", "world.traitor.write", "world.traitor.tell"];
+    /// The number of [`TraitorAct::Tell`].
+    pub(crate) const TELL: u8 = 3;
+
+    /// The act's index in [`TraitorAct::KEYS`].
+    pub(crate) fn number(&self) -> u8 {
+        match self {
+            TraitorAct::Behave { .. } => 0,
+            TraitorAct::Split(_) => 1,
+            TraitorAct::Write => 2,
+            TraitorAct::Tell(_) => TraitorAct::TELL,
+        }
+    }
+
     /// The other nodes that the act names.
     pub(crate) fn nodes(&self) -> Vec<NodeId> {
         match self {
@@ -104,11 +122,6 @@ pub(crate) fn find_lie(id: &str, lies: &[Lie]) -> Result<Lie, Refusal> {
         let shown: String = id.chars().take(40).collect();
         Refusal::BadOperation(format!("there is no lie \"{shown}\" (known: {})", known.join(", ")))
     })
-}
-
-/// The number that stands for a lie in a note.
-pub(crate) fn lie_number(id: &str) -> u64 {
-    digest(id.as_bytes()).into()
 }
 
 /// What a traitor currently does with its messages.
@@ -214,26 +227,5 @@ impl<C: Core> Encode for Traitor<C> {
             to.put(&(&sent.truth, sent.versions.len()));
             sent.versions.iter().for_each(|version| to.put(&(version.to, &version.message)));
         }
-    }
-}
-
-/// Whether the notes of an event are those of a traitor's second face.
-pub(crate) fn is_second_face(notes: &[Note]) -> bool {
-    notes.first().is_some_and(|note| std::ptr::eq(note.kind, &notes::SECOND_FACE))
-}
-
-/// The notes that the world makes at a traitor.
-pub mod notes {
-    crate::base::note_kinds! {
-        /// A receiver gets a changed message. `lie` is a digest of the id of the lie.
-        LIES = "traitor.lies", Story, None, ["to": Node, "message": Message, "lie": Int];
-        /// A receiver gets nothing.
-        WITHHOLDS = "traitor.withholds", Protocol, None, ["to": Node, "message": Message];
-        /// A receiver does not get a routine message.
-        STAYS_SILENT = "traitor.stays-silent", Everything, None, ["to": Node, "message": Message];
-        /// A message becomes a draft.
-        DRAFTS = "traitor.drafts", Protocol, None, ["message": Message];
-        /// The second face handles the event. This note comes before the core's own.
-        SECOND_FACE = "traitor.second-face", Everything, None, [];
     }
 }

@@ -10,6 +10,7 @@ use crate::contract::inspect::Status;
 use crate::contract::pair::{Difference, Pair, part};
 use crate::sim::plan::{Action, Intervention, Refusal};
 use crate::sim::trace::{Event, NoTrace, Sink};
+use crate::sim::traitor::notes::is_tells;
 use std::ops::Range;
 
 /// A branch of a session, counted from 0 (the original) in the order of making. Never reused.
@@ -337,7 +338,8 @@ impl Tree {
             }
             Stepped::Acted(event) => {
                 let shape = MarkShape::Intervention;
-                let mark = Mark { position: position - 1, at_us: event.at_us, shape, event: *event, note: None };
+                let note = branch.trace.notes(position - 1, &self.kinds).find(is_tells);
+                let mark = Mark { position: position - 1, at_us: event.at_us, shape, event: *event, note };
                 branch.trace.mark(mark);
                 if let Some(step) = acts {
                     branch.findings.acted(step, player.point());

@@ -3,6 +3,7 @@
 use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Fill, Fingerprint, Level, Milestone, NodeId, Note, NoteKind, Place, RunSide};
 use crate::sim::trace::{Event, EventKind, Sink};
+use crate::sim::traitor::notes::is_second_face;
 use std::ops::Range;
 
 /// The mark that a note makes.
@@ -267,11 +268,13 @@ pub(super) struct Trace {
     full_bytes: usize,
     /// The fill of the role that the notes of the last event announced.
     pub(super) noted_role: Option<Fill>,
+    /// Whether a traitor's second face handled the last event. The time bar shows only first faces.
+    is_second_face: bool,
 }
 
 impl Trace {
     pub(super) fn new(base: u64) -> Trace {
-        Trace { base, segments: Vec::new(), marks: Vec::new(), full_bytes: 0, noted_role: None }
+        Trace { base, segments: Vec::new(), marks: Vec::new(), full_bytes: 0, noted_role: None, is_second_face: false }
     }
 
     /// Position after the last event.
@@ -298,7 +301,7 @@ impl Trace {
         if self.segments.last().is_none_or(Segment::full) {
             self.segments.push(Segment { first: self.end(), body: Some(Body::default()), ..Segment::default() });
         }
-        self.noted_role = None;
+        (self.noted_role, self.is_second_face) = (None, false);
         let position = self.end();
         let level = event.class().level;
         if let Some(shape) = mark_of(event, &self.marks) {
@@ -310,6 +313,7 @@ impl Trace {
     }
 
     fn push_note(&mut self, note: &Note, kinds: &mut Kinds, reading: Reading) {
+        self.is_second_face |= is_second_face(note);
         self.noted_role = note.kind.role.map(|(_, fill)| fill).or(self.noted_role);
         let Some(segment) = self.segments.last_mut() else { return };
         if let Some(level) = segment.levels.last_mut() {
@@ -317,7 +321,7 @@ impl Trace {
         }
         let Some(body) = &mut segment.body else { return };
         body.push_note(note, kinds);
-        if let (Some(shape), Some(event)) = ((reading.mark)(note), body.events.last()) {
+        if let (Some(shape), Some(event)) = ((reading.mark)(note).filter(|_| !self.is_second_face), body.events.last()) {
             let position = segment.first + segment.count as u64 - 1;
             self.marks.push(Mark { position, at_us: event.at_us, shape, event: *event, note: Some(*note) });
         }

@@ -7,6 +7,7 @@ use crate::contract::consistency;
 use crate::contract::inspect::{FieldValue, NodeView, Status};
 use crate::contract::pair;
 use crate::contract::run::Run;
+use crate::contract::treason;
 use crate::judge::Model;
 use crate::sim::trace::{Event, EventKind};
 
@@ -161,7 +162,8 @@ impl State {
     fn evaluate(&mut self, run: &dyn Run, stale: &Scope) {
         match self {
             State::Nodes { of, tests, pass, .. } => {
-                if *stale == Scope::All {
+                // A traitor is convicted by an event at another node.
+                if *stale == Scope::All || tests.iter().any(|test| test.field == "convicted") {
                     if of.is_empty() {
                         of.extend((0..run.cluster().servers).map(NodeId));
                     }
@@ -213,7 +215,7 @@ fn passes(node: &NodeView, tests: &[Test]) -> bool {
     tests.iter().all(|test| compares(node, test))
 }
 
-/// A field that the node does not have passes no test, not even "is not".
+/// A field that the node does not have passes no test, not even "is not". Honest nodes answer no to a traitor's fields.
 fn compares(node: &NodeView, test: &Test) -> bool {
     let signed = |value: u64| i64::try_from(value).unwrap_or(i64::MAX);
     let int = |value: u64| FieldValue::Int(signed(value));
@@ -234,6 +236,7 @@ fn compares(node: &NodeView, test: &Test) -> bool {
         }
         name => match node.fields.iter().find(|field| last_part(field.key) == name) {
             Some(field) => field.value.clone(),
+            None if treason::is_field(name) => FieldValue::Bool(false),
             None => return false,
         },
     };

@@ -1,10 +1,10 @@
 //! Sentences for the notes of cores and checkers.
 
 use super::render::{self, Arg, capital, fill, fill_counts};
-use super::{Lang, Names, format, index, lie_text, property_name, text};
+use super::{Lang, Names, format, index, lie_text, property_name, text, word};
 use crate::base::{ArgType, NodeId, Note};
 use crate::contract::inspect::{Status, Verdict};
-use crate::sim::traitor::{self, lie_number};
+use crate::sim::traitor::notes::{LIES, is_tells, lie_number, told_labels};
 
 /// The sentence for a note made at `node`, from the variant of its template that fits the arguments.
 pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) -> String {
@@ -15,8 +15,11 @@ pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) ->
 pub(crate) fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
     let mut args: Vec<(&str, Arg)> =
         note.kind.args.iter().zip(note.args).map(|(&(name, ty), value)| (name, render::typed(lang, ty, value, names))).collect();
-    if std::ptr::eq(note.kind, &traitor::notes::LIES) {
+    if std::ptr::eq(note.kind, &LIES) {
         args[2].1 = lie_name(lang, names.system, note.args[2]).unwrap_or("?").into();
+    } else if is_tells(note) {
+        let shown = |label: String| if label.is_empty() { word(lang, "traitor.nothing").to_owned() } else { label };
+        args[1].1 = told_labels(note).into_iter().map(shown).collect::<Vec<_>>().join(", ").into();
     }
     if let Some(node) = node {
         args.push(("me", render::node(lang, names.nodes, node).into()));

@@ -12,6 +12,7 @@ use crate::sim::plan::{Action, Refusal};
 use crate::sim::plan::{ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Plan, Selector};
 use crate::sim::trace::Event;
 use crate::sim::trace::{EventKind, Loss, NoTrace};
+use crate::sim::traitor::{self, TraitorAct};
 use crate::systems::SYSTEMS;
 use crate::systems::raft::core::notes;
 use crate::view::findings;
@@ -39,7 +40,7 @@ fn every_text_is_found_by_its_key() {
 
 /// Every kind of note that a core or a checker declares.
 fn kinds() -> impl Iterator<Item = &'static NoteKind> {
-    SYSTEMS.iter().flat_map(|entry| (entry.info)().notes.iter().chain(entry.says)).copied()
+    SYSTEMS.iter().flat_map(|entry| (entry.info)().notes.iter().chain(entry.says)).chain(traitor::notes::ALL).copied()
 }
 
 /// The names of a template's placeholders.
@@ -324,6 +325,13 @@ fn actions() -> Vec<Action> {
         Action::Redraw(7),
         Action::System { verb: "failover".to_owned(), node: a, args: vec![2] },
     ];
+    let behave = |lie: &str, to| TraitorAct::Behave { lie: lie.to_owned(), to };
+    let tell = |lies: &[&str]| TraitorAct::Tell((1..).map(NodeId).zip(lies.iter().map(|lie| (*lie).to_owned())).collect());
+    let behaviors = ["truth", "silent", "equivocate"].into_iter().flat_map(|lie| [behave(lie, vec![]), behave(lie, vec![b])]);
+    let others = [TraitorAct::Split(vec![]), TraitorAct::Split(vec![b, NodeId(5)]), TraitorAct::Write];
+    let told = [&["truth"][..], &["silent"], &["equivocate"], &["equivocate", "silent"]].map(tell);
+    all.extend(behaviors.chain(others).chain(told).map(|act| Action::Traitor { node: a, act }));
+    all.push(Action::Choose(EventId::new(Place::of_node(PlaceKind::Timer, a), 1)));
     all.extend(cuts.map(Action::Cut));
     all.extend(messages.map(|act| Action::Message { message, act }));
     all.extend(clocks.map(|act| Action::Clock { node: a, act }));

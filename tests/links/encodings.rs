@@ -10,6 +10,7 @@ use netsplit::sim::plan::{
     Intervention, MessageAct, Moment, Network, NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector,
     Setting, Workload,
 };
+use netsplit::sim::traitor::TraitorAct;
 use netsplit::systems::raft::core::{Command, Entry, HardState, Message, Record};
 use netsplit::systems::replicated::kv;
 use netsplit::systems::replicated::kv::Key;
@@ -112,6 +113,15 @@ fn clock_act() -> impl Strategy<Value = ClockAct> {
     prop_oneof![any::<i64>().prop_map(ClockAct::Jump), any::<i64>().prop_map(ClockAct::Rate)]
 }
 
+fn traitor_act() -> impl Strategy<Value = TraitorAct> {
+    prop_oneof![
+        (any::<String>(), nodes()).prop_map(|(lie, to)| TraitorAct::Behave { lie, to }),
+        nodes().prop_map(TraitorAct::Split),
+        Just(TraitorAct::Write),
+        vec((node(), any::<String>()), 0..4).prop_map(TraitorAct::Tell),
+    ]
+}
+
 fn action() -> impl Strategy<Value = Action> {
     let at_nodes = prop_oneof![
         node().prop_map(Action::Crash),
@@ -123,6 +133,7 @@ fn action() -> impl Strategy<Value = Action> {
         (node(), disk_act()).prop_map(|(node, act)| Action::Disk { node, act }),
         (node(), operation()).prop_map(|(client, operation)| Action::Request { client, operation }),
         (any::<String>(), node(), vec(any::<u64>(), 0..4)).prop_map(|(verb, node, args)| Action::System { verb, node, args }),
+        (node(), traitor_act()).prop_map(|(node, act)| Action::Traitor { node, act }),
     ];
     let on_links = prop_oneof![
         cut().prop_map(Action::Cut),

@@ -7,7 +7,7 @@ use crate::contract::checker::Checker;
 use crate::contract::conflict::Conflict;
 use crate::contract::consistency::{Consistency, is_unsupported};
 use crate::contract::inspect::{
-    Detail, Enabled, EntryView, LinkView, MessageView, NodeStatus, NodeView, OperationView, SystemInfo, TimerView, Verdict,
+    Detail, Enabled, EntryView, Field, LinkView, MessageView, NodeStatus, NodeView, OperationView, SystemInfo, TimerView, Verdict,
 };
 use crate::contract::requirements::Requirement;
 use crate::contract::run::Run;
@@ -24,7 +24,7 @@ use crate::sim::kernel::{Flight, Process, timer_item};
 use crate::sim::naming::NodeNames;
 use crate::sim::plan::{Action, Cluster, Cut, Operation, Plan, Refusal};
 use crate::sim::trace::{Event, EventKind, Sink};
-use crate::sim::traitor::Lie;
+use crate::sim::traitor::{Lie, TraitorAct};
 use std::any::Any;
 use std::sync::Arc;
 
@@ -80,7 +80,7 @@ impl<S: System> CheckedWorld<S> {
     /// Executes a choice and checks the result.
     pub fn take(&mut self, choice: Choice, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
         let event = self.world.take(choice, sink)?;
-        self.check(&event);
+        self.finish(&event, sink);
         Ok(event)
     }
 
@@ -88,8 +88,17 @@ impl<S: System> CheckedWorld<S> {
     #[inline]
     pub fn step_with(&mut self, sink: &mut (impl Sink + ?Sized)) -> Option<Event> {
         let event = self.world.step(sink)?;
-        self.check(&event);
+        self.finish(&event, sink);
         Some(event)
+    }
+
+    /// Follows every event.
+    #[inline]
+    fn finish(&mut self, event: &Event, sink: &mut (impl Sink + ?Sized)) {
+        if S::LIES.is_some() && event.is_traitor_act() && event.sub == TraitorAct::TELL {
+            event.node().and_then(|node| traitors::told(&self.world, node)).inspect(|note| sink.note(note));
+        }
+        self.check(event);
     }
 
     #[inline]
@@ -146,11 +155,16 @@ impl<S: System> CheckedWorld<S> {
         })
     }
 
+    /// The fields of a node that its core does not know.
+    fn added_fields(&self, node: NodeId) -> impl Iterator<Item = Field> + use<S> {
+        S::checked_fields(&self.world, &self.checks, node).into_iter().chain(traitors::fields(&self.world, &self.checks, node))
+    }
+
     fn node_views(&self, detail: Detail) -> Vec<NodeView> {
         let displays = S::portray_all(&self.world, detail).into_iter().zip((0..).map(NodeId));
         let view = |(mut display, node): (NodeDisplay, NodeId)| {
             if detail == Detail::Whole {
-                display.fields.extend(S::checked_fields(&self.world, &self.checks, node));
+                display.fields.extend(self.added_fields(node));
             }
             self.node_view(node, display)
         };
@@ -324,7 +338,7 @@ impl<S: System> Run for CheckedWorld<S> {
             self.user_actions.remove(0);
         }
         self.user_actions.push((n, action.clone()));
-        self.check(&event);
+        self.finish(&event, sink);
         Ok(event)
     }
 
@@ -376,7 +390,7 @@ impl<S: System> Run for CheckedWorld<S> {
     fn node(&self, id: NodeId) -> Option<NodeView> {
         self.world.hosts().get(id.index())?;
         let mut display = S::portray(&self.world, id);
-        display.fields.extend(S::checked_fields(&self.world, &self.checks, id));
+        display.fields.extend(self.added_fields(id));
         self.node_view(id, display)
     }
 

@@ -1,12 +1,34 @@
-//! Describes the drafts of a world's traitors in the terms of its system.
+//! Describes a world's traitors and their drafts in the terms of its system.
 
 use super::System;
-use crate::base::NodeId;
-use crate::contract::treason::{Choice, Turn};
+use crate::base::{NodeId, Note};
+use crate::contract::inspect::{Field, FieldValue, field};
+use crate::contract::treason::{Choice, FIELDS, Turn};
 use crate::node::Message;
 use crate::sim::World;
-use crate::sim::traitor::{LieKind, Version, all_lies, find_lie};
+use crate::sim::traitor::{LieKind, SILENT, TRUTH, Version, all_lies, find_lie, notes};
 use crate::sim::world::MessageOf;
+
+/// The fields that a node has as a traitor; none if it is honest.
+pub(super) fn fields<S: System>(world: &World<S>, checks: &S::Checks, node: NodeId) -> Vec<Field> {
+    let Some(traitor) = world.traitor(node) else { return Vec::new() };
+    let values = [true, S::conviction(checks, node).is_some(), !traitor.drafts.is_empty()];
+    FIELDS.into_iter().zip(values).map(|(key, value)| field(key, FieldValue::Bool(value))).collect()
+}
+
+/// The note about the draft that a traitor sent last; `None` unless labels show what each receiver was told.
+pub(super) fn told<S: System>(world: &World<S>, node: NodeId) -> Option<Note> {
+    let turn = last_turn(world, node)?;
+    let truth = &turn.claim.as_ref()?.label;
+    let mut labels = Vec::new();
+    for choice in turn.receivers.iter().flat_map(|(_, choices)| choices) {
+        let label = choice.claim.as_ref().map(|claim| claim.label.as_str());
+        let shows_choice =
+            |label: &&str| !label.is_empty() && (choice.lie == TRUTH || label != truth && choice.kind != LieKind::Forgery);
+        labels.push(if choice.lie == SILENT { "" } else { label.filter(shows_choice)? });
+    }
+    notes::tells(turn.kind, &labels)
+}
 
 /// The choices for a traitor's oldest draft.
 pub(super) fn turn<S: System>(world: &World<S>, node: NodeId) -> Option<Turn> {

@@ -70,10 +70,16 @@ fn inline(value: &Value) -> String {
         Value::Array(items) => format!("[{}]", items.iter().map(inline).collect::<Vec<_>>().join(", ")),
         Value::Object(action) if action.contains_key("all") && value["all"].is_array() => inline(&value["all"]),
         Value::Null | Value::Object(_) => {
-            let pairs: Vec<String> = entries(value).map(|(key, value)| format!(" {key} = {}", inline(value))).collect();
+            let pairs: Vec<String> =
+                entries(value).map(|(key, value)| format!(" {} = {}", inline_key(key), inline(value))).collect();
             format!("{{{} }}", pairs.join(","))
         }
     }
+}
+
+/// A key that names a client has a space, and needs quotes.
+fn inline_key(key: &str) -> String {
+    if key.contains(' ') { quoted(key) } else { key.to_owned() }
 }
 
 fn quoted(text: &str) -> String {

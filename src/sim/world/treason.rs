@@ -9,7 +9,7 @@ use crate::sim::plan::{Action, Refusal};
 use crate::sim::trace::{Event, EventKind, NoTrace, Sink};
 use crate::sim::traitor::{
     Conduct, DRAFTS_MAX, Draft, Face, LieKind, SILENT, SecondFace, SentDraft, TRUTH, Traitor, TraitorAct, Version, find_lie,
-    lie_number, notes,
+    notes,
 };
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -95,7 +95,7 @@ impl<D: Deployment> World<D> {
             TraitorAct::Split(audience) => Conduct::Split(audience.clone()),
             TraitorAct::Write => Conduct::Write,
         };
-        let event = self.traitor_event(node, item, sink);
+        let event = self.traitor_event(node, act.number(), item, sink);
         self.change_conduct(node, conduct, event.id);
         Ok(event)
     }
@@ -107,11 +107,11 @@ impl<D: Deployment> World<D> {
     }
 
     /// The act happens at the node, so that messages can start from it. A node's first event must be its start, though.
-    fn traitor_event(&mut self, node: NodeId, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
+    fn traitor_event(&mut self, node: NodeId, act: u8, item: EventId, sink: &mut (impl Sink + ?Sized)) -> Event {
         let (place, cause) =
             if self.has_started(node) { (EventPlace::Node(node), item) } else { (EventPlace::Item, EventId::NONE) };
-        let event = Event { detail: Action::TRAITOR, ..self.kernel.event(EventKind::Acted, place, item, cause) };
-        self.report(&event, &0u8, sink);
+        let event = Event { sub: act, detail: Action::TRAITOR, ..self.kernel.event(EventKind::Acted, place, item, cause) };
+        self.report(&event, &act, sink);
         event
     }
 
@@ -168,7 +168,7 @@ impl<D: Deployment> World<D> {
         };
         let versions = draft.receivers.iter().map(version).collect::<Result<Vec<_>, _>>()?;
         let sent = Arc::new(SentDraft { truth: draft.message.clone(), versions, fingerprint: draft.fingerprint });
-        let event = self.traitor_event(node, item, sink);
+        let event = self.traitor_event(node, TraitorAct::TELL, item, sink);
         for version in &sent.versions {
             self.send_version(node, &sent.truth, version.clone(), event.id, sink);
         }
@@ -225,7 +225,7 @@ impl<D: Deployment> World<D> {
         };
         if lie != TRUTH {
             self.kernel.fired.count(FaultKind::Lie);
-            sink.note(&Note::new(&notes::LIES, [receiver, kind, lie_number(lie)]));
+            sink.note(&Note::new(&notes::LIES, [receiver, kind, notes::lie_number(lie)]));
         }
         self.launch(from, to, message, cause, None);
     }

@@ -98,7 +98,7 @@ impl Deployment for Raft {
     }
 
     fn is_routine(message: &Message) -> bool {
-        show::describe_sketch(message).faint
+        matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty())
     }
 }
 

@@ -5,6 +5,7 @@ use crate::base::ids::PlaceKind;
 use crate::base::{EventId, Level, NodeId, Note, RunSide};
 use crate::contract::inspect::{Fill, NodeStatus};
 use crate::sim::trace::{Event, EventKind};
+use crate::sim::traitor::notes::is_second_face;
 use crate::timeline::{BranchId, Session};
 
 /// What a note says of its node's role: letter, fill, epoch; `None` if it says nothing of it.
@@ -126,7 +127,8 @@ impl RunGraph {
         let Some(NodeId(lane)) = event.node() else { return };
         let Some(states) = self.graph.lanes().get(lane as usize) else { return };
         let mut state = states.states().last().map_or_else(LaneState::default, |(_, state)| *state);
-        for (role, fill, epoch) in notes.iter().filter_map(self.role) {
+        // A traitor's lane shows its first face.
+        for (role, fill, epoch) in notes.iter().take_while(|note| !is_second_face(note)).filter_map(self.role) {
             (state.role, state.fill, state.epoch) = (role, fill, epoch);
         }
         match event.kind {

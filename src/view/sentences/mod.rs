@@ -7,8 +7,9 @@ use crate::base::{Level, NodeId, Note, NoteKind};
 use crate::contract::inspect::NodeBefore;
 use crate::sim::plan::Action;
 use crate::sim::trace::{Event, EventClass, EventKind};
+use crate::sim::traitor::notes::{is_second_face, is_tells};
 use crate::systems::entry;
-use crate::words::{Lang, Names, fill_note, sentence, text};
+use crate::words::{Lang, Names, fill_note, format, sentence, text};
 
 pub use world::{action_sentence, action_title, cut_label, event_sentence};
 
@@ -44,8 +45,17 @@ pub(crate) fn for_user(lang: Lang, notes: &[Note], node: Option<NodeId>, names: 
 /// The main sentence for an event: the most important of its notes and the event itself. On a tie, a note beats the event and a
 /// later note beats an earlier one, except that a user action is described as such.
 pub fn headline(lang: Lang, event: &Event, context: Context<'_>, notes: &[Note], names: &Names) -> Headline {
+    if let [first, own @ ..] = notes
+        && is_second_face(first)
+    {
+        let plain = headline(lang, event, context, own, names);
+        return Headline { text: format(lang, "traitor.as-second-face", &[("sentence", &plain.text)]), ..plain };
+    }
     let EventClass { key, level } = event.class();
     let own = || {
+        if let Some(text) = notes.last().filter(|note| is_tells(note)).and_then(|_| for_user(lang, notes, event.node(), names)) {
+            return Headline { key, level, rule: None, weighty: false, text };
+        }
         let mut text = event_sentence(lang, event, context, names);
         if event.by_hand() && (event.kind == EventKind::Invoked || event.is_system_action()) {
             text.extend(for_user(lang, notes, event.node(), names).map(|more| format!(" {more}")));

@@ -14,7 +14,7 @@ pub(super) fn sentence(lang: Lang, event: &Event, names: &Names) -> String {
     let sub = usize::from(event.sub);
     let (happens, kind) = match event.kind {
         EventKind::Delivered => ("hears", names.messages.get(sub).map(|kind| kind.name)),
-        EventKind::TimerFired => ("due", names.timers.get(sub).copied()),
+        EventKind::TimerFired => ("due", names.timers.get(own_timer(sub, names)).copied()),
         EventKind::Persisted => ("keeps", entry(names.system).and_then(|entry| entry.records.get(sub).copied())),
         _ => return lost(lang, event, names),
     };
@@ -42,6 +42,11 @@ pub(super) fn sentence(lang: Lang, event: &Event, names: &Names) -> String {
     capital(fill(template, &args))
 }
 
+/// A timer's number in its core. The timers of a traitor's second face are numbered after those of the first.
+pub(super) fn own_timer(number: usize, names: &Names) -> usize {
+    number.checked_sub(names.timers.len()).unwrap_or(number)
+}
+
 /// The system's text for a kind, falling back to the systems whose cores it reuses.
 fn of_kind(lang: Lang, names: &Names, happens: &str, kind: &str, variant: &str) -> Option<&'static str> {
     let of = |system| text(lang, &format!("{system}.{happens}.{kind}{variant}"));
@@ -59,7 +64,7 @@ fn plain(lang: Lang, event: &Event, names: &Names) -> String {
         ("me", node(lang, names.nodes, event.id.place().node()).into()),
         ("peer", node(lang, names.nodes, event.peer).into()),
         ("message", names.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name).into()),
-        ("timer", words::timer(lang, names, usize::from(event.sub)).into()),
+        ("timer", words::timer(lang, names, own_timer(event.sub.into(), names)).into()),
     ];
     capital(fill(text(lang, key).unwrap_or(key), &args))
 }

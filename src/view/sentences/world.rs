@@ -263,8 +263,10 @@ fn choose_words(lang: Lang, item: EventId, names: &Names) -> (&'static str, Args
     match place.kind() {
         PlaceKind::Timer => {
             let mut args = of();
-            args.push(("timer", words::timer(lang, names, item.n() as usize).into()));
-            ("world.chosen.timer", args)
+            let timer = routine_events::own_timer(item.n() as usize, names);
+            args.push(("timer", words::timer(lang, names, timer).into()));
+            let is_second_face = timer < names.timers.len() && timer != item.n() as usize;
+            (if is_second_face { "world.chosen.second-timer" } else { "world.chosen.timer" }, args)
         }
         PlaceKind::Disk => ("world.chosen.write", of()),
         PlaceKind::Node => ("world.chosen.start", of()),

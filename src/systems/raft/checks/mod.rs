@@ -11,7 +11,8 @@
 //! If any events go unchecked, every property that is not already violated becomes unknown.
 //!
 //! Raft assumes that disks keep synced data. A server restarted with an empty disk has forgotten its vote and its
-//! acknowledgments; any resulting violation is real, but not the protocol's fault.
+//! acknowledgments; any resulting violation is real, but not the protocol's fault. Raft also assumes that no server lies.
+//! Traitors are not judged, and a violation that follows a second face names the traitor.
 
 mod election_safety;
 mod leader_append_only;
@@ -63,6 +64,8 @@ pub struct RaftChecks {
     events_seen: EventsSeen,
     /// How many violations the cores have reported.
     reported: usize,
+    /// The first server that had two faces, and since when, microseconds.
+    two_faced: Option<(NodeId, u64)>,
     election_safety: ElectionSafety,
     leader_append_only: LeaderAppendOnly,
     log_matching: LogMatching,
@@ -80,6 +83,7 @@ impl RaftChecks {
             servers: vec![None; cluster.servers as usize],
             events_seen: EventsSeen::default(),
             reported: 0,
+            two_faced: None,
             election_safety: ElectionSafety::default(),
             leader_append_only: LeaderAppendOnly::default(),
             log_matching: LogMatching::default(),
@@ -127,6 +131,21 @@ impl RaftChecks {
         self.monotonic_applied.step(&change);
     }
 
+    /// Names the traitor in a violation that came after its split. Silence alone excuses nothing: Raft tolerates lost messages.
+    fn blame_traitor(&self, verdict: Verdict) -> Verdict {
+        let Some(((traitor, since_us), evidence)) = self.two_faced.zip(verdict.witness.as_ref()) else { return verdict };
+        let (at, traitor) = (evidence.at_us, traitor.0.into());
+        let is_about_logs = matches!(verdict.property, "log-matching" | "state-machine-safety");
+        let note = match (&evidence.nodes[..], &evidence.indexes[..]) {
+            _ if at < since_us => verdict.note,
+            ([a, b], [index]) if is_about_logs && a != b => {
+                Note::new(&notes::SPLIT_BY_TRAITOR, [at, a.0.into(), b.0.into(), *index, traitor])
+            }
+            _ => Note::new(&notes::VIOLATED_BY_TRAITOR, [at, traitor]),
+        };
+        Verdict { note, ..verdict }
+    }
+
     /// Fails the check that corresponds to a violation reported by a server.
     fn hear(&mut self, event: &Event, node: NodeId, note: &Note) {
         let [first, second, third, ..] = note.args;
@@ -158,7 +177,11 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
         if !self.events_seen.advance(world) {
             return;
         }
-        let Some(node) = event.node() else { return };
+        if D::LIES.is_some() && event.is_traitor_act() && self.two_faced.is_none() {
+            let mut servers = (0..self.servers.len() as u16).map(NodeId);
+            self.two_faced = servers.find(|node| world.faces(*node).count() > 1).map(|node| (node, event.at_us));
+        }
+        let Some(node) = event.node().filter(|node| !world.is_traitor(*node)) else { return };
         let Some(known) = self.servers.get_mut(node.index()) else { return };
         let Some(server) = world.core(node).raft_server() else { return };
         match event.kind {
@@ -195,7 +218,7 @@ impl<D: Deployment<Node: RunsRaft>> Checker<D> for RaftChecks {
                 "monotonic-term" => wiped,
                 _ => None,
             };
-            property.verdict(violation, unchecked).open_because(why)
+            self.blame_traitor(property.verdict(violation, unchecked).open_because(why))
         };
         TABLE.iter().zip(self.violations()).map(verdict).collect()
     }

@@ -68,4 +68,9 @@ note_kinds! {
     /// A server's applied index goes back.
     MONOTONIC_APPLIED_VIOLATED = "raft.monotonic-applied.violated",
         ["at": TimeUs, "node": Node, "before": Int, "after": Int];
+
+    /// Two honest servers have different logs up to an index, after a traitor got a second face.
+    SPLIT_BY_TRAITOR = "raft.split-by-traitor", ["at": TimeUs, "a": Node, "b": Node, "index": Int, "traitor": Node];
+    /// Any other violation after a traitor got a second face.
+    VIOLATED_BY_TRAITOR = "raft.broken-by-traitor", ["at": TimeUs, "traitor": Node];
 }
