@@ -92,7 +92,7 @@ impl Session {
             // Playing gets somewhere with every slice, also if the first cursor never waits.
             _ if target == Target::time(at_us) && target.is_ahead_of(&self.here.player) => {
                 self.drop_job();
-                self.play_slice(at_us, budget)
+                self.play_slice(at_us, budget, false)
             }
             _ => {
                 self.begin_seek(target);

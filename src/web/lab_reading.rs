@@ -59,7 +59,7 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.links())
     }
 
-    /// Nodes that are down or paused, faults in the system's own terms, and cuts, each in a sentence.
+    /// Nodes that are down or paused, traitors, faults in the system's own terms, and cuts, each in a sentence.
     #[wasm_bindgen(unchecked_return_type = "FaultRow[]")]
     pub fn faults(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.faults())
@@ -214,6 +214,24 @@ impl Lab {
     #[wasm_bindgen(js_name = byHand, unchecked_return_type = "boolean | null")]
     pub fn by_hand(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.playback.by_hand())
+    }
+
+    /// What a traitor can do to a message, including `truth` and `silent`; null if the system has no traitors.
+    #[wasm_bindgen(unchecked_return_type = "Lie[] | null")]
+    pub fn lies(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.lies())
+    }
+
+    /// The traitors at the cursor, by node, with their conduct and the messages that convict them.
+    #[wasm_bindgen(unchecked_return_type = "Traitor[]")]
+    pub fn traitors(&self) -> JsValue {
+        self.get(empty_list(), |opened| opened.playback.traitors())
+    }
+
+    /// The next draft of a traitor that writes its messages; null if there is none. `act({traitor: {node, act: {tell}}})` sends it.
+    #[wasm_bindgen(unchecked_return_type = "Turn | null")]
+    pub fn turn(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.turn())
     }
 
     /// The words of the run's mode for a term of the page, such as `clients`; null if the usual words apply.

@@ -127,6 +127,24 @@ export type Action = {
     /** At most 8 numbers, whose meaning depends on the verb. */
     args: Array<number>;
   };
+} | {
+  "traitor": {
+    /** The server that lies. */
+    node: NodeId;
+    /** What it does. */
+    act: {
+      "behave": {
+        /** `truth`, `silent`, or the id of one of the system's lies. */
+        lie: string;
+        /** The nodes that hear the lie. An empty list means all; for an equivocation, the later half of the other servers. */
+        to: Array<NodeId>;
+      };
+    } | {
+      "split": Array<NodeId>;
+    } | "write" | {
+      "tell": Array<[NodeId, string]>;
+    };
+  };
 };
 
 /** A kind of request that clients accept. */
@@ -250,6 +268,20 @@ export interface ChannelRule {
     /** Maximum extra delay of a reordered message, microseconds. */
     reorder_us_max?: number | null;
   };
+}
+
+/** One thing that a traitor can tell a receiver. */
+export interface Choice {
+  /** The id of the lie. */
+  lie: string;
+  /** The lie's name. */
+  name: string;
+  /** The name with the asserted value: `Another request: B`. */
+  text: string;
+  /** The value's hue, 1 to 4. */
+  hue: number | null;
+  /** True if the message needs another node's signature. */
+  forged: boolean;
 }
 
 /** The compared branch at its own cursor. */
@@ -643,6 +675,18 @@ export interface LessonSwitch {
 
 /** The level of detail at which a note is shown. Each level includes those before it. */
 export type Level = "story" | "protocol" | "everything";
+
+/** One thing that a traitor can do to a message. */
+export interface Lie {
+  /** The id that actions take. */
+  id: string;
+  /** Its name as a choice for one message. */
+  name: string;
+  /** Its name as a standing behavior; null if it is offered only in a turn. */
+  behavior: string | null;
+  /** A sentence that explains it. */
+  about: string;
+}
 
 /** A directed link with an active fault. */
 export interface LinkRow {
@@ -1417,6 +1461,22 @@ export interface Target {
   height: number;
 }
 
+/** A signed message that an honest node has received. */
+export interface Testimony {
+  /** The subject of the message. */
+  about: string;
+  /** The value that it asserts, such as `A`. It may be empty. */
+  label: string;
+  /** The value's hue, 1 to 4. */
+  hue: number | null;
+  /** The receiver's display name. */
+  receiver: string;
+  /** The time of the delivery, microseconds. */
+  at_us: Microseconds;
+  /** The index of the delivery; null if that part of the trace was dropped. */
+  event_n: number | null;
+}
+
 /** The result of one tick. */
 export interface TickResult {
   /** True if the picture may have changed. */
@@ -1424,7 +1484,7 @@ export interface TickResult {
   /** Number of events executed. */
   events: number;
   /** The reason, if playback paused by itself. */
-  paused_by: "violation" | "step" | "goal" | "quiet" | null;
+  paused_by: "violation" | "step" | "goal" | "quiet" | "turn" | null;
   /** True if the reason for the pause is on the compared branch. */
   paused_there: boolean;
   /** True if the time budget ran out before the cursor reached its target. */
@@ -1586,6 +1646,51 @@ export interface TraceText {
   findings: Array<FindingRow>;
   /** The number of findings that are not listed. */
   unlisted: number;
+}
+
+/** A traitor at the cursor. */
+export interface Traitor {
+  /** Node number, from 0. */
+  node: NodeId;
+  /** Display name, such as `S1`. */
+  name: string;
+  /** `behave`: it tells a standing lie; `split`: it has two faces; `write`: it holds its messages as drafts. */
+  conduct: "behave" | "split" | "write";
+  /** The id of the standing lie. */
+  lie: string | null;
+  /** The nodes that talk to the second face, or those that hear the standing lie; then an empty list means all. */
+  audience: Array<NodeId>;
+  /** The conduct in a sentence. */
+  spoken: string;
+  /** The role and protocol state of the second face. */
+  second_face: Array<Field> | null;
+  /** Two signed messages that contradict each other, if honest nodes have received such a pair. */
+  conviction: Array<Testimony> | null;
+  /** A sentence that says whether there is a conviction. */
+  verdict: string;
+}
+
+/** A traitor's oldest draft. */
+export interface Turn {
+  /** The traitor. */
+  node: NodeId;
+  /** True if playback stops for it, because no later action of the branch or the plan sends or drops it. */
+  waits: boolean;
+  /** The number of the traitor's drafts, including this one. */
+  drafts: number;
+  /** The question to the user. */
+  question: string;
+  /** The sender and the subject of the message. */
+  about: string;
+  /** The receivers of the true message. */
+  receivers: Array<{
+    /** Node number, from 0. */
+    node: NodeId;
+    /** Display name, such as `S2`. */
+    name: string;
+    /** The truth, every lie that applies, and silence. */
+    choices: Array<Choice>;
+  }>;
 }
 
 /** A property and its verdict at the cursor. */

@@ -47,6 +47,10 @@ export class Captions {
 
   /** The caption as it is shown at the cursor. */
   get text() {
+    return this.run.waits && !this.current.verdict ? `${t("The run waits for you.")} ${this.#sentence}`.trim() : this.#sentence;
+  }
+
+  get #sentence() {
     const { text, event, at_us } = this.current;
     const { lab, playing } = this.run;
     if (!lab || at_us === undefined) return text;

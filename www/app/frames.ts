@@ -1,7 +1,7 @@
 /** Notifies listeners of changes, at most once per animation frame. An idle page requests no frames. */
 
-/** open: another run; moment: the run or the cursor moved; look: view, selection or hover. */
-export type Change = "open" | "moment" | "branches" | "caption" | "look" | "panel" | "mode" | "settings" | "failed";
+/** open: another run; moment: the run or the cursor moved; look: view, selection or hover; turn: playback stopped for a traitor's turn. */
+export type Change = "open" | "moment" | "branches" | "caption" | "look" | "panel" | "mode" | "settings" | "failed" | "turn";
 
 /** The work that frames do besides notifying. */
 type Driver = {

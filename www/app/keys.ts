@@ -12,8 +12,9 @@ export function listenToKeys(app: App) {
   addEventListener("keydown", (event) => {
     const target = event.target as HTMLElement;
     if (event.defaultPrevented || !app.lab || app.run.failure) return;
-    if (target.closest("dialog, [popover], textarea, select, [contenteditable], input:not([type=range], [type=checkbox])"))
-      return;
+    const fields = "dialog, [popover], textarea, select, [contenteditable], input:not([type=range], [type=checkbox])";
+    // The form of a turn takes the focus by itself, so it leaves all keys but its own to the lab.
+    if (target.matches("netsplit-turn input") ? /^(Arrow| )/.test(event.key) : target.closest(fields)) return;
     const done = event.key === "Escape" ? leave(app) : holdsOn(app, event) || shortcut(app, event, target);
     if (done) event.preventDefault();
   });

@@ -22,6 +22,7 @@ import "../pair/results.ts";
 import "../stage/action-bar.ts";
 import "../stage/cut-bar.ts";
 import "../story/caption.ts";
+import "../stage/turn.ts";
 import "../time/bar.ts";
 import "../details/panel.ts";
 import "../ui/failure.ts";

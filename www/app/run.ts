@@ -69,6 +69,11 @@ export class OpenRun {
     return this.lab !== null && this.failure === null && this.lab.cursor().playing;
   }
 
+  /** Whether the run is paused until the user sends a traitor's message. */
+  get waits() {
+    return this.lab !== null && this.failure === null && !this.playing && (this.lab.turn()?.waits ?? false);
+  }
+
   /** The ids of the views. A pair has those of both systems. */
   get views() {
     return this.system?.view_texts.map(({ id }) => id) ?? [];

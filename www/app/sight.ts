@@ -28,6 +28,8 @@ export class Sight {
   picked: string[] = [];
   /** Whether a click adds to the selection. */
   choosing = false;
+  /** The unsent choices of a traitor's turn: a lie for each receiver. */
+  choices: Map<number, string> = new Map();
   /** Positions of dragged nodes, for each layout. */
   #moved: Record<string, Map<number, [number, number]>> = {};
 
@@ -54,6 +56,7 @@ export class Sight {
       layout,
       ...(moved.length ? { moved } : {}),
       ...(this.chosen.size ? { chosen: [...this.chosen] } : {}),
+      ...(this.choices.size ? { choices: [...this.choices] } : {}),
       ...(zoom > 1 ? { camera: [zoom, x, y] as [number, number, number] } : {}),
       span: this.span,
       log_first: this.log.first,

@@ -42,7 +42,10 @@ export class Time {
     if (tick.moved) this.run.moved();
     this.run.keepPlanIfDue();
     // On a pause, show the event now, because no further frame will.
-    this.caption.tellSoon(tick.story, Boolean(tick.paused_by));
+    const isTurn = tick.paused_by === "turn";
+    this.caption.tellSoon(tick.story, Boolean(tick.paused_by) && !isTurn);
+    // A queued priority caption, such as the refusal of a forgery, goes before the event that began the turn.
+    if (isTurn) this.caption.tellSoon(null, true);
     if (tick.paused_by) this.frames.changed("moment", "caption");
     if (tick.paused_there)
       this.caption.say(t('A property is violated here in "{branch}".', { branch: lab.compared()?.name ?? "" }));
@@ -56,6 +59,7 @@ export class Time {
     if (tick.paused_by === "goal") this.#watch(null);
     if (tick.paused_by === "step") this.#stepEnded();
     if ((tick.paused_by === "goal" || tick.paused_by === "step") && lab.goal()) this.caption.tellAnswer();
+    else if ((tick.paused_by === "turn" || tick.paused_by === "step") && this.run.waits) this.frames.changed("turn");
   }
 
   /** The caption when no event is due. */
@@ -94,8 +98,17 @@ export class Time {
   }
 
   play() {
+    if (this.run.waits) return this.frames.changed("turn");
     this.run.need().play();
     this.frames.changed("moment");
+  }
+
+  /** Plays on after a turn. A lesson stops at the end of its open step. */
+  playOn() {
+    const lab = this.run.need();
+    const open = [...lab.steps().map(({ done }) => done), lab.steps().length === 0 || lab.goal()].indexOf(false);
+    this.#watch(open < 0 ? null : open);
+    this.play();
   }
 
   pause() {

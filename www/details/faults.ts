@@ -6,6 +6,7 @@
 import { html } from "lit-html";
 import type { LinkRow, SystemText } from "../netsplit.js";
 import { heal } from "../stage/by-hand.ts";
+import { openTraitor } from "../stage/traitor.ts";
 import { h, redraw } from "../ui/dom.ts";
 import { t } from "../ui/language.ts";
 import { TabPart } from "../ui/part.ts";
@@ -36,6 +37,7 @@ class Faults extends TabPart {
     this.#filled = false;
     this.replaceChildren(
       this.#wrong,
+      fragment(this.app.lab?.lies() ? html`<p>${button(t("Choose a traitor…"), () => openTraitor(this.app))}</p>` : null),
       ...[t("Nodes"), t("Messages"), t("Links"), t("Partitions"), t("Clocks"), t("Disks"), t("Pending events")].map((title, n) =>
         h("details", { class: "group", open: open[n], ontoggle: () => this.#fill() }, h("summary", null, title)),
       ),

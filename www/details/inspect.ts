@@ -19,6 +19,7 @@ import { TabPart } from "../ui/part.ts";
 import { fieldList, table } from "../ui/templates.ts";
 import { count, duration, time } from "../ui/words.ts";
 import { compareNodes, drawCompared } from "./inspect-several.ts";
+import { conviction, secondFace } from "./traitor.ts";
 
 type Field = { label: string; value: string };
 
@@ -96,7 +97,9 @@ class Inspect extends TabPart {
     const { lab } = this.app;
     if (!lab) return;
     const now = lab.cursor().at_us;
-    render(html`<h3>${node.name}</h3><p>${node.spoken}</p>`, this.#head);
+    const traitor = lab.traitors().find((each) => each.node === node.id);
+    const treason = traitor && html`<p><b>${traitor.spoken}</b></p>${conviction(this.app, traitor)}`;
+    render(html`<h3>${node.name}</h3>${treason}<p>${node.spoken}</p>`, this.#head);
     this.#drawActions(["node", node.id, node.status, node.timers.map((timer) => timer.item)], nodeActions(this.app, node));
     const name = (id: number) => this.app.run.system?.nodes.find((each) => each.id === id)?.name ?? String(id);
     const timers = node.timers.map((timer) => ({
@@ -113,7 +116,10 @@ class Inspect extends TabPart {
       const value = before_us === undefined ? t("not set") : t("in {time}", { time: duration(Math.max(0, before_us - now)) });
       if (before_us !== timer.due_us) this.#was.set(t("{timer} timer", { timer: timer.name }), value);
     }
-    render([this.#table([...fields, ...timers]), this.#log(node), this.#peers(node, name)], this.#state);
+    render(
+      [this.#table([...fields, ...timers]), this.#log(node), this.#peers(node, name), traitor && secondFace(traitor)],
+      this.#state,
+    );
   }
 
   #log({ id, log }: NodeRow) {

@@ -21,6 +21,7 @@ import "../stage/stage.ts";
 import "../pair/results.ts";
 import "../stage/cut-bar.ts";
 import "../story/caption.ts";
+import "../stage/turn.ts";
 import "../time/bar.ts";
 import "../details/panel.ts";
 import "../ui/failure.ts";
@@ -77,6 +78,7 @@ function regions({ story, actions, views }: EmbedOptions) {
       story && actions && part("netsplit-switches"),
       region("netsplit-cut-bar", "group", t("Partition the network")),
       part("netsplit-caption"),
+      part("netsplit-turn"),
       part("netsplit-failure"),
     ),
     region("netsplit-panel", "region", t("Details")),

@@ -11,6 +11,7 @@ import { heal, toggleByHand } from "./by-hand.ts";
 import { openCrash, openRestart } from "./crash-menu.ts";
 import { startCut } from "./cutting.ts";
 import { openRequest, requestLabel } from "./request.ts";
+import { hasOwnLies, openTraitor } from "./traitor.ts";
 
 class Actions extends Part {
   /** The toolbar's single tab stop. Arrow keys reach the other buttons. */
@@ -35,7 +36,7 @@ class Actions extends Part {
     const boards = boardsOf(this.app);
     this.classList.toggle("with-boards", boards.length > 0);
     const byHand = lab?.byHand() ?? null;
-    redraw(this, [hurt, down, boards, byHand, requestLabel(this.app)], () => [
+    redraw(this, [hurt, down, boards, byHand, requestLabel(this.app), hasOwnLies(this.app)], () => [
       boards.length > 0 ? this.#own(boards) : this.#common(),
       byHand !== null && this.#byHand(byHand),
       hurt && this.#button("heal", t("Heal the network"), () => heal(this.app)),
@@ -52,6 +53,7 @@ class Actions extends Part {
       this.#button("crash", t("Crash…"), (at) => openCrash(this.app, at)),
       this.#button("cut", t("Partition…"), () => startCut(this.app)),
       this.#request(),
+      hasOwnLies(this.app) && this.#button("traitor", t("Choose a traitor…"), () => openTraitor(this.app)),
       this.#button("faults", t("More faults"), () => this.app.look.openPanel("faults")),
     ];
   }

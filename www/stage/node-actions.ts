@@ -11,6 +11,7 @@ import { duration } from "../ui/words.ts";
 import { openLinkActions } from "./link-actions.ts";
 import { openRequest, requestLabel } from "./request.ts";
 import { actOnAll } from "./several.ts";
+import { openTraitor } from "./traitor.ts";
 
 const DELAYS_US = [10_000, 100_000, 1_000_000];
 
@@ -30,12 +31,19 @@ export function nodeActions(app: App, node: NodeRow): Item[] {
     ...(status === "running" ? [item(t("Pause {node}", { node: node.name }), { pause: id })] : []),
     ...(status === "paused" ? [item(t("Resume"), { resume: id })] : []),
     item(t("Isolate"), { cut: { isolate: id } }),
+    ...(node.client ? [] : traitorActions(app, id)),
     ...(status === "running"
       ? node.timers.map((timer) => item(t("Trigger {timer} timeout", { timer: timer.name }), { choose: timer.item }))
       : []),
     { label: t("Only events on {node}", { node: node.name }), run: () => onlyEventsOf(app, [id]) },
     ...(app.look.view === "cluster" ? placeActions(app, [id]) : []),
   ];
+}
+
+function traitorActions(app: App, id: number): Item[] {
+  if (!app.lab?.lies()) return [];
+  const isTraitor = app.lab.traitors().some(({ node }) => node === id);
+  return [{ label: isTraitor ? t("Change the traitor…") : t("Make it a traitor…"), run: () => openTraitor(app, id) }];
 }
 
 /** Layout actions, which do not affect the run. */

@@ -98,7 +98,7 @@ export class Stage extends Part {
 
   // ---- a view that draws itself
 
-  get #diagrammed() {
+  get isDiagram() {
     return this.app.lab !== null && (this.view === "space-time" || this.view === "history");
   }
 
@@ -108,7 +108,7 @@ export class Stage extends Part {
       this.setAttribute("role", "tabpanel");
       this.setAttribute("aria-labelledby", `view-${this.view}`);
     }
-    const own = this.#diagrammed ? this.view : null;
+    const own = this.isDiagram ? this.view : null;
     this.toggleAttribute("data-diagram", own === "space-time");
     this.toggleAttribute("data-history", own === "history");
     // One space-time diagram shows both compared branches.
@@ -144,7 +144,7 @@ export class Stage extends Part {
   #paint() {
     const { lab } = this.app;
     const { width, height, dpr } = this.#size;
-    if (!lab || width === 0 || height === 0 || this.#diagrammed) return;
+    if (!lab || width === 0 || height === 0 || this.isDiagram) return;
     const [pixelsWide, pixelsHigh] = [Math.round(width * dpr), Math.round(height * dpr)];
     if (this.#canvas.width !== pixelsWide) this.#canvas.width = pixelsWide;
     if (this.#canvas.height !== pixelsHigh) this.#canvas.height = pixelsHigh;
@@ -175,7 +175,7 @@ export class Stage extends Part {
     const { selected, sight } = this.app.look;
     const { playing } = this.app.run;
     const now = performance.now();
-    if (this.#diagrammed) return;
+    if (this.isDiagram) return;
     if (this.#crowd && playing && now - this.#twinAt < CROWD_MS && !this.contains(document.activeElement)) return;
     this.#twinAt = now;
     const targets = this.targets();
@@ -270,7 +270,7 @@ export class Stage extends Part {
   }
 
   #hand(event: Event) {
-    if (this.#diagrammed || this.#isOthers(event)) return;
+    if (this.isDiagram || this.#isOthers(event)) return;
     // Ctrl+wheel would also zoom the page.
     if (event.type === "wheel" && (event as WheelEvent).ctrlKey) event.preventDefault();
     this.#withGestures().handle(event);

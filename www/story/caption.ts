@@ -29,7 +29,7 @@ class CaptionBar extends Part {
       if (!this.app.lab && !this.app.run.failure && !this.app.caption.current.text) setText(this.#text, t("Loading the lab"));
     }, LOADING_MS);
     this.on(["open", "caption"], () => this.#draw());
-    this.on(["moment"], () => this.app.caption.current.at_us !== undefined && this.#drawText(), { slow: true });
+    this.on(["moment"], () => this.app.lab && this.#drawText(), { slow: true });
     // No newer sentence will come while the run is paused.
     this.on(["moment"], () => this.#waits && !this.app.run.playing && this.#speak());
   }

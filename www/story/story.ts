@@ -4,12 +4,14 @@
  */
 
 import { HOME, isLink, parseAddress } from "../app/address.ts";
+import { conviction } from "../details/traitor.ts";
 import type { Change, LessonParts, ScenarioText, StepState } from "../netsplit.js";
 import { drawChoices } from "../pair/featured.ts";
 import { h, redraw, setText } from "../ui/dom.ts";
 import { icon } from "../ui/icons.ts";
 import { language, t } from "../ui/language.ts";
 import { Part } from "../ui/part.ts";
+import { fragment } from "../ui/templates.ts";
 import { time, unbroken } from "../ui/words.ts";
 import { explanation, measured, onward, runAgainButton } from "./outcome.ts";
 import { answerTo, predictionForm, predictionResult, saveAnswer } from "./prediction.ts";
@@ -197,7 +199,15 @@ class Story extends Part {
       const paragraphs = measured(app, scenario, this.#changes);
       redraw(this.#measured, paragraphs, () => paragraphs.map((text) => h("p", null, unbroken(text))));
     }
-    const state = [scenario.next, scenario.sources, told ? app.wasm.catalogue.length : begun, told && explained, app.run.n];
+    const convicted = told ? app.lab?.traitors().find((traitor) => traitor.conviction) : undefined;
+    const state = [
+      convicted?.conviction,
+      scenario.next,
+      scenario.sources,
+      told ? app.wasm.catalogue.length : begun,
+      told && explained,
+      app.run.n,
+    ];
     const drawn = redraw(this.#end, state, () => {
       if (!told) return [begun && h("button", { type: "button", class: "quiet", onclick: tell }, t("Show the explanation"))];
       const result =
@@ -208,6 +218,7 @@ class Story extends Part {
         result,
         h("h3", { tabindex: -1, class: result && "hidden" }, t("What happened")),
         explained ? explanation(app, scenario, explained, this.#changes) : this.#measured,
+        convicted && h("div", null, fragment(conviction(app, convicted))),
         !this.#parts?.switches.length && this.#choices,
         runAgainButton(app, this.#parts),
         onward(app, scenario),

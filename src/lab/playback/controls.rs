@@ -36,7 +36,7 @@ pub struct FaultRow {
 }
 
 impl Playback {
-    /// The active faults: nodes that are down or paused, system-specific faults, and all other partitions and cut links.
+    /// The active faults: nodes that are down or paused, traitors, system-specific faults, and all other partitions and cut links.
     pub fn faults(&self) -> Vec<FaultRow> {
         let (run, lang) = (self.session.run(), self.row_context().lang);
         let stopped = (0..run.cluster().nodes() as u16).map(NodeId).filter_map(|node| {
@@ -59,6 +59,7 @@ impl Playback {
         });
         let named = named.into_iter().map(|fault| FaultRow { spoken: fault.text, cut: !fault.links.is_empty() });
         stopped
+            .chain(self.traitors().into_iter().map(|traitor| FaultRow { spoken: traitor.spoken, cut: false }))
             .chain(named)
             .chain(cuts.iter().map(|cut| FaultRow { spoken: self.row_context().cut(cut).spoken, cut: true }))
             .collect()

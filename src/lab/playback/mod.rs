@@ -15,6 +15,7 @@ mod requests;
 mod rows;
 mod tally;
 mod time_bar;
+mod traitors;
 
 pub use controls::{BoardRow, FaultRow};
 pub use lesson::{ChangeRow, EndRow};
@@ -65,6 +66,8 @@ pub enum PausedBy {
     Goal,
     /// No more events are pending.
     Quiet,
+    /// A traitor's draft waits for the user.
+    Turn,
 }
 
 /// The conditions that pause playback.
@@ -331,7 +334,8 @@ impl Playback {
                 }
                 Some(Stop::Quiet) => row.paused_by = Some(PausedBy::Quiet),
                 Some(Stop::Reached) => self.session.set_fraction((advance_us.fract() * 1e6) as u32),
-                Some(Stop::Limit | Stop::Dropped) => {}
+                Some(Stop::Limit) => row.paused_by = Some(PausedBy::Turn),
+                Some(Stop::Dropped) => {}
             }
             break;
         }
@@ -562,7 +566,7 @@ impl Playback {
     }
 
     /// Undoes the last user action or group on a new branch, and starts a seek to the cursor's time there. During a comparison it
-    /// undoes on both branches.
+    /// undoes on both branches. Undoing a traitor's message returns to that turn.
     pub fn undo(&mut self) -> Result<JobId, crate::timeline::Error> {
         self.settle();
         self.catch_up()?;
@@ -574,6 +578,7 @@ impl Playback {
         let left: Vec<u32> = self.interventions.iter().map(|done| done.n).collect();
         let gone: Vec<Intervention> = before.into_iter().filter(|done| !left.contains(&done.n)).collect();
         self.undo_on_compared(&gone);
+        self.return_to_turn(&gone);
         Ok(self.begin())
     }
 

@@ -18,6 +18,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("system.raft", "Raft"),
     ("raft.run-about", "The leader commits log entries in order."),
     ("shelf.agree", "Consensus"),
+    ("raft.traitor.unconvicted", "Raft does not sign its messages, so no server can prove that {node} lied."),
     ("raft.asked", "The leader"),
     ("raft.unanswered", "After a timeout the client tries the other servers, and one of them may accept the request."),
     ("raft.ask.expected", "Expected value"),

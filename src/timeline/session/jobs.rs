@@ -1,8 +1,10 @@
 //! A session's jobs, executed in slices: seeking, playing and running until a predicate holds.
 
 use super::{Job, Progress, RECENT, RECENT_GAP, Session, Stop, Target};
-use crate::base::Level;
+use crate::base::{Level, NodeId};
+use crate::sim::plan::Action;
 use crate::sim::trace::NoTrace;
+use crate::sim::traitor::TraitorAct;
 use crate::timeline::player::{Player, Stepped};
 use crate::timeline::watch::Watch;
 
@@ -68,10 +70,29 @@ impl Session {
         }
     }
 
-    pub(in crate::timeline) fn play_slice(&mut self, until_us: u64, budget: u64) -> Progress {
+    /// The first traitor with a draft that only the user can send, because neither the script nor the plan deals with it later.
+    pub(crate) fn waiting_traitor(&self) -> Option<NodeId> {
+        let (run, player) = (self.run(), &self.here.player);
+        if !run.has_turn() {
+            return None;
+        }
+        let now_us = player.moment().at_us;
+        let is_ahead = |at_us: u64| at_us > now_us || at_us == now_us && run.next_due_us() == Some(now_us);
+        let planned = self.plan.faults.iter().filter(|fault| is_ahead(fault.at_us)).map(|fault| &fault.action);
+        let recorded = self.tree.branch(self.here.branch).script.iter().skip(player.next_intervention());
+        let later = recorded.map(|done| &done.action).chain(planned);
+        let settles = |traitor: NodeId, action: &Action| matches!(action, Action::Traitor { node, act } if *node == traitor && *act != TraitorAct::Write);
+        let writers = run.traitors().into_iter().filter(|traitor| traitor.turn.is_some());
+        writers.map(|traitor| traitor.node).find(|node| !later.clone().any(|action| settles(*node, action)))
+    }
+
+    pub(in crate::timeline) fn play_slice(&mut self, until_us: u64, budget: u64, stops_for_turn: bool) -> Progress {
         self.here.fraction_ppm = 0;
         let mut events = 0;
         loop {
+            if stops_for_turn && self.waiting_traitor().is_some() {
+                return Progress { events, stop: Some(Stop::Limit) };
+            }
             if let Some(index) = self.tree.wait(self.here.branch, &mut self.here.player, until_us) {
                 self.let_time_pass(self.here.player.moment().at_us);
                 return Progress { events, stop: Some(Stop::Goal(index)) };

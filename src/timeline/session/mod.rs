@@ -67,7 +67,7 @@ pub enum StepKind {
 pub enum Stop {
     /// The job reached its target.
     Reached,
-    /// The limit of *run until*, or of a step to the next story event, came first.
+    /// The limit of *run until*, or of a step to the next story event, came first. Or playback came to a traitor's turn.
     Limit,
     /// No more events are pending.
     Quiet,
@@ -408,7 +408,8 @@ impl Session {
     }
 
     /// Begins to play up to a time in microseconds. Unlike a seek it shows every slice, and it stops at a violation (if
-    /// [`pause_on_violation`](Session::pause_on_violation)) and at a goal reached for the first time.
+    /// [`pause_on_violation`](Session::pause_on_violation)) and at a goal reached for the first time. It ends with
+    /// [`Stop::Limit`] while a traitor's draft waits for the user.
     pub fn play_begin(&mut self, until_us: u64) {
         self.remember();
         self.here.job = Some(Job::Play { until_us });
@@ -428,7 +429,7 @@ impl Session {
             None => Progress { events: 0, stop: Some(Stop::Dropped) },
             Some(Job::Seek { target, worker, recent }) => self.seek_slice(target, worker, recent, budget),
             Some(Job::Play { until_us }) => {
-                let progress = self.play_slice(until_us, budget);
+                let progress = self.play_slice(until_us, budget, true);
                 if progress.stop.is_none() {
                     self.here.job = Some(Job::Play { until_us });
                 }

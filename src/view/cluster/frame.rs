@@ -5,6 +5,7 @@ use super::{ClusterInput, FEW};
 use crate::base::NodeId;
 use crate::contract::inspect::NodeView;
 use crate::contract::run::Run;
+use crate::contract::treason::TraitorView;
 use crate::drawing::arrangement::{Arrangement, Notes, Panel, Subject};
 use crate::drawing::geometry::Area;
 use crate::drawing::layout::{Naming, Placement};
@@ -26,6 +27,7 @@ pub(super) struct Frame<'a> {
     /// Asked for the data of only those nodes that show it.
     pub(super) run: Option<&'a dyn Run>,
     pub(super) elections: Vec<Election>,
+    pub(super) traitors: Vec<TraitorView>,
     selected: Option<Selectable>,
     hovered: Option<Selectable>,
     focused: Option<Selectable>,
@@ -65,6 +67,7 @@ impl<'a> Frame<'a> {
             places: Vec::new(),
             run,
             elections,
+            traitors: run.map(Run::traitors).unwrap_or_default(),
             selected: object(&input.options.selected),
             hovered: object(&input.options.hover),
             focused: object(&input.options.focus),
@@ -74,6 +77,10 @@ impl<'a> Frame<'a> {
 
     pub(super) fn panel(&self, node: NodeId) -> &Panel {
         &self.panels[self.panel_of[node.index()]]
+    }
+
+    pub(super) fn traitor(&self, node: NodeId) -> Option<&TraitorView> {
+        self.traitors.iter().find(|traitor| traitor.node == node)
     }
 
     /// The first member of the closed group that a node is in.

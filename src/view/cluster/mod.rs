@@ -20,6 +20,7 @@ mod outcome;
 mod places;
 mod remarks;
 mod sides;
+mod traitor;
 mod travel;
 mod votes;
 

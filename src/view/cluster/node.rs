@@ -1,8 +1,8 @@
 //! One node: its circle, timer and state.
 
 use super::frame::Frame;
-use super::inscription;
-use crate::contract::inspect::{Fill, NodeStatus, NodeView};
+use super::{inscription, traitor};
+use crate::contract::inspect::{Fill, NodeStatus, NodeView, RoleView};
 use crate::drawing::geometry::{Point, direction_at, octagon};
 use crate::drawing::layout::Placement;
 use crate::drawing::scene::{Dash, Role, Scene, Shape};
@@ -13,10 +13,16 @@ const ELEVEN_O_CLOCK: f64 = 11.0 / 12.0;
 
 /// Draws a node where it stands.
 pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placement: Placement) {
+    // A traitor is a dark disc, whatever its role.
+    let dark = input.traitor(node.id).map(|_| NodeView { role: RoleView { fill: Fill::Solid, ..node.role }, ..node.clone() });
+    let node = dark.as_ref().unwrap_or(node);
     let mut shapes = Vec::new();
     let named = placement.radius >= Placement::NAMED;
     if named && matches!(node.status, NodeStatus::Running | NodeStatus::Paused) {
         draw_timer(&mut shapes, input, node, placement);
+    }
+    if let Some(traitor) = input.traitor(node.id).filter(|_| !is_down(node)) {
+        traitor::draw_second_face(&mut shapes, traitor, placement);
     }
     let first = shapes.len();
     draw_body(&mut shapes, input, node, placement);
@@ -37,6 +43,9 @@ pub(super) fn draw(scene: &mut Scene, input: &Frame<'_>, node: &NodeView, placem
     }
     if named {
         draw_badges(&mut shapes, node, placement);
+    }
+    if placement.radius >= Placement::LETTERED {
+        traitor::draw_pill(&mut shapes, input, node, placement);
     }
     // The rings pass beneath the epoch's capsule.
     draw_pointed(scene, input, node, placement);
@@ -97,13 +106,17 @@ pub(super) fn label(frame: &Frame<'_>, node: &NodeView) -> String {
             parts.push(short);
         }
     }
+    parts.extend(traitor::label(frame, node.id));
     parts.join(", ")
 }
 
 fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placement: Placement) {
     let halted = node.status == NodeStatus::Halted;
+    let is_traitor = input.traitor(node.id).is_some();
     let outline = if halted {
         Role::Violated
+    } else if is_traitor {
+        Role::Ink
     } else if node.epoch.is_none() {
         Role::Muted
     } else {
@@ -111,6 +124,7 @@ fn draw_body(shapes: &mut Vec<Shape>, input: &Frame<'_>, node: &NodeView, placem
     };
     let fill = match node.role.fill {
         _ if is_down(node) => Role::Paper,
+        _ if is_traitor => Role::Ink,
         Fill::Solid if node.epoch.is_some() => hue(node),
         Fill::Solid => Role::Muted,
         Fill::Half | Fill::Outline | Fill::Diamond => Role::Paper,

@@ -10,12 +10,14 @@ mod lesson;
 mod nodes;
 mod prose;
 mod system;
+mod traitors;
 
 pub use catalog::*;
 pub use events::*;
 pub use lesson::LessonParts;
 pub use nodes::*;
 pub use system::*;
+pub use traitors::*;
 
 use crate::words::{Lang, Names};
 

@@ -1,0 +1,48 @@
+//! The traitors at the cursor, and the turn of one whose messages the user writes.
+
+use super::Playback;
+use crate::base::EventId;
+use crate::sim::plan::{Action, Intervention};
+use crate::sim::trace::{Event, EventKind};
+use crate::sim::traitor::{LieKind, TraitorAct};
+use crate::view::rows::{LieRow, TraitorRow, TurnRow};
+
+impl Playback {
+    /// The truth, the system's lies, and silence; `None` if it has no traitors.
+    pub fn lies(&self) -> Option<Vec<LieRow>> {
+        Some(self.row_context().lies(self.session.run().lies()?))
+    }
+
+    /// The traitors, by node.
+    pub fn traitors(&self) -> Vec<TraitorRow> {
+        let position = |event: EventId| self.session.find(event.in_run(self.focus()));
+        self.session.run().traitors().iter().map(|traitor| self.row_context().traitor(traitor, &position)).collect()
+    }
+
+    /// The oldest draft of the traitor that playback waits for, or else of the first traitor that has one.
+    pub fn turn(&self) -> Option<TurnRow> {
+        let run = self.session.run();
+        if !run.has_turn() {
+            return None;
+        }
+        let (waiting, traitors) = (self.session.waiting_traitor(), run.traitors());
+        let mut candidates = traitors.iter().filter(|traitor| waiting.is_none_or(|node| node == traitor.node));
+        candidates.find_map(|traitor| self.row_context().turn(traitor, waiting.is_some()))
+    }
+
+    /// After an undo, seeks to the first of the removed actions that sent a draft. Any later, the traitor would have been slow.
+    pub(super) fn return_to_turn(&mut self, removed: &[Intervention]) {
+        if let Some(told) = removed.iter().find(|done| matches!(done.action, Action::Traitor { act: TraitorAct::Tell(_), .. })) {
+            self.session.seek_moment_begin(told.at);
+        }
+    }
+
+    /// Whether an event delivers a forgery that was written by hand. `cause` is the index of the event that sent the message.
+    pub(super) fn receives_forgery(&self, event: &Event, cause: Option<u64>) -> bool {
+        let Some(lies) = self.session.run().lies().filter(|_| event.kind == EventKind::Delivered) else { return false };
+        let action = cause.and_then(|n| self.action_of(&self.session.event(n)?));
+        let Some(Action::Traitor { act: TraitorAct::Tell(told), .. }) = action else { return false };
+        let is_forgery = |id: &str| lies.iter().any(|lie| lie.id == id && lie.kind == LieKind::Forgery);
+        told.iter().any(|(to, lie)| Some(*to) == event.node() && is_forgery(lie))
+    }
+}

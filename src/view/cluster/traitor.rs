@@ -1,0 +1,75 @@
+//! The marks of traitors: a pill on each, a second disc behind one with two faces, and on other nodes the face that they hear.
+
+use super::frame::Frame;
+use crate::base::NodeId;
+use crate::contract::inspect::NodeView;
+use crate::contract::treason::TraitorView;
+use crate::drawing::geometry::Point;
+use crate::drawing::layout::Placement;
+use crate::drawing::scene::{Dash, Role, Shape};
+use crate::drawing::selectable::Selectable;
+use crate::sim::traitor::Conduct;
+use crate::view::rows::RowContext;
+use crate::words;
+
+/// The widest text of a pill, in radii of its node.
+const PILL_RADII: f64 = 2.2;
+
+/// Draws the second face, which shows behind the first.
+pub(super) fn draw_second_face(shapes: &mut Vec<Shape>, traitor: &TraitorView, Placement { center, radius }: Placement) {
+    if matches!(traitor.conduct, Conduct::Split(_)) {
+        let disc = Shape::circle(center.by((radius * 0.3).min(11.0), 0.0), radius);
+        shapes.push(disc.filled(Role::Paper).stroked(Role::Ink, 1.5, Dash::Dashed));
+    }
+}
+
+/// Draws a pill on the upper edge of a traitor, or of a node that hears one of two faces.
+pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
+    let lang = frame.options.lang;
+    let (wordings, is_second) = match (frame.traitor(node.id), heard_face(frame, node.id)) {
+        (Some(traitor), _) if matches!(traitor.conduct, Conduct::Split(_)) => {
+            (["traitor.pill.split", "traitor.pill.split.short"].map(|key| words::word(lang, key).to_owned()).into(), false)
+        }
+        (Some(_), _) => (vec![words::word(lang, "traitor.pill").to_owned()], false),
+        (None, Some((_, face))) => {
+            let text = |key| words::format(lang, key, &[("n", &face.to_string())]);
+            (vec![text("traitor.pill.hears"), text("traitor.pill.hears.short"), face.to_string()], face == 2)
+        }
+        (None, None) => return,
+    };
+    let half_width = if node.client { placement.client_half_width() } else { placement.radius };
+    // On a client or a small node, the pill would cover the name.
+    let lift = if node.client || placement.radius < Placement::TITLED { 6.0 } else { 0.0 };
+    let at = placement.center.by(0.0, -placement.radius - lift);
+    let texts = wordings.into_iter().map(|text| Shape::text(at, text, 12.0).bold());
+    let Some(text) = texts.into_iter().find(|text| text.area().width <= (half_width * PILL_RADII).max(56.0)) else { return };
+    let width = text.area().width + 10.0;
+    let pill = Shape::rect(Point::new(at.x - width / 2.0, at.y - 8.5), width, 17.0, 8.5);
+    shapes.extend(if frame.traitor(node.id).is_none() && !is_second {
+        [pill.filled(Role::Ink), text.filled(Role::Paper)]
+    } else {
+        [pill.filled(Role::Paper).stroked(Role::Ink, 1.5, if is_second { Dash::Dashed } else { Dash::Solid }), text]
+    });
+}
+
+/// What the marks on a node say, for screen readers.
+pub(super) fn label(frame: &Frame<'_>, node: NodeId) -> Option<String> {
+    let (lang, names) = (frame.options.lang, frame.names);
+    if let Some(traitor) = frame.traitor(node) {
+        return Some(RowContext { lang, names }.conduct(traitor));
+    }
+    let (traitor, face) = heard_face(frame, node)?;
+    let traitor = words::node_name(lang, traitor, names.nodes);
+    Some(words::format(lang, "traitor.hears", &[("n", &face.to_string()), ("node", &traitor)]))
+}
+
+/// A traitor with two faces, and the face (1 or 2) that a node hears. Of several such traitors, the one that is pointed at.
+fn heard_face(frame: &Frame<'_>, node: NodeId) -> Option<(NodeId, u8)> {
+    let mut split = frame.traitors.iter().filter_map(|traitor| match &traitor.conduct {
+        Conduct::Split(audience) => Some((traitor.node, 1 + u8::from(audience.contains(&node)))),
+        _ => None,
+    });
+    let pointed = split.clone().find(|(traitor, _)| frame.is_highlighted(Selectable::Node(*traitor)));
+    // Without pointing, a mark must be true of every traitor.
+    pointed.or_else(|| split.next().filter(|(_, first)| split.all(|(_, face)| face == *first)))
+}

@@ -1,0 +1,29 @@
+/** What Inspect says about a traitor: its conduct, the signed messages that convict it, and its second face. */
+
+import { html, nothing } from "lit-html";
+import type { App } from "../app/app.ts";
+import type { Testimony, Traitor } from "../netsplit.js";
+import { t } from "../ui/language.ts";
+import { fieldList } from "../ui/templates.ts";
+import { time } from "../ui/words.ts";
+
+/** The verdict on a traitor, with the two messages side by side if there are any. */
+export function conviction(app: App, { verdict, conviction }: Traitor) {
+  const card = ({ about, label, hue, receiver, at_us, event_n }: Testimony) => html`
+    <button type="button" ?disabled=${event_n === null} @click=${() => event_n !== null && app.time.lookUp(event_n + 1)}>
+      ${label ? html`<b data-hue=${hue ?? nothing}>${label}</b>` : null}
+      <span>${about}</span>
+      <small>${t("Received by {node} at {time}", { node: receiver, time: time(at_us) })}</small>
+    </button>`;
+  return html`<p>${verdict}</p>${conviction ? html`<div class="testimonies">${conviction.map(card)}</div>` : null}`;
+}
+
+export const secondFace = ({ second_face }: Traitor) =>
+  second_face && html`<h4>${t("Second face")}</h4>${fieldList(second_face.map(({ label, value }) => [label, value]))}`;
+
+/** Selects a traitor and opens its details. */
+export function showConviction(app: App, node: number) {
+  app.look.chooseNone();
+  app.look.select(`node:${node}`);
+  app.look.openPanel("inspect");
+}

@@ -1,0 +1,108 @@
+/** The dialog that makes a server a traitor, or changes what a traitor does. */
+
+import { html, render } from "lit-html";
+import { live } from "lit-html/directives/live.js";
+import type { App } from "../app/app.ts";
+import type { Action, Lie } from "../netsplit.js";
+import { manualLink, openDialog } from "../ui/dialog.ts";
+import { h } from "../ui/dom.ts";
+import { t } from "../ui/language.ts";
+
+const TRUTH = "truth";
+
+export const lieLow = (node: number): Action => ({ traitor: { node, act: { behave: { lie: TRUTH, to: [] } } } });
+
+/** Whether the system has more lies than the truth and silence. Its toolbar then offers the dialog. */
+export const hasOwnLies = (app: App) => (app.lab?.lies()?.length ?? 0) > 2;
+
+/** @param server the server that is chosen at first */
+export function openTraitor(app: App, server?: number) {
+  const lab = app.run.need();
+  const [nodes, traitors] = [lab.nodes(), lab.traitors()];
+  const servers = nodes.filter(({ client }) => !client);
+  const behaviors = lab.lies()?.filter(({ behavior }) => behavior !== null) ?? [];
+  const traitorAt = (id: number) => traitors.find((each) => each.node === id);
+  let [node, conduct, audience] = [0, "", new Set<number>()];
+
+  /** A traitor starts from what it does now. A new second face starts with the later half of the servers and of the clients. */
+  const pick = (id: number) => {
+    const traitor = traitorAt(id);
+    const laterHalf = (client: boolean) => {
+      const others = nodes.filter((other) => other.client === client && other.id !== id);
+      return others.slice(Math.ceil(others.length / 2)).map((other) => other.id);
+    };
+    node = id;
+    conduct = traitor ? (traitor.lie ?? traitor.conduct) : conduct === TRUTH || conduct === "" ? "write" : conduct;
+    audience = new Set(traitor?.conduct === "split" ? traitor.audience : [...laterHalf(false), ...laterHalf(true)]);
+    draw();
+  };
+  const option = (value: string, name: string, about: string) => {
+    const choose = () => {
+      conduct = value;
+      draw();
+    };
+    return html`
+      <label class="conduct">
+        <input type="radio" name="conduct" .checked=${live(conduct === value)} @change=${choose} />
+        <span><b>${name}</b> <span>${about}</span></span>
+      </label>`;
+  };
+  const behavior = ({ id, behavior, about }: Lie) =>
+    id === TRUTH && !traitorAt(node) ? null : option(id, behavior ?? "", about);
+  const listener = ({ id, name }: { id: number; name: string }) => {
+    const toggle = () => audience.delete(id) || audience.add(id);
+    return html`<label><input type="checkbox" .checked=${live(audience.has(id))} @change=${toggle} />${name}</label>`;
+  };
+  const listeners = () => html`
+    <fieldset class="choice audience">
+      <legend>${t("Who hears the second face? The others hear the first.")}</legend>
+      ${nodes.filter(({ id }) => id !== node).map(listener)}
+    </fieldset>`;
+  const serverOption = ({ id, name, role }: (typeof nodes)[number]) =>
+    html`<option value=${id} ?selected=${id === node}>${name}, ${role.name}${traitorAt(id) ? `, ${t("traitor")}` : ""}</option>`;
+  const draw = () =>
+    render(
+      html`
+        <label class="field">
+          <span>${t("Server")}</span>
+          <select @change=${(event: Event) => pick(Number((event.target as HTMLSelectElement).value))}>${servers.map(serverOption)}</select>
+        </label>
+        <fieldset class="conducts">
+          <legend class="hidden">${t("What the traitor does")}</legend>
+          <h3>${t("Pick a behavior")}</h3>
+          ${behaviors.map(behavior)}
+          <h3>${t("Or take control")}</h3>
+          ${option("split", t("Show two faces"), t("Two honest copies run under one name, and each talks to its own nodes."))}
+          ${conduct === "split" ? listeners() : null}
+          ${option("write", t("Write the messages"), t("The run stops when the traitor sends. You choose what each receiver is told."))}
+        </fieldset>
+        <div class="row">
+          <button type="submit" class="strong">${traitorAt(node) ? t("Change the traitor") : t("Make it a traitor")}</button>
+          <span class="space"></span>
+          ${manualLink("traitors", t("About traitors"))}
+        </div>`,
+      form,
+    );
+  const act = () => {
+    if (conduct === "write") return conduct;
+    return conduct === "split" ? { split: [...audience].sort((a, b) => a - b) } : { behave: { lie: conduct, to: [] } };
+  };
+
+  const form = h("form", { class: "traitor" });
+  pick(server ?? traitors[0]?.node ?? leaderOf(app) ?? 0);
+  openDialog(t("Choose a traitor"), (close) => {
+    form.addEventListener("submit", (event) => {
+      event.preventDefault();
+      close();
+      app.actions.act({ traitor: { node, act: act() } });
+    });
+    return [form];
+  });
+  form.querySelector("select")?.focus();
+}
+
+/** The server whose role no other server has. */
+function leaderOf(app: App) {
+  const servers = app.lab?.nodes().filter(({ client, status }) => !client && status === "running") ?? [];
+  return servers.find(({ id, role }) => servers.every((other) => other.id === id || other.role.key !== role.key))?.id;
+}
