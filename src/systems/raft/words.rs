@@ -263,7 +263,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "Monotonic term is violated at {at}: {node} forgets that it voted for itself in term {term}.",
     ),
     ("raft.monotonic-commit.violated", "Monotonic commit index is violated at {at}: {node} goes back from {before} to {after}."),
-    ("raft.split-by-traitor", "At {at}, {a} and {b} disagree at entry {index}: {traitor} has two faces, and Raft assumes that no server lies."),
+    ("raft.diverged-by-traitor", "At {at}, {a} and {b} apply a different entry {index}: {traitor} has two faces. Raft assumes that no server lies."),
+    ("raft.split-by-traitor", "At {at}, {a} and {b} have different logs up to entry {index}: {traitor} has two faces. Raft assumes that no server lies."),
     ("raft.broken-by-traitor", "This check fails at {at}, after {traitor} got a second face. Raft assumes that no server lies."),
     (
         "raft.monotonic-applied.violated",

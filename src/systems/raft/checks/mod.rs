@@ -135,13 +135,15 @@ impl RaftChecks {
     fn blame_traitor(&self, verdict: Verdict) -> Verdict {
         let Some(((traitor, since_us), evidence)) = self.two_faced.zip(verdict.witness.as_ref()) else { return verdict };
         let (at, traitor) = (evidence.at_us, traitor.0.into());
-        let is_about_logs = matches!(verdict.property, "log-matching" | "state-machine-safety");
-        let note = match (&evidence.nodes[..], &evidence.indexes[..]) {
+        let of_two = match verdict.property {
+            "log-matching" => Some(&notes::SPLIT_BY_TRAITOR),
+            "state-machine-safety" => Some(&notes::DIVERGED_BY_TRAITOR),
+            _ => None,
+        };
+        let note = match (of_two, &evidence.nodes[..], &evidence.indexes[..]) {
             _ if at < since_us => verdict.note,
-            ([a, b], [index]) if is_about_logs && a != b => {
-                Note::new(&notes::SPLIT_BY_TRAITOR, [at, a.0.into(), b.0.into(), *index, traitor])
-            }
-            _ => Note::new(&notes::VIOLATED_BY_TRAITOR, [at, traitor]),
+            (Some(kind), [a, b], [index]) if a != b => Note::new(kind, [at, a.0.into(), b.0.into(), *index, traitor]),
+            _ => Note::new(&notes::BROKEN_BY_TRAITOR, [at, traitor]),
         };
         Verdict { note, ..verdict }
     }

@@ -71,6 +71,8 @@ note_kinds! {
 
     /// Two honest servers have different logs up to an index, after a traitor got a second face.
     SPLIT_BY_TRAITOR = "raft.split-by-traitor", ["at": TimeUs, "a": Node, "b": Node, "index": Int, "traitor": Node];
+    /// Two honest servers apply different entries at an index, after a traitor got a second face.
+    DIVERGED_BY_TRAITOR = "raft.diverged-by-traitor", ["at": TimeUs, "a": Node, "b": Node, "index": Int, "traitor": Node];
     /// Any other violation after a traitor got a second face.
-    VIOLATED_BY_TRAITOR = "raft.broken-by-traitor", ["at": TimeUs, "traitor": Node];
+    BROKEN_BY_TRAITOR = "raft.broken-by-traitor", ["at": TimeUs, "traitor": Node];
 }
