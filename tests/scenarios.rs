@@ -203,8 +203,12 @@ fn predicates_name_only_events_that_can_be_told() {
         }
         lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]).for_each(|until| keys(until, &mut found));
         for key in found {
-            // A partition has a sentence for each of its shapes.
-            let key = if key == "world.cut" { "world.cut.halves" } else { &key };
+            // A partition has a sentence for each of its shapes, and a traitor for each kind of choice.
+            let key = match &*key {
+                "world.cut" => "world.cut.halves",
+                "world.traitor.tell" => "world.traitor.tell-truth",
+                key => key,
+            };
             assert!(words::text(Lang::En, key).is_some(), "{}: no sentence for {key}", scenario.id);
         }
     }
@@ -218,12 +222,17 @@ struct Names {
     fields: BTreeSet<&'static str>,
 }
 
+/// The world adds these fields and events to every system with traitors.
+fn is_about_traitors(key: &str) -> bool {
+    key.starts_with("traitor.") || key.starts_with("world.traitor")
+}
+
 impl Names {
     fn look(&mut self, node: &NodeView, info: &SystemInfo) {
         self.roles.insert(node.role.key);
         let logs = node.log.iter().flat_map(|_| ["last", "committed", "applied"]);
         self.fields.extend(node.epoch.iter().map(|_| "epoch").chain(logs));
-        for field in &node.fields {
+        for field in node.fields.iter().filter(|field| !is_about_traitors(field.key)) {
             self.fields.insert(field.key);
             let as_listed = |kind: &FieldKind| match (&field.value, kind) {
                 (FieldValue::Word(word), FieldKind::Word(words)) => words.contains(word),
@@ -279,7 +288,7 @@ fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
         }
         let notes = info.notes.iter().map(|kind| kind.key);
         let events: BTreeSet<&str> = Event::KEYS.into_iter().chain(Action::KEYS).chain(notes).collect();
-        let unknown: Vec<_> = names.events.difference(&events).collect();
+        let unknown: Vec<_> = names.events.difference(&events).filter(|key| !is_about_traitors(key)).collect();
         assert!(unknown.is_empty(), "{}: {unknown:?}", info.id);
         assert_eq!(names.roles, info.roles.iter().map(|role| role.key).collect(), "{}", info.id);
         assert_eq!(names.fields, info.fields.iter().map(|(key, _)| *key).collect(), "{}", info.id);
