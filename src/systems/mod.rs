@@ -8,6 +8,7 @@ pub mod lock;
 pub(crate) mod no_effect;
 pub mod past;
 pub mod paxos;
+pub mod pbft;
 pub mod raft;
 pub mod region;
 pub mod replicated;
@@ -43,6 +44,7 @@ pub static SYSTEMS: &[&Entry] = &[
     &region::ENTRY,
     &paxos::ENTRY,
     &commit::ENTRY,
+    &pbft::ENTRY,
 ];
 
 /// A system's entry in the registry.

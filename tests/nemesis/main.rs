@@ -13,6 +13,7 @@ mod paxos;
 mod plans;
 mod play;
 mod settings;
+mod traitors;
 
 use netsplit::contract::inspect::SystemInfo;
 use netsplit::lab::playback::{Goals, Playback};

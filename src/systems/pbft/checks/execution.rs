@@ -1,0 +1,145 @@
+//! The order in which honest replicas execute, compared with each other and with what clients asked and accepted.
+
+use super::{Finder, PropertyId, notes};
+use crate::base::chunked::Chunked;
+use crate::base::{EventId, NodeId, OpId, encode_fields};
+use crate::systems::pbft::core::shared::request::{RequestId, SignedRequest};
+use crate::systems::pbft::core::shared::signature::Digest;
+use crate::systems::replicated::kv::KvResult;
+use crate::systems::replicated::machine::Op;
+
+/// A digest with the honest replica that had it first, and the event.
+#[derive(Clone, Copy, Debug)]
+struct First {
+    digest: Digest,
+    by: (NodeId, EventId),
+}
+
+encode_fields!(First { digest; skip by });
+
+/// One position of the order.
+#[derive(Clone, Debug, Default)]
+struct Position {
+    content: Option<First>,
+    state: Option<First>,
+}
+
+encode_fields!(Position { content, state });
+
+#[derive(Clone, Debug, Default)]
+struct Client {
+    /// The operations, by number.
+    requested: Chunked<Op>,
+    /// The number of the last request that took effect in the order.
+    last_effect: Option<u32>,
+    /// The results that honest replicas have computed for the latest request that they executed.
+    results: Vec<(u32, KvResult)>,
+}
+
+encode_fields!(Client { requested, last_effect, results });
+
+#[derive(Clone, Debug)]
+pub(super) struct Execution {
+    /// By number. Position 0 is the empty prefix.
+    positions: Chunked<Position>,
+    /// By replica: the last position that it has executed.
+    reached: Vec<u64>,
+    clients: Vec<Client>,
+}
+
+encode_fields!(Execution { positions, reached, clients });
+
+impl Execution {
+    pub(super) fn new(replicas: u16, clients: u16) -> Execution {
+        Execution {
+            positions: Chunked::new(),
+            reached: vec![0; replicas.into()],
+            clients: vec![Client::default(); clients.into()],
+        }
+    }
+
+    fn id(&self, op: OpId) -> RequestId {
+        RequestId { client: op.client.0 - self.reached.len() as u16, n: op.n }
+    }
+
+    pub(super) fn request(&mut self, id: OpId, op: Op) {
+        let client = usize::from(self.id(id).client);
+        self.clients[client].requested.push(op);
+    }
+
+    /// Records a digest unless the position has one, and returns the earlier one.
+    fn record(
+        &mut self,
+        number: u64,
+        part: fn(&mut Position) -> &mut Option<First>,
+        digest: Digest,
+        finder: &Finder<'_>,
+    ) -> Option<First> {
+        self.reached[finder.node.index()] = number;
+        self.positions.extend((self.positions.len()..=number as usize).map(|_| Position::default()));
+        let first = part(self.positions.get_mut(number as usize)?);
+        let earlier = *first;
+        first.get_or_insert(First { digest, by: (finder.node, finder.event.id) });
+        earlier
+    }
+
+    pub(super) fn execute(
+        &mut self,
+        number: u64,
+        digest: Digest,
+        effect: Option<&(SignedRequest, KvResult)>,
+        finder: &mut Finder<'_>,
+    ) {
+        let (node, expected) = (u64::from(finder.node.0), self.reached[finder.node.index()] + 1);
+        if number != expected {
+            finder.report(PropertyId::SameOrder, &notes::SKIPS_POSITION, [node, number, expected], None);
+        }
+        let earlier = self.record(number, |position| &mut position.content, digest, finder);
+        if let Some(First { digest: other, by }) = earlier.filter(|first| first.digest != digest) {
+            if other.request == digest.request {
+                finder.report(PropertyId::SameOrder, &notes::BLOCKS_DIFFER, [node, number, by.0.0.into()], Some(by));
+            } else {
+                finder.report(
+                    PropertyId::SameOrder,
+                    &notes::ORDERS_DIFFER,
+                    [digest.word(), node, other.word(), by.0.0.into()],
+                    Some(by),
+                );
+            }
+        }
+        if let Some((request, result)) = effect {
+            self.take_effect(request, result, earlier.is_none(), finder);
+        }
+    }
+
+    fn take_effect(&mut self, request: &SignedRequest, result: &KvResult, is_first: bool, finder: &mut Finder<'_>) {
+        let (id, node) = (request.id(), finder.node.0.into());
+        let has_asked = |client: &&mut Client| client.requested.get(id.n as usize) == Some(&Op::Kv(request.op()));
+        let Some(client) = self.clients.get_mut(usize::from(id.client)).filter(has_asked) else {
+            return finder.report(PropertyId::RequestedOnce, &notes::NOT_REQUESTED, [node], None);
+        };
+        // Once the orders differ, the first executions no longer form one order.
+        if is_first && client.last_effect.replace(id.n) >= Some(id.n) && !finder.violations.has(PropertyId::SameOrder) {
+            finder.report(PropertyId::RequestedOnce, &notes::EXECUTED_AGAIN, [node, id.word()], None);
+        }
+        client.results.retain(|(n, _)| *n >= id.n);
+        if client.results.iter().all(|(n, known)| *n == id.n && known != result) {
+            client.results.push((id.n, result.clone()));
+        }
+    }
+
+    pub(super) fn reach(&mut self, number: u64, state: Digest, finder: &mut Finder<'_>) {
+        let earlier = self.record(number, |position| &mut position.state, state, finder);
+        if let Some(First { by, .. }) = earlier.filter(|first| first.digest != state) {
+            finder.report(PropertyId::SameOrder, &notes::STATES_DIFFER, [finder.node.0.into(), number, by.0.0.into()], Some(by));
+        }
+    }
+
+    /// Checks a result that a client has accepted.
+    pub(super) fn accept(&self, op: OpId, result: &KvResult, finder: &mut Finder<'_>) {
+        let id = self.id(op);
+        if !self.clients[usize::from(id.client)].results.contains(&(id.n, result.clone())) {
+            finder.report(PropertyId::TrueReplies, &notes::FALSE_REPLY, [op.client.0.into(), id.word()], None);
+        }
+    }
+}

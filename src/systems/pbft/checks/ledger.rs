@@ -1,0 +1,128 @@
+//! The record of which replica has received which signature. It shows stolen signatures, double votes and rival certificates.
+
+use super::{Finder, PropertyId, notes};
+use crate::base::chunked::Chunked;
+use crate::base::encode::list;
+use crate::base::{EventId, NodeId, NodeMap, encode_fields};
+use crate::systems::pbft::core::shared::signature::{Certificate, Kind, Signers, Statement};
+use std::sync::Arc;
+
+/// The first arrival of a signature at an honest replica.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Receipt {
+    pub(crate) statement: Statement,
+    pub(crate) to: NodeId,
+    pub(crate) event: EventId,
+    pub(crate) at_us: u64,
+}
+
+/// The signatures on one statement.
+#[derive(Clone, Debug)]
+struct Row {
+    statement: Statement,
+    /// By replica: the signers whose valid signatures it has received.
+    held: Vec<Signers>,
+    /// The signers whose signatures an honest replica has received.
+    witnessed: Signers,
+    /// For these signers: the receiver, the event and its time.
+    receipts: Vec<(Signers, NodeId, EventId, u64)>,
+    /// The first honest replica that took the statement for certified.
+    certified: Option<(NodeId, EventId)>,
+}
+
+encode_fields!(Row {
+    statement, held => list(held.iter().map(|signers| signers.0)), witnessed => witnessed.0, certified => certified.is_some();
+    skip receipts
+});
+
+impl Row {
+    fn receipt(&self, signer: NodeId) -> Option<Receipt> {
+        let (_, to, event, at_us) = *self.receipts.iter().find(|(signers, ..)| signers.contains(signer))?;
+        Some(Receipt { statement: self.statement, to, event, at_us })
+    }
+}
+
+/// Whether no honest node may sign both statements.
+fn contradict(one: Statement, other: Statement) -> bool {
+    one.kind != Kind::Request && one.digest != other.digest && Statement { digest: other.digest, ..one } == other
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Ledger {
+    replicas: u16,
+    /// The rows, by the sum of view and sequence number. Both grow by steps, so the pages stay few and short.
+    pages: Chunked<Arc<Vec<Row>>>,
+    /// The first two contradictory messages of each replica that has signed any.
+    pub(crate) convictions: NodeMap<[Receipt; 2]>,
+}
+
+encode_fields!(Ledger { pages; skip replicas, convictions });
+
+impl Ledger {
+    pub(super) fn new(replicas: u16) -> Ledger {
+        Ledger { replicas, pages: Chunked::new(), convictions: NodeMap::default() }
+    }
+
+    fn rows(&self, statement: Statement) -> &[Row] {
+        self.pages.get((statement.view + statement.number) as usize).map_or(&[], |rows| rows)
+    }
+
+    fn row_mut(&mut self, statement: Statement) -> Option<&mut Row> {
+        let page = (statement.view + statement.number) as usize;
+        self.pages.extend((self.pages.len()..=page).map(|_| Arc::default()));
+        let rows = Arc::make_mut(self.pages.get_mut(page)?);
+        if rows.iter().all(|row| row.statement != statement) {
+            let held = vec![Signers::default(); self.replicas.into()];
+            rows.push(Row { statement, held, witnessed: Signers::default(), receipts: Vec::new(), certified: None });
+        }
+        rows.iter_mut().find(|row| row.statement == statement)
+    }
+
+    /// Records the valid signatures that the finder's node has received.
+    pub(super) fn receive(
+        &mut self,
+        from: NodeId,
+        them: &Certificate,
+        is_traitor: &dyn Fn(NodeId) -> bool,
+        finder: &mut Finder<'_>,
+    ) {
+        let (statement, signers, to) = (them.statement(), them.verified(), finder.node);
+        let Some(row) = (signers.count() > 0).then(|| self.row_mut(statement)).flatten() else { return };
+        let is_signer = statement.kind != Kind::Request || row.held.get(from.index()).is_none();
+        let own = if is_signer { Signers::only(from) } else { Signers::default() };
+        if signers.without(row.held.get(from.index()).map_or(own, |held| held.with(own))).count() > 0 {
+            finder.report(PropertyId::OwnSignatures, &notes::STOLEN_SIGNATURE, [from.0.into()], None);
+        }
+        row.held[to.index()] = row.held[to.index()].with(signers);
+        let new = signers.without(row.witnessed);
+        if new.count() == 0 || is_traitor(to) {
+            return;
+        }
+        row.witnessed = row.witnessed.with(new);
+        row.receipts.push((new, to, finder.event.id, finder.event.at_us));
+        let second = Receipt { statement, to, event: finder.event.id, at_us: finder.event.at_us };
+        for signer in new.iter() {
+            let mut rivals = self.rows(statement).iter().filter(|row| contradict(row.statement, statement));
+            let Some(first) = rivals.find_map(|row| row.receipt(signer)) else { continue };
+            if self.convictions.get(&signer).is_none() {
+                self.convictions.insert(signer, [first, second]);
+            }
+            if !is_traitor(signer) {
+                let args = [signer.0.into(), statement.view, statement.digest.word(), first.statement.digest.word()];
+                finder.report(PropertyId::OneVote, &notes::TWO_VOTES, args, Some((signer, first.event)));
+            }
+        }
+    }
+
+    /// Records that the finder's node takes a proposal for certified.
+    pub(super) fn certify(&mut self, statement: Statement, finder: &mut Finder<'_>) {
+        let mut rivals = self.rows(statement).iter().filter(|row| contradict(row.statement, statement));
+        if let Some(rival) = rivals.find(|row| row.certified.is_some()) {
+            let args = [finder.node.0.into(), statement.view, statement.digest.word(), rival.statement.digest.word()];
+            finder.report(PropertyId::OneCertificate, &notes::TWO_CERTIFICATES, args, rival.certified);
+        }
+        if let Some(row) = self.row_mut(statement) {
+            row.certified.get_or_insert((finder.node, finder.event.id));
+        }
+    }
+}

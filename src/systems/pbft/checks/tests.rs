@@ -1,0 +1,1 @@
+//! Violations that no broken rule causes. The scenarios show the others.

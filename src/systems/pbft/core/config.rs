@@ -1,0 +1,46 @@
+//! The settings of a cluster.
+
+use super::rules::Rules;
+use super::shared::config::{self as shared, Group};
+use crate::base::NodeId;
+
+/// The settings that a plan can change.
+#[derive(Clone, Debug)]
+pub(crate) struct Settings {
+    pub(crate) shared: shared::Settings,
+    /// The number of sequence numbers between two checkpoints.
+    pub(crate) checkpoint_period: u64,
+    /// The greatest number of requests that the primary has proposed and not yet executed.
+    pub(crate) in_flight: u64,
+}
+
+impl Default for Settings {
+    fn default() -> Settings {
+        Settings { shared: shared::Settings::default(), checkpoint_period: 8, in_flight: 4 }
+    }
+}
+
+/// Everything that the nodes of a cluster share.
+#[derive(Clone, Debug)]
+pub(crate) struct Config {
+    pub(crate) group: Group,
+    pub(crate) rules: Rules,
+    pub(crate) checkpoint_period: u64,
+    pub(crate) in_flight: u64,
+}
+
+impl Config {
+    pub(crate) fn primary(&self, view: u64) -> NodeId {
+        self.group.in_turn(view)
+    }
+
+    /// The size of a quorum by the rules in force.
+    pub(crate) fn quorum(&self) -> usize {
+        self.rules.quorum(self.group.replicas.into(), self.group.tolerated.into())
+    }
+
+    /// The high watermark that belongs to a stable checkpoint.
+    pub(crate) fn high_watermark(&self, stable: u64) -> u64 {
+        self.rules.high_watermark(stable, self.checkpoint_period)
+    }
+}

@@ -1,0 +1,12 @@
+//! The nodes of PBFT (Castro and Liskov 1999), in the version with signatures.
+
+pub(crate) mod config;
+pub(crate) mod lies;
+pub(crate) mod message;
+#[allow(unreachable_pub)]
+pub(crate) mod notes;
+pub(crate) mod proofs;
+pub(crate) mod replica;
+#[allow(unreachable_pub)]
+pub(crate) mod rules;
+pub(crate) mod shared;

@@ -1,0 +1,58 @@
+//! The settings that both protocols have.
+
+use crate::base::NodeId;
+use crate::base::time::{MS, SECOND};
+
+/// The greatest number of times that the view timeout doubles.
+pub(crate) const DOUBLINGS_MAX: u32 = 4;
+
+/// The shared settings of a plan. Durations are microseconds of a node's own clock.
+#[derive(Clone, Debug)]
+pub(crate) struct Settings {
+    /// The number f of faulty replicas to prepare for; 0 for the most that the cluster can tolerate.
+    pub(crate) tolerated: u16,
+    /// The time that a replica waits for progress before it asks for another leader.
+    pub(crate) view_timeout_us: u64,
+    /// The time without progress after which a replica repeats its messages.
+    pub(crate) resend_us: u64,
+    /// The time for which an idle leader holds a new request.
+    pub(crate) propose_delay_us: u64,
+    /// The time after which a client sends its request again, to all replicas.
+    pub(crate) client_retry_us: u64,
+    /// The time after which a client gives up.
+    pub(crate) client_deadline_us: u64,
+}
+
+impl Default for Settings {
+    fn default() -> Settings {
+        Settings {
+            tolerated: 0,
+            view_timeout_us: 400 * MS,
+            resend_us: 150 * MS,
+            propose_delay_us: 0,
+            client_retry_us: 300 * MS,
+            client_deadline_us: 5 * SECOND,
+        }
+    }
+}
+
+/// The size and the shared settings of a cluster.
+#[derive(Clone, Debug)]
+pub(crate) struct Group {
+    /// The number n of replicas, which are the first nodes.
+    pub(crate) replicas: u16,
+    /// The number f.
+    pub(crate) tolerated: u16,
+    pub(crate) settings: Settings,
+}
+
+impl Group {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.replicas).map(NodeId)
+    }
+
+    /// The replica whose turn has this number.
+    pub(crate) fn in_turn(&self, turn: u64) -> NodeId {
+        NodeId((turn % u64::from(self.replicas)) as u16)
+    }
+}

@@ -1,0 +1,11 @@
+//! The parts around a Byzantine ordering protocol, which HotStuff uses too: signatures, clients, the store and the node type.
+
+pub(crate) mod client;
+pub(crate) mod config;
+pub(crate) mod node;
+#[allow(unreachable_pub)]
+pub(crate) mod notes;
+pub(crate) mod output;
+pub(crate) mod request;
+pub(crate) mod service;
+pub(crate) mod signature;

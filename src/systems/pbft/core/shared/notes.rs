@@ -1,0 +1,34 @@
+//! Notes that the nodes of both protocols emit. Their sentences are in the catalog, under these keys.
+
+use crate::base::note_kinds;
+
+note_kinds! {
+    /// A client sends a request to one replica.
+    CLIENT_SENDS = "pbft.client-sends", Protocol, None, ["request": Key, "to": Node];
+    /// A client sends a request to all replicas.
+    CLIENT_SENDS_TO_ALL = "pbft.client-sends-to-all", Protocol, None, ["request": Key];
+    /// A client has too few replies, and sends its request to all replicas.
+    CLIENT_RETRIES = "pbft.client-retries", Story, None, ["request": Key];
+    /// A client's deadline has passed.
+    CLIENT_GIVES_UP = "pbft.client-gives-up", Story, None, ["request": Key];
+    /// A client refuses a request because too many wait.
+    CLIENT_QUEUE_FULL = "pbft.client-queue-full", Protocol, None, ["count": Int];
+    /// A client counts a reply.
+    CLIENT_COUNTS = "pbft.client-counts", Protocol, Some("replies_needed"), ["from": Node, "request": Key, "count": Int, "needed": Int];
+    /// A client counts a reply that differs from an earlier one.
+    CLIENT_SEES_CONFLICT = "pbft.client-sees-conflict", Story, Some("replies_needed"), ["from": Node, "request": Key, "count": Int, "needed": Int];
+    /// A client has enough equal replies.
+    CLIENT_ACCEPTS = "pbft.client-accepts", Story, Some("replies_needed"), ["request": Key, "from": Nodes];
+    /// A replica answers a repeated request with its saved reply.
+    REPEATS_REPLY = "pbft.repeats-reply", Protocol, None, ["request": Key];
+    /// A replica refuses a message whose signature does not verify.
+    REFUSES_FORGERY = "pbft.refuses-forgery", Story, Some("is_authentic"), ["from": Node, "signer": Node] { weighty: true };
+    /// A replica refuses a proposal whose request no client has signed.
+    REFUSES_INVENTED = "pbft.refuses-invented", Story, Some("is_authentic"), ["from": Node, "client": Node] { weighty: true };
+    /// A replica refuses a message with a certificate that proves nothing.
+    REFUSES_PROOF = "pbft.refuses-proof", Story, Some("quorum"), ["from": Node];
+    /// A replica finds records missing from its disk.
+    RETIRES = "pbft.retires", [];
+    /// A replica exits because a write has failed.
+    CANNOT_WRITE = "pbft.cannot-write", [];
+}

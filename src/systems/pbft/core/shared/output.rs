@@ -1,0 +1,76 @@
+//! The results of one step: effects for the world, and observations for the checkers.
+
+use super::node::{Node, Protocol, Timer};
+use super::request::SignedRequest;
+use super::signature::{Digest, Statement};
+use crate::base::{NodeId, Note, NoteKind, WriteId};
+use crate::node::Effects;
+use crate::systems::replicated::kv::KvResult;
+
+/// A fact about a replica's last step. It says what the replica did, never whether that was right.
+#[derive(Clone, Debug)]
+pub(crate) enum Observation {
+    /// The replica holds enough votes for a proposal.
+    Certified(Statement),
+    /// The replica executed a position. `effect` is the request and its result, unless it was empty or a repetition.
+    Executed { number: u64, digest: Digest, effect: Option<(SignedRequest, KvResult)> },
+    /// The replica has this state after a position: at a checkpoint, from its disk or from a peer.
+    Reached { number: u64, state: Digest },
+}
+
+/// The effects of a step. No message leaves before all earlier writes are on disk.
+pub(crate) struct Output<'a, P: Protocol> {
+    pub(super) me: NodeId,
+    pub(super) replicas: u16,
+    pub(super) effects: &'a mut Effects<Node<P>>,
+    pub(super) observed: &'a mut Vec<Observation>,
+    pub(super) last_write: &'a mut Option<WriteId>,
+}
+
+impl<P: Protocol> Output<'_, P> {
+    pub(crate) fn save(&mut self, record: P::Record) -> WriteId {
+        *self.last_write.insert(self.effects.persist(Some(record)))
+    }
+
+    pub(crate) fn send(&mut self, to: NodeId, message: P::Message) {
+        self.effects.send_after(to, message, *self.last_write);
+    }
+
+    /// Sends a message to all other replicas.
+    pub(crate) fn broadcast(&mut self, message: &P::Message) {
+        let me = self.me;
+        (0..self.replicas).map(NodeId).filter(|to| *to != me).for_each(|to| self.send(to, message.clone()));
+    }
+
+    pub(crate) fn set_timer(&mut self, timer: Timer, delay_us: u64) {
+        self.effects.set_timer(timer, delay_us, delay_us);
+    }
+
+    pub(crate) fn cancel_timer(&mut self, timer: Timer) {
+        self.effects.cancel_timer(timer);
+    }
+
+    /// Starts or stops a timer so that it runs exactly if it is wanted. A running timer keeps its time.
+    pub(crate) fn keep_timer(&mut self, timer: Timer, is_running: &mut bool, wanted_us: Option<u64>) {
+        match (std::mem::replace(is_running, wanted_us.is_some()), wanted_us) {
+            (false, Some(delay_us)) => self.set_timer(timer, delay_us),
+            (true, None) => self.cancel_timer(timer),
+            _ => {}
+        }
+    }
+
+    pub(crate) fn observe(&mut self, observation: Observation) {
+        self.observed.push(observation);
+    }
+
+    /// Adds a note of this kind.
+    pub(crate) fn say<const K: usize>(&mut self, kind: &'static NoteKind, args: [u64; K]) {
+        self.effects.note(Note::new(kind, args));
+    }
+
+    /// Runs a part of a step and discards its output, to rebuild a state from the disk.
+    pub(crate) fn muted(&self, replay: impl FnOnce(&mut Output<'_, P>)) {
+        let (effects, observed) = (&mut Effects::default(), &mut Vec::new());
+        replay(&mut Output { me: self.me, replicas: self.replicas, effects, observed, last_write: &mut None });
+    }
+}

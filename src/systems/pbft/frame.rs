@@ -1,0 +1,186 @@
+//! A cluster of replicas and clients as a system of the lab, for any Byzantine [`Protocol`].
+
+use super::checks::Checks;
+use super::core::shared::config::{Group, Settings};
+use super::core::shared::node::{Node, NodeKind, Protocol};
+use super::core::shared::signature::{Signers, Statement};
+use super::show;
+use crate::base::NodeId;
+use crate::base::random::Sequence;
+use crate::contract::consistency::Meaning;
+use crate::contract::inspect::{Detail, SystemInfo};
+use crate::contract::requirements::Requirement;
+use crate::contract::requirements::Subject::{Disks, WallClocks};
+use crate::contract::requirements::all_nodes;
+use crate::contract::stored::Stored;
+use crate::contract::system::{Description, NodeDisplay, System};
+use crate::contract::treason::{Claim, Conviction, Testimony};
+use crate::contract::validate::{OpenError, check_operations};
+use crate::judge::Model;
+use crate::sim::plan::{Cluster, Generator, Operation, Plan};
+use crate::sim::traitor::Lie;
+use crate::sim::{Deployment, World};
+use crate::systems::raft::core::Request;
+use crate::systems::raft::{self, Raft};
+use crate::systems::replicated::kv::KvResult;
+use crate::systems::replicated::machine::ApplyResult;
+use crate::systems::replicated::text::{answer_text, op_text};
+use std::sync::Arc;
+
+/// The parts of a system that depend on its protocol, apart from the replica itself.
+pub(crate) trait Presented: Protocol {
+    const LIES: &'static [Lie];
+
+    fn info() -> &'static SystemInfo;
+    fn config(plan: &Plan) -> Result<Self::Config, OpenError>;
+    fn portray(&self, detail: Detail) -> NodeDisplay;
+    /// The message's main signed statement.
+    fn statement(message: &Self::Message) -> Option<Statement>;
+    /// Whether a traitor that writes by hand sends the message without being asked.
+    fn is_routine(message: &Self::Message) -> bool;
+    /// The message that `to` gets in place of `truth`; `None` if the lie does not apply to it.
+    fn lie(&self, lie: &str, to: NodeId, truth: &Self::Message) -> Option<Self::Message>;
+}
+
+/// The deployment of a protocol.
+#[derive(Clone, Debug)]
+pub(crate) struct Replicas<P: Protocol> {
+    pub(crate) config: Arc<P::Config>,
+    cluster: Cluster,
+    /// Whether the request of an action goes before generated ones, as in Raft.
+    actions_are_urgent: bool,
+}
+
+/// The group of a plan. It refuses sizes that cannot work.
+pub(crate) fn group(plan: &Plan, settings: Settings) -> Result<Group, OpenError> {
+    let replicas = plan.cluster.servers;
+    if replicas > Signers::MAX {
+        let message = format!("{replicas} replicas are too many, because each one may send to all others");
+        return Err(OpenError::new("cluster.servers", "bad-value", message, format!("at most {}", Signers::MAX)));
+    }
+    if settings.tolerated >= replicas {
+        let message = format!("{} faulty replicas would leave no honest one among {replicas}", settings.tolerated);
+        return Err(OpenError::new("settings.tolerated", "bad-value", message, "use 0 for the most that the cluster tolerates"));
+    }
+    let tolerated = if settings.tolerated == 0 { (replicas - 1) / 3 } else { settings.tolerated };
+    Ok(Group { replicas, tolerated, settings })
+}
+
+impl<P: Presented> Deployment for Replicas<P> {
+    type Node = Node<P>;
+
+    const LIES: Option<&'static [Lie]> = Some(P::LIES);
+
+    fn boot(&self, node: NodeId) -> Node<P> {
+        Node::new(node, self.config.clone())
+    }
+
+    fn installed(&self, node: NodeId) -> Option<Option<P::Record>> {
+        (!self.cluster.is_client(node)).then_some(None)
+    }
+
+    /// Replicas count from 0, so that R0 leads the first view.
+    fn node_name(&self, node: NodeId) -> Option<String> {
+        (!self.cluster.is_client(node)).then(|| format!("R{}", node.0))
+    }
+
+    fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
+        raft::requests::generate(self.cluster, generator, client, n, draws)
+    }
+
+    fn parse(&self, operation: &Operation) -> Result<Request, String> {
+        raft::requests::parse(self.cluster, operation)
+    }
+
+    fn parse_action(&self, operation: &Operation) -> Result<Request, String> {
+        Ok(Request { urgent: self.actions_are_urgent, ..self.parse(operation)? })
+    }
+
+    fn lie(&self, lie: &str, traitor: &Node<P>, to: NodeId, truth: &P::Message) -> Option<P::Message> {
+        traitor.replica()?.lie(lie, to, truth)
+    }
+
+    fn is_routine(message: &P::Message) -> bool {
+        P::is_routine(message)
+    }
+}
+
+impl<P: Presented> System for Replicas<P> {
+    type Checks = Checks;
+
+    const REQUIREMENTS: &[Requirement] = &[WallClocks(all_nodes).need(&[]), Disks(Cluster::is_client).need(&[])];
+
+    fn info() -> &'static SystemInfo {
+        P::info()
+    }
+
+    fn deploy(plan: &Plan) -> Result<Replicas<P>, OpenError> {
+        let (cluster, actions_are_urgent) = (plan.cluster, plan.workload.generator.is_some());
+        let replicas = Replicas { config: Arc::new(P::config(plan)?), cluster, actions_are_urgent };
+        check_operations(plan, raft::requests::VERBS, |operation| replicas.parse(operation))?;
+        Ok(replicas)
+    }
+
+    fn checks(&self, cluster: Cluster) -> Checks {
+        Checks::new(P::group(&self.config).clone(), cluster.clients)
+    }
+
+    fn promised_models(&self) -> Option<&'static [Model]> {
+        Some(&[Model::Linearizable])
+    }
+
+    fn meaning(request: &Request, response: Option<&KvResult>) -> Meaning {
+        Raft::meaning(request, response.cloned().map(ApplyResult::Kv).as_ref())
+    }
+
+    fn portray(world: &World<Self>, node: NodeId) -> NodeDisplay {
+        portray(world.core(node), Detail::Whole)
+    }
+
+    fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
+        world.hosts().iter().map(|host| portray(&host.core, detail)).collect()
+    }
+
+    fn stored(world: &World<Self>, node: NodeId) -> Stored {
+        show::stored(world, node)
+    }
+
+    fn describe(message: &P::Message) -> Description {
+        Description {
+            fields: show::message_fields(P::statement(message), P::as_reply(message)),
+            ..Self::describe_sketch(message)
+        }
+    }
+
+    fn describe_sketch(message: &P::Message) -> Description {
+        let view = P::statement(message).and_then(show::view_of).or(P::as_reply(message).map(|reply| reply.view));
+        Description { epoch: view, faint: P::statement(message).is_none() && P::is_routine(message), ..Description::default() }
+    }
+
+    fn claim(message: &P::Message) -> Option<Claim> {
+        P::as_reply(message).map(show::reply_claim).or_else(|| P::statement(message).map(show::claim))
+    }
+
+    fn conviction(checks: &Checks, node: NodeId) -> Option<Conviction> {
+        let receipts = checks.ledger.convictions.get(&node)?;
+        let messages =
+            receipts.map(|it| Testimony { claim: show::claim(it.statement), to: it.to, event: it.event, at_us: it.at_us });
+        Some(Conviction { node, messages })
+    }
+
+    fn request_text(request: &Request) -> String {
+        op_text(&request.op)
+    }
+
+    fn response_text(response: &KvResult) -> String {
+        answer_text(&ApplyResult::Kv(response.clone()))
+    }
+}
+
+fn portray<P: Presented>(node: &Node<P>, detail: Detail) -> NodeDisplay {
+    match &node.kind {
+        NodeKind::Replica(replica) => replica.portray(detail),
+        NodeKind::Retired => show::retired(),
+        NodeKind::Client(client) => show::client(client),
+    }
+}

@@ -1,0 +1,133 @@
+//! PBFT: a key-value store whose replicas agree although some of them lie. HotStuff shares its frame, clients and checks.
+
+#[allow(unreachable_pub)]
+pub(crate) mod checks;
+#[allow(unreachable_pub)]
+pub(crate) mod core;
+pub(crate) mod frame;
+pub(crate) mod show;
+
+use self::core::config::{Config, Settings};
+use self::core::message::{Message, Record};
+use self::core::replica::Replica;
+use self::core::rules::{MUTANTS, Rules};
+use self::core::shared::node::Timer;
+use self::core::shared::signature::Statement;
+use self::frame::{Presented, Replicas};
+use crate::base::NodeId;
+use crate::contract::inspect::{Detail, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
+use crate::contract::promises::Promises;
+use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
+use crate::contract::system::NodeDisplay;
+use crate::contract::validate::OpenError;
+use crate::judge::Model;
+use crate::node::{Message as _, TimerName};
+use crate::sim::plan::Plan;
+use crate::sim::traitor::{Lie, LieKind};
+use crate::systems::{Category, Entry, live, raft};
+use std::sync::OnceLock;
+
+/// This system's registry entry.
+pub static ENTRY: Entry = Entry {
+    records: Record::KINDS,
+    rules: include_str!("core/rules.rs"),
+    says: checks::notes::ALL,
+    words: crate::words::index::pbft::TEXTS,
+    shelf: Category { id: "byzantine", broken_rules: true },
+    template: "pbft/silent-primary",
+    usual_verb: "put",
+    numbers: raft::requests::NUMBERS,
+    ..Entry::new("pbft", Replica::info, live::<Pbft>)
+};
+
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
+const BEHAVIOUR: u32 = 1;
+
+/// The deployment of PBFT.
+type Pbft = Replicas<Replica>;
+
+const SETTINGS: &[SettingOf<Settings>] = &[
+    setting("tolerated", 0..=21, |all| &mut all.shared.tolerated),
+    setting("view_timeout_us", 1_000..=HOUR_US, |all| &mut all.shared.view_timeout_us),
+    setting("resend_us", 1_000..=HOUR_US, |all| &mut all.shared.resend_us),
+    setting("checkpoint_period", 1..=100, |all| &mut all.checkpoint_period),
+    setting("in_flight", 1..=100, |all| &mut all.in_flight),
+    setting("propose_delay_us", 0..=HOUR_US, |all| &mut all.shared.propose_delay_us),
+    setting("client_retry_us", 1_000..=HOUR_US, |all| &mut all.shared.client_retry_us),
+    setting("client_deadline_us", 1..=HOUR_US, |all| &mut all.shared.client_deadline_us),
+];
+
+const PRIMARY: RoleView = RoleView { key: "pbft.role.primary", letter: 'P', fill: Fill::Solid };
+const BACKUP: RoleView = RoleView { key: "pbft.role.backup", letter: 'B', fill: Fill::Outline };
+const CHANGING: RoleView = RoleView { key: "pbft.role.changing", letter: 'C', fill: Fill::Half };
+
+const FIELDS: &[(&str, FieldKind)] =
+    &[("pbft.field.primary", FieldKind::Node), ("pbft.field.prepared", FieldKind::Int), ("pbft.field.stable", FieldKind::Int)];
+
+impl Presented for Replica {
+    const LIES: &[Lie] = &[
+        Lie { id: "equivocate", kind: LieKind::Equivocation },
+        Lie { id: "wrong-reply", kind: LieKind::Behavior },
+        Lie { id: "hide-certificate", kind: LieKind::Behavior },
+        Lie { id: "wrong-number", kind: LieKind::Detail },
+        Lie { id: "wrong-new-view", kind: LieKind::Detail },
+        Lie { id: "wrong-state", kind: LieKind::Detail },
+        Lie { id: "forge-vote", kind: LieKind::Forgery },
+        Lie { id: "forge-request", kind: LieKind::Forgery },
+    ];
+
+    fn info() -> &'static SystemInfo {
+        static INFO: OnceLock<SystemInfo> = OnceLock::new();
+        INFO.get_or_init(|| SystemInfo {
+            id: "pbft",
+            behaviour: BEHAVIOUR,
+            messages: Message::KINDS,
+            timers: Timer::NAMES,
+            properties: Vec::leak([checks::PROPERTIES, &[Model::Linearizable.name()]].concat()),
+            mutants: Mutant::catalog(MUTANTS),
+            settings: settings::catalog(SETTINGS),
+            scopes: &[],
+            choices: &[],
+            verbs: raft::requests::VERBS,
+            views: &["cluster", "space-time", "history"],
+            promises: Promises { survives_damaged_disks: true, ..Promises::default() },
+            notes: Vec::leak([core::notes::ALL, core::shared::notes::ALL, show::claims::ALL].concat()),
+            roles: &[PRIMARY, BACKUP, CHANGING, show::RETIRED, raft::show::CLIENT],
+            fields: Vec::leak([FIELDS, show::FIELDS].concat()),
+        })
+    }
+
+    fn config(plan: &Plan) -> Result<Config, OpenError> {
+        let Settings { shared, checkpoint_period, in_flight } = settings::config(SETTINGS, plan);
+        Ok(Config { group: frame::group(plan, shared)?, rules: Rules::named(&plan.mutants), checkpoint_period, in_flight })
+    }
+
+    fn portray(&self, detail: Detail) -> NodeDisplay {
+        let role = match (self.is_changing, self.is_primary()) {
+            (true, _) => CHANGING,
+            (_, true) => PRIMARY,
+            _ => BACKUP,
+        };
+        let mut fields = Vec::new();
+        if detail == Detail::Whole {
+            let prepared = self.log.iter().rev().find(|(_, slot)| slot.prepared.is_some());
+            fields.push(field("pbft.field.primary", FieldValue::Node(Some(self.primary()))));
+            fields.push(field("pbft.field.prepared", int(prepared.map_or(self.low_watermark(), |(number, _)| *number))));
+            fields.push(field("pbft.field.stable", int(self.low_watermark())));
+            fields.extend(show::service_fields(&self.service));
+        }
+        NodeDisplay { epoch: Some(self.view), ..NodeDisplay::plain(role, fields, Some(Timer::View)) }
+    }
+
+    fn statement(message: &Message) -> Option<Statement> {
+        message.statement()
+    }
+
+    fn is_routine(message: &Message) -> bool {
+        matches!(message, Message::Status(_) | Message::Request(_))
+    }
+
+    fn lie(&self, lie: &str, to: NodeId, truth: &Message) -> Option<Message> {
+        core::lies::tell(lie, self, to, truth)
+    }
+}

@@ -1,0 +1,154 @@
+//! How clients, stores and signed messages are shown, in both protocols.
+
+use super::core::shared::client::Client;
+use super::core::shared::node::{Node, Protocol, Timer};
+use super::core::shared::request::{Reply, RequestId};
+use super::core::shared::service::Service;
+use super::core::shared::signature::{Kind, Statement};
+use crate::base::{NodeId, Note, OpId};
+use crate::contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use crate::contract::keys;
+use crate::contract::stored::{Item, Stored};
+use crate::contract::system::NodeDisplay;
+use crate::contract::treason::Claim;
+use crate::sim::{Deployment, World};
+use crate::systems::raft::show::CLIENT;
+use crate::systems::raft::stored::{acknowledged_in, list_value};
+use crate::systems::replicated::machine::ApplyResult;
+use crate::systems::replicated::text::{answer_text, op_text, store_text};
+
+/// The subjects of signed messages.
+#[allow(unreachable_pub)]
+pub(crate) mod claims {
+    crate::base::note_kinds! {
+        /// A client's request.
+        REQUEST = "pbft.claim.request", [];
+        /// A PRE-PREPARE.
+        PRE_PREPARE = "pbft.claim.pre-prepare", ["view": Int, "number": Int];
+        /// A PREPARE.
+        PREPARE = "pbft.claim.prepare", ["view": Int, "number": Int];
+        /// A COMMIT.
+        COMMIT = "pbft.claim.commit", ["view": Int, "number": Int];
+        /// A checkpoint.
+        CHECKPOINT = "pbft.claim.checkpoint", ["number": Int];
+        /// A VIEW-CHANGE.
+        VIEW_CHANGE = "pbft.claim.view-change", ["view": Int];
+        /// A NEW-VIEW.
+        NEW_VIEW = "pbft.claim.new-view", ["view": Int];
+        /// A proposed block.
+        PROPOSAL = "pbft.claim.proposal", ["view": Int];
+        /// A vote for a block.
+        VOTE = "pbft.claim.vote", ["view": Int];
+        /// A request for the next leader.
+        TIMEOUT = "pbft.claim.timeout", ["view": Int];
+        /// A reply to a client.
+        REPLY = "pbft.claim.reply", ["request": Key];
+    }
+}
+
+pub(crate) const RETIRED: RoleView = RoleView { key: "pbft.role.retired", letter: 'N', fill: Fill::Outline };
+
+/// The fields of clients, and those that the replicas of both protocols have.
+pub(crate) const FIELDS: &[(&str, FieldKind)] = &[
+    ("epoch", FieldKind::Int),
+    ("pbft.field.executed", FieldKind::Int),
+    ("pbft.field.last-request", FieldKind::Data),
+    ("pbft.field.order", FieldKind::Data),
+    ("pbft.field.pending", FieldKind::Int),
+    ("raft.field.store", FieldKind::Data),
+    ("raft.field.queue", FieldKind::Int),
+    ("raft.field.outstanding", FieldKind::Data),
+    ("pbft.field.replies", FieldKind::Nodes),
+];
+
+/// A request's label: A, B, A2.
+pub(crate) fn label(id: RequestId) -> String {
+    keys::name(id.word())
+}
+
+/// A request's hue in the palette, which is that of its client.
+pub(crate) fn hue(id: RequestId) -> u8 {
+    (id.client % 4) as u8 + 1
+}
+
+pub(super) fn retired() -> NodeDisplay {
+    NodeDisplay::plain(RETIRED, Vec::new(), None::<Timer>)
+}
+
+pub(super) fn client(client: &Client) -> NodeDisplay {
+    let mut fields = vec![field("raft.field.queue", int(client.queue.len() as u64))];
+    if let Some(open) = client.open {
+        fields.push(field("raft.field.outstanding", FieldValue::Data(op_text(&open.op().into()))));
+        fields.push(field("pbft.field.replies", FieldValue::Nodes(client.replies.iter().map(|(from, _)| *from).collect())));
+    }
+    NodeDisplay::plain(CLIENT, fields, client.open.map(|_| Timer::Retry))
+}
+
+pub(crate) fn service_fields(service: &Service) -> Vec<Field> {
+    let order: Vec<String> = service.state.recent.iter().copied().map(label).collect();
+    let mut fields = vec![field("pbft.field.executed", int(service.state.executed))];
+    if let Some(last) = order.last() {
+        fields.push(field("pbft.field.last-request", FieldValue::Data(last.clone())));
+        fields.push(field("pbft.field.order", FieldValue::Data(order.join(" "))));
+    }
+    fields.push(field("pbft.field.pending", int(service.pending.len() as u64)));
+    fields.push(field("raft.field.store", FieldValue::Data(store_text(&service.state.store))));
+    fields
+}
+
+pub(super) fn stored<P: Protocol>(world: &World<impl Deployment<Node = Node<P>>>, node: NodeId) -> Stored {
+    let Some(replica) = world.core(node).replica() else {
+        let acknowledged = acknowledged_in(world.history(), node, |request| Some(request.op), None::<fn(OpId) -> Option<bool>>);
+        return Stored { acknowledged, ..Stored::default() };
+    };
+    replica.service().state.store.iter().map(|(key, list)| Item::new(key.0, [list_value(list)])).collect()
+}
+
+pub(super) fn view_of(statement: Statement) -> Option<u64> {
+    (!matches!(statement.kind, Kind::Request | Kind::Checkpoint)).then_some(statement.view)
+}
+
+/// The label of the request that a statement is about; empty if it is about none.
+fn subject(statement: Statement) -> String {
+    match statement.kind {
+        Kind::Checkpoint | Kind::ViewChange | Kind::NewView | Kind::Timeout => String::new(),
+        _ => keys::name(statement.digest.word()),
+    }
+}
+
+fn result_text(reply: &Reply) -> String {
+    answer_text(&ApplyResult::Kv(reply.result.clone()))
+}
+
+pub(super) fn message_fields(statement: Option<Statement>, reply: Option<&Reply>) -> Vec<Field> {
+    let number = statement.filter(|it| it.kind != Kind::Request && it.number > 0).map(|it| it.number);
+    let request = statement.map(subject).filter(|label| !label.is_empty()).or(reply.map(|reply| label(reply.request)));
+    let fields = [
+        statement.and_then(view_of).map(|view| field("pbft.field.view", int(view))),
+        number.map(|number| field("pbft.field.number", int(number))),
+        request.map(|label| field("pbft.field.request", FieldValue::Data(label))),
+        reply.map(|reply| field("pbft.field.result", FieldValue::Data(result_text(reply)))),
+    ];
+    fields.into_iter().flatten().collect()
+}
+
+pub(super) fn claim(statement: Statement) -> Claim {
+    let Statement { kind, view, number, digest } = statement;
+    let about = match kind {
+        Kind::Request => Note::new(&claims::REQUEST, []),
+        Kind::PrePrepare => Note::new(&claims::PRE_PREPARE, [view, number]),
+        Kind::Prepare => Note::new(&claims::PREPARE, [view, number]),
+        Kind::Commit => Note::new(&claims::COMMIT, [view, number]),
+        Kind::Checkpoint => Note::new(&claims::CHECKPOINT, [number]),
+        Kind::ViewChange => Note::new(&claims::VIEW_CHANGE, [view]),
+        Kind::NewView => Note::new(&claims::NEW_VIEW, [view]),
+        Kind::Proposal => Note::new(&claims::PROPOSAL, [view]),
+        Kind::Vote => Note::new(&claims::VOTE, [view]),
+        Kind::Timeout => Note::new(&claims::TIMEOUT, [view]),
+    };
+    Claim { about, label: subject(statement), hue: digest.request.map(hue) }
+}
+
+pub(super) fn reply_claim(reply: &Reply) -> Claim {
+    Claim { about: Note::new(&claims::REPLY, [reply.request.word()]), label: result_text(reply), hue: None }
+}

@@ -1,0 +1,220 @@
+//! The swarm of PBFT and HotStuff with traitors of all three kinds: with a behavior, with two faces, and writing each message.
+
+use crate::{SEEDS, chosen_systems, swarm, variable};
+use netsplit::base::NodeId;
+use netsplit::base::random::{Purpose, Sequence};
+use netsplit::base::time::{MS, SECOND};
+use netsplit::contract::inspect::{Mutant, SystemInfo};
+use netsplit::contract::run::Run;
+use netsplit::contract::treason::Choice;
+use netsplit::contract::verdict::Status;
+use netsplit::sim::plan::{
+    Action, Channel, ChannelPatch, ChannelRule, Cut, DiskSettings, Generator, Operation, Plan, PlannedAction, Selector, Setting,
+};
+use netsplit::sim::trace::NoTrace;
+use netsplit::sim::traitor::{SILENT, TRUTH, TraitorAct};
+use netsplit::systems::open;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+/// The end of the generated requests and of all faults except treason.
+const CALM_US: u64 = 800 * MS;
+/// The time after the calm within which a new request must succeed. It is also the client's deadline.
+const RECOVERY_US: u64 = 4 * SECOND;
+
+fn systems() -> impl Iterator<Item = &'static SystemInfo> {
+    chosen_systems().filter(|info| ["pbft", "hotstuff"].contains(&info.id))
+}
+
+fn planned(at_us: u64, action: Action) -> PlannedAction {
+    PlannedAction { at_us, action }
+}
+
+/// A cluster of 4 to 7 replicas under load, whose timeouts are so short that leaders change often.
+fn cluster(info: &SystemInfo, seed: u64, draws: &mut Sequence) -> Plan {
+    let mut plan = Plan::new(info.id, *draws.pick(&[4, 4, 4, 4, 5, 6, 7]).expect("seven"), seed);
+    plan.cluster.clients = draws.range(2, 3) as u16;
+    let settings = [
+        ("view_timeout_us", draws.range(40, 80) * MS),
+        ("resend_us", draws.range(15, 60) * MS),
+        ("client_retry_us", draws.range(15, 60) * MS),
+        ("client_deadline_us", RECOVERY_US),
+        ("checkpoint_period", draws.range(1, 8)),
+        ("in_flight", draws.range(1, 4)),
+        ("views_per_leader", draws.range(4, 10)),
+    ];
+    let known = settings.into_iter().filter(|(name, _)| info.settings.iter().any(|setting| setting.name == *name));
+    plan.settings = known.map(|(name, value)| Setting { name: name.to_owned(), value: value as i64 }).collect();
+    plan.network.default = Channel { delay_us_min: MS, delay_us_max: draws.range(1, 3) * MS, ..Channel::default() };
+    plan.disk = DiskSettings { lose_unsynced_ppm: 500_000, torn_tail_ppm: 500_000, ..DiskSettings::default() };
+    let mix = ["put", "get", "cas"].map(|verb| (verb.to_owned(), 1)).into();
+    plan.workload.generator =
+        Some(Generator { start_us: 0, end_us: CALM_US, every_us_min: MS, every_us_max: 80 * MS, keys: 2, mix });
+    plan
+}
+
+fn some_nodes(plan: &Plan, draws: &mut Sequence) -> Vec<NodeId> {
+    (0..plan.cluster.nodes() as u16).map(NodeId).filter(|_| draws.chance(500_000)).collect()
+}
+
+/// Lossy links, partitions and crashes of any node. All of them end at the calm.
+fn faults(plan: &Plan, draws: &mut Sequence) -> Vec<PlannedAction> {
+    let set = ChannelPatch {
+        loss_ppm: Some(*draws.pick(&[0, 0, 50_000, 200_000, 400_000]).expect("five")),
+        duplicate_ppm: Some(draws.range(0, 100_000) as u32),
+        reorder_ppm: Some(draws.range(0, 200_000) as u32),
+        reorder_us_max: Some(draws.range(5, 100) * MS),
+        ..ChannelPatch::default()
+    };
+    let mut faults = vec![planned(0, Action::Channel(ChannelRule { select: Selector::default(), set }))];
+    for _ in 0..draws.range(0, 12) {
+        let (node, at_us) = (NodeId(draws.range(0, plan.cluster.nodes() as u64 - 1) as u16), draws.range(MS, CALM_US - MS));
+        let (begin, end, longest_us) = match draws.range(0, 2) {
+            0 => (Action::Crash(node), Action::Restart { node, empty: false }, *draws.pick(&[3 * MS, 100 * MS]).expect("two")),
+            1 => (Action::Cut(Cut::Isolate(node)), Action::Heal(Vec::new()), 250 * MS),
+            _ => {
+                let mut side = some_nodes(plan, draws);
+                side.retain(|other| *other != node);
+                side.push(node);
+                (Action::Cut(Cut::Islands(vec![side])), Action::Heal(Vec::new()), 250 * MS)
+            }
+        };
+        faults.extend([planned(at_us, begin), planned(CALM_US.min(at_us + draws.range(1, longest_us)), end)]);
+    }
+    faults.push(planned(CALM_US, Action::ResetChannels));
+    faults
+}
+
+/// The acts of f + `extra` traitors, who are often the first leaders. Each changes its conduct up to three times.
+fn treason(plan: &Plan, extra: u16, draws: &mut Sequence) -> Vec<PlannedAction> {
+    let lies = open(plan).expect("the plan opens").lies().expect("the system has traitors");
+    let lies: Vec<&str> = lies.iter().map(|lie| lie.id).chain([SILENT, TRUTH]).collect();
+    let mut servers: Vec<NodeId> = (0..plan.cluster.servers).map(NodeId).collect();
+    if draws.chance(500_000) {
+        draws.shuffle(&mut servers);
+    }
+    let (shared_audience, mut acts) = (some_nodes(plan, draws), Vec::new());
+    for node in servers.into_iter().take(usize::from((plan.cluster.servers - 1) / 3 + extra)) {
+        for nth in 0..draws.range(1, 4) {
+            let audience = if draws.chance(500_000) { shared_audience.clone() } else { some_nodes(plan, draws) };
+            let audience = audience.into_iter().filter(|other| *other != node).collect();
+            let act = match draws.range(0, 2) {
+                0 => TraitorAct::Behave { lie: (*draws.pick(&lies).expect("a lie")).to_owned(), to: audience },
+                1 => TraitorAct::Split(audience),
+                _ => TraitorAct::Write,
+            };
+            acts.push(planned(if nth == 0 { 0 } else { draws.range(0, CALM_US) }, Action::Traitor { node, act }));
+        }
+    }
+    acts
+}
+
+fn plan(info: &SystemInfo, seed: u64, extra_traitors: u16) -> Plan {
+    let draws = &mut Sequence::new(seed, Purpose::Search, 2);
+    let mut plan = cluster(info, seed, draws);
+    plan.faults = [treason(&plan, extra_traitors, draws), faults(&plan, draws)].concat();
+    plan.faults.sort_by_key(|planned| planned.at_us);
+    plan
+}
+
+/// A run whose traitors answer each of their turns with random choices.
+struct Game {
+    run: Box<dyn Run>,
+    draws: Sequence,
+    truth_ppm: u32,
+    actions: u32,
+}
+
+impl Game {
+    /// The plan's run up to the calm.
+    fn of(plan: &Plan) -> Game {
+        let mut draws = Sequence::new(plan.seed, Purpose::Search, 3);
+        let truth_ppm = draws.range(0, 900_000) as u32;
+        let mut game = Game { run: open(plan).unwrap_or_else(|wrong| panic!("{wrong}")), draws, truth_ppm, actions: 0 };
+        game.play(CALM_US, |_| false);
+        game
+    }
+
+    fn play(&mut self, until_us: u64, is_done: impl Fn(&dyn Run) -> bool) {
+        while self.run.next_due_us().is_some_and(|due_us| due_us <= until_us) && !is_done(&*self.run) {
+            self.run.step(&mut NoTrace);
+            while self.run.has_turn() {
+                self.take_turn();
+            }
+        }
+    }
+
+    fn take_turn(&mut self) {
+        let (node, turn) = self.run.traitors().into_iter().find_map(|it| Some((it.node, it.turn?))).expect("a turn");
+        let mut choose = |(to, choices): &(NodeId, Vec<Choice>)| {
+            let lie = if self.draws.chance(self.truth_ppm) { TRUTH } else { self.draws.pick(choices).expect("a choice").lie };
+            (*to, lie.to_owned())
+        };
+        let act = TraitorAct::Tell(turn.receivers.iter().map(&mut choose).collect());
+        self.act(&Action::Traitor { node, act });
+    }
+
+    fn act(&mut self, action: &Action) {
+        self.actions += 1;
+        self.run.act(self.actions, action, &mut NoTrace).unwrap_or_else(|refusal| panic!("{action:?}: {refusal}"));
+    }
+
+    /// Whether a request that is made now succeeds, while the traitors go on.
+    fn decides_again(&mut self) -> bool {
+        let client = self.run.cluster().client(0);
+        let operation = Operation { verb: "get".to_owned(), key: "x".to_owned(), args: Vec::new(), target: None };
+        self.act(&Action::Request { client, operation });
+        let n = self.run.operations(1)[0].n;
+        let is_served = |run: &dyn Run| run.latest_operations(client).iter().any(|it| it.n == n && it.outcome == "ok");
+        self.play(CALM_US + RECOVERY_US, is_served);
+        is_served(&*self.run)
+    }
+
+    fn violated(&self) -> Vec<&'static str> {
+        self.run.verdicts().iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property).collect()
+    }
+}
+
+#[test]
+fn up_to_f_traitors_violate_nothing_and_the_cluster_decides_again() {
+    let seeds = variable("NETSPLIT_NEMESIS_SEEDS", SEEDS);
+    for info in systems() {
+        let [events, served, turns, convictions] = [0; 4].map(AtomicU64::new);
+        swarm(0..seeds, |seed| {
+            let mut game = Game::of(&plan(info, seed, 0));
+            served.fetch_add(game.run.operations_with("ok") as u64, Ordering::Relaxed);
+            assert!(game.decides_again(), "{}, seed {seed}: no decision after the calm", info.id);
+            assert_eq!(game.violated(), [""; 0], "{}, seed {seed}", info.id);
+            events.fetch_add(game.run.executed(), Ordering::Relaxed);
+            turns.fetch_add(u64::from(game.actions - 1), Ordering::Relaxed);
+            convictions.fetch_add(game.run.traitors().iter().any(|it| it.conviction.is_some()).into(), Ordering::Relaxed);
+        });
+        let [events, served, turns, convictions] = [events, served, turns, convictions].map(AtomicU64::into_inner);
+        println!("{}: {events} events, {served} requests served under faults, {turns} turns, {convictions} convictions", info.id);
+        assert!(served > seeds && turns > seeds && convictions > 0, "{}: the traitors have something to do", info.id);
+    }
+}
+
+#[test]
+fn one_more_traitor_splits_the_honest_replicas_and_fools_a_client() {
+    for info in systems() {
+        for property in ["same-order", "true-replies"] {
+            let seed = (0..5_000).find(|seed| Game::of(&plan(info, *seed, 1)).violated().contains(&property));
+            println!("{}: {property} at seed {seed:?}", info.id);
+            assert!(seed.is_some(), "{}: {property}", info.id);
+        }
+    }
+}
+
+/// The same runs find broken rules, so their silence above means something.
+#[test]
+fn up_to_f_traitors_reveal_broken_rules() {
+    for info in systems() {
+        let is_found = |mutant: &&Mutant| {
+            let broken = |seed: u64| Plan { mutants: vec![mutant.id.to_owned()], ..plan(info, seed, 0) };
+            let seed = (0..3_000).find(|seed| Game::of(&broken(*seed)).violated().contains(&mutant.falls));
+            seed.inspect(|seed| println!("{} {}: seed {seed}", info.id, mutant.id)).is_some()
+        };
+        let missed: Vec<&str> = info.mutants.iter().filter(|mutant| !is_found(mutant)).map(|mutant| mutant.id).collect();
+        assert_eq!(missed, [""; 0], "{}", info.id);
+    }
+}
