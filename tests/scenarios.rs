@@ -314,10 +314,10 @@ fn built_in_scenarios_have_all_their_texts() {
 
 #[test]
 fn each_track_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_of_one() {
-    let track_of = |system: &str| systems::entry(system).expect("a system of the catalog").shelf.id;
+    let entry = |system: &str| systems::entry(system).expect("a system of the catalog");
     for info in systems::systems() {
-        let track = track_of(info.id);
-        let own = || library::all().iter().filter(|scenario| track_of(&scenario.system) == track);
+        let track = entry(info.id).shelf.id;
+        let own = || library::all().iter().filter(|scenario| entry(&scenario.system).shelf_of(&scenario.id).id == track);
         let mut lessons: Vec<&Scenario> = own().filter(|scenario| scenario.lesson.is_some()).collect();
         lessons.sort_by_key(|scenario| scenario.lesson);
         assert!((4..=7).contains(&lessons.len()), "{track}");

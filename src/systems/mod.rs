@@ -77,6 +77,8 @@ pub struct Entry {
     pub controls: controls::Controls,
     /// The catalog section that lists its scenarios.
     pub shelf: Category,
+    /// The scenarios that another section lists: pairs of a scenario's id and that section's id.
+    pub shelved_elsewhere: &'static [(&'static str, &'static str)],
     /// The scenario whose nodes, settings, network and pace an empty cluster starts with.
     pub template: &'static str,
     /// The request form's default verb. If the run does not support it, the form uses the first supported verb.
@@ -107,10 +109,17 @@ impl Entry {
             views: &[],
             controls: controls::Controls::NONE,
             shelf: Category { id, broken_rules: true },
+            shelved_elsewhere: &[],
             template: "",
             usual_verb: "",
             numbers: &[],
         }
+    }
+
+    /// The catalog section that lists one of its scenarios.
+    pub fn shelf_of(&self, scenario: &str) -> Category {
+        let other = self.shelved_elsewhere.iter().find(|(id, _)| *id == scenario);
+        other.map_or(self.shelf, |(_, id)| Category { id, ..self.shelf })
     }
 
     /// The ids of the systems whose cores run inside this one: its base, then every other system whose notes it lists.

@@ -91,7 +91,7 @@ pub fn shelves(lang: Lang) -> Vec<ShelfRow> {
             continue;
         }
         let belongs_here = |scenario: &&schema::Scenario| {
-            let category = entry(&scenario.system).map(|entry| entry.shelf);
+            let category = entry(&scenario.system).map(|entry| entry.shelf_of(&scenario.id));
             let is_listed =
                 |category: Category| category.broken_rules || scenario.plan.mutants.is_empty() || scenario.lesson.is_some();
             category.is_some_and(|category| category.id == id && is_listed(category))
