@@ -308,6 +308,46 @@ export const states = [
       await page.locator("#view-log[aria-selected=true]").waitFor();
     },
   },
+  {
+    name: "dialog choose a traitor",
+    enter: async (page) => {
+      await page.evaluate(() => void (location.hash = "#pbft"));
+      await page.getByRole("button", { name: "Choose a traitor…", exact: true }).click();
+      await page.getByRole("radio", { name: /^Show two faces/ }).check();
+    },
+    leave: async (page) => {
+      await page.getByRole("radio", { name: /^Write/ }).check();
+      await page.getByRole("button", { name: "Make it a traitor", exact: true }).click();
+      await gone(page);
+    },
+  },
+  {
+    name: "turn",
+    enter: async (page) => {
+      await page.getByRole("button", { name: "Send a request…", exact: true }).click();
+      await page.getByRole("button", { name: "Send", exact: true }).click();
+      await gone(page);
+      await page.getByRole("button", { name: "Play", exact: true }).click();
+      await page.getByRole("button", { name: "Forge…", exact: true }).click();
+      await page
+        .getByRole("radio", { name: /^Another request/ })
+        .last()
+        .check();
+    },
+  },
+  {
+    name: "conviction",
+    enter: async (page) => {
+      await page.getByRole("button", { name: "Send and continue", exact: true }).click();
+      await page.locator("#turn-about", { hasText: "COMMIT" }).waitFor();
+      await page.getByRole("button", { name: "Proof that R0 lied", exact: true }).click();
+      await page.locator("netsplit-inspect .testimonies").waitFor();
+    },
+    leave: async (page) => {
+      await pressEscape(page);
+      await page.locator("netsplit-panel").waitFor({ state: "hidden" });
+    },
+  },
 ];
 
 /** Plays another scenario up to its violation. */

@@ -106,6 +106,12 @@ export class Captions {
     this.#played = event?.n ?? this.#played;
   }
 
+  /** Shows the queued event, unless that would hide a priority event such as the refusal of a forgery. Users know their own action. */
+  tellAtTurn() {
+    if (this.#waiting && this.current.event === this.#lastAction) this.tell(this.#waiting);
+    else this.tellSoon(null, true);
+  }
+
   /** Leader changes and user actions take priority over other captions. */
   #weighs(event: EventRow | null) {
     return event !== null && (event === this.#lastAction || event.weighty);

@@ -44,8 +44,7 @@ export class Time {
     // On a pause, show the event now, because no further frame will.
     const isTurn = tick.paused_by === "turn";
     this.caption.tellSoon(tick.story, Boolean(tick.paused_by) && !isTurn);
-    // A queued priority caption, such as the refusal of a forgery, goes before the event that began the turn.
-    if (isTurn) this.caption.tellSoon(null, true);
+    if (isTurn) this.caption.tellAtTurn();
     if (tick.paused_by) this.frames.changed("moment", "caption");
     if (tick.paused_there)
       this.caption.say(t('A property is violated here in "{branch}".', { branch: lab.compared()?.name ?? "" }));

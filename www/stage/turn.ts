@@ -172,7 +172,17 @@ class TurnForm extends Part {
     if (!this.#turn || document.querySelector("dialog")) return;
     if (!this.contains(document.activeElement)) this.#back = document.activeElement;
     this.querySelector<HTMLElement>("input:checked")?.focus({ preventScroll: true });
-    if (this.dataset.place === "below") this.scrollIntoView({ block: "nearest" });
+    if (this.dataset.place === "below") this.#reveal();
+  }
+
+  /** Scrolls a phone's page until the form ends above the time bar and the panel, which cover its lower part. */
+  #reveal() {
+    const { left, top, bottom } = this.getBoundingClientRect();
+    const covers = [...document.querySelectorAll("netsplit-time, netsplit-panel:not([hidden])")].map((each) =>
+      each.getBoundingClientRect(),
+    );
+    const limit = Math.min(innerHeight, ...covers.filter((cover) => cover.left <= left).map((cover) => cover.top));
+    scrollBy(0, Math.min(top, Math.max(0, bottom - limit)));
   }
 
   #giveFocusBack() {

@@ -40,10 +40,7 @@ impl Playback {
                 weighty: true,
                 ..row
             },
-            None => {
-                let weighty = row.weighty || self.receives_forgery(&event, row.cause_n);
-                EventRow { text: self.attributed(&event, row.key, row.text), weighty, ..row }
-            }
+            None => EventRow { text: self.attributed(&event, row.key, row.text), ..row },
         })
     }
 

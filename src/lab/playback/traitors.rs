@@ -3,8 +3,7 @@
 use super::Playback;
 use crate::base::EventId;
 use crate::sim::plan::{Action, Intervention};
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::traitor::{LieKind, TraitorAct};
+use crate::sim::traitor::TraitorAct;
 use crate::view::rows::{LieRow, TraitorRow, TurnRow};
 
 impl Playback {
@@ -35,14 +34,5 @@ impl Playback {
         if let Some(told) = removed.iter().find(|done| matches!(done.action, Action::Traitor { act: TraitorAct::Tell(_), .. })) {
             self.session.seek_moment_begin(told.at);
         }
-    }
-
-    /// Whether an event delivers a forgery that was written by hand. `cause` is the index of the event that sent the message.
-    pub(super) fn receives_forgery(&self, event: &Event, cause: Option<u64>) -> bool {
-        let Some(lies) = self.session.run().lies().filter(|_| event.kind == EventKind::Delivered) else { return false };
-        let action = cause.and_then(|n| self.action_of(&self.session.event(n)?));
-        let Some(Action::Traitor { act: TraitorAct::Tell(told), .. }) = action else { return false };
-        let is_forgery = |id: &str| lies.iter().any(|lie| lie.id == id && lie.kind == LieKind::Forgery);
-        told.iter().any(|(to, lie)| Some(*to) == event.node() && is_forgery(lie))
     }
 }
