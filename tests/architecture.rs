@@ -13,8 +13,16 @@ const LAYERS: [&str; 17] = [
 ];
 
 /// Systems that use another one. What is in `replicated` is for all of them.
-const SERVICES: [(&str, &str); 6] =
-    [("lock", "raft"), ("paxos", "raft"), ("pbft", "raft"), ("region", "raft"), ("region", "router"), ("region", "store")];
+const SERVICES: [(&str, &str); 8] = [
+    ("hotstuff", "pbft"),
+    ("hotstuff", "raft"),
+    ("lock", "raft"),
+    ("paxos", "raft"),
+    ("pbft", "raft"),
+    ("region", "raft"),
+    ("region", "router"),
+    ("region", "store"),
+];
 
 /// The modules that each part of a system may use.
 const PARTS: [(&str, &[&str]); 2] = [

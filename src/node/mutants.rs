@@ -61,6 +61,7 @@ macro_rules! mutants {
             }
 
             /// Returns these rules with a mutant switched off.
+            #[allow(dead_code)] // Not every system with private rules needs it.
             pub const fn without(self, mutant: Mutant) -> Rules {
                 Rules(self.0 & !(1 << mutant as u8))
             }

@@ -4,6 +4,7 @@ pub mod clock;
 pub mod commit;
 pub mod controls;
 pub mod corrections;
+pub mod hotstuff;
 pub mod lock;
 pub(crate) mod no_effect;
 pub mod past;
@@ -45,6 +46,7 @@ pub static SYSTEMS: &[&Entry] = &[
     &paxos::ENTRY,
     &commit::ENTRY,
     &pbft::ENTRY,
+    &hotstuff::ENTRY,
 ];
 
 /// A system's entry in the registry.

@@ -10,7 +10,7 @@ use super::config::Config;
 use super::message::{Message, Record};
 use super::proofs::{Certified, NewView, Proposal, ViewChange, first_checkpoint};
 use super::shared::config::Group;
-use super::shared::node::{Protocol, Timer};
+use super::shared::node::{Protocol, Running, Timer};
 use super::shared::notes as shared_notes;
 use super::shared::output;
 use super::shared::request::Reply;
@@ -46,16 +46,6 @@ impl Slot {
         self.prepared.as_ref().zip(self.proposal.as_deref()).is_some_and(|(prepared, proposal)| prepared.proposal == *proposal)
     }
 }
-
-/// Which timers run.
-#[derive(Clone, Debug, Default)]
-struct Running {
-    view: bool,
-    resend: bool,
-    propose: bool,
-}
-
-encode_fields!(Running { view, resend, propose });
 
 #[derive(Clone, Debug)]
 pub(crate) struct Replica {

@@ -7,7 +7,7 @@ use super::output::{Observation, Output};
 use super::request::{Reply, SignedRequest};
 use super::service::Service;
 use super::signature::{Certificate, Key};
-use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId};
+use crate::base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId, encode_fields};
 use crate::node::{Core, Effects, Input, Message, RecordSummary, Slot, timers};
 use crate::systems::raft::core::Request;
 use crate::systems::replicated::kv::KvResult;
@@ -29,6 +29,16 @@ timers! {
         Deadline = "deadline",
     }
 }
+
+/// The timers of a replica that are running.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Running {
+    pub(crate) view: bool,
+    pub(crate) resend: bool,
+    pub(crate) propose: bool,
+}
+
+encode_fields!(Running { view, resend, propose });
 
 /// A replica of a protocol that orders requests.
 pub(crate) trait Protocol: Clone + Debug + Encode + 'static {

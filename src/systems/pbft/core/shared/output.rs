@@ -63,6 +63,10 @@ impl<P: Protocol> Output<'_, P> {
         self.observed.push(observation);
     }
 
+    pub(crate) fn note(&mut self, note: Note) {
+        self.effects.note(note);
+    }
+
     /// Adds a note of this kind.
     pub(crate) fn say<const K: usize>(&mut self, kind: &'static NoteKind, args: [u64; K]) {
         self.effects.note(Note::new(kind, args));

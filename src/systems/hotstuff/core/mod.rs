@@ -1,0 +1,10 @@
+//! The replicas of chained HotStuff (Yin et al. 2019). Signatures, clients and the store are those of PBFT.
+
+pub(crate) mod block;
+pub(crate) mod config;
+pub(crate) mod lies;
+pub(crate) mod message;
+pub(crate) mod notes;
+pub(crate) mod replica;
+pub(crate) mod rules;
+pub(crate) mod tree;

@@ -1,0 +1,66 @@
+//! The effects of a certificate: it raises the view, moves the lock and commits (Yin et al. 2019, section 5).
+
+use super::{Output, Replica};
+use crate::systems::hotstuff::core::block::{Block, BlockId};
+use crate::systems::hotstuff::core::message::{Position, Record};
+use crate::systems::hotstuff::core::notes;
+use crate::systems::pbft::core::shared::output::Observation;
+use crate::systems::pbft::core::shared::signature::Certificate;
+use std::sync::Arc;
+
+impl Replica {
+    /// Adds a block and takes its certificate. Says whether the block is open now.
+    pub(super) fn insert(&mut self, block: &Arc<Block>, out: &mut Output<'_>) -> bool {
+        if self.tree.can_extend(block.parent()) && self.tree.lacks(block.id()) {
+            out.save(Record::Block(block.clone()));
+            self.tree.open.push(block.clone());
+            block.request.into_iter().for_each(|request| _ = self.service.hold(request));
+            self.take_certificate(block.justify, out);
+        }
+        self.tree.can_extend(block.parent())
+    }
+
+    /// Saves and takes the certificates of a peer that are higher than its own.
+    pub(super) fn adopt(&mut self, position: Position, out: &mut Output<'_>) {
+        let block = position.highest.statement();
+        if block.view > self.position.highest.statement().view && self.tree.can_extend(block) {
+            out.save(Record::Certificate(position.highest.into()));
+            self.take_certificate(position.highest, out);
+        }
+        if let Some(timeouts) = position.timeouts.filter(|timeouts| timeouts.statement().view > self.view()) {
+            out.save(Record::Certificate(timeouts.into()));
+            self.take_timeouts(timeouts, out);
+        }
+    }
+
+    /// Looks at the certified block and the two before it.
+    pub(super) fn take_certificate(&mut self, certificate: Certificate, out: &mut Output<'_>) {
+        let third = certificate.statement();
+        out.observe(Observation::Certified(third));
+        if third.view > self.position.highest.statement().view {
+            let timeouts = self.position.timeouts.filter(|timeouts| timeouts.statement().view > third.view + 1);
+            self.move_to(Position { highest: certificate, timeouts }, out);
+        }
+        let Some(second) = self.tree.get(third).map(|block| block.parent()) else { return };
+        if second.view > self.lock.view {
+            self.lock = second;
+            out.say(&notes::LOCKS, [second.view, third.view]);
+        }
+        let Some(first) = self.tree.get(second).map(|block| block.parent()) else { return };
+        let chain = [first, second, third];
+        if let Some(index) = self.config.rules.committed_block(chain.map(|block| block.view)) {
+            self.commit(chain[index], out);
+        }
+    }
+
+    fn commit(&mut self, id: BlockId, out: &mut Output<'_>) {
+        for block in self.tree.commit(id) {
+            self.failed_leaders = 0;
+            if self.service.execute(block.id().digest, block.request, self.view(), out) {
+                out.say(&notes::EXECUTES, [block.view(), block.id().digest.word()]);
+            } else {
+                out.say(&notes::COMMITS_EMPTY, [block.view()]);
+            }
+        }
+    }
+}

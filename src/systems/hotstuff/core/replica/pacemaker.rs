@@ -1,0 +1,90 @@
+//! The pacemaker, which moves replicas from view to view. Only a certificate of votes or of timeouts opens a view.
+//!
+//! A timeout asks for the first view of the next leader. Safety does not depend on anything in this file.
+
+use super::{Output, Replica};
+use crate::base::NodeId;
+use crate::systems::hotstuff::core::message::{Message, Position, Record};
+use crate::systems::hotstuff::core::notes;
+use crate::systems::pbft::core::shared::node::Timer;
+use crate::systems::pbft::core::shared::signature::{Certificate, Digest, Kind, Signature, Statement};
+
+impl Replica {
+    pub(super) fn view_timeout_us(&self) -> u64 {
+        self.config.rules.view_timeout_us(self.config.group.settings.view_timeout_us, self.failed_leaders)
+    }
+
+    pub(super) fn move_to(&mut self, position: Position, out: &mut Output<'_>) {
+        let (old_view, old_role) = (self.view(), (self.leader(), self.has_timed_out()));
+        self.position = position;
+        let (certified, view) = (position.highest.statement().view, self.view());
+        self.tally.retain(|vote| vote.view > if vote.kind == Kind::Vote { certified } else { view });
+        if view > old_view {
+            out.keep_timer(Timer::View, &mut self.running.view, None);
+        }
+        if old_role != (self.leader(), self.has_timed_out()) {
+            self.announce_role(out);
+        }
+    }
+
+    pub(super) fn announce_role(&self, out: &mut Output<'_>) {
+        match self.leader() {
+            _ if self.has_timed_out() => {}
+            leader if leader == self.id() => out.say(&notes::LEADS, [self.view()]),
+            leader => out.say(&notes::FOLLOWS, [self.view(), leader.0.into()]),
+        }
+    }
+
+    pub(super) fn take_timeouts(&mut self, timeouts: Certificate, out: &mut Output<'_>) {
+        self.failed_leaders = self.failed_leaders.saturating_add(1);
+        self.move_to(Position { timeouts: Some(timeouts), ..self.position }, out);
+    }
+
+    /// Learns from a peer that is ahead, and informs one that is behind.
+    pub(super) fn compare_positions(&mut self, from: NodeId, theirs: Position, out: &mut Output<'_>) {
+        self.adopt(theirs, out);
+        if self.view() > theirs.view() || self.position.highest.statement().view > theirs.highest.statement().view {
+            out.send(from, Message::CatchUp(self.position.into()));
+        }
+    }
+
+    pub(super) fn on_view_timeout(&mut self, out: &mut Output<'_>) {
+        self.running.view = false;
+        let view = self.config.next_turn(self.view());
+        out.say(&notes::TIMES_OUT, [self.view_timeout_us(), view, self.config.leader(view).0.into()]);
+        self.ask_for(view, out);
+    }
+
+    pub(super) fn on_resend_timeout(&mut self, out: &mut Output<'_>) {
+        self.running.resend = false;
+        out.say(&notes::REPEATS_TIMEOUT, [self.asked_for]);
+        self.send_timeout(out);
+    }
+
+    fn ask_for(&mut self, view: u64, out: &mut Output<'_>) {
+        self.asked_for = view;
+        out.save(Record::TimedOut(view));
+        self.send_timeout(out);
+    }
+
+    fn send_timeout(&mut self, out: &mut Output<'_>) {
+        let vote = self.key.sign(Statement { kind: Kind::Timeout, view: self.asked_for, number: 0, digest: Digest::default() });
+        out.broadcast(&Message::Timeout(vote, self.position.into()));
+        self.count_timeout(vote, out);
+    }
+
+    pub(super) fn count_timeout(&mut self, vote: Signature, out: &mut Output<'_>) {
+        let view = vote.statement().view;
+        if view <= self.view() || !self.tally.add(vote) {
+            return;
+        }
+        let timeouts = self.tally.of(vote.statement());
+        let (signers, f) = (timeouts.signers(), self.config.group.tolerated.into());
+        if self.asked_for < view && self.config.rules.joins_timeout(signers.count(), f) {
+            out.say(&notes::JOINS, [signers.0, view]);
+            self.ask_for(view, out);
+        } else if signers.count() >= self.config.quorum() {
+            self.adopt(Position { timeouts: Some(timeouts), ..self.position }, out);
+        }
+    }
+}

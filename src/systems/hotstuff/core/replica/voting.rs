@@ -1,0 +1,78 @@
+//! One view: the leader proposes a block, replicas vote, and the leader of the next view makes a certificate of the votes.
+
+use super::{Output, Replica};
+use crate::base::NodeId;
+use crate::systems::hotstuff::core::block::Block;
+use crate::systems::hotstuff::core::message::{Message, Position, Record};
+use crate::systems::hotstuff::core::notes;
+use crate::systems::pbft::core::shared::request::SignedRequest;
+use crate::systems::pbft::core::shared::signature::{Certificate, Signature};
+use std::sync::Arc;
+
+impl Replica {
+    /// Proposes a block if the replica leads and a request is unfinished. A request needs three more blocks, which may be empty.
+    pub(super) fn propose(&mut self, out: &mut Output<'_>) {
+        let (view, parent) = (self.view(), self.position.highest);
+        let has_work = self.has_news || !self.service.pending.is_empty();
+        if !has_work || self.leader() != self.id() || self.last_voted >= view || self.has_timed_out() || self.running.propose {
+            return;
+        }
+        let is_new =
+            |request: &&SignedRequest| self.tree.branch(parent.statement()).all(|block| block.request != Some(**request));
+        let request = self.service.pending.iter().find(is_new).copied();
+        match request {
+            Some(request) => out.say(&notes::PROPOSES, [view, request.id().word(), parent.statement().view]),
+            None => out.say(&notes::PROPOSES_EMPTY, [view, parent.statement().view]),
+        }
+        let block = Block::new(self.key, view, parent, request);
+        self.has_news = false;
+        self.insert(&block, out);
+        // The saved vote also keeps a restarted leader from proposing a second block.
+        self.vote(&block, out);
+        out.broadcast(&Message::Proposal(block, self.position.timeouts.map(Arc::new)));
+    }
+
+    pub(super) fn on_proposal(&mut self, block: &Arc<Block>, timeouts: Option<Certificate>, out: &mut Output<'_>) {
+        let (view, parent, rules) = (block.view(), block.parent(), self.config.rules);
+        let is_open = self.insert(block, out);
+        self.adopt(Position { highest: block.justify, timeouts }, out);
+        let extends_lock = self.tree.branch(block.id()).any(|ancestor| ancestor.parent() == self.lock);
+        if !is_open {
+            out.say(&notes::IGNORES_OLD, [view, self.tree.root().view]);
+        } else if view != self.view() {
+            out.say(&notes::OTHER_VIEW, [view, self.view()]);
+        } else if self.has_timed_out() || !rules.may_vote(view, self.last_voted) {
+            out.say(&notes::HAS_VOTED, [view]);
+        } else if !rules.is_safe(extends_lock, parent.view, self.lock.view) {
+            out.say(&notes::KEEPS_LOCK, [view, self.lock.view]);
+        } else {
+            out.say(&notes::VOTES, [view, self.config.leader(view + 1).0.into()]);
+            self.vote(block, out);
+        }
+    }
+
+    fn vote(&mut self, block: &Block, out: &mut Output<'_>) {
+        self.last_voted = block.view();
+        let (write, vote) = (out.save(Record::Voted(block.view())), self.key.sign(block.id()));
+        match self.config.leader(block.view() + 1) {
+            leader if leader == self.id() => self.own_votes.push((write, vote)),
+            leader => out.send(leader, Message::Vote(vote)),
+        }
+    }
+
+    pub(super) fn on_vote(&mut self, from: NodeId, vote: Signature, out: &mut Output<'_>) {
+        let block = vote.statement();
+        if block.view <= self.position.highest.statement().view || !self.tally.add(vote) {
+            return;
+        }
+        let (votes, needed) = (self.tally.of(block), self.config.quorum());
+        if votes.signers().count() < needed {
+            return out
+                .say(&notes::COUNTS_VOTE, [vote.signer().0.into(), block.view, votes.signers().count() as u64, needed as u64]);
+        }
+        out.say(&notes::CERTIFIES, [block.view, votes.signers().0]);
+        let last_executed = self.service.state.recent.last().copied();
+        self.handle_or_fetch(from, Message::CatchUp(Position { highest: votes, timeouts: None }.into()), out);
+        self.has_news |= last_executed != self.service.state.recent.last().copied();
+    }
+}

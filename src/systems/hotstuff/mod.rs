@@ -1,0 +1,134 @@
+//! Chained HotStuff: Byzantine agreement on a chain of blocks, with a linear number of messages per block.
+
+#[allow(unreachable_pub)]
+mod core;
+
+use self::core::config::{Config, Settings};
+use self::core::message::{Message, Record};
+use self::core::replica::Replica;
+use self::core::rules::{MUTANTS, Rules};
+use crate::base::NodeId;
+use crate::contract::inspect::{Detail, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
+use crate::contract::promises::Promises;
+use crate::contract::settings::{self, HOUR_US, SettingOf, setting};
+use crate::contract::system::NodeDisplay;
+use crate::contract::validate::OpenError;
+use crate::judge::Model;
+use crate::node::{Message as _, TimerName};
+use crate::sim::plan::Plan;
+use crate::sim::traitor::{Lie, LieKind};
+use crate::systems::pbft::core::shared::node::Timer;
+use crate::systems::pbft::core::shared::notes as shared_notes;
+use crate::systems::pbft::core::shared::signature::Statement;
+use crate::systems::pbft::frame::{self, Presented, Replicas};
+use crate::systems::pbft::{checks, show};
+use crate::systems::{Category, Entry, live, raft};
+use std::sync::OnceLock;
+
+/// This system's registry entry.
+pub static ENTRY: Entry = Entry {
+    records: Record::KINDS,
+    rules: include_str!("core/rules.rs"),
+    says: checks::notes::ALL,
+    words: crate::words::index::hotstuff::TEXTS,
+    shelf: Category { id: "byzantine", broken_rules: true },
+    template: "hotstuff/three-blocks",
+    usual_verb: "put",
+    numbers: raft::requests::NUMBERS,
+    ..Entry::new("hotstuff", Replica::info, live::<HotStuff>)
+};
+
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
+const BEHAVIOUR: u32 = 1;
+
+/// The deployment of HotStuff.
+type HotStuff = Replicas<Replica>;
+
+const SETTINGS: &[SettingOf<Settings>] = &[
+    setting("tolerated", 0..=21, |all| &mut all.shared.tolerated),
+    setting("view_timeout_us", 1_000..=HOUR_US, |all| &mut all.shared.view_timeout_us),
+    setting("resend_us", 1_000..=HOUR_US, |all| &mut all.shared.resend_us),
+    setting("views_per_leader", 4..=100, |all| &mut all.views_per_leader),
+    setting("propose_delay_us", 0..=HOUR_US, |all| &mut all.shared.propose_delay_us),
+    setting("client_retry_us", 1_000..=HOUR_US, |all| &mut all.shared.client_retry_us),
+    setting("client_deadline_us", 1..=HOUR_US, |all| &mut all.shared.client_deadline_us),
+];
+
+const LEADER: RoleView = RoleView { key: "hotstuff.role.leader", letter: 'L', fill: Fill::Solid };
+const FOLLOWER: RoleView = RoleView { key: "hotstuff.role.follower", letter: 'F', fill: Fill::Outline };
+const TIMED_OUT: RoleView = RoleView { key: "hotstuff.role.timed-out", letter: 'C', fill: Fill::Half };
+
+const FIELDS: &[(&str, FieldKind)] = &[
+    ("hotstuff.field.leader", FieldKind::Node),
+    ("hotstuff.field.last-voted", FieldKind::Int),
+    ("hotstuff.field.certified", FieldKind::Int),
+    ("hotstuff.field.locked", FieldKind::Int),
+    ("hotstuff.field.committed-view", FieldKind::Int),
+];
+
+impl Presented for Replica {
+    const LIES: &[Lie] = &[
+        Lie { id: "equivocate", kind: LieKind::Equivocation },
+        Lie { id: "wrong-reply", kind: LieKind::Behavior },
+        Lie { id: "hide-certificate", kind: LieKind::Behavior },
+        Lie { id: "old-certificate", kind: LieKind::Behavior },
+        Lie { id: "forge-vote", kind: LieKind::Forgery },
+        Lie { id: "forge-request", kind: LieKind::Forgery },
+    ];
+
+    fn info() -> &'static SystemInfo {
+        static INFO: OnceLock<SystemInfo> = OnceLock::new();
+        INFO.get_or_init(|| SystemInfo {
+            id: "hotstuff",
+            behaviour: BEHAVIOUR,
+            messages: Message::KINDS,
+            timers: Timer::NAMES,
+            properties: Vec::leak([checks::PROPERTIES, &[Model::Linearizable.name()]].concat()),
+            mutants: Mutant::catalog(MUTANTS),
+            settings: settings::catalog(SETTINGS),
+            scopes: &[],
+            choices: &[],
+            verbs: raft::requests::VERBS,
+            views: &["cluster", "space-time", "history"],
+            promises: Promises { survives_damaged_disks: true, ..Promises::default() },
+            notes: Vec::leak([core::notes::ALL, shared_notes::ALL, show::claims::ALL].concat()),
+            roles: &[LEADER, FOLLOWER, TIMED_OUT, show::RETIRED, raft::show::CLIENT],
+            fields: Vec::leak([FIELDS, show::FIELDS].concat()),
+        })
+    }
+
+    fn config(plan: &Plan) -> Result<Config, OpenError> {
+        let Settings { shared, views_per_leader } = settings::config(SETTINGS, plan);
+        Ok(Config { group: frame::group(plan, shared)?, rules: Rules::named(&plan.mutants), views_per_leader })
+    }
+
+    fn portray(&self, detail: Detail) -> NodeDisplay {
+        let role = match (self.has_timed_out(), self.leader() == self.id()) {
+            (true, _) => TIMED_OUT,
+            (_, true) => LEADER,
+            _ => FOLLOWER,
+        };
+        let mut fields = Vec::new();
+        if detail == Detail::Whole {
+            fields.push(field("hotstuff.field.leader", FieldValue::Node(Some(self.leader()))));
+            fields.push(field("hotstuff.field.last-voted", int(self.last_voted)));
+            fields.push(field("hotstuff.field.certified", int(self.position.highest.statement().view)));
+            fields.push(field("hotstuff.field.locked", int(self.lock.view)));
+            fields.push(field("hotstuff.field.committed-view", int(self.tree.root().view)));
+            fields.extend(show::service_fields(&self.service));
+        }
+        NodeDisplay { epoch: Some(self.view()), ..NodeDisplay::plain(role, fields, Some(Timer::View)) }
+    }
+
+    fn statement(message: &Message) -> Option<Statement> {
+        message.statement()
+    }
+
+    fn is_routine(message: &Message) -> bool {
+        matches!(message, Message::Status(_) | Message::CatchUp(_) | Message::Fetch { .. } | Message::Blocks(_))
+    }
+
+    fn lie(&self, lie: &str, to: NodeId, truth: &Message) -> Option<Message> {
+        core::lies::tell(lie, self, to, truth)
+    }
+}
