@@ -4,7 +4,8 @@ use super::changes::changes;
 use super::compile::Compiled;
 use super::lesson::Lesson;
 use super::schema::{self, FixPlan, Scenario};
-use crate::sim::plan::Plan;
+use crate::sim::plan::{Cluster, Plan};
+use crate::sim::resize::resized;
 use serde::{Deserialize, Serialize};
 
 /// The goal of a fix that ends with its steps.
@@ -73,16 +74,23 @@ fn has_same_script(a: &Plan, b: &Plan) -> bool {
     a.second.is_some() == b.second.is_some() && a.other_system() == b.other_system() && script(a) == script(b)
 }
 
+/// Like [`has_same_script`], for any number of servers.
+fn has_same_script_at_any_size(original: &Plan, plan: &Plan) -> bool {
+    has_same_script(&resized(original, Cluster { servers: plan.cluster.servers, ..original.cluster }), plan)
+}
+
 /// Whether two plans differ only in the user's actions, and in the order or spelling of their settings and rules.
 pub(super) fn is_same_plan(a: &Plan, b: &Plan) -> bool {
     has_same_script(a, b) && changes(a, b).is_empty()
 }
 
 impl Compiled {
-    /// The scenario that describes a run of this plan. That is the fix's for the fix's plan, and also for other settings if the
-    /// fix has nodes, operations or faults of its own. Otherwise it is this one.
+    /// The scenario that describes a run of this plan. That is the fix's for the fix's plan, and also for other settings or sizes
+    /// if the fix has nodes, operations or faults of its own. Otherwise it is this one.
     pub fn for_plan(self, plan: &Plan) -> Compiled {
-        let is_fixed = |fix: &Plan| is_same_plan(fix, plan) || has_same_script(fix, plan) && !has_same_script(&self.plan, plan);
+        let only_fix = |fix: &Plan, matches: fn(&Plan, &Plan) -> bool| matches(fix, plan) && !matches(&self.plan, plan);
+        let is_fixed =
+            |fix: &Plan| is_same_plan(fix, plan) || only_fix(fix, has_same_script) || only_fix(fix, has_same_script_at_any_size);
         match self.lesson.fix {
             Some(fix) if is_fixed(&fix.scenario.plan) => {
                 let lesson = Lesson { id: self.lesson.id, switches: self.lesson.switches, ..fix.scenario.lesson };

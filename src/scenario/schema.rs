@@ -168,6 +168,8 @@ pub struct SwitchOption {
     pub choices: BTreeMap<String, String>,
     /// Broken rules.
     pub mutants: Vec<String>,
+    /// The number of servers, in both runs.
+    pub servers: Option<u16>,
 }
 
 /// The difficulty: beginner, intermediate or advanced.

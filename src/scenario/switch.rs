@@ -1,7 +1,8 @@
 //! A lesson's switches: a few values of the settings and rules that matter most.
 
 use crate::base::RunSide;
-use crate::sim::plan::{Plan, Setting};
+use crate::sim::plan::{Cluster, Plan, Setting};
+use crate::sim::resize::resized;
 use crate::systems;
 use serde::{Deserialize, Serialize};
 
@@ -20,17 +21,20 @@ pub(crate) struct SwitchOption {
     pub(super) settings: Vec<(RunSide, String, Option<i64>)>,
     /// Rules by id, and whether each is broken.
     pub(super) rules: Vec<(RunSide, String, bool)>,
+    /// The number of servers, if the switch changes it.
+    #[serde(default)]
+    pub(super) servers: Option<u16>,
 }
 
 impl Switch {
-    /// The plan with the settings and rules of the option with this index; `None` if there is no such option.
+    /// The plan with the size, settings and rules of the option with this index; `None` if there is no such option.
     pub fn switched(&self, option: usize, plan: Plan) -> Option<Plan> {
         Some(self.options.get(option)?.applied(plan))
     }
 }
 
 impl SwitchOption {
-    /// Whether a plan has this option's settings and rules.
+    /// Whether a plan has this option's size, settings and rules.
     pub(crate) fn is_chosen(&self, plan: &Plan) -> bool {
         let default = |plan: &Plan, name: &str| {
             systems::info(&plan.system)?.settings.iter().find(|setting| setting.name == name).map(|setting| setting.default)
@@ -39,11 +43,15 @@ impl SwitchOption {
             plan.setting(name).or(default(plan, name)) == value.or(default(plan, name))
         };
         let runs = RunSide::BOTH.map(|run| plan.alone(run));
-        self.settings.iter().all(|(run, name, value)| has(&runs[run.index()], name, *value))
+        self.servers.is_none_or(|servers| servers == plan.cluster.servers)
+            && self.settings.iter().all(|(run, name, value)| has(&runs[run.index()], name, *value))
             && self.rules.iter().all(|(run, id, is_broken)| runs[run.index()].mutants.contains(id) == *is_broken)
     }
 
     fn applied(&self, mut plan: Plan) -> Plan {
+        if let Some(servers) = self.servers.filter(|servers| *servers != plan.cluster.servers) {
+            plan = resized(&plan, Cluster { servers, ..plan.cluster });
+        }
         for (run, name, value) in &self.settings {
             let (settings, _) = lists_of(&mut plan, *run);
             let place = settings.iter().position(|setting| setting.name == *name).unwrap_or(settings.len());

@@ -1,6 +1,6 @@
 //! Compiles a lesson's switches.
 
-use super::Compiler;
+use super::{Compiler, SERVERS_MAX};
 use crate::base::RunSide;
 use crate::contract::inspect::Scope;
 use crate::scenario::schema as text;
@@ -27,6 +27,7 @@ impl Compiler<'_> {
         let is_inherited = run == RunSide::First && plan.other_system().is_none();
         let names = distinct(own.iter().flatten().map(|setting| &setting.name));
         let rules = distinct(switch.options.iter().flat_map(|option| &option.mutants));
+        let resizes = switch.options.iter().any(|option| option.servers.is_some());
         let option = |(option, own): (&text::SwitchOption, &Vec<Setting>)| {
             let value = |name: &str| own.iter().find(|setting| setting.name == name).map(|setting| setting.value);
             let setting =
@@ -40,12 +41,13 @@ impl Compiler<'_> {
                     .chain(inherited.map(|name| setting(RunSide::Second, name)))
                     .collect(),
                 rules: rules.iter().map(|id| (run, (*id).clone(), option.mutants.contains(id))).collect(),
+                servers: resizes.then(|| option.servers.unwrap_or(plan.cluster.servers)),
             }
         };
         let options: Vec<SwitchOption> = switch.options.iter().zip(&own).map(option).collect();
         let chosen = options.iter().filter(|option| option.is_chosen(plan)).count();
         if chosen != 1 && errors == self.errors.len() && count >= 2 {
-            let hint = "exactly one option must have the plan's settings and broken rules";
+            let hint = "exactly one option must have the plan's size, settings and broken rules";
             self.error(format!("{path}.options"), format!("{chosen} options of `{}` match the plan", switch.label), hint);
         }
         Switch { label: switch.label.clone(), options }
@@ -54,6 +56,13 @@ impl Compiler<'_> {
     fn option(&mut self, path: &str, option: &text::SwitchOption) -> Vec<Setting> {
         for (i, id) in option.mutants.iter().enumerate() {
             self.mutant(&format!("{path}.mutants[{i}]"), id);
+        }
+        if let Some(servers) = option.servers.filter(|servers| !(1..=SERVERS_MAX).contains(servers)) {
+            self.error(
+                format!("{path}.servers"),
+                format!("a cluster cannot have {servers} servers"),
+                format!("1 to {SERVERS_MAX}"),
+            );
         }
         self.settings(path, Scope::All, &option.settings, &option.choices)
     }

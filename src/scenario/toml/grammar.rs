@@ -228,6 +228,11 @@ const SWITCH_OPTION: Shape = Table(&[
     SETTINGS,
     CHOICES,
     key("mutants", &MUTANTS, "Broken rules. Rules that only other options name are correct."),
+    key(
+        "servers",
+        &Number(0, u16::MAX as i64),
+        "The number of servers, in both runs. Actions on servers that are gone are dropped.",
+    ),
 ]);
 
 const LEVEL: Shape = OneOf(
