@@ -121,6 +121,23 @@ fn a_fix_with_faults_of_its_own_keeps_its_steps_under_a_switch_and_its_text_in_a
 }
 
 #[test]
+fn a_switch_of_sizes_renumbers_the_clients_and_keeps_the_steps_of_the_fix() {
+    let scenario = netsplit::scenario::library::find("hotstuff/beside-pbft").expect("the library holds it");
+    let scenario = netsplit::scenario::compile(scenario, netsplit::systems::info("hotstuff").unwrap()).unwrap();
+    let switched = |option, plan| scenario.lesson.switches[0].switched(option, plan).unwrap();
+    let acted = with_steps(&scenario).unwrap();
+    for (option, servers) in [4, 7, 31].into_iter().enumerate() {
+        let plan = switched(option, acted.clone());
+        assert_eq!(json!(LessonParts::new(Lang::En, &scenario.lesson, &plan))["switches"][0]["chosen"], option);
+        assert_eq!((plan.cluster.servers, plan.interventions.len()), (servers, acted.interventions.len()));
+        assert!(open(&plan).is_ok() && !scenario.clone().for_plan(&plan).lesson.is_fix);
+        assert_eq!(switched(1, plan), acted);
+        let fixed = switched(option, scenario.lesson.fix.as_ref().expect("a fix").scenario.plan.clone());
+        assert!(scenario.clone().for_plan(&fixed).lesson.is_fix);
+    }
+}
+
+#[test]
 fn a_wait_beyond_the_end_is_named() {
     let report = verify(&read(&LESSON.replace("after 250 ms", "after 250 s"))).unwrap();
     assert_eq!(report.checks[1].failure.as_deref(), Some("its wait lasts beyond `plan.end`"));
@@ -149,6 +166,7 @@ fn mistakes_name_their_place() {
             "switches[1].options",
             "0 options",
         ),
+        (r#"label = "half","#, r#"label = "half", servers = 0,"#, "switches[0].options[0].servers", "0 servers"),
         (r#"["even_majority"]"#, r#"["even"]"#, "switches[0].options[0].mutants[0]", "no broken rule"),
     ] {
         let found = file::read("lesson.toml", &LESSON.replace(right, wrong)).expect_err(wrong);
